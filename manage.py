@@ -1,11 +1,14 @@
 #!/usr/bin/env python
 """Django's command line for the cluster portal."""
 
+import atexit
+import gc
 import os
 import sys
 
 from django.core.management import execute_from_command_line
 
+from cluster_portal.call_stack import call_with_room
 from cluster_portal.version import portal_version
 
 
@@ -23,7 +26,10 @@ def main():
         from cluster_portal.first_run.start import prepare_setup  # noqa: PLC0415  (there are no settings yet)
 
         prepare_setup(words)
-    execute_from_command_line(words)
+    if words[1:2] not in (["worker"], ["watch"]):  # these run for months
+        gc.set_threshold(20_000)  # the portal is loaded before anything is looked through for garbage twice
+    atexit.register(gc.freeze)  # and not once more at the end
+    call_with_room(execute_from_command_line, words)
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@ import itertools
 import os
 import socket
 from contextlib import contextmanager
-from functools import cache
+from functools import cache, partial
 
 import pytest
 from django.conf import settings
@@ -22,6 +22,7 @@ from django.utils import translation
 from hypothesis import settings as hypothesis_settings
 
 from accounts import roles
+from cluster_portal.call_stack import call_with_room
 from persian import holidays
 from tests import build, changes, costs, first_rows, kept_databases, signing_in, statements, widths
 from tests.live import LivePortal
@@ -99,11 +100,13 @@ def pytest_xdist_make_scheduler(config, log):
     return FilesTakenOver(config, log) if config.getvalue("dist") == "loadfile" else None
 
 
-def pytest_collection_finish():
+def pytest_collection_finish(session):
     """What was imported stays until the end: to look through all of it for garbage again and again takes long."""
     gc.collect()
     gc.freeze()
     gc.set_threshold(50_000, 20, 20)
+    hooks = session.config.hook
+    hooks.pytest_runtestloop = partial(call_with_room, hooks.pytest_runtestloop)  # as commands and pages are called
 
 
 @pytest.fixture(autouse=True)

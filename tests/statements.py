@@ -22,6 +22,7 @@ from django.db import DatabaseError
 from django.db.backends.signals import connection_created
 from django.db.models.sql.compiler import SQLCompiler
 
+from cluster_portal import call_stack
 from tests.changes import LEVEL
 from tests.costs import file_of
 from tests.kept_databases import KEPT, ROOT
@@ -90,7 +91,8 @@ def is_asked_by_portal():
 
 @cache
 def is_of_a_room(file):
-    return any(file.startswith(f"{ROOT / room}/") for room in LEVEL)
+    """Every test runs below ``call_with_room``, which asks nothing."""
+    return file != call_stack.__file__ and any(file.startswith(f"{ROOT / room}/") for room in LEVEL)
 
 
 def note(execute, sql, params, many, context):

@@ -4,6 +4,8 @@ from axe_playwright_python.base import AXE_FILE_PATH
 from django.contrib.staticfiles.handlers import StaticFilesHandler
 from django.http import FileResponse
 
+from cluster_portal.call_stack import call_with_room
+
 AXE = "/static/axe.js"
 FOR_GOOD, ANEW = "public, max-age=31536000, immutable", "no-cache"
 
@@ -27,4 +29,4 @@ class KeptFiles(StaticFilesHandler):
             kept = [(name, ANEW if is_page and name == "Cache-Control" else value) for name, value in headers]
             return start_response(status, kept, *rest)
 
-        return super().__call__(environ, start)
+        return call_with_room(super().__call__, environ, start)
