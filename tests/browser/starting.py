@@ -3,6 +3,13 @@
 import os
 import shutil
 
+WITHOUT = [
+    "RenderDocument",  # a new frame, with all that draws it, for each page of the same site
+    # Playwright's own list gives way to ours: these of it bear on the tests, or call other machines.
+    *("AvoidUnnecessaryBeforeUnloadCheckSync", "DestroyProfileOnBrowserClose", "HttpsUpgrades", "PaintHolding"),
+    *("HttpsFirstBalancedModeAutoEnable", "ThirdPartyStoragePartitioning", "AvoidCorsURLLoaderRestartOnRedirect"),
+    *("MediaRouter", "NetworkTimeServiceQuerying", "OptimizationHints", "PreconnectToSearch", "AimEnabled"),
+]
 FLAGS = [
     "--headless=new",
     "--no-sandbox",
@@ -14,6 +21,9 @@ FLAGS = [
     "--disable-sync",
     "--process-per-site",  # a new page runs in the warm process of the one before it
     "--renderer-process-limit=1",  # for each context: none is started in reserve
+    "--in-process-gpu",
+    "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
+    f"--disable-features={','.join(WITHOUT)}",
 ]
 NAMES = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"]
 
