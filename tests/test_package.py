@@ -7,7 +7,6 @@ import signal
 import sqlite3
 import subprocess
 import sys
-import tarfile
 import time
 import tomllib
 import venv
@@ -26,7 +25,7 @@ from tests import kept_databases, statements
 from tests.live import free_port
 from tests.post.mail_server import MailServer
 from tests.post.provider import Provider
-from tests.releases.stored import RELEASES
+from tests.releases.stored import RELEASES, unpack
 
 pytestmark = [pytest.mark.long, pytest.mark.sqlite]  # what is installed is the same for both databases
 ROOT = settings.BASE_DIR
@@ -121,8 +120,7 @@ def test_the_wheel_holds_the_whole_program_and_the_source_package_builds_the_sam
     assert {name for name in names if ".dist-info/" not in name} == wanted
     assert wheel.stat().st_size < 5_000_000
 
-    with tarfile.open(build(ROOT, "sdist", tmp_path / "sdist")) as archive:
-        archive.extractall(tmp_path, filter="data")
+    unpack(build(ROOT, "sdist", tmp_path / "sdist"), tmp_path)
     source = next(tmp_path.glob("cluster_portal-*"))
     for name in (".env", "db.sqlite3", "media/letter.pdf", "tests/test_it.py", "filing/.env", "filing/x.pyc"):
         (source / name).parent.mkdir(exist_ok=True)

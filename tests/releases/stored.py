@@ -71,8 +71,7 @@ def opened(release, name, folder, *, fails_at=None):
     """Connect to an upgraded copy of a stored database; if ``fails_at`` names a migration, it failed there first."""
     before = {name: getattr(settings, name) for name in ("MEDIA_ROOT", "BACKUP_ROOT", "SITE_URL")}
     database_before, new = connection.settings_dict["NAME"], schema()
-    with tarfile.open(RELEASES / release / f"{name}-media.tar.gz") as archive:
-        archive.extractall(folder, filter="data")
+    unpack(RELEASES / release / f"{name}-media.tar.gz", folder)
     settings.MEDIA_ROOT, settings.BACKUP_ROOT = folder / "media", folder / "backups"
     unpacked = restore_sqlite if connection.vendor == "sqlite" else restore_postgresql
     try:
@@ -93,6 +92,13 @@ def opened(release, name, folder, *, fails_at=None):
         if connection.vendor == "postgresql":
             with connection._nodb_cursor() as cursor:
                 cursor.execute(f'DROP DATABASE "{made}"')
+
+
+def unpack(packed, folder):
+    """An archive of our own. The Python of Debian 12 knows no filters, and newer ones warn without one."""
+    with tarfile.open(packed) as archive:
+        archive.extraction_filter = getattr(tarfile, "data_filter", None)
+        archive.extractall(folder)  # noqa: S202  (its filter stands above)
 
 
 def upgrade():
