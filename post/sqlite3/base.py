@@ -8,6 +8,14 @@ from typing import Any
 from django.db.backends.sqlite3 import base
 
 
+class Cursor(base.SQLiteCursorWrapper):
+    def convert_query(self, query: str, *, param_names: Any = None) -> str:
+        """Django looks behind each letter of a statement for a doubled percent sign; few have one."""
+        if param_names is None and "%%" not in query:
+            return query.replace("%s", "?")
+        return super().convert_query(query, param_names=param_names)  # type: ignore[misc]  # not in the stubs
+
+
 class DatabaseWrapper(base.DatabaseWrapper):
     """Notices at the next request that another file lies in the place of the one that is open."""
 
@@ -17,6 +25,9 @@ class DatabaseWrapper(base.DatabaseWrapper):
         connection = super().get_new_connection(conn_params)
         self.opened = self.file()
         return connection
+
+    def create_cursor(self, name: str | None = None) -> Any:
+        return self.connection.cursor(factory=Cursor)
 
     def is_usable(self) -> bool:
         return self.opened == self.file()
