@@ -25,7 +25,8 @@ from opendata.tables import TABLES
 
 ROOT = "/api/v1/"
 LIMIT = 50
-REFUSALS = {400: Problem, 404: Problem, 405: Problem, 422: Problem}
+REFUSALS = ["400", "404", "405", "422"]  # ``problem`` makes them; ninja would keep a model of each for every address
+SCHEMAS = "#/components/schemas/"
 PHRASES = {  # Python's own differ from version to version
     "200": "OK",
     "304": "Not Modified",
@@ -113,7 +114,7 @@ def add_list(table, row):
 
     api.get(
         f"/{table.name}",
-        response={200: page_model(table, row), 304: None, **REFUSALS},
+        response={200: page_model(table, row), 304: None},
         operation_id=f"list_{table.name.replace('-', '_')}",
         summary=table.title,
         description=table.about,
@@ -139,7 +140,7 @@ def add_row(table, row):
 
     api.get(
         f"/{table.name}/" + "/".join(f"{{{part.name}}}" for part in table.key),
-        response={200: row, 304: None, **REFUSALS},
+        response={200: row, 304: None},
         operation_id=f"get_{table.name.replace('-', '_')}",
         summary=f"{table.title}: one row",
         description=table.about,
@@ -175,8 +176,13 @@ def on_invalid(request, error):
 def openapi():
     """The OpenAPI 3.1 document: the same on every machine and in every language. ``docs/openapi-v1.json`` is a copy."""
     document = json.loads(json.dumps(api.get_openapi_schema(path_prefix=ROOT.strip("/")), ensure_ascii=False))
+    described = Problem.model_json_schema(ref_template=SCHEMAS + "{model}", mode="serialization")
+    document["components"]["schemas"] |= described.pop("$defs") | {Problem.__name__: described}
+    refusal = {"content": {api.renderer.media_type: {"schema": {"$ref": SCHEMAS + Problem.__name__}}}}
     for operations in document["paths"].values():
-        for status, answer in operations["get"]["responses"].items():
+        answers = operations["get"]["responses"]
+        answers |= {status: dict(refusal) for status in REFUSALS}
+        for status, answer in answers.items():
             answer["description"] = PHRASES[status]
     return document
 
