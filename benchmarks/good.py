@@ -83,7 +83,7 @@ def measure():
         with served.hello(1) as hello, kit.web(1) as web:
             found |= costs(hello, web)
         with kit.web(3) as web:
-            for path in PUBLIC * 9:
+            for path in PUBLIC * 30:  # so often that each process has drawn each page
                 web.ask(path)
             found["memory"] = web.memory()
             with kit.nginx() as nginx:

@@ -14,6 +14,8 @@ from django.db import DatabaseError, connections
 from django.urls import resolve, reverse
 from django.utils.translation import override
 
+from cluster_portal.address_lists import list_addresses
+from cluster_portal.packed_texts import pack_texts
 from council.models import ProgramYear
 from post import maintenance
 
@@ -22,6 +24,8 @@ logger = logging.getLogger(__name__)
 
 def prepare() -> None:
     """Draw the heaviest pages, and keep what came of it from being looked through for garbage and copied."""
+    pack_texts()
+    list_addresses()
     if not maintenance.is_resting():
         with override(settings.LANGUAGE_CODE):
             for path in heaviest_pages():
@@ -29,7 +33,6 @@ def prepare() -> None:
         for language, _name in settings.LANGUAGES:
             with override(language):
                 draw(reverse("reports:home"))
-                reverse("admin:index")  # Django lists the addresses of the desk apart, once a language
     hang_up()
     set_apart()
 
