@@ -204,6 +204,8 @@ def _as_mo(entries):
             context = f"{entry.context}\x04" if entry.context else ""
             plural = f"\0{entry.plural}" if entry.plural else ""
             pairs[f"{context}{entry.id}{plural}".encode()] = "\0".join(entry.strings).encode()
+            # The Python of Debian 12 does not look among the plurals for a word that is asked alone.
+            pairs[f"{context}{entry.id}".encode()] = entry.strings[0].encode()
     keys = sorted(pairs)
     tables, data, offset = [b"", b""], b"", 28 + 16 * len(keys)
     for number, texts in enumerate((keys, [pairs[key] for key in keys])):

@@ -1,5 +1,6 @@
 """The committed catalogue is complete and fresh: this is ``make messages`` having been run."""
 
+import gettext
 import sys
 from pathlib import Path
 
@@ -64,6 +65,15 @@ def test_a_written_catalogue_is_in_order_and_writing_again_changes_nothing(house
     assert capsys.readouterr().out == "6 texts, 0 without translation\n" * 2
     assert (messages.PO.read_bytes(), messages.MO.read_bytes()) == first
     assert messages.check() == []
+
+
+def test_a_word_that_has_a_plural_stands_alone_too(house, persian):
+    """«course» is counted, and heads columns: the Python of Debian 12 would leave those in English."""
+    messages.write(known=persian)
+
+    with messages.MO.open("rb") as file:
+        texts = gettext.GNUTranslations(file)._catalog
+    assert [texts.get(key) for key in ("%(n)d firm", ("%(n)d firm", 1))] == ["%(n)d شرکت"] * 2
 
 
 def test_a_missing_an_obsolete_a_fuzzy_text_and_a_lost_placeholder_are_named(house, persian):
