@@ -6,10 +6,12 @@ cd "$(dirname "$0")/.."
 requirements=$1
 new_enough='import sys; sys.exit(sys.version_info < (3, 11))'
 
+# The system's own goes first: servers run on it, and it is built to be faster than one that was compiled here.
+case ":$PATH:" in *:/usr/bin:*) own=$(echo /usr/bin/python3.1[1-9]) ;; *) own= ;; esac
 # One that can make an environment goes before one that lacks the module for it, as what an upgrade left behind does.
 python=
 for wanted in "import ensurepip; $new_enough" "$new_enough"; do
-    for name in python3.11 python3.12 python3.13 python3.14 python3 python; do
+    for name in $own python3.11 python3.12 python3.13 python3.14 python3 python; do
         if [ -z "$python" ] && command -v "$name" >/dev/null 2>&1 && "$name" -c "$wanted" >/dev/null 2>&1; then
             python=$name
         fi

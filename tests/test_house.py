@@ -124,6 +124,25 @@ def test_a_python_that_can_make_an_environment_goes_before_an_older_one_that_can
     assert "# python3.13" in (tmp_path / ".venv/bin/python").read_text()
 
 
+def test_the_systems_own_python_goes_before_one_that_stands_earlier_on_the_path(tmp_path):
+    """Where the system has one that is new enough and can make an environment."""
+    (tmp_path / "deploy").mkdir()
+    shutil.copy(ROOT / "deploy/install.sh", tmp_path / "deploy")
+    for name, does in {"python3.11": "", "uv": '[ "$1" != venv ] || echo "$5" >chosen'}.items():
+        (tmp_path / name).write_text(f"#!/bin/sh\n{does}\n")
+        (tmp_path / name).chmod(0o755)
+    own = [
+        str(python)
+        for python in sorted(Path("/usr/bin").glob("python3.1[1-9]"))
+        if subprocess.run([python, "-c", "import ensurepip"], capture_output=True, check=False).returncode == 0
+    ]
+
+    command = [tmp_path / "deploy/install.sh", "requirements.txt"]
+    subprocess.run(command, env={"PATH": f"{tmp_path}:/usr/bin:/bin"}, capture_output=True, check=True)
+
+    assert (tmp_path / "chosen").read_text().strip() == [*own, "python3.11"][0]
+
+
 def test_the_readme_gives_the_two_commands_and_its_pictures_exist():
     text = read("README.md")
 
