@@ -1,7 +1,7 @@
 """The library of passkeys is loaded by the first page that makes or checks one.
 
-django-allauth imports it with its addresses, and with it the list of all public domain endings: 4 MB in each portal,
-though many never see a passkey.
+django-allauth imports it with its addresses, and with it the list of all public domain endings: 3 MB that a portal
+without passkeys never needs. Where people use them, each process has those for itself.
 """
 
 from importlib import import_module

@@ -9,7 +9,7 @@ from django.views.decorators.http import require_POST
 from accounts import views
 from accounts.kept.views import kept_form
 from accounts.late_codes import explained
-from accounts.signing_in import SignInView
+from accounts.signing_in import SecondFactorView, SignInView
 
 app_name = "accounts"
 urlpatterns = [
@@ -25,6 +25,7 @@ urlpatterns = [
 code_pages = [
     path("login/code/confirm/", explained(allauth.confirm_login_code), name="account_confirm_login_code"),
     path("confirm-email/", explained(allauth.email_verification_sent), name="account_email_verification_sent"),
+    path("2fa/authenticate/", SecondFactorView.as_view(), name="mfa_authenticate"),
     path("phone/verify/", explained(allauth.verify_phone), name="account_verify_phone"),
     path(
         "password/reset/confirm/",

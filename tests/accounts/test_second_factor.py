@@ -135,6 +135,17 @@ def test_the_password_opens_only_with_the_app_s_code(client, facilitator, strict
     assert other.get(reverse("admin:index")).status_code == 200
 
 
+def test_who_has_no_passkey_is_offered_none_and_needs_none_of_its_library(client, facilitator, clock, monkeypatch):
+    sign_in(client, facilitator)
+    set_up_app(client)
+    monkeypatch.setattr("allauth.mfa.base.views.webauthn_auth", None)
+    other = Client()
+
+    page = other.get(sign_in(other, facilitator).url)
+
+    assert ('name="code"' in page.text, "passkey_button" in page.text) == (True, False)
+
+
 def test_a_code_of_the_app_opens_once(client, facilitator, clock):
     sign_in(client, facilitator)
     secret = set_up_app(client)
