@@ -26,9 +26,9 @@ def main():
         from cluster_portal.first_run.start import prepare_setup  # noqa: PLC0415  (there are no settings yet)
 
         prepare_setup(words)
-    if words[1:2] not in (["worker"], ["watch"]):  # these run for months
-        gc.set_threshold(20_000)  # the portal is loaded before anything is looked through for garbage twice
-    atexit.register(gc.freeze)  # and not once more at the end
+    if words[1:2] not in (["worker"], ["runserver"]):  # these run for long
+        gc.set_threshold(20_000)  # look for garbage less often: loading the portal leaves little
+    atexit.register(gc.freeze)  # and not at all at the end
     call_with_room(execute_from_command_line, words)
 
 

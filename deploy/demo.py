@@ -166,7 +166,7 @@ def serve():
     import django  # noqa: PLC0415  (only this step needs Django)
     from gunicorn.app.wsgiapp import run  # noqa: PLC0415  (only this step needs gunicorn)
 
-    from cluster_portal.call_stack import call_with_room  # noqa: PLC0415  (this step alone has the rooms on its path)
+    from cluster_portal.call_stack import call_with_room  # noqa: PLC0415  (only this step needs it)
 
     django.setup()
     preparing = multiprocessing.get_context("fork").Process(target=call_with_room, args=[prepare])

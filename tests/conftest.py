@@ -10,7 +10,7 @@ import itertools
 import os
 import socket
 from contextlib import contextmanager
-from functools import cache, partial
+from functools import cache
 
 import pytest
 from django.conf import settings
@@ -100,13 +100,29 @@ def pytest_xdist_make_scheduler(config, log):
     return FilesTakenOver(config, log) if config.getvalue("dist") == "loadfile" else None
 
 
-def pytest_collection_finish(session):
+def pytest_collection_finish():
     """What was imported stays until the end: to look through all of it for garbage again and again takes long."""
     gc.collect()
     gc.freeze()
     gc.set_threshold(50_000, 20, 20)
-    hooks = session.config.hook
-    hooks.pytest_runtestloop = partial(call_with_room, hooks.pytest_runtestloop)  # as commands and pages are called
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection(session):
+    collected = yield
+    run_with_room(session.config.hook)
+    return collected
+
+
+def run_with_room(hooks):
+    """As commands and pages are called. No hook of pytest's can stand below its loop, so one call of it is ours."""
+    loop = hooks.pytest_runtestloop
+
+    def run(**given):
+        hooks.pytest_runtestloop = loop
+        return call_with_room(loop, **given)
+
+    hooks.pytest_runtestloop = run
 
 
 @pytest.fixture(autouse=True)
