@@ -7,7 +7,7 @@ requirements=$1
 new_enough='import sys; sys.exit(sys.version_info < (3, 11))'
 
 # The system's own goes first: servers run on it, and it is built to be faster than one that was compiled here.
-case ":$PATH:" in *:/usr/bin:*) own=$(echo /usr/bin/python3.1[1-9]) ;; *) own= ;; esac
+case ":$PATH:" in *:/usr/bin:*) own=$(echo /usr/bin/python3.1[1-4]) ;; *) own= ;; esac
 # One that can make an environment goes before one that lacks the module for it, as what an upgrade left behind does.
 python=
 for wanted in "import ensurepip; $new_enough" "$new_enough"; do

@@ -133,7 +133,7 @@ def test_the_systems_own_python_goes_before_one_that_stands_earlier_on_the_path(
         (tmp_path / name).chmod(0o755)
     own = [
         str(python)
-        for python in sorted(Path("/usr/bin").glob("python3.1[1-9]"))
+        for python in sorted(Path("/usr/bin").glob("python3.1[1-4]"))
         if subprocess.run([python, "-c", "import ensurepip"], capture_output=True, check=False).returncode == 0
     ]
 
