@@ -10,7 +10,7 @@ export PYTHONDONTWRITEBYTECODE :=
 PYTHON := .venv/bin/python
 PYTEST := $(PYTHON) -m pytest
 WORKERS ?= 2
-# Tests wait for browsers, servers and time-outs: one process more than there are cores works meanwhile.
+# Races wait for servers, and some tests for a time-out: one process more than there are cores works meanwhile.
 WAITING_WORKERS ?= $(shell expr $(WORKERS) + 1)
 # A production-like environment for the deployment check; none of these values is used anywhere else.
 PRODUCTION := ENV_FILE=/dev/null DEBUG=0 DEMO=0 TESTING=0 ALLOWED_HOSTS=portal.example SITE_URL=https://portal.example \
@@ -31,7 +31,7 @@ test: .venv/.installed-dev ## everything: lint, proofs, the suite on SQLite and 
 	@mkdir -p .run && date +%s >.run/began
 	@$(MAKE) --no-print-directory --jobs=2 lint proofs
 	@echo "== The suite on SQLite, browser tests among it"
-	CHROMIUM=$$(deploy/chromium.sh) $(ON_SQLITE) $(PYTEST) -n $(WAITING_WORKERS) --part sqlite
+	CHROMIUM=$$(deploy/chromium.sh) $(ON_SQLITE) $(PYTEST) -n $(WORKERS) --part sqlite
 	@echo "== Every statement, race and trigger on PostgreSQL"
 	$(PYTHON) deploy/with_postgres.py $(PYTEST) -n $(WAITING_WORKERS) --part postgresql
 	@s=$$(( $$(date +%s) - $$(cat .run/began) )); echo "== All is well after $$((s / 60)) minutes and $$((s % 60)) seconds"
