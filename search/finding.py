@@ -11,7 +11,22 @@ from functools import lru_cache, reduce
 from operator import and_, or_
 
 from django.db import DEFAULT_DB_ALIAS, connection
-from django.db.models import Case, Count, F, IntegerField, JSONField, Max, OuterRef, Q, Subquery, TextField, Value, When
+from django.db.models import (
+    Case,
+    Count,
+    ExpressionWrapper,
+    F,
+    Field,
+    IntegerField,
+    JSONField,
+    Max,
+    OuterRef,
+    Q,
+    Subquery,
+    TextField,
+    Value,
+    When,
+)
 from django.db.models.expressions import RawSQL
 from django.db.models.functions import Cast, StrIndex
 from django.db.models.lookups import GreaterThan
@@ -124,7 +139,9 @@ def entries_of(answer, kind, page):
         yield from rows.order_by().values("kind").values_list(Max("pk"), "kind", Count("pk"), Value(TOLD_IN_PARTS))
         return
     by_kind = defaultdict(list)
-    for name, rank, day, row, pk in rows.order_by().values_list("kind", "rank", Cast("day", TextField()), "row", "pk"):
+    as_it_comes = ExpressionWrapper(F("rank"), output_field=Field())  # for a number Django would make each row anew
+    columns = ("kind", as_it_comes, Cast("day", TextField()), "row", "pk")
+    for name, rank, day, row, pk in rows.order_by().values_list(*columns):
         by_kind[name].append((-rank, day or "", row, pk))
     start = (page - 1) * PER_PAGE
     for name, found in by_kind.items():

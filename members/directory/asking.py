@@ -2,9 +2,12 @@
 
 import re
 from dataclasses import dataclass
+from functools import cached_property, lru_cache
+from urllib.parse import quote_plus
 
 from django.db.models import BigIntegerField, CharField, F, Value
-from django.http import Http404, QueryDict
+from django.http import Http404
+from django.urls import reverse
 
 from council.models import Section
 from council.models.cluster import in_language
@@ -26,6 +29,11 @@ class Label:
     key: str
     name: str
     parent: int | None
+
+    @cached_property
+    def section_page(self):
+        """Twenty firms of a list name the same few sections."""
+        return reverse("reports:section_detail", args=[self.key])
 
 
 def read_labels():
@@ -99,12 +107,18 @@ def written(place):
     return "-".join(map(str, place))
 
 
+@lru_cache(maxsize=256)
+def quoted(text):
+    """The link of each option holds the words that were asked for."""
+    return quote_plus(text)
+
+
 def query_of(asked, text, labels, **changes):
     """The parameters of the question with changes, encoded; without its page, unless that is one of the changes."""
-    query = QueryDict(mutable=True)
+    query = {}
     values = {"q": text} | asked.chosen | changes
     for name in ("q", *FILTERS, "after", "before"):
         value = values.get(name)
         if value:
             query[name] = labels[name][value].key if name in labels else value
-    return query.urlencode()
+    return "&".join(f"{name}={quoted(str(value))}" for name, value in query.items())

@@ -35,7 +35,7 @@ def list_context(found, asked, text, labels):
         "kept": [(name, value) for name, value in address.kept().items()],
         "active": active(asked, text, labels, address),
         "filters": filters(found, asked, labels, address),
-        "section_pages": [(label.name, section_page(label)) for label in shown_sections(asked, labels)],
+        "section_pages": [(label.name, label.section_page) for label in shown_sections(asked, labels)],
         "chosen_count": sum(1 for value in asked.chosen.values() if value),
         "previous": address.to(before=written(found.previous)) if found.previous else "",
         "following": address.to(after=written(found.following)) if found.following else "",
@@ -90,11 +90,7 @@ def card(entry, labels):
 def sections_of(entry, labels):
     """(name, address of its page) of each section."""
     own = [labels["section"][key] for key in entry.section_keys if key in labels["section"]]
-    return [(label.name, section_page(label)) for label in own]
-
-
-def section_page(label):
-    return reverse("reports:section_detail", args=[label.key])
+    return [(label.name, label.section_page) for label in own]
 
 
 def leaves(entry, labels):

@@ -9,9 +9,11 @@ import json
 from collections import Counter
 from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
+from operator import itemgetter
 
-from django.db.models import Q, TextField
-from django.db.models.functions import Cast
+from django.db.models import Q, TextField, Value
+from django.db.models.functions import Cast, StrIndex
+from django.db.models.lookups import GreaterThan
 
 from members.models import DirectoryCell, DirectoryEntry
 from members.services.counts import EVERYTHING
@@ -24,6 +26,8 @@ SHORT = 3  # a word of fewer letters counts where words begin: no index knows le
 FILTERS = ("section", "capability", "city", "size")
 COLUMNS = {"section": "sections", "capability": "capabilities", "city": "city", "size": "size"}
 KEYS = ("search_order", "pk", "name_key", "sections_text", "capabilities_text", "city", "size")
+PLACES = dict(zip(FILTERS, range(3, len(KEYS)), strict=True))  # of each filter among these
+LISTS = {"section", "capability"}  # of which a firm has several
 AS_TEXT = {  # read as JSON only where the rows are counted
     "sections_text": Cast("section_keys", TextField()),
     "capabilities_text": Cast("capability_keys", TextField()),
@@ -147,28 +151,30 @@ def search_words(asked):
     candidates = list(holding(asked.words, "search_text").order_by().annotate(**AS_TEXT).values_list(*KEYS)[: CAP + 1])
     if len(candidates) > CAP:
         return search_many(asked)
-    counts = {name: Counter() for name in FILTERS}
-    if not any(asked.chosen.values()):
-        count_alike(candidates, counts)
-    else:
-        candidates = [
-            (order, pk, name_key)
-            for order, pk, name_key, sections, capabilities, *place_and_size in candidates
-            if fits([keys_in(sections), keys_in(capabilities), *place_and_size], asked.chosen, counts)
-        ]
-    ranked = sorted((rank_of(name_key, asked), order, pk) for order, pk, name_key, *_filtered in candidates)
+    counts = {name: counted(fitting(candidates, asked.chosen | {name: None}), name) for name in FILTERS}
+    rows = fitting(candidates, asked.chosen)
+    ranked = sorted((rank_of(name_key, asked), order, pk) for order, pk, name_key, *_filtered in rows)
     return page_of_ranked(ranked, asked, counts)
 
 
-def count_alike(candidates, counts):
-    """Every row counts for all it has while no filter is chosen: each value of a column is taken apart once."""
-    *_order, sections, capabilities, cities, sizes = zip(*candidates, strict=True) if candidates else [()] * len(KEYS)
-    for name, lists in (("section", sections), ("capability", capabilities)):
-        for text, count in Counter(lists).items():
-            for key in filter(None, keys_in(text)):
-                counts[name][key] += count
-    for name, values in (("city", cities), ("size", sizes)):
-        counts[name].update(value for value in values if value)
+def fitting(rows, chosen):
+    """Those that stand under all chosen filters."""
+    for name, value in chosen.items():
+        place = PLACES[name]
+        if value and name in LISTS:
+            rows = [row for row in rows if value in keys_in(row[place])]
+        elif value:
+            rows = [row for row in rows if row[place] == value]
+    return rows
+
+
+def counted(rows, name):
+    """How many stand behind each value of a filter; each list of keys is taken apart once."""
+    counts = Counter()
+    for held, count in Counter(map(itemgetter(PLACES[name]), rows)).items():
+        for value in filter(None, keys_in(held) if name in LISTS else [held]):
+            counts[value] += count
+    return counts
 
 
 def page_of_ranked(ranked, asked, counts):
@@ -187,20 +193,6 @@ def page_of_ranked(ranked, asked, counts):
 def keys_in(text):
     """Thousands of firms share a few hundred such lists."""
     return tuple(json.loads(text))
-
-
-def fits(keys, chosen, counts):
-    """Whether a row stands under all chosen filters; it is counted for each filter whose fellows it stands under."""
-    sections, capabilities, city, size = keys
-    values = {"section": sections, "capability": capabilities, "city": (city,), "size": (size,)}
-    missed = [name for name, value in chosen.items() if value and value not in values[name]]
-    if len(missed) < 2:
-        for name in missed or FILTERS:
-            count = counts[name]
-            for value in values[name]:
-                if value:
-                    count[value] += 1
-    return not missed
 
 
 def rank_of(name_key, asked):
@@ -222,6 +214,8 @@ def holding(words, column):
     """Entries whose text holds all the words; each letter of them means itself."""
     entries, unsure = looked_up(DirectoryEntry.objects.all(), words, column)
     for word in unsure:
+        if not is_short(word):  # says the same sooner, and PostgreSQL takes its index for common words too
+            entries = entries.filter(GreaterThan(StrIndex(column, Value(word)), 0))
         entries = entries.filter(word_in(word, column))
     return entries
 
@@ -251,8 +245,10 @@ def search_many(asked):
     }
     rows, ranked = [], {}
     for rank in sorted(ranks, reverse=asked.back):
+        if len(rows) > PER_PAGE:
+            break
         walk = walked(DirectoryEntry.objects.filter(ranks[rank], **under(asked)), asked, rank)
-        if walk is not None and len(rows) <= PER_PAGE:
+        if walk is not None:
             found = list(walk[: PER_PAGE + 1 - len(rows)])
             rows += found
             ranked |= {row.pk: rank for row in found}

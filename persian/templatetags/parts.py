@@ -3,11 +3,13 @@
 ``includes/<name>.html`` draws each and says what it takes; it sees that and nothing else of the page.
 """
 
+from functools import cache
 from typing import Any
 
 from django.template import Context, Engine, Library
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
+from django.utils.translation import get_language
 
 from persian.refusals import refused_reason
 from persian.tables import table
@@ -79,7 +81,13 @@ def keys(does: str, *keys: str) -> dict[str, Any]:
 @register.simple_tag
 def sample_mark(is_sample: bool) -> str:
     """The mark of sample content, where there is some."""
-    return render_to_string("includes/sample_mark.html") if is_sample else ""
+    return mark_in(get_language()) if is_sample else ""
+
+
+@cache
+def mark_in(language: str | None) -> str:
+    """Drawn once for the language that is active: a list has it in each row."""
+    return render_to_string("includes/sample_mark.html")
 
 
 @register.simple_block_tag(takes_context=True)
