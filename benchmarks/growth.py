@@ -1,11 +1,13 @@
-"""``python -m benchmarks.growth``: over a hundred times the sample a page may take twice as long as over the sample.
+"""``python -m benchmarks.growth``: over a hundred times the sample a public page may take twice as long.
 
 Two databases, equal but for what ``manage.py grow`` added, each behind a process of its own. The pages are found by
 following links, one of each kind, as everybody and as the people of the desks; both sides are asked in turn, through
-the whole stack of middleware. A database that DATABASE_URL names is kept for the next time.
+the whole stack of middleware. Pages of the desks are named without a budget: many list all there is.
+A database that DATABASE_URL names is kept for the next time.
 """
 
 import json
+import logging
 import os
 import re
 import statistics
@@ -23,7 +25,7 @@ django.setup()
 
 from django.contrib.auth import get_user_model
 from django.core.management import call_command
-from django.db import connection
+from django.db import connection, reset_queries
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import Resolver404, resolve
@@ -60,7 +62,7 @@ def main():
     for person in PEOPLE:
         paths = few.ask(person=person, find="/" if person == "everybody" else "/admin/")
         rows = [measure(few, many, person, path) for path in paths + SEARCHES * (person == "everybody")]
-        slow += sum(ratio > BUDGET for ratio, *_rest in rows)
+        slow += sum(ratio > BUDGET for ratio, *_rest in rows if person == "everybody")
         sys.stdout.write(f"{connection.vendor}, {person}: {len(rows)} pages\n")
         for ratio, small, large, asked, path in sorted(rows, reverse=True):
             if ratio > TOLD:
@@ -69,7 +71,7 @@ def main():
     for side in (few, many):
         side.process.stdin.close()
     if slow:
-        sys.exit(f"{slow} pages take more than {BUDGET} times as long.")
+        sys.exit(f"{slow} public pages take more than {BUDGET} times as long.")
 
 
 def prepare():
@@ -120,6 +122,7 @@ def measure(few, many, person, path):
 # Behind the pipe ---------------------------------------------------------------
 def serve():
     call_command("migrate", verbosity=0, stdout=sys.stderr)
+    logging.getLogger("django.request").setLevel(logging.ERROR)  # links lead to pages that a role may not open
     clients = {}
     for line in sys.stdin:
         question = json.loads(line)
@@ -139,6 +142,7 @@ def client_of(person):
 
 
 def timed(client, question):
+    reset_queries()  # once Django's list of them is full, none is counted
     with CaptureQueriesContext(connection) as captured:
         begun = time.perf_counter()
         client.get(question["path"])
