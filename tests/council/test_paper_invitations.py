@@ -21,7 +21,8 @@ def called():
     build.seat("علی رضایی", email="ali@example.org")
     build.seat("نادر نوری", institution=build.institution(name="استانداری"))
     build.seat("سارا امینی")
-    meeting = build.meeting(state="draft", held_on=today() + dt.timedelta(days=3), starts_at=dt.time(10), place="سالن")
+    monday = today() + dt.timedelta(days=14 - today().weekday())  # ``text_of`` turns round a weekday with a ZWNJ
+    meeting = build.meeting(state="draft", held_on=monday, starts_at=dt.time(10), place="سالن")
     build.decision(build.agenda_item(meeting, title="بودجه"), text="بودجه تصویب شود.")
     return services.move_meeting(meeting=meeting, state="called", by=None)
 

@@ -3,6 +3,8 @@
 import datetime as dt
 
 import pytest
+import time_machine
+from django.utils import timezone
 
 from actionplans.models import PlanProposal
 from filing.services import record_change
@@ -14,7 +16,14 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
-def plan(db):
+def noon():
+    """What opens at midnight is not told in the first minutes after it."""
+    with time_machine.travel(timezone.localtime().replace(hour=12)):
+        yield
+
+
+@pytest.fixture
+def plan(db, noon):
     build.cluster()
     made = build.plan(title="بازار وب")
     build.activity(made)
