@@ -73,8 +73,6 @@ audit: .venv/.installed-dev ## ask the public list of advisories about every pin
 bench: .venv/.installed-dev ## measure the promised ratios
 	CHROMIUM=$$(deploy/chromium.sh) $(PYTHON) -m benchmarks.good
 	$(PYTHON) -m benchmarks
-	$(PYTHON) -m benchmarks.growth
-	$(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.growth
 	$(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.directory
 	$(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.cases
 	$(PYTHON) -m benchmarks.exports
@@ -82,6 +80,7 @@ bench: .venv/.installed-dev ## measure the promised ratios
 	$(PYTHON) -m benchmarks.photos
 	$(PYTHON) -m benchmarks.open_data
 	$(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.open_data
+	$(PYTHON) -m benchmarks.growth; s=$$?; $(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.growth && exit $$s
 
 deploy-check: .venv/.installed ## start the kit of deploy/ on this machine, in a folder of its own, and try it
 	$(PYTHON) deploy/check_kit.py

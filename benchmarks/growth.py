@@ -1,9 +1,8 @@
-"""``python -m benchmarks.growth``: over a hundred times the sample a public page may take twice as long.
+"""``python -m benchmarks.growth``: over a hundred times the sample a page may take twice as long as over the sample.
 
 Two databases, equal but for what ``manage.py grow`` added, each behind a process of its own. The pages are found by
 following links, one of each kind, as everybody and as the people of the desks; both sides are asked in turn, through
-the whole stack of middleware. Pages of the desks are named without a budget: many list all there is.
-A database that DATABASE_URL names is kept for the next time.
+the whole stack of middleware. A database that DATABASE_URL names is kept for the next time.
 """
 
 import json
@@ -62,7 +61,7 @@ def main():
     for person in PEOPLE:
         paths = few.ask(person=person, find="/" if person == "everybody" else "/admin/")
         rows = [measure(few, many, person, path) for path in paths + SEARCHES * (person == "everybody")]
-        slow += sum(ratio > BUDGET for ratio, *_rest in rows if person == "everybody")
+        slow += sum(ratio > BUDGET for ratio, *_rest in rows)
         sys.stdout.write(f"{connection.vendor}, {person}: {len(rows)} pages\n")
         for ratio, small, large, asked, path in sorted(rows, reverse=True):
             if ratio > TOLD:
@@ -71,7 +70,7 @@ def main():
     for side in (few, many):
         side.process.stdin.close()
     if slow:
-        sys.exit(f"{slow} public pages take more than {BUDGET} times as long.")
+        sys.exit(f"{slow} pages take more than {BUDGET} times as long.")
 
 
 def prepare():
