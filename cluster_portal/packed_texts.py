@@ -59,8 +59,9 @@ class PackedTexts(Mapping[Key, str]):
 
 
 def pack_texts() -> None:
-    """Ours are the first of Django's catalogues. Neither it nor Python has a public way to what they keep of them."""
+    """Ours are the first of Django's catalogues."""
     persian: Any = translation(settings.LANGUAGE_CODE)
-    catalogues = persian._catalog._catalogs  # noqa: SLF001  (as above)
+    catalogues = persian._catalog._catalogs  # noqa: SLF001  (Django has no public way to its catalogues)
     catalogues[0] = PackedTexts(catalogues[0])
-    gettext._translations.clear()  # type: ignore[attr-defined]  # noqa: SLF001  (as above)
+    # Python keeps each catalogue that it has read, and has no public way to let go of one.
+    gettext._translations.clear()  # type: ignore[attr-defined]  # noqa: SLF001  (private, so not in the stubs)

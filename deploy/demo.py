@@ -21,6 +21,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))  # this file is called by its path
 
+from cluster_portal.call_stack import call_with_room  # noqa: E402  (found by the line above)
 from filing.places import IS_INSTALLED, data_folder, settings_path  # noqa: E402  (found by the line above)
 
 FOLDER, ENV_FILE = data_folder(), settings_path()
@@ -165,8 +166,6 @@ def serve():
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_portal.settings")
     import django  # noqa: PLC0415  (only this step needs Django)
     from gunicorn.app.wsgiapp import run  # noqa: PLC0415  (only this step needs gunicorn)
-
-    from cluster_portal.call_stack import call_with_room  # noqa: PLC0415  (only this step needs it)
 
     django.setup()
     preparing = multiprocessing.get_context("fork").Process(target=call_with_room, args=[prepare])

@@ -28,12 +28,11 @@ from django.db.models import (
     When,
 )
 from django.db.models.expressions import RawSQL
-from django.db.models.functions import Cast, StrIndex
-from django.db.models.lookups import GreaterThan
+from django.db.models.functions import Cast
 
 from members.directory.searching import Asked, Found, is_short
 from persian.jalali import today
-from persian.trigrams import looked_up
+from persian.trigrams import looked_up, stands
 from search.firms import RANKS, count_firms, firm_words, firms_with_some, search_firms
 from search.indexing import digest_of
 from search.models import Kind, SearchEntry
@@ -114,11 +113,6 @@ def read(answer, kind, page):
 def least(words):
     """How many of the words a row holds at least where none holds all."""
     return (len(words) + 1) // 2
-
-
-def stands(text, column):
-    """The same as ``contains``, in a fifth of the time; only ``contains`` is answered by an index of PostgreSQL."""
-    return GreaterThan(StrIndex(F(column), Value(text)), 0)
 
 
 def part_in(word, column):

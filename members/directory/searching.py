@@ -11,14 +11,13 @@ from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
 from operator import itemgetter
 
-from django.db.models import Q, TextField, Value
-from django.db.models.functions import Cast, StrIndex
-from django.db.models.lookups import GreaterThan
+from django.db.models import Q, TextField
+from django.db.models.functions import Cast
 
 from members.models import DirectoryCell, DirectoryEntry
 from members.services.counts import EVERYTHING
 from persian.text import sort_key
-from persian.trigrams import looked_up
+from persian.trigrams import looked_up, stands
 
 CAP = 1000
 PER_PAGE = 20
@@ -215,7 +214,7 @@ def holding(words, column):
     entries, unsure = looked_up(DirectoryEntry.objects.all(), words, column)
     for word in unsure:
         if not is_short(word):  # says the same sooner, and PostgreSQL takes its index for common words too
-            entries = entries.filter(GreaterThan(StrIndex(column, Value(word)), 0))
+            entries = entries.filter(stands(word, column))
         entries = entries.filter(word_in(word, column))
     return entries
 

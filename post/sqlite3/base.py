@@ -13,6 +13,7 @@ class Cursor(base.SQLiteCursorWrapper):
         """Django looks behind each letter of a statement for a doubled percent sign; few have one."""
         if param_names is None and "%%" not in query:
             return query.replace("%s", "?")
+        # Django has this method; django-stubs 5.2.9 leaves it out.
         return super().convert_query(query, param_names=param_names)  # type: ignore[misc]  # not in the stubs
 
 

@@ -98,7 +98,7 @@ def unpack(packed, folder):
     """An archive of our own. The Python of Debian 12 knows no filters, and newer ones warn without one."""
     with tarfile.open(packed) as archive:
         archive.extraction_filter = getattr(tarfile, "data_filter", None)
-        archive.extractall(folder)  # noqa: S202  (its filter stands above)
+        archive.extractall(folder)  # noqa: S202  (our own archive; Debian 12's Python takes no filter here)
 
 
 def upgrade():
