@@ -5,7 +5,7 @@ longer than all that most pages ask.
 from pathlib import Path
 from typing import Any
 
-from django.db.backends.sqlite3 import base
+from django.db.backends.sqlite3 import base, operations
 
 
 class Cursor(base.SQLiteCursorWrapper):
@@ -17,9 +17,14 @@ class Cursor(base.SQLiteCursorWrapper):
         return super().convert_query(query, param_names=param_names)  # type: ignore[misc]  # not in the stubs
 
 
+class Operations(operations.DatabaseOperations):
+    compiler_module = "post.sqlite3.compiler"
+
+
 class DatabaseWrapper(base.DatabaseWrapper):
     """Notices at the next request that another file lies in the place of the one that is open."""
 
+    ops_class = Operations
     opened: tuple[int, int] | None = None
 
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
