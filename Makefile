@@ -29,12 +29,17 @@ run: .venv/.installed ## open the portal with its sample year at http://localhos
 test: .venv/.installed-dev ## everything: lint, proofs, the suite on SQLite and in a browser, its SQL on PostgreSQL
 	@deploy/chromium.sh >/dev/null && deploy/nginx.sh >/dev/null
 	@mkdir -p .run && date +%s >.run/began
-	@$(MAKE) --no-print-directory --jobs=2 lint proofs
+	@$(MAKE) --no-print-directory --jobs=2 lint proofs .run/tests
 	@echo "== The suite on SQLite, browser tests among it"
 	CHROMIUM=$$(deploy/chromium.sh) $(ON_SQLITE) $(PYTEST) -n $(WORKERS) --part sqlite
 	@echo "== Every statement, race and trigger on PostgreSQL"
 	$(PYTHON) deploy/with_postgres.py $(PYTEST) -n $(WAITING_WORKERS) --part postgresql
 	@s=$$(( $$(date +%s) - $$(cat .run/began) )); echo "== All is well after $$((s / 60)) minutes and $$((s % 60)) seconds"
+
+# The first time, on the core that the check of types leaves free: else each process compiles all tests, and all but one
+# wait for the migrated database. What fails here fails in the suite too, which says why.
+.run/tests: | .venv/.installed-dev
+	@$(ON_SQLITE) $(PYTEST) -k test_first_rows >/dev/null || true
 
 old-browsers: .venv/.installed-dev ## look at ten pages with Chrome 90 and with Firefox ESR; installs both
 	@deploy/old_browsers.sh

@@ -27,6 +27,7 @@ LEASE = dt.timedelta(seconds=45)
 WAITING, RUNNING, DONE, FAILED = "waiting", "running", "done", "failed"
 OPEN = (WAITING, RUNNING)
 CLAIMS = 20  # of its own last claims a worker knows so many; two threads write them
+LOOK_AGAIN = 2  # seconds after which the page of a job that runs opens anew
 BEAT = 10  # seconds between two renewals
 JOB, DIED = gettext_noop("ordered work"), gettext_noop("The worker ended while it did this.")
 MOST_DEATHS = 3  # of workers that had the same job
@@ -122,7 +123,7 @@ def run_oldest(jobs, work, *, problem=problem, fail=None, **reset):
 def page_of(response, job):
     """The page that shows the job looks again by itself while it runs, also without script."""
     if job and job.is_running:
-        response.headers["Refresh"] = "2"
+        response.headers["Refresh"] = str(LOOK_AGAIN)
     return response
 
 

@@ -2,8 +2,11 @@
 
 import re
 
+import pytest
+
 from members.models import Firm
 from members.services.imports import run_waiting
+from post import leases
 from tests.filing.sheets import text
 from tests.members import build_firms
 from tests.members.build_sheets import HEADS, firm_row, xlsx
@@ -12,15 +15,19 @@ DIGITS = str.maketrans("۰۱۲۳۴۵۶۷۸۹", "0123456789")
 
 
 def send(page, content, name="firms.xlsx"):
-    """Choose the file, send it, and wait until the worker has checked it: the page finds out by itself."""
+    """Choose the file, send it, and look again once the worker has checked it."""
     page.set_input_files("input[type=file]", {"name": name, "mimeType": "application/octet-stream", "buffer": content})
     press(page, "button.primary")
 
 
 def press(page, button):
-    page.locator(button).click()
-    page.wait_for_selector("progress")
+    """The page would look again by itself, but only after seconds."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(leases, "LOOK_AGAIN", 3600)
+        page.locator(button).click()
+        page.wait_for_selector("progress")
     run_waiting()
+    page.reload()
     page.wait_for_selector("#content-main:not(:has(progress))")
 
 
@@ -53,7 +60,7 @@ def test_two_hundred_firms_come_in_once_their_three_bad_rows_are_mended(
     page.locator("[name=act][value=write]").click()
     page.wait_for_selector("progress")
     run_waiting()
-    page.wait_for_selector("#content-main[data-state=done]")
+    page.wait_for_selector("#content-main[data-state=done]")  # the page finds out by itself
 
     assert Firm.objects.filter(state="applied").count() == 200
     page.goto("/admin/members/importjob/add/")
