@@ -21,6 +21,8 @@ _as_they_come: dict[tuple[type, type], bool] = {}
 
 
 class SQLCompiler(Djangos):
+    select: Any
+
     def get_default_columns(
         self, select_mask: Any, start_alias: str | None = None, opts: Any = None, from_parent: Any = None
     ) -> list[Col]:
