@@ -1,8 +1,8 @@
 """What the figures of whole years rest on, kept by each process under the newest ids of the tables it comes from.
 
 Entries, verifications, baselines, revocations and corrections are append-only: while their newest ids stay, so does
-every figure. After a change only the activities that it speaks of are read anew. Of each stay the entries that count at
-the end of a month, when its plan stopped, or now: a dozen, however many were written. Another day is read as ever.
+every figure. A new entry is read alone, after a verdict its activity anew. Of each activity stay the entries that count
+at the end of a month, when its plan stopped, or now: a dozen, however many were written. Another day is read as ever.
 
 What a transaction reads may still be taken back, so none of it is kept. A process that begins rebuilds everything.
 """
@@ -49,13 +49,22 @@ class Line(NamedTuple):
 
     entries: list[EntryFacts]
     later: dict[dt.date, LaterKnown]
+    newest: int  # the highest id among all its entries
+
+
+NO_LINE = Line([], {}, 0)
 
 
 @dataclass
 class KeptPlan:
     stopped_on: dt.date | None
     lines: dict[int, Line] = field(default_factory=dict)  # by activity
-    changed: set[int] = field(default_factory=set)  # activities that have to be read anew
+    changed: dict[int, int] = field(default_factory=dict)  # by activity the first entry that has to be read; 0 for all
+
+    def note(self, activity: int, first: int) -> None:
+        """An entry that comes behind all that are known is added to them."""
+        first = first if first > self.lines.get(activity, NO_LINE).newest else 0
+        self.changed[activity] = min(first, self.changed.get(activity, first))
 
 
 class KeptFacts:
@@ -83,12 +92,17 @@ class KeptFacts:
         if mark == self.mark:
             return
         before = self.mark or mark
-        seen = {model: rows_since(model, before[model][0] or 0) for model in SEEN}
+        seen = {
+            model: rows if mark[model] == self.mark.get(model) else rows_since(model, before[model][0] or 0, rows)
+            for model, rows in self.seen.items()
+        }
         if self.mark and all(goes_on(self.seen[model], seen[model], before[model][0] or 0) for model in SEEN):
             for model, rows in seen.items():
-                for plan, activity, _moment in (row for pk, row in rows.items() if pk not in self.seen[model]):
+                for pk in rows.keys() - self.seen[model].keys():
+                    plan, activity, _moment = rows[pk]
                     if plan in self.plans:
-                        self.plans[plan].changed.add(activity)
+                        is_newest = model is ProgressEntry and pk > (before[model][0] or 0)  # else it was overtaken
+                        self.plans[plan].note(activity, pk if is_newest else 0)
         else:
             self.plans = {}
         self.mark, self.seen, self.baselines, self.facts = mark, seen, {}, {}
@@ -120,12 +134,19 @@ class KeptFacts:
                 if plan in found:
                     found[plan].lines[activity] = line_of(entries, ends, found[plan].stopped_on)
             self.plans |= found
-        changed = {pk for plan in plans for pk in self.plans[plan.pk].changed}
-        if changed:
-            for plan, activity, entries in entries_by_activity({"activity__in": changed}):
-                self.plans[plan].lines[activity] = line_of(entries, ends, self.plans[plan].stopped_on)
-            for plan in plans:
-                self.plans[plan.pk].changed.clear()
+        self.read_changed([self.plans[plan.pk] for plan in plans], ends)
+
+    def read_changed(self, plans: list[KeptPlan], ends: Days) -> None:
+        changed = {activity: first for plan in plans for activity, first in plan.changed.items()}
+        if not changed:
+            return
+        first = min(changed.values())
+        for plan, activity, entries in entries_by_activity({"activity__in": list(changed), "pk__gte": first}):
+            kept = self.plans[plan]
+            known = kept.lines.get(activity, NO_LINE) if first else NO_LINE
+            kept.lines[activity] = line_of(entries, ends, kept.stopped_on, known)
+        for kept in plans:
+            kept.changed.clear()
 
     def has(self, plan: Any) -> bool:
         return plan.pk in self.plans and self.plans[plan.pk].stopped_on == plan.stopped_on
@@ -154,10 +175,18 @@ def read_mark() -> dict[type, Any]:
     return {model: found[place * 3 : place * 3 + 3] for place, model in enumerate(MARKED)}
 
 
-def rows_since(model: Any, newest: int) -> dict[int, tuple[Any, ...]]:
-    """What was written since that id was the newest, and the window before it. One query."""
+def rows_since(model: Any, newest: int, seen: dict[int, Any]) -> dict[int, tuple[Any, ...]]:
+    """What was written since that id was the newest, and the window before it.
+
+    While the window holds as many rows as were seen in it, only its newest is read again. Two queries.
+    """
     rows = model.objects.filter(pk__gt=newest - WINDOW).order_by()
-    return {pk: tuple(row) for pk, *row in rows.values_list("pk", *SEEN[model])}
+    known = {pk: row for pk, row in seen.items() if newest - WINDOW < pk < newest}
+    if rows.filter(pk__lt=newest).count() == len(known):
+        rows = model.objects.filter(pk__gte=newest).order_by()
+    else:
+        known = {}
+    return known | {pk: tuple(row) for pk, *row in rows.values_list("pk", *SEEN[model])}
 
 
 def goes_on(before: dict[int, Any], now: dict[int, Any], newest: int) -> bool:
@@ -165,11 +194,11 @@ def goes_on(before: dict[int, Any], now: dict[int, Any], newest: int) -> bool:
     return all(now.get(pk) == row for pk, row in before.items() if pk > newest - WINDOW)
 
 
-def line_of(entries: list[EntryFacts], ends: Days, stopped_on: dt.date | None) -> Line:
-    """``ends``: the last days of the months."""
-    entries = sorted(
-        (entry for entry in entries if entry.verdict != RETURNED), key=lambda entry: (entry.as_of, entry.id)
-    )
+def line_of(entries: list[EntryFacts], ends: Days, stopped_on: dt.date | None, known: Line = NO_LINE) -> Line:
+    """``ends``: the last days of the months; ``known``: the line of the entries before these."""
+    newest = max(known.newest, *(entry.id for entry in entries))
+    new = [entry for entry in entries if entry.id > known.newest and entry.verdict != RETURNED]
+    entries = sorted([*known.entries, *new], key=lambda entry: (entry.as_of, entry.id))
     kept = {}
     for rows in (entries, [entry for entry in entries if entry.verdict == VERIFIED]):
         days = [entry.as_of for entry in rows]
@@ -177,7 +206,7 @@ def line_of(entries: list[EntryFacts], ends: Days, stopped_on: dt.date | None) -
             place = bisect_right(days, day)
             if place:
                 kept[rows[place - 1].id] = rows[place - 1]
-    return Line(list(kept.values()), later_by_day(entries, ends))
+    return Line(list(kept.values()), summed([known.later, later_by_day(new, ends)]), newest)
 
 
 def later_by_day(entries: list[EntryFacts], ends: Days) -> dict[dt.date, LaterKnown]:

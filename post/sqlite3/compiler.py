@@ -65,7 +65,7 @@ def columns_of(table: Any, alias: str) -> tuple[Col, ...]:
 
 def is_read_as_it_comes(column: Any, connection: Any) -> bool:
     """Whether no value of it is converted, which rests on the kinds of its fields alone."""
-    if type(column) is not Col:
+    if type(column) is not Col or getattr(column.target, "generated", False):  # these may be of any kind
         return False
     kinds = type(column.target), type(column.output_field)
     if kinds not in _as_they_come:

@@ -105,7 +105,8 @@ def test_after_any_change_the_kept_figures_are_those_of_reading_everything(kept,
     days = [*(day for day in jalali.month_ends(1403) if day < NOW.date()), NOW.date()]
 
     for _step in range(STEPS):
-        dice.choice(list(happenings(dice, people)))()
+        for _change in range(dice.choice([1, 1, 3])):
+            dice.choice(list(happenings(dice, people)))()
         day = dice.choice(days)
         assert told(year, day) == read_anew(year, day), day
 
@@ -129,8 +130,40 @@ def test_after_a_report_only_its_activity_is_read(kept, year, reads):
     build.verification(ProgressEntry.objects.latest("pk"), percent=Decimal(70))
     found = figures.year_progress(year, user=AnonymousUser())
 
-    assert reads == [{"activity__in": {work.pk}}]
+    assert reads == [{"activity__in": [work.pk], "pk__gte": 0}]
     assert found.figures == figures.year_progress(year, user=AnonymousUser(), day=NOW.date()).figures
+
+
+def test_a_report_without_a_verdict_is_read_alone(kept, year, reads):
+    figures.year_progress(year, user=AnonymousUser())
+    reads.clear()
+    work = ProgressEntry.objects.latest("pk").activity
+    entry = build.entry(work, as_of=dt.date(2024, 4, 1))
+
+    assert told(year, NOW.date()) == read_anew(year, NOW.date())
+    assert reads == [{"activity__in": [work.pk], "pk__gte": entry.pk}]
+
+
+def test_a_report_that_was_overtaken_on_its_own_activity_is_noticed(kept, year):
+    work, by = Activity.objects.first(), build.user()
+    first = ProgressEntry.objects.latest("pk").pk + 5
+    build.entry(work, Decimal(10), dt.date(2024, 12, 1), by, pk=first + 1)
+    told(year, NOW.date())
+    build.entry(work, Decimal(95), NOW.date(), by, pk=first)
+
+    assert told(year, NOW.date()) == read_anew(year, NOW.date())
+
+
+def test_an_overtaken_commit_that_is_longer_than_the_window_is_read_whole(kept, year, monkeypatch):
+    monkeypatch.setattr(facts_kept, "WINDOW", 3)
+    work, by = Activity.objects.first(), build.user()
+    first = ProgressEntry.objects.latest("pk").pk + 1
+    build.entry(Activity.objects.last(), Decimal(10), NOW.date(), by, pk=first + 5)
+    told(year, NOW.date())
+    build.entry(work, Decimal(95), NOW.date(), by, pk=first)
+    build.entry(work, Decimal(20), dt.date(2024, 12, 1), by, pk=first + 4)
+
+    assert told(year, NOW.date()) == read_anew(year, NOW.date())
 
 
 def test_a_plan_that_stops_keeps_what_was_reported_up_to_that_day(kept, year):

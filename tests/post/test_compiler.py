@@ -49,3 +49,8 @@ def test_questions_about_every_table_are_those_of_django():
 
 def test_it_is_the_one_that_writes():
     assert connection.ops.compiler("SQLCompiler") is compiler.SQLCompiler
+
+
+def test_the_file_is_read_through_a_map(db):
+    with connection.cursor() as cursor:
+        assert cursor.execute("PRAGMA mmap_size").fetchone() == (2**30,)
