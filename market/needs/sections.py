@@ -15,7 +15,8 @@ def of_section(needs: QuerySet[Need], section: Section | None, rows: dict[int, C
     if section is None:
         return needs
     asked = Need.capabilities.through.objects.filter(capability_id__in=in_section(section.pk, rows)).values("need_id")
-    return needs.filter(Q(pk__in=section.needs.values("pk")) | Q(sections=None, pk__in=asked))
+    placed = Exists(Need.sections.through.objects.filter(need=OuterRef("pk")))  # a join would give one row each
+    return needs.filter(Q(pk__in=section.needs.values("pk")) | Q(~placed, pk__in=asked))
 
 
 def sections_of(need: Need, rows: dict[int, Capability], asked: Iterable[Capability]) -> Sequence[Section]:

@@ -68,6 +68,20 @@ def test_a_section_shows_what_belongs_to_it_and_leads_to_the_whole_lists(client,
         assert "بیگانه" not in whole, url
 
 
+def test_what_stands_in_two_sections_counts_once_in_each(client):
+    build.cluster()
+    both = [build_firms.section(1, "نرم‌افزار"), build_firms.section(2, "سخت‌افزار")]
+    course, need = build_trainings.course(), build_needs.need()
+    course.sections.add(*both)
+    need.sections.add(*both)
+
+    figures = {fact["url"]: fact["figure"] for fact in client.get(PAGE).context["facts"]}
+
+    assert (figures["/trainings/?section=1"], figures["/market/needs/?section=1"]) == ("۱", "۱")
+    assert client.get("/trainings/?section=1").context["courses"] == [course]
+    assert list(client.get("/market/needs/?section=1").context["page"]) == [need]
+
+
 def test_an_empty_section_says_what_will_stand_there_and_one_that_is_not_there_is_not_found(client, world):
     build_firms.section(3, "محتوا")
 

@@ -4,7 +4,7 @@ Those that were put there; of a course that was put nowhere, what one can do aft
 find it and no fact about it: the course's own page names only sections that somebody chose.
 """
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from council.models import Section
 from members.capability_tree import in_section
@@ -16,4 +16,5 @@ def of_section(courses: QuerySet[Course], section: Section, rows: dict[int, Capa
     """``rows``: all capabilities, by number. No query by itself."""
     able = in_section(section.pk, rows)
     taught = Course.capabilities.through.objects.filter(capability_id__in=able).values("course_id")
-    return courses.filter(Q(pk__in=section.courses.values("pk")) | Q(sections=None, pk__in=taught))
+    placed = Exists(Course.sections.through.objects.filter(course=OuterRef("pk")))  # a join would give one row each
+    return courses.filter(Q(pk__in=section.courses.values("pk")) | Q(~placed, pk__in=taught))
