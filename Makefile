@@ -3,6 +3,7 @@ SHELL := /bin/sh
 .DEFAULT_GOAL := help
 .SUFFIXES:
 .PHONY: help run test old-browsers check coverage lint proofs messages lock audit bench deploy-check
+.PHONY: on-sqlite marked-on-postgresql on-postgresql
 
 # Compiled modules are kept, whatever the environment says: without them each of the many processes compiles all anew.
 export PYTHONDONTWRITEBYTECODE :=
@@ -10,8 +11,6 @@ export PYTHONDONTWRITEBYTECODE :=
 PYTHON := .venv/bin/python
 PYTEST := $(PYTHON) -m pytest
 WORKERS ?= 2
-# Races wait for servers, and some tests for a time-out: one process more than there are cores works meanwhile.
-WAITING_WORKERS ?= $(shell expr $(WORKERS) + 1)
 # A production-like environment for the deployment check; none of these values is used anywhere else.
 PRODUCTION := ENV_FILE=/dev/null DEBUG=0 DEMO=0 TESTING=0 ALLOWED_HOSTS=portal.example SITE_URL=https://portal.example \
 	EMAIL_URL=smtp+tls://portal:password@mail.example:587 DATABASE_URL=sqlite:///:memory: \
@@ -29,17 +28,26 @@ run: .venv/.installed ## open the portal with its sample year at http://localhos
 test: .venv/.installed-dev ## everything: lint, proofs, the suite on SQLite and in a browser, its SQL on PostgreSQL
 	@deploy/chromium.sh >/dev/null && deploy/nginx.sh >/dev/null
 	@mkdir -p .run && date +%s >.run/began
-	@$(MAKE) --no-print-directory --jobs=2 lint proofs .run/tests
-	@echo "== The suite on SQLite, browser tests among it"
-	CHROMIUM=$$(deploy/chromium.sh) $(ON_SQLITE) $(PYTEST) -n $(WORKERS) --part sqlite
-	@echo "== Every statement, race and trigger on PostgreSQL"
-	$(PYTHON) deploy/with_postgres.py $(PYTEST) -n $(WAITING_WORKERS) --part postgresql
+	@$(MAKE) --no-print-directory --jobs=3 lint proofs .run/tests
+	@$(PYTHON) deploy/with_postgres.py $(MAKE) --no-print-directory --jobs=2 on-postgresql
 	@s=$$(( $$(date +%s) - $$(cat .run/began) )); echo "== All is well after $$((s / 60)) minutes and $$((s % 60)) seconds"
 
-# The first time, on the core that the check of types leaves free: else each process compiles all tests, and all but one
-# wait for the migrated database. What fails here fails in the suite too, which says why.
+# The first time the tests are compiled once, not by each process. What fails here fails in the suite, which says why.
 .run/tests: | .venv/.installed-dev
-	@$(ON_SQLITE) $(PYTEST) -k test_first_rows >/dev/null || true
+	@$(ON_SQLITE) $(PYTEST) --collect-only >/dev/null; mkdir -p $@
+
+on-sqlite:
+	@echo "== The suite on SQLite, browser tests among it"
+	CHROMIUM=$$(deploy/chromium.sh) $(ON_SQLITE) $(PYTEST) -n $(WORKERS) --part sqlite
+
+# Browsers and races both wait much, so they run side by side. This one speaks when the other is done, or if it fails.
+marked-on-postgresql:
+	@$(PYTEST) --part marked >.run/marked.log 2>&1 || { cat .run/marked.log; exit 1; }
+
+on-postgresql: on-sqlite marked-on-postgresql
+	@echo "== Meanwhile: every race and trigger on PostgreSQL" && cat .run/marked.log
+	@echo "== Every other statement on PostgreSQL"
+	$(PYTEST) -n $(WORKERS) --part postgresql
 
 old-browsers: .venv/.installed-dev ## look at ten pages with Chrome 90 and with Firefox ESR; installs both
 	@deploy/old_browsers.sh

@@ -49,7 +49,8 @@ _shared_people = {}  # of the file whose tests run, by role
 # What the Makefile runs, and the rules by which tests belong to it.
 PARTS = {
     "sqlite": [statements.rule_for_sqlite],  # all but races that SQLite's single writer decides; takes notes
-    "postgresql": [statements.rule_for_postgresql],  # what those notes leave to it
+    "marked": [statements.rule_for_marked],  # what belongs on PostgreSQL whatever those notes say
+    "postgresql": [statements.rule_for_postgresql],  # what those notes leave to it besides
     "changed": [costs.rule_for_quick, changes.rule_for_changed],  # while working
 }
 
@@ -65,6 +66,8 @@ def is_whole(config):
 
 
 def pytest_configure(config):
+    if config.getoption("--part") in {"marked", "postgresql"} and connection.vendor != "postgresql":
+        raise pytest.UsageError("This part is for PostgreSQL: call it through deploy/with_postgres.py.")
     is_noting = config.getoption("--part") == "sqlite" and is_whole(config)
     config.pluginmanager.register(costs)
     if is_noting:
@@ -84,8 +87,6 @@ def pytest_ignore_collect(collection_path, config):
 def pytest_collection_modifyitems(config, items):
     """Leave out what this run does not ask for, and begin with the files that take longest."""
     part = config.getoption("--part")
-    if part == "sqlite" and is_whole(config):
-        statements.note_files(items)
     rules = [rule() for rule in PARTS.get(part, [])]
     other = "sqlite" if connection.vendor == "postgresql" else "postgresql"
     rules.append(lambda item: item.get_closest_marker(other) is None)

@@ -27,7 +27,7 @@ from tests.changes import LEVEL
 from tests.costs import file_of
 from tests.kept_databases import KEPT, ROOT
 
-CHOSEN, ALWAYS_THERE = KEPT / "postgresql.txt", KEPT / "postgresql-by-marks.txt"
+CHOSEN = KEPT / "postgresql.txt"
 ALWAYS = {"postgresql", "race", "engines"}  # marks
 NAME = r'"\w+"(?:\."\w+")?'
 COLUMN = rf'{NAME}(?: AS "\w+")?'
@@ -160,20 +160,12 @@ def pytest_runtest_makereport(item, call):
     return report
 
 
-def note_files(items):
-    """Remember in which files something belongs on PostgreSQL by its marks: the others need not be read there."""
-    files = {file_of(item.nodeid) for item in items if marks_of(item) & ALWAYS}
-    KEPT.mkdir(parents=True, exist_ok=True)
-    ALWAYS_THERE.write_text("\n".join(sorted(files)))
-
-
 def is_needless(path):
-    """Whether PostgreSQL needs no test of this file. What is newer than the notes is read."""
-    if not (path.name.startswith("test_") and path.suffix == ".py" and CHOSEN.exists() and ALWAYS_THERE.exists()):
+    """Whether no test of this file was chosen for PostgreSQL. What is newer than the notes is read."""
+    if not (path.name.startswith("test_") and path.suffix == ".py" and CHOSEN.exists()):
         return False
-    needed = {*map(file_of, chosen()), *ALWAYS_THERE.read_text().splitlines()}
-    is_known = path.stat().st_mtime < ALWAYS_THERE.stat().st_mtime
-    return is_known and path.relative_to(ROOT).as_posix() not in needed
+    is_known = path.stat().st_mtime < CHOSEN.stat().st_mtime
+    return is_known and path.relative_to(ROOT).as_posix() not in set(map(file_of, chosen()))
 
 
 def marks_of(item):
@@ -185,12 +177,14 @@ def rule_for_sqlite():
     return lambda item: "race" not in marks_of(item) or "engines" in marks_of(item)
 
 
+def rule_for_marked():
+    """What belongs on PostgreSQL by its marks; it needs no notes, so it runs while they are taken."""
+    return lambda item: "browser" not in marks_of(item) and bool(marks_of(item) & ALWAYS)
+
+
 def rule_for_postgresql():
-    """What was chosen, and what belongs there by its marks; when nothing was noted, everything but browsers."""
-    return lambda item: (
-        "browser" not in marks_of(item)
-        and (not CHOSEN.exists() or item.nodeid in chosen() or bool(marks_of(item) & ALWAYS))
-    )
+    """Of the others what was chosen; when nothing was noted, everything but browsers."""
+    return lambda item: not marks_of(item) & {"browser", *ALWAYS} and (not CHOSEN.exists() or item.nodeid in chosen())
 
 
 @cache
@@ -205,7 +199,7 @@ def chosen():
 
 def parts_to_run(item):
     """The names of the parts that this run needs of a test; None for all of it."""
-    if item.config.getoption("--part") != "postgresql" or marks_of(item) & ALWAYS or not CHOSEN.exists():
+    if item.config.getoption("--part") != "postgresql" or not CHOSEN.exists():
         return None
     return chosen()[item.nodeid]
 
@@ -215,13 +209,13 @@ def choose(statements, seconds, *, shared=MappingProxyType({}), always=frozenset
     most new shapes for its time. The first of a file pays for what its tests share (``shared``: seconds by file).
     """
     missing = set().union(*statements.values()) - set().union(*(statements[test] for test in always))
-    wanted, files, open_files = frozenset(missing), defaultdict(list), {file_of(test) for test in always}
+    wanted, files = frozenset(missing), defaultdict(list)
     only_in = {}
     for test in statements:
         files[file_of(test)].append(test)
         for number in statements[test] & missing:
             only_in[number] = file_of(test) if only_in.get(number, file_of(test)) == file_of(test) else None
-    open_files |= set(only_in.values())  # needed however the others are chosen
+    open_files = set(only_in.values())  # needed however the others are chosen
 
     def worth(test):
         first = 0 if file_of(test) in open_files else shared.get(file_of(test), 0)

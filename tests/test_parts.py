@@ -11,6 +11,7 @@ from django.db.models.sql.compiler import SQLCompiler
 from accounts import roles, waiting
 from tests import build, costs, statements
 from tests.changes import folders_to_test
+from tests.conftest import PARTS
 from tests.statements import choose, chosen, met, note, noting_locks, part, parts_to_run, shape
 
 SELECT = 'SELECT "a"."x", "a"."y" FROM "a" WHERE "a"."x" IN (%s, %s) LIMIT 21'
@@ -86,18 +87,35 @@ def test_a_part_of_a_test_is_chosen_without_the_rest_of_it(db, monkeypatch, tmp_
 
 def test_postgresql_reads_only_the_files_that_it_needs(monkeypatch, tmp_path):
     monkeypatch.setattr(statements, "CHOSEN", tmp_path / "chosen")
-    monkeypatch.setattr(statements, "ALWAYS_THERE", tmp_path / "always")
     monkeypatch.setattr(statements, "ROOT", tmp_path)
-    for name in ("test_chosen.py", "test_race.py", "test_other.py", "conftest.py", "test_newer.py"):
+    for name in ("test_chosen.py", "test_other.py", "conftest.py", "test_newer.py"):
         (tmp_path / name).touch()
         os.utime(tmp_path / name, (2**33, 2**33) if "newer" in name else (0, 0))
     assert not any(map(statements.is_needless, tmp_path.iterdir()))  # nothing was noted
 
     statements.CHOSEN.write_text("test_chosen.py::test_a\tpart")
-    statements.ALWAYS_THERE.write_text("test_race.py")
     chosen.cache_clear()
     assert [path.name for path in tmp_path.iterdir() if statements.is_needless(path)] == ["test_other.py"]
     chosen.cache_clear()
+
+
+@pytest.mark.parametrize(
+    ("name", "marks", "parts"),
+    [
+        ("chosen", [], ["postgresql", "sqlite"]),
+        ("other", [], ["sqlite"]),
+        ("other", ["race"], ["marked"]),
+        ("other", ["race", "engines"], ["marked", "sqlite"]),
+        ("chosen", ["engines"], ["marked", "sqlite"]),
+        ("other", ["browser", "engines"], ["sqlite"]),
+    ],
+)
+def test_each_test_runs_once_on_each_engine_that_needs_it(monkeypatch, tmp_path, name, marks, parts):
+    monkeypatch.setattr(statements, "CHOSEN", tmp_path)
+    monkeypatch.setattr(statements, "chosen", lambda: {"chosen": None})
+    test = SimpleNamespace(nodeid=name, iter_markers=lambda: [SimpleNamespace(name=mark) for mark in marks])
+
+    assert [part for part in ("marked", "postgresql", "sqlite") if all(rule()(test) for rule in PARTS[part])] == parts
 
 
 @pytest.mark.sqlite  # the notes are taken there

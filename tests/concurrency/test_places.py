@@ -30,7 +30,7 @@ from trainings.importing.columns import HEADS
 from trainings.importing.people import importer_of
 from trainings.models import Course, Enrolment, EnrolmentRequest, Learner
 
-pytestmark = [pytest.mark.race, pytest.mark.engines, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 logger = logging.getLogger(__name__)
 State = Enrolment.State
 OVERSOLD = next(row for row in Course._meta.constraints if row.name == "course_never_oversold")
@@ -143,6 +143,7 @@ def all_doors(portal, desk, course):
     return mixed([*one_by_one(portal, desk, course), through_a_file(portal, desk, course, 50)])
 
 
+@pytest.mark.engines
 def test_of_two_hundred_through_all_doors_at_once_fifty_have_a_place_and_the_others_wait(portal, desk):
     build.cluster()
     course = make.course(seats=50)
@@ -174,6 +175,7 @@ def unguarded(transactional_db, groups, tmp_path):
                 editor.add_constraint(Course, OVERSOLD)
 
 
+@pytest.mark.engines
 def test_without_the_guards_the_same_crowd_oversells(unguarded, desk):
     """The negative control. SQLite has one writer at a time: there the guard is the engine's own.
 
@@ -189,6 +191,7 @@ def test_without_the_guards_the_same_crowd_oversells(unguarded, desk):
     assert sold > 50 if connection.vendor == "postgresql" else sold == 50
 
 
+@pytest.mark.engines
 def test_the_guards_are_back_after_the_control():
     course = make.course(seats=1)
 
