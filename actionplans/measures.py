@@ -18,7 +18,8 @@ from persian.jalali import today
 class Measure:
     """``expression(plan, first, last)``: the count as an SQL expression; NULL where there are too few answers to show.
 
-    ``breakdown(plan, first, last)`` gives (head, rows): what the count is made of. Both days are included.
+    ``breakdown(plan, first, last)`` gives (head, rows): what the count is made of. Both days are included;
+    the rows are a list, or give one when they are sliced.
     ``is_general``: it needs no plan and takes any period, so that a criterion of the hand-over can show it too.
     """
 
@@ -57,16 +58,22 @@ def last_day(year, day=None):
     return min(day or today(), today(), year.end)
 
 
-def with_live(indicators, last=None):
-    """Add ``live``: what each indicator's measure counts up to ``last`` in its year; None without a measure."""
+def with_live(indicators, last=None, *, only=None):
+    """Add ``live``: what each indicator's measure counts up to ``last`` in its year; None without a measure.
+
+    ``only``: the keys of the measures that are needed; each costs the database time to plan.
+    """
     first, end = OuterRef("plan__year__start"), OuterRef("plan__year__end")
     until = Least(end, Value(last, output_field=DateField())) if last else end  # nothing counts before it happened
     whens = [
-        When(measure=key, then=measure.expression(OuterRef("plan"), first, until)) for key, measure in _measures.items()
+        When(measure=key, then=measure.expression(OuterRef("plan"), first, until))
+        for key, measure in _measures.items()
+        if only is None or key in only
     ]
     return indicators.annotate(live=Case(*whens, default=None, output_field=DecimalField()))
 
 
-def breakdown_of(indicator, last):
-    """(head, rows) of an indicator's count."""
-    return find(indicator.measure).breakdown(indicator.plan_id, indicator.plan.year.start, last)
+def breakdown_of(indicator, last, most=None):
+    """(head, rows) of an indicator's count; all rows, or the first ``most``."""
+    head, rows = find(indicator.measure).breakdown(indicator.plan_id, indicator.plan.year.start, last)
+    return head, list(rows[:most])

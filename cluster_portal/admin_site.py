@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from django.views.i18n import JavaScriptCatalog
 
 from persian.django_words import OF_THE_SCRIPTS
+from persian.offering import Offering
 
 WEEK_ORDER = [
     "actionplans", "council", "members", "trainings", "market", "ideas", "handover",
@@ -113,6 +114,9 @@ class PortalAdminSite(admin.AdminSite):
             order = ROOM_ORDER.get(app["app_label"], [])
             app["models"].sort(key=lambda model, order=order: place(model["object_name"], order))
         return sorted(apps, key=lambda app: place(app["app_label"], WEEK_ORDER))
+
+    def autocomplete_view(self, request):
+        return Offering.as_view(admin_site=self)(request)
 
     def i18n_javascript(self, request, extra_context=None):
         return ScriptWords.as_view(packages=["django.contrib.admin"])(request)

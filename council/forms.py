@@ -10,6 +10,7 @@ from council.services.tabling import hold_year_of, next_number
 from filing.versions import FIELD, RowChanged, VersionedModelForm
 from persian.amounts import read_whole
 from persian.digits import localised
+from persian.direction import reference
 from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
 
 LARGEST = 32767  # what a small integer holds on every engine
@@ -157,8 +158,8 @@ class DecisionForm(MeetingPartForm):
             )
             self.fields["agenda_item"].label_from_instance = item_label
         if "supersedes" in self.fields:
-            adopted = Decision.objects.adopted().exclude(pk=self.instance.pk)
-            self.fields["supersedes"].queryset = adopted.order_by("-number")
+            self.fields["supersedes"].queryset = newest_adopted(Decision.objects.exclude(pk=self.instance.pk))
+            self.fields["supersedes"].label_from_instance = adopted_label
 
     @property
     def meeting_key(self):
@@ -173,6 +174,20 @@ class DecisionForm(MeetingPartForm):
                 "agenda_item", _("The minutes of this meeting are closed. Choose an item of a later meeting.")
             )
         return cleaned
+
+
+def newest_adopted(decisions):
+    return decisions.adopted().order_by("-adopted_on", "-number")
+
+
+def adopted_label(decision):
+    return f"{reference(decision.number)} · {decision.text[:80]}"
+
+
+def newest_held(items):
+    """Those of meetings that took place, the last meeting first."""
+    held = items.filter(meeting__state__in=Meeting.AFTER).select_related("meeting__year")
+    return held.order_by("-meeting__held_on", "order", "pk")
 
 
 def item_label(item):

@@ -32,14 +32,14 @@ def firms_item(*, decides):
         }
     if ready and decides:
         hint = _("%(count)s checked, ready to be accepted.") % {"count": number(ready)} + f" {hint}"
-    url = f"{reverse('admin:members_review_queue')}#firms"
+    url = f"{reverse('admin:members_review_queue')}#h-firms"
     return WaitingItem(len(waiting), _("Firms to review"), url, hint, kind=Kind.PERSON)
 
 
 def changes_item():
     count = FirmChange.objects.filter(state=FirmChange.State.PENDING).count()
     hint = _("What members ask to change stands here until it is accepted.") if not count else _("Oldest first.")
-    url = f"{reverse('admin:members_review_queue')}#changes"
+    url = f"{reverse('admin:members_review_queue')}#h-changes"
     return WaitingItem(count, _("Changes of firms to review"), url, hint, kind=Kind.PERSON)
 
 
@@ -48,7 +48,7 @@ def profiles_item():
     return WaitingItem(
         firms_to_ring().count(),
         _("Firms to ring about their profile"),
-        f"{reverse('admin:members_review_queue')}#ring",
+        f"{reverse('admin:members_review_queue')}#h-to_ring",
         hint,
     )
 

@@ -4,8 +4,8 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.waiting import Kind, WaitingItem
-from members.models import Firm, FirmReturn, ReturnRound
-from members.notices.returns import is_rung
+from members.models import ReturnRound
+from members.notices.returns import is_rung, late_firms
 from persian.digits import localised
 from persian.jalali import format_day, today
 
@@ -23,8 +23,7 @@ def waiting_items(user):
     words = {"year": localised(newest.year.year), "day": format_day(newest.due_on)}
     if newest.due_on >= today():
         return [WaitingItem(0, title, url, _("Returns of %(year)s are due on %(day)s.") % words)]
-    filed = FirmReturn.objects.filter(year=newest.year_id).values("firm_id")
-    late = Firm.objects.members_in(newest.year).exclude(pk__in=filed).count()
+    late = late_firms(newest).count()
     hint = _("Returns of %(year)s were due on %(day)s.") % words
     if late and is_rung(newest):
         hint = _("Returns of %(year)s were due on %(day)s. No more messages are sent: please ring the firms.") % words

@@ -6,21 +6,21 @@ How days stand in lists: ``persian.formats``.
 from operator import attrgetter
 from typing import Any
 
-from django.apps import apps
 from django.contrib import admin, messages
 from django.contrib.admin.options import IncorrectLookupParameters
 from django.contrib.admin.utils import get_fields_from_path
 from django.contrib.admin.views.main import ChangeList
+from django.core.paginator import Paginator
 from django.db import models
 from django.db.models.functions import Coalesce, NullIf
 from django.urls import path
 from django.utils.html import format_html
-from django.utils.text import capfirst
 from django.utils.timezone import localdate
 from django.utils.translation import get_language, gettext
 from django.utils.translation import gettext_lazy as _
 
 from persian.contacts import mobile_of
+from persian.deleting import consequences_of
 from persian.digits import localised, to_latin
 from persian.direction import contact, left_to_right
 from persian.forms import JalaliDateField, JalaliDateTimeField, LocalTimeField
@@ -57,6 +57,15 @@ class DeclaredList(ChangeList):
         return bool(self.date_hierarchy) and name in {f"{self.date_hierarchy}__gte", f"{self.date_hierarchy}__lt"}
 
 
+class KeysFirst(Paginator):
+    """Finds the keys of a page first, then reads only those rows with all that is joined and counted."""
+
+    def page(self, number):
+        page = super().page(number)
+        page.object_list = self.object_list.filter(pk__in=list(page.object_list.values_list("pk", flat=True)))
+        return page
+
+
 # Columns that are read from left to right, in whatever room, and how each is written.
 OWN_ORDER = {
     "code": left_to_right,
@@ -77,6 +86,7 @@ class ListedAdmin(admin.ModelAdmin):
     own_pages: Any = ()
     never: Any = ()
     fixed: Any = ()
+    paginator = KeysFirst
 
     def get_urls(self):
         view = self.admin_site.admin_view
@@ -109,13 +119,7 @@ class ListedAdmin(admin.ModelAdmin):
         return DeclaredList
 
     def get_deleted_objects(self, objs, request):
-        """What a page says would be deleted too: not the rows that only tie two others, which nobody ever named."""
-        found, counts, missing, protected = super().get_deleted_objects(objs, request)
-        ties = [model._meta for model in apps.get_models(include_auto_created=True) if model._meta.auto_created]
-        unsaid = tuple(f"{capfirst(tie.verbose_name)}: " for tie in ties)
-        plurals = {str(tie.verbose_name_plural) for tie in ties}
-        counts = {name: count for name, count in counts.items() if str(name) not in plurals}
-        return without(found, unsaid), counts, missing, protected
+        return consequences_of(objs, request, self.admin_site)
 
     def get_search_results(self, request, queryset, search_term):
         """Finds what was typed with Arabic letters, with digits of any script, or as a mobile number is dialled."""
@@ -128,12 +132,6 @@ class ListedAdmin(admin.ModelAdmin):
             rows, _may_repeat = super().get_search_results(request, queryset.order_by(), spelling)
             found |= models.Q(pk__in=rows.values("pk"))
         return queryset.filter(found), False
-
-
-def without(found, unsaid):
-    """The nested lists of ``get_deleted_objects`` without texts that begin so."""
-    kept = [without(one, unsaid) if isinstance(one, list) else one for one in found]
-    return [one for one in kept if one != [] and not (isinstance(one, str) and one.startswith(unsaid))]
 
 
 def as_read(model, name):

@@ -8,7 +8,7 @@ A count is never an indicator's value by itself: it would change after it was ve
 to it. Staff record it as a reading, which the supervisor verifies; the yearly page shows today's count beside it.
 """
 
-from django.db.models import Count, DecimalField, F, FloatField, Func, Q, Subquery, Sum, Value
+from django.db.models import Count, DecimalField, Exists, F, FloatField, Func, OuterRef, Q, Subquery, Sum, Value
 from django.db.models.functions import Cast, Round
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -17,10 +17,11 @@ from actionplans.measures import Measure
 from council.models.cluster import in_language
 from members.models import Firm, FirmReturn
 from members.suppression import LEAST_TOTAL
+from persian.counting import how_many
 from persian.jalali import format_day
 from reports import joint_acts
 from trainings.distributions import LEAST
-from trainings.models import Course, CourseFeedback, Enrolment, Vacancy
+from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Vacancy
 
 State = Enrolment.State
 TRAINED = (State.COMPLETED, State.FAILED)  # whoever came at least once
@@ -58,7 +59,8 @@ def people_completed(plan, first, last):
 
 def certificates(plan, first, last):
     """Valid certificates of these courses, also those that were issued after the period."""
-    return number_of(trained(plan, first, last).filter(certificates__revoked_at=None), "certificates")
+    valid = Certificate.objects.valid().filter(enrolment=OuterRef("pk"))  # an enrolment has one at most
+    return how_many(trained(plan, first, last).filter(Exists(valid)))
 
 
 def firms_reached(plan, first, last):
@@ -82,15 +84,32 @@ def shown_answers():
 
 def satisfaction(plan, first, last):
     """Of the answers after a course, how many percent call it good or very good; courses below five are left out."""
-    answers = shown_answers().filter(**ended("enrolment__course__", plan, first, last))
-    pleased = Count("pk", filter=Q(overall__gte=PLEASED))
-    shares = answers.values("enrolment__course__plan").annotate(share=percent(pleased, Count("pk")))
-    return Subquery(shares.values("share"), output_field=DecimalField())
+    return rounded(PleasedShare(answers_by_course(plan, first, last).values("given", "pleased")))
+
+
+def answers_by_course(plan, first, last):
+    """For each course that is shown by itself how many answers were ``given``, and how many ``pleased``."""
+    answers = CourseFeedback.objects.filter(kind=CourseFeedback.Kind.AFTER).order_by()
+    courses = answers.filter(**ended("enrolment__course__", plan, first, last)).values("enrolment__course")
+    counted = courses.annotate(given=Count("pk"), pleased=Count("pk", filter=Q(overall__gte=PLEASED)))
+    return counted.filter(given__gte=LEAST)
+
+
+class PleasedShare(Subquery):
+    """Django sums no groups inside an expression; without that each answer would be read twice."""
+
+    template = "(SELECT 100.0 * SUM(pleased) / SUM(given) FROM (%(subquery)s) AS courses)"
+
+    def __init__(self, courses):
+        super().__init__(courses, output_field=FloatField())
 
 
 def percent(part, whole):
     """Two counts as percent with two digits, on both databases alike."""
-    share = Cast(part, FloatField()) * Value(100.0) / Cast(whole, FloatField())
+    return rounded(Cast(part, FloatField()) * Value(100.0) / Cast(whole, FloatField()))
+
+
+def rounded(share):
     return Round(Cast(share, DecimalField(max_digits=18, decimal_places=6)), precision=2)
 
 
@@ -132,14 +151,20 @@ def active_networks(plan, first, last):
 
 
 # What a count is made of -----------------------------------------------------
-def by_course(plan, first, last, **counts):
-    """A line for each course: address, title, last day, and the counts. One query."""
-    courses = Course.objects.filter(**ended("", plan, first, last)).annotate(**counts).order_by("ends_on", "pk")
-    return [
-        [course.slug, in_language(course.title, course.title_en), format_day(course.ends_on, "numeric")]
-        + [getattr(course, name) for name in counts]
-        for course in courses
-    ]
+class CourseLines:
+    """A line for each course: address, title, last day, and the counts. One query, for those that are sliced out."""
+
+    def __init__(self, plan, first, last, **counts):
+        self.courses, self.counts = Course.objects.filter(**ended("", plan, first, last)), counts
+
+    def __getitem__(self, part):
+        keys = self.courses.order_by("ends_on", "pk").values("pk")[part]
+        courses = Course.objects.filter(pk__in=keys).only("slug", "title", "title_en", "ends_on")
+        return [
+            [course.slug, in_language(course.title, course.title_en), format_day(course.ends_on, "numeric")]
+            + [getattr(course, name) for name in self.counts]
+            for course in courses.annotate(**self.counts).order_by("ends_on", "pk")
+        ]
 
 
 def of_enrolments(word, what="enrolments", **condition):
@@ -148,7 +173,7 @@ def of_enrolments(word, what="enrolments", **condition):
     def breakdown(plan, first, last):
         found = Q(enrolments__state__in=TRAINED, **condition)
         head = [_("Course"), _("Title"), _("Ended on"), str(word)]
-        return head, by_course(plan, first, last, count=Count(what, filter=found, distinct=True))
+        return head, CourseLines(plan, first, last, count=Count(what, filter=found, distinct=True))
 
     return breakdown
 
@@ -157,17 +182,14 @@ def of_shares(plan, first, last):
     head = [_("Course"), _("Title"), _("Ended on"), _("People who completed"), _("People trained")]
     done = Count("enrolments", filter=Q(enrolments__state=State.COMPLETED))
     came = Count("enrolments", filter=Q(enrolments__state__in=TRAINED))
-    return head, by_course(plan, first, last, completed=done, came=came)
+    return head, CourseLines(plan, first, last, completed=done, came=came)
 
 
 def of_answers(plan, first, last):
     """One line of all courses together: a course alone may have too few answers."""
-    answers = (
-        shown_answers()
-        .filter(**ended("enrolment__course__", plan, first, last))
-        .aggregate(given=Count("pk"), pleased=Count("pk", filter=Q(overall__gte=PLEASED)))
-    )
-    return [_("Answers"), _("good or very good")], [[answers["given"], answers["pleased"]]]
+    shown = list(answers_by_course(plan, first, last))
+    sums = [sum(course[name] for course in shown) for name in ("given", "pleased")]
+    return [_("Answers"), _("good or very good")], [sums]
 
 
 def of_sizes(plan, first, last):

@@ -4,7 +4,7 @@ import datetime as dt
 from dataclasses import dataclass, field
 from operator import itemgetter
 
-from django.db.models import Count, JSONField, OuterRef, Q, Subquery
+from django.db.models import JSONField, OuterRef, Q, Subquery
 from django.db.models.functions import JSONObject
 
 from actionplans.arithmetic import Status
@@ -13,12 +13,13 @@ from actionplans.models import Activity, ProgressEntry
 from actionplans.money import Line, day_of_money, year_money
 from council.models import Decision, Meeting, ProgramYear, Section
 from members.models import Firm
+from persian.counting import how_many
 from persian.jalali import today
 from persian.questions import prepared
 from reports.measures import TRAINED
 from reports.year_counts import counted_years, with_people, with_registered_counts
 from trainings.jobs.public import newest_vacancies
-from trainings.models import Course, Enrolment, Vacancy
+from trainings.models import Certificate, Course, Enrolment, Vacancy
 from trainings.public.standing import next_courses
 
 DECISIONS_SHOWN = 12
@@ -111,18 +112,14 @@ def ended_courses(year):
 
 def read_trainings(courses):
     """Courses with whom they reached. One query."""
-    trained = Q(enrolments__state__in=TRAINED)
-    completed = Q(enrolments__state=Enrolment.State.COMPLETED)
+    people = Enrolment.objects.filter(course=OuterRef("pk"))
+    trained = people.filter(state__in=TRAINED)
     return list(
         courses.select_related("provider", "plan__year").annotate(
-            trained=Count("enrolments", filter=trained, distinct=True),
-            completed=Count("enrolments", filter=completed, distinct=True),
-            firms=Count("enrolments__firm", filter=trained, distinct=True),
-            certified=Count(
-                "enrolments__certificates",
-                filter=Q(enrolments__certificates__revoked_at__isnull=True),
-                distinct=True,
-            ),
+            trained=how_many(trained),
+            completed=how_many(people.filter(state=Enrolment.State.COMPLETED)),
+            firms=how_many(trained, different="firm"),
+            certified=how_many(Certificate.objects.valid().filter(enrolment__course=OuterRef("pk"))),
         )
     )
 

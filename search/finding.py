@@ -160,6 +160,7 @@ def all_held(words, key):
     rows, unsure = looked_up(SearchEntry.objects.all(), words, "search_text")
     if connection.vendor == "postgresql":
         rows = rows.filter(*(Q(search_text__contains=word) for word in words))
+        unsure = [word for word in words if is_short(word)]
     rows = rows.filter(*(part_in(word, "search_text") for word in unsure))
     return rows.annotate(rank=Case(When(in_names, then=named), default=told))
 

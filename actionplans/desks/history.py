@@ -10,8 +10,10 @@ from actionplans.desks.progress import frame
 from actionplans.desks.queue import with_size
 from actionplans.models import Activity, Evidence, Verification
 from council.models.cluster import in_language
+from persian.counting import page_of
 
 TITLE = gettext_lazy("Entries of an activity")
+ON_A_PAGE = 15
 
 
 @require_safe
@@ -23,7 +25,8 @@ def activity_history(request, pk):
         Prefetch("verifications", Verification.objects.select_related("by").order_by("pk")),
         Prefetch("evidence", with_size(Evidence.objects.all())),
     )
+    page = page_of(entries, ON_A_PAGE, request.GET.get("page"))
     baselines = activity.baseline_rows.select_related("baseline__decision").order_by("-baseline__version")
     done_when = in_language(activity.done_when, activity.done_when_en)
-    context = frame(request, title=TITLE, activity=activity, done_when=done_when, entries=entries, baselines=baselines)
+    context = frame(request, title=TITLE, activity=activity, done_when=done_when, page=page, baselines=baselines)
     return render(request, "actionplans/activity_history.html", context)

@@ -28,6 +28,7 @@ from persian.numbers import number
 
 TITLE = gettext_lazy("Automatic counts")
 URL = "admin:actionplans_live"
+SHOWN = 30  # rows of a breakdown; the evidence of a reading holds all
 
 
 @dataclass
@@ -50,8 +51,9 @@ class Line:
 
     @cached_property
     def made_of(self):
-        """(head, rows): what the count is made of."""
-        return breakdown_of(self.indicator, self.last)
+        """(head, the first rows, whether there are more): what the count is made of."""
+        head, rows = breakdown_of(self.indicator, self.last, SHOWN + 1)
+        return head, rows[:SHOWN], len(rows) > SHOWN
 
 
 class CountDayForm(forms.Form):

@@ -5,12 +5,12 @@ from fractions import Fraction
 
 from django.core.exceptions import ValidationError
 from django.db.models import F, OuterRef, Q, Subquery
-from django.db.models.functions import Greatest
+from django.db.models.functions import Coalesce, Greatest, Least
 from django.utils.translation import gettext as _
 
 from actionplans import arithmetic
 from actionplans.desks.forms import BEHIND, DecisionForm
-from actionplans.figures import facts_of
+from actionplans.facts_read import put_together, read_baselines, read_entries
 from actionplans.models import (
     ActionPlan,
     Evidence,
@@ -144,10 +144,11 @@ class Queue:
         rows = list(
             ProgressEntry.objects.waiting()
             .filter(activity__plan__in=list(plans))
+            .annotate(before=verified_before())
             .select_related("activity", "recorded_by")
             .order_by("pk")
         )
-        facts = facts_of(self.year, self.plans) if rows and self.plans else None
+        facts = self._facts({row.before for row in rows} - {None}) if rows else None
         by_plan = {plan.number: plan for plan in facts.plans} if facts else {}
         newest = {row.activity_id: row.pk for row in rows}
         items = []
@@ -159,6 +160,11 @@ class Queue:
             items.append(item)
         self._mark_evidence(items, "entry")
         return items
+
+    def _facts(self, entries):
+        """The baselines of the year, with these entries alone."""
+        baselines = read_baselines({"baseline__plan__year": self.year.pk})
+        return put_together(self.year, self.plans, baselines, read_entries({"pk__in": entries}))
 
     def _readings(self, plans):
         verified = Verification.objects.filter(
@@ -243,8 +249,15 @@ def with_size(evidence):
     return evidence.select_related("file").annotate(kilobytes=Greatest(F("file__size") / 1024, 1))
 
 
+def verified_before():
+    """For a query of entries: the key of the activity's verified entry that counts on the day of each."""
+    day = Least(OuterRef("as_of"), Coalesce(OuterRef("activity__plan__stopped_on"), OuterRef("as_of")))
+    verified = ProgressEntry.objects.verified().filter(activity=OuterRef("activity"), as_of__lte=day)
+    return Subquery(verified.order_by("-as_of", "-pk").values("pk")[:1])
+
+
 def figures_on(plan, row, approved_on):
-    """The activity's figures on the day the entry is about; None when no baseline in force has it."""
+    """The activity's planned and verified figures on the day the entry is about; None outside the baseline in force."""
     baseline = arithmetic.baseline_in_force(plan.baselines, row.as_of, approved_on)
     facts = [facts for facts in baseline.activities if facts.activity == row.activity_id] if baseline else []
     return arithmetic.activity_figures(plan, facts[0], row.as_of) if facts else None

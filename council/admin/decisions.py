@@ -8,11 +8,12 @@ from django.utils.translation import gettext_lazy as _
 
 from council.admin import ballots, pages, revoking
 from council.admin.base import ClosingAdmin, CouncilAdmin
-from council.forms import DecisionForm
+from council.forms import DecisionForm, adopted_label, newest_adopted
 from council.models import Decision
 from filing.versions import VersionedAdmin
 from persian.admin import choice_filter, column, jalali_year_filter
 from persian.digits import localised
+from persian.offering import NewestOrFound
 
 # The list that the desk's first page counts.
 WAITS = {"council": (_("for the council's decision"), lambda rows: rows.waiting())}
@@ -32,7 +33,9 @@ class DecisionAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, admin.ModelAdmin
         "is_sample",
     ]
     list_select_related = ["agenda_item__meeting__year", "source"]
+    list_per_page = 50
     search_fields = ["number", "text", "text_en"]
+    offered, offered_as = staticmethod(newest_adopted), staticmethod(adopted_label)
     fields = ["agenda_item", ("text", "text_en"), ("supersedes", "confidential_until")]
     decided_fields = [
         ("state", "shown_name", "adopted_on"),
@@ -48,6 +51,10 @@ class DecisionAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, admin.ModelAdmin
 
     def get_queryset(self, request):
         return super().get_queryset(request).select_related("agenda_item__meeting__year")
+
+    def get_form(self, request, obj=None, change=False, **kwargs):
+        widgets = {"supersedes": NewestOrFound(Decision.supersedes.field, request)}
+        return super().get_form(request, obj, change, widgets=widgets, **kwargs)
 
     def get_fields(self, request, obj=None):
         return [*self.fields, *self.decided_fields] if obj and not obj.is_open else self.fields

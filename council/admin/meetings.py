@@ -1,7 +1,7 @@
 """Meetings with agenda and attendance, the remarks under an agenda item, and the meeting's board."""
 
 from django.contrib import admin
-from django.db.models import Count, Q
+from django.db.models import OuterRef
 from django.shortcuts import redirect
 from django.urls import path
 from django.utils.translation import gettext_lazy as _
@@ -10,10 +10,11 @@ from council.admin import files, papers, revoking, second_call
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin, TypedAdmin
 from council.editor import lines, views
 from council.editor.drafts import stash_unsent
-from council.forms import AgendaItemForm, GuestForm, MeetingForm
+from council.forms import AgendaItemForm, GuestForm, MeetingForm, item_label, newest_held
 from council.models import AgendaItem, Attendance, Decision, Meeting, Remark
 from filing.versions import VersionedAdmin, readable
 from persian.admin import WorkingDaysAdmin, column, jalali_year_filter
+from persian.counting import how_many
 from persian.digits import localised
 from persian.jalali import today
 
@@ -69,13 +70,14 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
     list_display = ["shown_name", "held_on", "place", "state", "shown_decisions", "is_sample"]
     list_filter = [jalali_year_filter("held_on"), "state", "is_sample"]
     list_select_related = ["year"]
+    list_per_page = 30
     search_fields = ["place", "agenda__title"]
     fields = [("held_on", "starts_at", "ends_at"), "place", "place_en", ("number", "call")]
     actions = None
 
     def get_queryset(self, request):
-        adopted = Count("agenda__decisions", filter=Q(agenda__decisions__state=Decision.State.ADOPTED), distinct=True)
-        return super().get_queryset(request).annotate(adopted=adopted)
+        adopted = Decision.objects.filter(agenda_item__meeting=OuterRef("pk"), state=Decision.State.ADOPTED)
+        return super().get_queryset(request).annotate(adopted=how_many(adopted))
 
     def get_readonly_fields(self, request, obj=None):
         """What the numbers and snapshots of adopted decisions rest on does not change any more."""
@@ -142,6 +144,7 @@ class AgendaItemAdmin(ClosingAdmin, RowsShownAdmin, CouncilAdmin, VersionedAdmin
     list_filter = ["kind", jalali_year_filter("meeting__held_on")]
     list_select_related = ["meeting__year"]
     search_fields = ["title", "text"]
+    offered, offered_as = staticmethod(newest_held), staticmethod(item_label)
     readonly_fields = ["meeting"]
     fields = ["meeting", ("order", "kind", "presenter"), ("title", "title_en"), "text", "notes"]
     inlines = [RemarkInline]

@@ -49,7 +49,7 @@ def take_defaults(request):
 @for_who_may("handover.confirm_criterion")
 def confirm(request):
     """Note which criteria an adopted decision confirmed; from then on their words and terms are the council's."""
-    form = ConfirmForm(request.POST if request.method == "POST" else None, user=request.user)
+    form = ConfirmForm(request.POST if request.method == "POST" else None, request=request)
     if form.is_valid():
         with refusal_in(form):
             count = services.confirm_criteria(**form.cleaned_data, by=request.user)

@@ -5,14 +5,14 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
 from actionplans.desks.forms import Refusable, one_of_a_kind
-from actionplans.forms import decision_label
+from council.forms import adopted_label, newest_adopted
 from council.models import Decision
 from handover.models import Criterion, NetworkOfficer
 from handover.services.duties import require_networks_own
 from persian.choices import ManyRowsField
-from persian.direction import reference
 from persian.forms import JalaliDateField, NormalisedCharField
 from persian.jalali import today
+from persian.offering import NewestOrFound
 from persian.text import plain
 
 SCALE = [
@@ -89,7 +89,7 @@ class WhyForm(forms.Form):
 
 class DecisionChoice(forms.ModelChoiceField):
     def label_from_instance(self, decision):
-        return f"{reference(decision.number)} · {decision.text[:80]}" if decision.number else decision_label(decision)
+        return adopted_label(decision)
 
 
 class CriteriaChoice(ManyRowsField):
@@ -102,10 +102,11 @@ class ConfirmForm(forms.Form):
     decision = DecisionChoice(label=_("Decision that confirms them"), queryset=Decision.objects.none())
     criteria = CriteriaChoice(label=_("Criteria that it confirms"), queryset=Criterion.objects.none())
 
-    def __init__(self, *args, user, **kwargs):
+    def __init__(self, *args, request, **kwargs):
         super().__init__(*args, **kwargs)
-        adopted = Decision.objects.visible_to(user).adopted().select_related("agenda_item__meeting__year")
-        self.fields["decision"].queryset = adopted.order_by("-adopted_on", "-number")
+        self.fields["decision"].widget = NewestOrFound(Criterion.confirmed_by.field, request)
+        self.fields["decision"].widget.is_required = True
+        self.fields["decision"].queryset = newest_adopted(Decision.objects.visible_to(request.user))
         self.fields["criteria"].queryset = Criterion.objects.filter(confirmed_by__isnull=True)
 
 

@@ -14,8 +14,8 @@ from django.utils.translation import gettext_lazy
 from accounts import waiting
 from actionplans.models import ActionPlan, IndicatorReading
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin
-from council.forms import item_label
-from council.models import AgendaItem, Meeting, Seat
+from council.forms import item_label, newest_held
+from council.models import AgendaItem, Seat
 from council.models.cluster import in_language
 from filing.book_words import reason_in_words, state_in_words
 from filing.models import StateChange
@@ -31,6 +31,7 @@ from persian.digits import localised, sent_number
 from persian.forms import NormalisedCharField
 from persian.jalali import format_day, today
 from persian.numbers import number
+from persian.offering import NewestOrFound
 
 MOST_SIGNS = 500
 
@@ -252,15 +253,15 @@ class FindingAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAd
         return Finding.objects.visible_to(request.user)
 
     def get_form(self, request, obj=None, change=False, **kwargs):
-        """Plain lists: what they offer is made at its own page. Seats are those of today, and the one that stands."""
-        form = super().get_form(request, obj, change, **kwargs)
+        """What the lists offer is made at its own page. Seats are those of today, and the one that stands."""
+        widgets = {"agenda_item": NewestOrFound(Finding.agenda_item.field, request)}
+        form = super().get_form(request, obj, change, widgets=widgets, **kwargs)
         for name in OTHERS & set(form.base_fields):
             widget = form.base_fields[name].widget
             widget.can_add_related = widget.can_change_related = widget.can_delete_related = False
             widget.can_view_related = False
         if "agenda_item" in form.base_fields:
-            held = AgendaItem.objects.filter(meeting__state__in=Meeting.AFTER).select_related("meeting__year")
-            form.base_fields["agenda_item"].queryset = held.order_by("-meeting__held_on", "order", "pk")
+            form.base_fields["agenda_item"].queryset = newest_held(AgendaItem.objects.all())
             form.base_fields["agenda_item"].label_from_instance = item_label
         if "owner_seat" in form.base_fields:
             standing = Q(pk=obj.owner_seat_id if obj else None)

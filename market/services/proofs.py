@@ -32,11 +32,12 @@ def candidates_of(finding):
     Two queries.
     """
     plans = finding.links.values("plan")
-    entries = with_evidence(ProgressEntry, "entry").filter(activity__plan__in=plans)
+    newest = ProgressEntry.objects.filter(activity__plan__in=plans).order_by("-as_of", "-pk").values("pk")
+    entries = with_evidence(ProgressEntry, "entry").filter(pk__in=newest[:MOST_OFFERED])
     readings = with_evidence(IndicatorReading, "reading").filter(indicator__plan__in=plans)
     found = [
         *readings.select_related("indicator__plan__year").order_by("-as_of", "-pk")[:MOST_OFFERED],
-        *entries.select_related("activity__plan__year").order_by("-as_of", "-pk")[:MOST_OFFERED],
+        *entries.select_related("activity__plan__year").order_by("-as_of", "-pk"),
     ]
     candidates = [Candidate(report, lacks(finding, report)) for report in found]
     return sorted(candidates, key=lambda candidate: bool(candidate.lacks))

@@ -10,10 +10,11 @@ from django.utils.translation import gettext_lazy
 
 from council.models import ProgramYear
 from filing.admin import ReadOnlyAdmin
-from members.models import Firm, FirmReturn, ReturnRound
-from members.notices.returns import is_rung, late_list, occasion_of
+from members.models import Firm, ReturnRound
+from members.notices.returns import is_rung, late_firms, late_list, occasion_of
 from members.services.returns import close_round, move_due_day, open_round
 from persian.admin import column
+from persian.counting import page_of
 from persian.desk import read_or_write
 from persian.digits import localised
 from persian.forms import JalaliDateField
@@ -22,6 +23,7 @@ from persian.jalali import today
 from persian.refusals import refusal_told
 
 PERMISSION = "members.open_returnround"
+ON_A_PAGE = 20  # late firms
 
 
 class DueForm(forms.Form):
@@ -95,13 +97,15 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
         if request.method == "POST" and act(request, return_round, form):
             return redirect("admin:members_returnround_change", return_round.pk)
         asked, filed = Firm.objects.members_in(return_round.year).count(), filed_count(return_round)
+        page = page_of(late_firms(return_round), ON_A_PAGE, request.GET.get("page")) if return_round.is_open else None
         context = self.frame(
             request,
             title=_("Returns of the year %(year)s") % {"year": localised(return_round.year.year)},
             round=return_round,
             form=form,
             may_act=may_act and return_round.is_open,
-            late=late_list(return_round) if return_round.is_open else [],
+            page=page,
+            late=late_list(return_round, page) if page else [],
             filed=filed,
             asked=asked if return_round.is_open else return_round.asked,
             is_rung=is_rung(return_round),
@@ -114,7 +118,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
 
 
 def filed_count(return_round):
-    return FirmReturn.objects.counted().filter(year=return_round.year_id).count()
+    return sum(firms for firms, *_amounts in return_round.sums.values())
 
 
 def act(request, return_round, form):

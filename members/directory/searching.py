@@ -54,6 +54,11 @@ class Asked:
     def words(self):
         return tuple(dict.fromkeys(self.key.split()))
 
+    @cached_property
+    def parts(self):
+        """What a text with a space before it holds of each word."""
+        return tuple(f" {word}" if is_short(word) else word for word in self.words)
+
     @property
     def order(self):
         """The column by which the rows of one rank are walked."""
@@ -183,7 +188,7 @@ def page_of_ranked(ranked, asked, counts):
     else:
         left = [key for key in ranked if asked.place is None or key > asked.place]
     keys = left[: PER_PAGE + 1]
-    rows = DirectoryEntry.objects.in_bulk([pk for _rank, _text, pk in keys])
+    rows = DirectoryEntry.objects.defer("search_text").order_by().in_bulk([pk for _rank, _text, pk in keys])
     found = Found([], len(ranked), counts, ranks={pk: rank for rank, _text, pk in keys})
     return paged([rows[pk] for _rank, _text, pk in keys if pk in rows], asked, found)
 
@@ -197,16 +202,16 @@ def keys_in(text):
 def rank_of(name_key, asked):
     if name_key.startswith(asked.key):
         return NAME_BEGINS
-    return NAME_HOLDS if all(holds(name_key, word) for word in asked.words) else TEXT_HOLDS
+    name = f" {name_key}"
+    for part in asked.parts:
+        if part not in name:
+            return TEXT_HOLDS
+    return NAME_HOLDS
 
 
 def is_short(word):
     """Signs are no letters: they are looked for anywhere."""
     return len(word) < SHORT and word.isalnum()
-
-
-def holds(text, word):
-    return f" {word}" in f" {text}" if is_short(word) else word in text
 
 
 def holding(words, column):
@@ -246,7 +251,7 @@ def search_many(asked):
     for rank in sorted(ranks, reverse=asked.back):
         if len(rows) > PER_PAGE:
             break
-        walk = walked(DirectoryEntry.objects.filter(ranks[rank], **under(asked)), asked, rank)
+        walk = walked(DirectoryEntry.objects.filter(ranks[rank], **under(asked)).defer("search_text"), asked, rank)
         if walk is not None:
             found = list(walk[: PER_PAGE + 1 - len(rows)])
             rows += found

@@ -181,6 +181,10 @@ class Firm(models.Model):
         verbose_name = _("firm")
         verbose_name_plural = _("firms")
         ordering = ["sort_text", "pk"]
+        indexes = [
+            models.Index(fields=["state", "active_since"], name="firm_member_since"),
+            models.Index(fields=["state", "confirmed_until"], name="firm_confirmed_until"),
+        ]
         permissions = [
             ("review_firm", _("Can review firms and ask for more")),
             ("approve_firm", _("Can approve and reject firms")),

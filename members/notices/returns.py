@@ -5,7 +5,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 
 from django.core.cache import cache
-from django.db.models import Prefetch
+from django.db.models import Exists, OuterRef, Prefetch, Q
 from django.utils import translation
 from django.utils.translation import gettext as _
 
@@ -104,12 +104,12 @@ def remind_of(return_round, occasion):
 
 
 def late_firms(return_round):
-    """The firms that are asked and have not filed, with the people who act for them. Two queries."""
-    filed = FirmReturn.objects.filter(year=return_round.year_id).values("firm_id")
+    """The firms that are asked and have not filed, with the people who act for them. Two queries once it is read."""
+    filed = FirmReturn.objects.filter(year=return_round.year_id, firm=OuterRef("pk"))
     people = Representative.objects.current().filter(user__is_active=True).select_related("user")
-    return list(
+    return (
         Firm.objects.members_in(return_round.year)
-        .exclude(pk__in=filed)
+        .filter(~Exists(filed))
         .prefetch_related(Prefetch("representatives", people, to_attr="people"))
     )
 
@@ -147,10 +147,11 @@ def write(firm, return_round, reader, key):
         send_letter(reader.email or reader.mobile, "members/email/return", context, subject=subject, key=key)
 
 
-def late_list(return_round):
-    """For the staff's page: who has not filed, and when they were reminded. Three queries."""
-    late = {firm.pk: LateFirm(firm) for firm in late_firms(return_round)}
-    messages = Message.objects.filter(key__startswith=prefix_of(return_round)).order_by("-pk")
+def late_list(return_round, firms):
+    """For the staff's page: these of the late firms, and when they were reminded. One query."""
+    late = {firm.pk: LateFirm(firm) for firm in firms}
+    about_them = Q(*(Q(key__contains=f"/{pk}/") for pk in late), _connector=Q.OR)
+    messages = Message.objects.filter(about_them, key__startswith=prefix_of(return_round)).order_by("-pk")
     for message in messages.only("key", "created_at", "state", "to", "channel"):
         firm = late.get(int(message.key.split("/")[4]))
         if firm:

@@ -16,12 +16,14 @@ from members.reviewing import reading
 from members.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, ChangeForm, ReviewForm, StandingForm
 from members.services import changes, joining, leaving, review
 from members.services.duplicates import possible_duplicates
+from persian.counting import page_of
 from persian.desk import for_who_may
 from persian.refusals import refusal_in
 
 TITLE = gettext_lazy("Review firms")
 QUEUE = "admin:members_review_queue"
 DECIDE = "members.approve_firm"
+ON_A_PAGE = 15
 LATE, REFUSED = 409, 422
 ACTS = {
     APPROVE: review.approve_firm,
@@ -64,12 +66,11 @@ def posted(request):
 @require_safe
 @permission_required("members.review_firm", raise_exception=True)
 def review_queue(request):
-    """Applications, changes, and the firms to ring about their profile, the oldest first. Four queries of its own."""
+    """Applications, changes, and the firms to ring about their profile, the oldest first; each list in pages."""
+    lists = {"firms": reading.firms_in_queue(), "changes": reading.changes_in_queue(), "to_ring": firms_to_ring()}
     context = frame(
         request,
-        firms=list(reading.firms_in_queue()),
-        changes=list(reading.changes_in_queue()),
-        to_ring=list(firms_to_ring()),
+        **{name: page_of(rows, ON_A_PAGE, request.GET.get(name)) for name, rows in lists.items()},
         asked=Firm.objects.filter(state=Firm.State.MORE_INFORMATION).count(),
     )
     return render(request, "admin/members/review_queue.html", context)

@@ -10,6 +10,7 @@ from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from actionplans.desks import live
 from actionplans.models import Evidence, IndicatorReading, MonthLock
 from actionplans.services import take_reading
 from tests import build
@@ -45,6 +46,17 @@ def test_the_desk_shows_counts_and_readings_side_by_side(client, facilitator, co
         ("آموزش‌دیدگان", 2, None),
         ("رضایت", None, None),
     ]
+
+
+def test_of_a_long_breakdown_the_desk_shows_the_first_rows_and_says_so(client, facilitator, counted, monkeypatch):
+    client.force_login(facilitator)
+    said = "این‌ها سطرهای نخست‌اند."
+    assert said not in client.get(URL, {"year": "1403"}).text
+    monkeypatch.setattr(live, "SHOWN", 1)
+
+    text = client.get(URL, {"year": "1403"}).text
+
+    assert (said in text, "دوره یکم" in text, "دوره دوم" in text) == (True, True, False)
 
 
 def test_a_count_becomes_a_reading_with_its_breakdown_as_public_evidence(client, facilitator, counted):

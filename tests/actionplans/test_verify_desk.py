@@ -59,6 +59,7 @@ def test_the_oldest_entry_stands_first_with_plan_jump_and_evidence(client, super
 
 def test_the_same_number_of_queries_for_one_and_for_many(client, supervisor, django_assert_num_queries):
     plan, (activity,) = approved_plan("100")
+    build.entry(activity, as_of=build.APPROVAL_DAY, verified=Decimal(5))
     evidence(waiting(activity))
     reading(plan)
     client.force_login(supervisor)
@@ -267,3 +268,19 @@ def test_the_history_shows_every_entry_and_every_word_on_it(client, supervisor, 
     with django_assert_num_queries(10):
         client.get(path)
     assert client.get("/admin/actionplans/activities/999999999999999999999/progress/").status_code == 404
+
+
+@pytest.mark.parametrize(("stopped_on", "before"), [(None, 20), (dt.date(2024, 6, 10), 10)])
+def test_the_jump_is_from_the_last_verified_figure_that_counts_on_the_day(client, supervisor, stopped_on, before):
+    plan, (work,) = approved_plan("100")
+    for month, percent in ((7, 20), (6, 10), (10, 50)):
+        build.entry(work, as_of=dt.date(2024, month, 1), verified=Decimal(percent))
+    taken_back = build.entry(work, as_of=dt.date(2024, 8, 1), verified=Decimal(30))
+    build.verification(taken_back, verdict=Verification.Verdict.RETURNED, reason="بی‌سند")
+    entry = waiting(work, "40")
+    if stopped_on:
+        stopped = {"state": "stopped", "stopped_on": stopped_on, "stopped_by": build.adopted_decision()}
+        type(plan).objects.filter(pk=plan.pk).update(**stopped)
+    client.force_login(supervisor)
+
+    assert items(client.get(address(VERIFY)))[f"e{entry.pk}"].before == before

@@ -6,6 +6,7 @@ from django.urls import reverse
 
 from council.models import AgendaItem
 from tests import build
+from tests.handover import build_handover
 
 ADDING = [
     "/admin/council/meeting/add/",
@@ -56,6 +57,26 @@ def test_rows_are_added_found_and_folded_below_a_form(visit, root):
 
     assert list(AgendaItem.objects.values_list("title", "title_en")) == [("گزارش", "Report")]
     assert item.remarks.get().institution.name == "شرکت شهرک‌ها"
+
+
+def test_an_old_decision_is_found_by_typing(visit, root, monkeypatch):
+    monkeypatch.setattr("persian.offering.NEWEST", 1)
+    old, _new = (build.adopted_decision(text=text) for text in ("معیارها پذیرفته شد.", "کارگروه بر پا شود."))
+    criterion = build_handover.criterion()
+    browser = visit()
+    browser.sign_in(Client(), root)
+    page = browser.page
+    page.goto(reverse("admin:handover_confirm"))
+
+    page.locator("#id_decision + .select2").click()
+    page.locator(".select2-search__field").fill("معيارها")
+    page.locator(".select2-results__option", has_text=old.text).click()
+    page.check(f"[name=criteria][value='{criterion.pk}']", force=True)
+    with page.expect_navigation():
+        page.locator("form.card button[type=submit]").click()
+
+    criterion.refresh_from_db()
+    assert criterion.confirmed_by == old
 
 
 def test_another_row_is_made_in_a_window_of_its_own(visit, root):

@@ -92,9 +92,9 @@ def test_who_did_not_answer_three_letters_is_rung(client, staff, left, count):
     client.force_login(staff)
 
     page = client.get(reverse("admin:members_review_queue"))
-    waits = [item.count for item in items_for(staff) if item.url.endswith("#ring")]
+    waits = [item.count for item in items_for(staff) if item.url.endswith("#h-to_ring")]
 
-    assert (waits, page.context["to_ring"]) == ([count], [firm] * count)
+    assert (waits, list(page.context["to_ring"])) == ([count], [firm] * count)
     assert ("۰۶۱۳۳۳۳۰۰۰۰" in page.text, person.email in page.text) == (bool(count), bool(count))
 
 

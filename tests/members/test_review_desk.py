@@ -365,6 +365,6 @@ def test_what_waits_leads_to_the_queue_for_facilitator_and_staff(client, facilit
         items = {item.title: item for item in client.get(reverse("admin:index")).context["waiting"]}
 
         assert (items["بنگاه‌ها برای بررسی"].count, items["تغییر بنگاه‌ها برای بررسی"].count) == (1, 0)
-        assert items["بنگاه‌ها برای بررسی"].url == "/admin/members/firm/review/#firms"
+        assert items["بنگاه‌ها برای بررسی"].url == "/admin/members/firm/review/#h-firms"
     client.force_login(supervisor)
     assert not [item for item in client.get(reverse("admin:index")).context["waiting"] if "بنگاه" in item.title]

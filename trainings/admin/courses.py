@@ -2,7 +2,7 @@
 
 from django.contrib import admin
 from django.db import IntegrityError, models, transaction
-from django.db.models import Count, Q
+from django.db.models import OuterRef
 from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.html import format_html
@@ -15,6 +15,7 @@ from council.forms import WholeNumberField, WholeNumberInput
 from filing.services import record_change
 from filing.versions import VersionedAdmin
 from persian.admin import WorkingDaysAdmin, column, isolated, jalali_year_filter
+from persian.counting import how_many
 from persian.digits import localised
 from persian.forms import RialOrZeroField
 from persian.jalali import format_day
@@ -57,6 +58,7 @@ class CourseAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin, 
     list_display = ["shown_title", "state", "shown_day", "shown_places", "shown_waiting", "provider", "is_sample"]
     list_filter = ["state", "kind", "provider", jalali_year_filter("starts_on"), WaitsFilter]
     list_select_related = ["provider"]
+    list_per_page = 30
     search_fields = ["title", "title_en", "teacher", "city"]
     show_full_result_count = False
     actions = None
@@ -101,7 +103,7 @@ class CourseAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin, 
     ]
 
     def get_queryset(self, request):
-        waiting = Count("enrolments", filter=Q(enrolments__state=Enrolment.State.WAITING))
+        waiting = how_many(Enrolment.objects.filter(course=OuterRef("pk"), state=Enrolment.State.WAITING))
         return super().get_queryset(request).annotate(waiting=waiting)
 
     def get_list_display(self, request):

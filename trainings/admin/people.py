@@ -1,7 +1,7 @@
 """Learners and enrolments as staff read them; a learner's data can be taken out for good."""
 
 from django.contrib import admin, messages
-from django.db.models import Count
+from django.db.models import OuterRef
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path, reverse
 from django.utils import timezone
@@ -15,6 +15,7 @@ from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from filing.book_words import reason_in_words, state_in_words
 from filing.models import StateChange
 from persian.admin import column, isolated
+from persian.counting import how_many
 from persian.desk import REFUSED, for_who_may
 from persian.digits import localised
 from persian.jalali import format_moment
@@ -151,7 +152,8 @@ class LearnerAdmin(SeenAdmin, admin.ModelAdmin):
     ]
 
     def get_queryset(self, request):
-        return super().get_queryset(request).annotate(courses=Count("enrolments"))
+        courses = how_many(Enrolment.objects.filter(learner=OuterRef("pk")))
+        return super().get_queryset(request).annotate(courses=courses)
 
     def save_model(self, request, obj, form, change):
         """The services write this row too: only what was typed is written."""

@@ -49,6 +49,7 @@ class Certificate(models.Model):
             ("issue_certificate", _("Can issue certificates")),
             ("revoke_certificate", _("Can revoke certificates")),
         ]
+        indexes = [models.Index(fields=["enrolment", "revoked_at"], name="certificate_counted")]
         constraints = [
             once(["enrolment"], "certificate_one_valid_an_enrolment", condition=Q(revoked_at__isnull=True)),
             always(

@@ -13,6 +13,7 @@ from actionplans.models import ActionPlan
 from council.models import Institution, Section
 from council.models.cluster import in_language
 from members.models import Capability
+from persian.counting import how_many
 from persian.fields import (
     NormalisedCharField,
     NormalisedTextField,
@@ -52,10 +53,9 @@ class CourseQuerySet(models.QuerySet):
         An offer whose time is over holds no place, whether or not the clock has come by since.
         """
         enrolments = self.model._meta.get_field("enrolments").related_model
-        lapsed = models.Count(
-            "enrolments", filter=Q(enrolments__state=enrolments.State.OFFERED, enrolments__offered_until__lte=now)
-        )
-        waits = enrolments.objects.filter(course=OuterRef("pk"), state=enrolments.State.WAITING).eligible()
+        own = enrolments.objects.filter(course=OuterRef("pk"))
+        lapsed = how_many(own.filter(state=enrolments.State.OFFERED, offered_until__lte=now))
+        waits = own.filter(state=enrolments.State.WAITING).eligible()
         return self.annotate(
             free=models.Case(
                 models.When(Exists(waits), then=0),
@@ -177,7 +177,10 @@ class Course(models.Model):
             ("announce_course", _("Can announce, begin, end and cancel courses")),
             ("export_course", _("Can export lists of learners")),
         ]
-        indexes = [models.Index(fields=["state", "ends_on"], name="course_ended_on")]
+        indexes = [
+            models.Index(fields=["state", "ends_on"], name="course_ended_on"),
+            models.Index(fields=["-opened_at", "-id"], name="course_newest"),
+        ]
         constraints = [
             always(Q(taken__lte=F("seats")), "course_never_oversold"),
             always(

@@ -109,6 +109,7 @@ class Enrolment(models.Model):
         verbose_name_plural = _("enrolments")
         ordering = ["course", "number"]
         permissions = [("enrol_learner", _("Can enrol people and withdraw them"))]
+        indexes = [models.Index(fields=["course", "state", "learner", "firm"], name="enrolment_counted")]
         constraints = [
             once(
                 ["course", "learner"],

@@ -34,8 +34,10 @@ class LearnerQuerySet(models.QuerySet):
         if not user.is_authenticated:
             return self.none()
         addresses = confirmed_addresses(user)
-        untied = Q(email__in=addresses) | Q(mobile__in=addresses)
-        return self.filter(Q(user=user) | Q(untied, user=None))
+        # Each by its own index: for one condition of all three SQLite reads every learner.
+        ways = (Q(user=user), Q(email__in=addresses), Q(mobile__in=addresses))
+        tied, *others = (Learner.objects.filter(way).order_by().values("pk") for way in ways)
+        return self.filter(Q(user=user) | Q(user=None), pk__in=tied.union(*others))
 
 
 class Learner(models.Model):

@@ -12,7 +12,7 @@ from functools import lru_cache
 from operator import itemgetter
 from urllib.parse import urlencode
 
-from django.db.models import TextField
+from django.db.models import Case, TextField, Value, When
 from django.db.models.functions import Cast
 from django.http import Http404
 from django.utils.text import capfirst
@@ -27,9 +27,6 @@ from persian.text import normalise, sort_key
 from trainings.models import Course
 
 FILTERS = ("open", "kind", "provider", "city", "month")
-# Days as text: read as dates, those of all courses take SQLite longer than everything else here.
-DAYS = {f"{name}_text": Cast(name, TextField()) for name in ("starts_on", "opens_on", "closes_on")}
-COLUMNS = ("pk", "starts_on_text", "state", "opens_on_text", "closes_on_text", "kind", "provider__key", "city")
 MONTH = re.compile(r"(1[345]\d\d)-(0[1-9]|1[0-2])", re.ASCII)
 LONGEST_CITY = 60
 OPEN = "1"
@@ -78,10 +75,10 @@ def find(asked, courses, day):
 
     The newest first; of those that are open the soonest first.
     """
-    alike, found, counts, day = defaultdict(list), [], {name: Counter() for name in FILTERS}, day.isoformat()
+    alike, found, counts = defaultdict(list), [], {name: Counter() for name in FILTERS}
     chosen = [(name, value) for name, value in asked.chosen.items() if name in FILTERS]
-    for pk, starts_on, *rest in courses.order_by().annotate(**DAYS).values_list(*COLUMNS):
-        alike[facts_of(starts_on, *rest, day)].append((starts_on, pk))
+    for starts_on, pk, is_open, kind, provider, city in facts_of(courses, day):
+        alike[is_open, kind, provider, city, month_of(starts_on)].append((starts_on, pk))
     for facts, rows in alike.items():
         values = dict(zip(FILTERS, facts, strict=True))
         missed = [name for name, value in chosen if values[name] != value]
@@ -94,10 +91,11 @@ def find(asked, courses, day):
     return [pk for _day, pk in found], counts
 
 
-def facts_of(starts_on, state, opens_on, closes_on, kind, provider, city, day):
-    """The values of ``FILTERS`` for one course; days as text."""
-    is_open = state == Course.State.OPEN and opens_on <= day <= closes_on
-    return OPEN if is_open else "", kind, provider, city, month_of(starts_on)
+def facts_of(courses, day):
+    """The first day as text: read as dates, those of all courses take SQLite longer than everything else here."""
+    is_open = When(state=Course.State.OPEN, opens_on__lte=day, closes_on__gte=day, then=Value(OPEN))
+    columns = Cast("starts_on", TextField()), "pk", Case(is_open, default=Value("")), "kind", "provider__key", "city"
+    return courses.order_by().values_list(*columns)
 
 
 @lru_cache(maxsize=10_000)

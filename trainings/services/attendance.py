@@ -79,5 +79,5 @@ def courses_with_gaps(day):
     """Courses that have not ended with a session before ``day`` in which somebody with a place was not marked."""
     marked = SessionAttendance.objects.filter(session=OuterRef(OuterRef("pk")), enrolment=OuterRef("pk"))
     unmarked = Enrolment.objects.filter(course=OuterRef("course"), state=Enrolment.State.CONFIRMED)
-    gaps = CourseSession.objects.filter(day__lt=day).filter(Exists(unmarked.filter(~Exists(marked))))
-    return Course.objects.filter(state__in=[Course.State.OPEN, Course.State.RUNNING], pk__in=gaps.values("course_id"))
+    gaps = CourseSession.objects.filter(Exists(unmarked.filter(~Exists(marked))), course=OuterRef("pk"), day__lt=day)
+    return Course.objects.filter(Exists(gaps), state__in=[Course.State.OPEN, Course.State.RUNNING])

@@ -1,0 +1,24 @@
+"""Counting for a page no more than it shows."""
+
+from typing import Any
+
+from django.core.paginator import Page, Paginator
+from django.db.models import F, Func, IntegerField, QuerySet, Subquery
+
+
+def how_many(rows: QuerySet[Any], *, different: str = "") -> Subquery:
+    """The number of rows that speak of ``OuterRef``, or of the ``different`` values in one of their columns.
+
+    ``Count`` would join and group all rows first; this is asked for those of the page.
+    """
+    template = "COUNT(DISTINCT %(expressions)s)" if different else "COUNT(%(expressions)s)"
+    count = Func(F(different or "pk"), template=template, output_field=IntegerField())  # no aggregate to Django
+    return Subquery(rows.order_by().values(count=count))
+
+
+def page_of(rows: QuerySet[Any], size: int, number: str | None) -> Page:
+    """The page with this number, for lists that nearly always fit on one: their rows are counted only if not."""
+    if number:
+        return Paginator(rows, size).get_page(number)
+    first = list(rows[: size + 1])
+    return Page(first[:size], 1, Paginator(rows if len(first) > size else first, size))

@@ -1,0 +1,68 @@
+"""What the desk says before a row is deleted: what would go with it, or what holds it.
+
+Django's own answer reads every row that points to it, also those that only tie two others, which nobody ever named.
+"""
+
+from typing import Any
+
+from django.contrib.admin import AdminSite
+from django.contrib.admin.utils import NestedObjects, quote
+from django.db import DEFAULT_DB_ALIAS
+from django.db.models import PROTECT, Model
+from django.http import HttpRequest
+from django.urls import reverse
+from django.utils.html import format_html
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+
+from persian.numbers import number
+
+NAMED = 10  # of the rows of one kind that hold it; the others are counted
+
+
+class Consequences(NestedObjects):
+    """Django's walk from a row to all that rests on it. ``unnamed``: by kind, how many hold it beyond those found."""
+
+    def __init__(self, rows: Any) -> None:
+        super().__init__(using=DEFAULT_DB_ALIAS, origin=rows)
+        self.unnamed: dict[str, int] = {}
+        self.collect(rows)
+
+    def related_objects(self, related_model: Any, related_fields: Any, objs: Any) -> Any:
+        rows = super().related_objects(related_model, related_fields, objs)
+        if related_model._meta.auto_created:
+            return rows.none()
+        if any(field.remote_field.on_delete is not PROTECT for field in related_fields):
+            return rows
+        first, kind = rows[:NAMED], str(related_model._meta.verbose_name_plural)
+        if len(first) == NAMED and (more := rows.count() - NAMED):
+            self.unnamed[kind] = max(more, self.unnamed.get(kind, 0))  # a row may point to it twice
+        return first
+
+
+def consequences_of(rows: Any, request: HttpRequest, site: AdminSite) -> tuple[list, dict, set, list]:
+    """As ``ModelAdmin.get_deleted_objects``: what goes, how many of each kind, what this person may not delete, and
+    what holds it.
+    """
+    found: Any = Consequences(rows)
+    going = [row for some in found.model_objs.values() for row in some]
+    refused = {
+        row._meta.verbose_name
+        for row in [*going, *found.protected]
+        if site.is_registered(type(row)) and not site.get_model_admin(type(row)).has_delete_permission(request, row)
+    }
+    counts = {model._meta.verbose_name_plural: len(some) for model, some in found.model_objs.items()}
+    holding = sorted(named(row, site) for row in found.protected) + [
+        _("%(kind)s: %(count)s more") % {"kind": capfirst(kind), "count": number(more)}
+        for kind, more in found.unnamed.items()
+    ]
+    return found.nested(lambda row: named(row, site)), counts, refused, holding
+
+
+def named(row: Model, site: AdminSite) -> str:
+    """Its kind and its name, which leads to its page if it has one."""
+    kind, meta = capfirst(row._meta.verbose_name), row._meta
+    if not site.is_registered(type(row)):
+        return f"{kind}: {row}"
+    page = reverse(f"{site.name}:{meta.app_label}_{meta.model_name}_change", args=[quote(row.pk)])
+    return format_html('{}: <a href="{}">{}</a>', kind, page, row)

@@ -1,0 +1,61 @@
+"""Choosing one row of thousands at the desk: the newest stand in the list, and all are found by typing."""
+
+from contextlib import suppress
+from typing import Any
+
+from django import forms
+from django.contrib import admin
+from django.contrib.admin.views.autocomplete import AutocompleteJsonView
+from django.contrib.admin.widgets import AutocompleteSelect
+from django.core.exceptions import ValidationError
+from django.http import HttpRequest
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
+
+NEWEST = 40
+ALL = "all"  # in the address of the form
+
+
+class NewestOrFound(AutocompleteSelect):
+    """Django's box to search in. Without script it is a list of the first rows, and a link leads to that of all."""
+
+    def __init__(self, link: Any, request: HttpRequest) -> None:
+        """``link``: the column that points to such rows."""
+        super().__init__(link, admin.site)
+        self.asked, self.is_cut = request.GET, False
+
+    def optgroups(self, name: str, value: Any, attrs: Any = None) -> list[Any]:
+        field = self.choices.field
+        rows = list(field.queryset if ALL in self.asked else field.queryset[: NEWEST + 1])
+        self.is_cut = ALL not in self.asked and len(rows) > NEWEST
+        if self.is_cut:
+            rows.pop()
+        for key in set(value) - {"", *(str(row.pk) for row in rows)}:
+            with suppress(ValidationError):
+                rows.append(field.to_python(key))
+        choices = [("", ""), *((row.pk, field.label_from_instance(row)) for row in rows)]
+        return forms.Select(choices=choices).optgroups(name, value, attrs)
+
+    def render(self, *args: Any, **kwargs: Any) -> SafeString:
+        box = super().render(*args, **kwargs)
+        if not self.is_cut:
+            return box
+        asked = self.asked.copy()
+        asked[ALL] = "1"
+        words = _("Only the newest stand here. For an older one, open the form with all before you fill it in.")
+        return format_html('{}<noscript><a href="?{}">{}</a></noscript>', box, asked.urlencode(), words)
+
+
+class Offering(AutocompleteJsonView):
+    """What such a box finds. An admin may narrow and order the rows (``offered``), and name them (``offered_as``)."""
+
+    model_admin: Any
+
+    def get_queryset(self) -> Any:
+        rows = super().get_queryset()
+        return self.model_admin.offered(rows) if hasattr(self.model_admin, "offered") else rows
+
+    def serialize_result(self, obj: Any, to_field_name: str) -> dict[str, Any]:
+        name = getattr(self.model_admin, "offered_as", str)
+        return {"id": str(getattr(obj, to_field_name)), "text": name(obj)}
