@@ -2,7 +2,7 @@
 
 People are counted once however many courses they took, so no sum of courses gives it: every enrolment of the year is
 read. Each change of a course, an enrolment, a certificate, a firm or a return leaves a line in the book: while the
-newest lines stay, so do the counts.
+newest lines stay, so do the counts. What indicators count of other rows, such as jobs, is counted at each look.
 """
 
 from functools import cache
@@ -25,18 +25,23 @@ from trainings.models import Certificate, Course, CourseFeedback, Enrolment
 
 Counts = tuple[dict[str, int], dict[int, Any]]  # of the year's people, and of each indicator that the portal counts
 RESTS_ON = [Course, Enrolment, Certificate, Firm, FirmReturn]
+KEPT_MEASURES = {  # those that rest on nothing else
+    "people-trained", "people-completed", "certificates", "firms-reached", "pass-share", "satisfaction", "active-firms",
+    "jobs",
+}  # fmt: skip
 OPINIONS = "opinions"
 _kept: dict[Any, Any] = {}  # by the newest lines, and what was counted under them
 
 
 def people_counts(years: list[Any]) -> dict[int, Counts]:
-    """The counts by key of the year. One query while nothing changed, else two.
+    """The counts by key of the year, for rows of ``counted_years``. One query while nothing changed, else two; one more
+    where an indicator counts what is not kept.
 
     What a transaction reads may still be taken back, so it is not kept.
     """
     if connection.in_atomic_block:
         return count_people(years)
-    mark, wanted = newest_lines(), {(year.pk, year.start, year.end): year for year in years}
+    mark, wanted = newest_lines(), {(year.pk, year.start, year.end, measures_of(year)): year for year in years}
     found = {key: _kept[mark, key] for key in wanted if (mark, key) in _kept}
     if len(found) < len(wanted):
         fresh = count_people([year for key, year in wanted.items() if key not in found])
@@ -44,7 +49,21 @@ def people_counts(years: list[Any]) -> dict[int, Counts]:
         for old in [old for old in list(_kept) if old[0] != mark]:
             _kept.pop(old, None)
         _kept.update({(mark, key): counts for key, counts in found.items()})
-    return {key[0]: counts for key, counts in found.items()}
+    others = frozenset(pair for *_year, measures in wanted for pair in measures if pair[1] not in KEPT_MEASURES)
+    now = dict(counted_now(others)) if others else {}
+    return {key[0]: (people, live | now) for key, (people, live) in found.items()}
+
+
+@prepared
+def counted_now(measures: frozenset[tuple[int, str]]) -> Any:
+    """(key, count) of these indicators."""
+    keys, counting = zip(*measures, strict=True)
+    return with_live(Indicator.objects.filter(pk__in=keys).order_by(), only=counting).values_list("pk", "live")
+
+
+def measures_of(year: Any) -> frozenset[tuple[int, str]]:
+    """Which of its indicators count what."""
+    return frozenset((row["pk"], row["measure"]) for row in year.counted or [])
 
 
 def year_opinions(year: Any, courses: Any) -> dict[str, Any]:

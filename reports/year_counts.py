@@ -75,6 +75,7 @@ def counted_indicators():
         "pk": "pk",
         "plan": "plan__number",
         "number": "number",
+        "measure": "measure",
         "title": "title",
         "title_en": "title_en",
         "unit": "unit",

@@ -1,6 +1,7 @@
 """What networks did together is counted for the plan and for the hand-over, and names nobody."""
 
 import datetime as dt
+from types import SimpleNamespace
 
 import pytest
 from django.urls import reverse
@@ -9,11 +10,13 @@ from actionplans.measures import breakdown_of, with_live
 from actionplans.models import Indicator
 from handover.models import Criterion
 from market.models import NeedAnswer
-from members.models import JointAction
+from members.models import JointAction, Network
 from notices.models import Notice, NoticeReply
 from persian.jalali import today
+from reports import people_counts
 from tests import build
 from tests.market import build_joint, build_needs
+from tests.reports.build_year import day, small_year
 
 pytestmark = pytest.mark.django_db
 AGO = dt.timedelta(days=400)
@@ -92,3 +95,20 @@ def test_staff_choose_what_is_counted(client, staff):
     client.force_login(staff)
     page = client.get(reverse("admin:handover_criterion_change", args=[criterion().pk])).text
     assert '<option value="active-networks" selected>' in page
+
+
+def test_the_yearly_page_counts_a_new_act_and_a_new_indicator_at_once(client, monkeypatch):
+    """Neither leaves a line in the book, under which the other counts are kept."""
+    monkeypatch.setattr(people_counts, "connection", SimpleNamespace(in_atomic_block=False))
+    monkeypatch.setattr(people_counts, "_kept", {})
+    plan, network = small_year().one, Network.objects.create(name="شبکه نرم‌افزار")
+    build.indicator(plan, measure="active-networks")
+
+    def counts():
+        return [row["live"] for row in client.get("/progress/1403/trainings/").context["trainings"]["counted"]]
+
+    assert counts() == ["۰"]
+    JointAction.objects.create(network=network, done_on=day(5, 1), title="نمایشگاه")
+    assert counts() == ["۱"]
+    build.indicator(plan, measure="people-trained")
+    assert counts() == ["۱", "۰"]
