@@ -2,7 +2,10 @@
 
 Two databases, equal but for what ``manage.py grow`` added, each behind a process of its own. The pages are found by
 following links, one of each kind, as everybody and as the people of the desks; both sides are asked in turn, through
-the whole stack of middleware. A database that DATABASE_URL names is kept for the next time.
+the whole stack of middleware; each page is drawn anew. Public pages are asked warm, and cold: each time as the first
+look after a new report and its verdict. A database that DATABASE_URL names is kept for the next time.
+
+ROUNDS, PEOPLE and ONLY (a pattern for paths) in the environment choose how often, as whom and what is asked.
 """
 
 import json
@@ -14,7 +17,7 @@ import subprocess
 import sys
 import time
 from html import unescape
-from urllib.parse import urlsplit
+from urllib.parse import unquote, urlsplit
 
 os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"
 
@@ -30,15 +33,15 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import Resolver404, resolve
 from django.utils.http import urlencode
 
-from actionplans.models import ProgressEntry
+from actionplans.models import Activity, ProgressEntry, Verification
 from benchmarks import sides
 from search.indexing import refresh_entries
 
 SAMPLE = "samples/khuzestan/reported.toml"
 TIMES = {"firms": 6_000, "decisions": 3_600, "enrolments": 30_000, "entries": 24_000}  # a hundred times the sample
-ROUNDS = int(os.environ.get("ROUNDS", "7"))
+ROUNDS, MORE_ROUNDS = int(os.environ.get("ROUNDS", "7")), 31
 BUDGET = 2.0
-TOLD = 1.5  # from here on a page is named
+TOLD = 1.5  # from here on a page is measured anew, and named
 FILES = re.compile(r"\.(?:pdf|csv|xlsx|docx|json|ics|zip|svg|toml|xml|txt|png|webmanifest)$|/(?:logout|files|export)/")
 WORDS = ["شبکه", "برنامه", "آموزش", "کارون", "1403/02-01", "نیست"]
 SEARCHES = [
@@ -51,6 +54,8 @@ SEARCHES = [
     for word in WORDS
     for more in filters
 ] + ["/trainings/?kind=ict", "/council/decisions/?year=1402", "/members/?size=small"]
+ONLY = re.compile(os.environ.get("ONLY", ""))
+YEAR, PLAN = re.compile(r"\b140[123]\b"), re.compile(r"/plans/(\d+)/")
 PEOPLE = os.environ.get("PEOPLE", "everybody facilitator supervisor staff admin").split()
 
 
@@ -60,17 +65,26 @@ def main():
     slow = 0
     for person in PEOPLE:
         paths = few.ask(person=person, find="/" if person == "everybody" else "/admin/")
-        rows = [measure(few, many, person, path) for path in paths + SEARCHES * (person == "everybody")]
-        slow += sum(ratio > BUDGET for ratio, *_rest in rows)
-        sys.stdout.write(f"{connection.vendor}, {person}: {len(rows)} pages\n")
-        for ratio, small, large, asked, path in sorted(rows, reverse=True):
-            if ratio > TOLD:
-                sys.stdout.write(f"  {ratio:6.2f}  {small:7.1f} ms  {large:7.1f} ms  {asked:12} queries  {path}\n")
-        sys.stdout.flush()
+        paths = list(filter(ONLY.search, paths + SEARCHES * (person == "everybody")))
+        if not paths:
+            sys.exit(f"No page of {person} fits ONLY.")
+        for is_cold in (False, True) if person == "everybody" else (False,):
+            rows = [settle(few, many, person=person, path=path, is_cold=is_cold) for path in paths]
+            slow += sum(ratio > BUDGET for ratio, *_rest in rows)
+            tell(f"{connection.vendor}, {person}, {'cold' if is_cold else 'warm'}", rows)
     for side in (few, many):
         side.process.stdin.close()
     if slow:
         sys.exit(f"{slow} pages take more than {BUDGET} times as long.")
+
+
+def tell(title, rows):
+    """The dearest page, and those that come near the budget."""
+    sys.stdout.write(f"{title}: {len(rows)} pages\n")
+    for place, (ratio, small, large, asked, path) in enumerate(sorted(rows, reverse=True)):
+        if ratio > TOLD or place == 0:
+            sys.stdout.write(f"  {ratio:6.2f}  {small:7.1f} ms  {large:7.1f} ms  {asked:9} queries  {unquote(path)}\n")
+    sys.stdout.flush()
 
 
 def prepare():
@@ -105,32 +119,57 @@ class Side:
         return json.loads(self.process.stdout.readline())
 
 
-def measure(few, many, person, path):
+def settle(few, many, **page):
+    """As ``measure``; what comes near the budget is measured anew with more rounds, and that counts."""
+    row = measure(few, many, ROUNDS, **page)
+    return measure(few, many, MORE_ROUNDS, **page) if row[0] > TOLD else row
+
+
+def measure(few, many, times, *, is_cold, **page):
     """(ratio, ms over few rows, ms over many, queries of both, path). The first answer of each side is not counted."""
-    first = [side.ask(person=person, path=path) for side in (few, many)]
+    for side in (few, many):
+        side.ask(**page)
     rounds = []
-    for number in range(ROUNDS):
+    for number in range(times):
         order = (few, many) if number % 2 else (many, few)
-        told = {side: side.ask(person=person, path=path)["ms"] for side in order}
-        rounds.append((told[few], told[many]))
+        told = {side: side.ask(**page, report=number + 1 if is_cold else 0) for side in order}
+        rounds.append((told[few]["ms"], told[many]["ms"]))
+    for side in (few, many) if is_cold else ():
+        side.ask(**page, erase=True)  # else the sample would grow too
     small, large = (statistics.median(side) for side in zip(*rounds, strict=True))
     ratio = statistics.median(large / small for small, large in rounds)
-    return ratio, small, large, "/".join(str(one["queries"]) for one in first), path
+    return ratio, small, large, f"{told[few]['queries']}/{told[many]['queries']}", page["path"]
 
 
 # Behind the pipe ---------------------------------------------------------------
 def serve():
     call_command("migrate", verbosity=0, stdout=sys.stderr)
     logging.getLogger("django.request").setLevel(logging.ERROR)  # links lead to pages that a role may not open
-    clients = {}
+    clients, reports = {}, []
     for line in sys.stdin:
         question = json.loads(line)
         person = question["person"]
         if person not in clients:
             clients[person] = client_of(person)
+        if question.get("report"):
+            reports.append(report(question["path"], question["report"]))
+        if question.get("erase"):
+            Verification.objects.filter(entry__in=reports).erase_sample()
+            ProgressEntry.objects.filter(pk__in=reports).erase_sample()
+            reports.clear()
         answer = pages(clients[person], question["find"]) if "find" in question else timed(clients[person], question)
         sys.stdout.write(json.dumps(answer) + "\n")
         sys.stdout.flush()
+
+
+def report(path, number):
+    """A new report, verified, on the plan that the path names, else on the first of the running year; gives its key."""
+    year, plan = (YEAR.findall(path) or [1403])[0], (PLAN.findall(path) or [1])[0]
+    works = list(Activity.objects.filter(plan__year__year=year, plan__number=plan).select_related("plan__year"))
+    work, (by, judge) = works[number % len(works)], get_user_model().objects.order_by("pk")[:2]
+    entry = ProgressEntry.objects.create(activity=work, as_of=work.plan.year.end, percent=50, recorded_by=by)
+    Verification.objects.create(entry=entry, verdict=Verification.Verdict.VERIFIED, percent=50, by=judge)
+    return entry.pk
 
 
 def client_of(person):
