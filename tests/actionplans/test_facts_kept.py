@@ -166,6 +166,29 @@ def test_an_overtaken_commit_that_is_longer_than_the_window_is_read_whole(kept, 
     assert told(year, NOW.date()) == read_anew(year, NOW.date())
 
 
+def test_a_report_that_a_plans_page_has_read_counts_once_in_the_year(kept, year):
+    """Also among those that became known after the end of their month."""
+    one, other = (plan.activities.first() for plan in ActionPlan.objects.filter(stopped_on=None)[:2])
+    told(year, NOW.date())
+    for work in (other, one):
+        build.entry(work, as_of=dt.date(2024, 4, 1))
+    figures.plan_progress(one.plan)
+    build.entry(one, as_of=dt.date(2024, 4, 2))
+
+    assert told(year, jalali.month_ends(1403)[2]) == read_anew(year, jalali.month_ends(1403)[2])
+
+
+def test_a_report_that_is_overtaken_while_its_activity_is_read_is_noticed(kept, year):
+    work, by = Activity.objects.first(), build.user()
+    first = ProgressEntry.objects.latest("pk").pk + 1
+    kept.look()
+    build.entry(work, Decimal(10), dt.date(2024, 12, 1), by, pk=first + 1)
+    kept.of_year(year, list(year.plans.all()))
+    build.entry(work, Decimal(95), NOW.date(), by, pk=first)
+
+    assert told(year, NOW.date()) == read_anew(year, NOW.date())
+
+
 def test_a_plan_that_stops_keeps_what_was_reported_up_to_that_day(kept, year):
     """Also where a later report of the same month stands among the kept ones."""
     plan, by = ActionPlan.objects.filter(stopped_on=None).first(), build.user()
