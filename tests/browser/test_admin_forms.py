@@ -59,6 +59,18 @@ def test_rows_are_added_found_and_folded_below_a_form(visit, root):
     assert item.remarks.get().institution.name == "شرکت شهرک‌ها"
 
 
+def test_an_empty_box_for_a_long_text_is_wide(visit, root, no_horizontal_scroll):
+    browser = visit()
+    browser.sign_in(Client(), root)
+    page = browser.page
+    page.goto("/admin/council/decision/add/")
+
+    assert page.locator("#id_text").bounding_box()["width"] > 500
+    page.set_viewport_size({"width": 360, "height": 800})
+    assert page.locator("#id_text").bounding_box()["width"] > 250
+    no_horizontal_scroll(page)
+
+
 def test_an_old_decision_is_found_by_typing(visit, root, monkeypatch):
     monkeypatch.setattr("persian.offering.NEWEST", 1)
     old, _new = (build.adopted_decision(text=text) for text in ("معیارها پذیرفته شد.", "کارگروه بر پا شود."))
