@@ -143,6 +143,7 @@ class AgendaItemAdmin(ClosingAdmin, RowsShownAdmin, CouncilAdmin, VersionedAdmin
     list_display = ["title", "shown_meeting", "shown_order", "kind"]
     list_filter = ["kind", jalali_year_filter("meeting__held_on")]
     list_select_related = ["meeting__year"]
+    list_per_page = 50
     search_fields = ["title", "text"]
     offered, offered_as = staticmethod(newest_held), staticmethod(item_label)
     readonly_fields = ["meeting"]
