@@ -41,20 +41,14 @@ def trained(plan, first, last, states=TRAINED):
     return Enrolment.objects.filter(state__in=states, **ended("course__", plan, first, last))
 
 
-def number_of(rows, what):
-    """How many different ones, as a subquery. A plain function to Django, so that it groups nothing: none is zero."""
-    count = Func(F(what), template="COUNT(DISTINCT %(expressions)s)", output_field=DecimalField())
-    return Subquery(rows.order_by().annotate(count=count).values("count"))
-
-
 def people_trained(plan, first, last):
     """People who came to at least one session, each once."""
-    return number_of(trained(plan, first, last), "learner")
+    return how_many(trained(plan, first, last), different="learner")
 
 
 def people_completed(plan, first, last):
     """People who attended enough of a course, each once."""
-    return number_of(trained(plan, first, last, [State.COMPLETED]), "learner")
+    return how_many(trained(plan, first, last, [State.COMPLETED]), different="learner")
 
 
 def certificates(plan, first, last):
@@ -65,7 +59,7 @@ def certificates(plan, first, last):
 
 def firms_reached(plan, first, last):
     """Firms of which somebody was trained."""
-    return number_of(trained(plan, first, last).exclude(firm=None), "firm")
+    return how_many(trained(plan, first, last).exclude(firm=None), different="firm")
 
 
 def pass_share(plan, first, last):
@@ -115,7 +109,7 @@ def rounded(share):
 
 def active_firms(plan, first, last):
     """Member firms on the last day, as known now; the same for every plan."""
-    return number_of(Firm.objects.filter(state=Firm.State.ACTIVE, active_since__lte=last), "pk")
+    return how_many(Firm.objects.filter(state=Firm.State.ACTIVE, active_since__lte=last), different="pk")
 
 
 def jobs(plan, first, last):
@@ -142,12 +136,12 @@ def taken_on(column):
 
 def joint_contracts(plan, first, last):
     """Orders that firms won together, and purchases that they made together; the same for every plan."""
-    return number_of(joint_acts.won(first, last), "pk") + number_of(joint_acts.bought(first, last), "pk")
+    return how_many(joint_acts.won(first, last), different="pk") + how_many(joint_acts.bought(first, last))
 
 
 def active_networks(plan, first, last):
     """Networks whose members did something together; the same for every plan."""
-    return number_of(joint_acts.active(first, last), "pk")
+    return how_many(joint_acts.active(first, last), different="pk")
 
 
 # What a count is made of -----------------------------------------------------

@@ -12,8 +12,8 @@ from actionplans.models import Indicator, IndicatorReading
 from council.models import ProgramYear
 from handover.models import Criterion
 from market.findings.standing import gaps_addressed_in, gaps_closed_in
+from persian.counting import how_many
 from reports.json_lists import JSONList
-from reports.measures import number_of
 from reports.people_counts import people_counts
 
 _more = {}  # what rooms above this one count of a year: name -> function that gives the expression
@@ -41,9 +41,9 @@ def counted_years():
     """
     return with_registered_counts(ProgramYear.objects.all()).annotate(
         counted=Subquery(counted_indicators(), output_field=JSONField()),
-        gaps=number_of(gaps_addressed_in(OuterRef(OuterRef("pk"))), "pk"),
-        gaps_closed=number_of(gaps_closed_in(OuterRef("pk")), "pk"),
-        sample_gaps=number_of(gaps_addressed_in(OuterRef(OuterRef("pk"))).filter(is_sample=True), "pk"),
+        gaps=how_many(gaps_addressed_in(OuterRef(OuterRef("pk"))), different="pk"),
+        gaps_closed=how_many(gaps_closed_in(OuterRef("pk")), different="pk"),
+        sample_gaps=how_many(gaps_addressed_in(OuterRef(OuterRef("pk"))).filter(is_sample=True), different="pk"),
         criteria=Subquery(assessed_criteria(), output_field=JSONField()),
     )
 
