@@ -181,7 +181,7 @@ def newest_adopted(decisions):
 
 
 def adopted_label(decision):
-    return f"{reference(decision.number)} · {decision.text[:80]}"
+    return f"{reference(decision.number)} · {decision.shown_text[:80]}"
 
 
 def newest_held(items):

@@ -84,7 +84,7 @@ def papers_item(meeting):
     if meeting is None:
         return WaitingItem(0, title, meetings_with(State.CALLED), hint, kind=Kind.MEETING)
     lacks = missing_papers(meeting)
-    url = reverse("admin:council_meeting_papers", args=[meeting.pk]) + ("#missing-title" if lacks else "")
+    url = reverse("admin:council_meeting_papers", args=[meeting.pk]) + ("#h-missing" if lacks else "")
     return WaitingItem(len(lacks), title, url, lacks[0] if lacks else hint, kind=Kind.MEETING)
 
 

@@ -5,10 +5,12 @@ from html import unescape
 
 import pytest
 from django.contrib import admin
+from django.contrib.auth.models import Permission
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
+from accounts.waiting import items_for
 from actionplans.desks import history
 from council.admin.meetings import MeetingAdmin
 from council.models import Decision, Seat
@@ -17,6 +19,7 @@ from members.reviewing import views as reviewing
 from persian import deleting, offering
 from persian.admin import ListedAdmin
 from persian.digits import localised
+from persian.jalali import today
 from tests import build
 from tests.members import build_firms
 from tests.members.build_review import application
@@ -128,6 +131,26 @@ def test_an_old_decision_is_found_by_its_number_chosen_and_kept_through_a_refusa
     assert offered(desk.post(NEW_DECISION, typed | {"supersedes": "x"}), "supersedes") == [str(new.pk), str(middle.pk)]
     assert desk.post(NEW_DECISION, typed | {"text": "کارگروه تازه"}).status_code == 302
     assert Decision.objects.get(text="کارگروه تازه").supersedes == old
+
+
+def test_who_may_propose_but_not_read_decisions_is_offered_no_confidential_words(client):
+    secret = build.adopted_decision(text="خرید زمین", confidential_until=today())
+    person = build.user(is_staff=True)
+    person.user_permissions.add(Permission.objects.get(codename="add_decision"))
+    client.force_login(person)
+
+    page = client.get(NEW_DECISION)
+
+    assert (offered(page, "supersedes"), secret.text in page.text) == ([str(secret.pk)], False)
+
+
+def test_what_waits_leads_to_a_place_that_its_page_has(desk):
+    build.meeting(state="called", held_on=today())
+    person = build.user(is_staff=True, is_superuser=True)
+    places = [item.url.split("#") for item in items_for(person) if "#" in item.url]
+
+    assert len(places) == 4
+    assert [place for path, place in places if f'id="{place}"' not in desk.get(path).text] == []
 
 
 def test_without_script_a_link_leads_to_the_list_of_all(desk):
