@@ -71,6 +71,17 @@ def test_an_empty_box_for_a_long_text_is_wide(visit, root, no_horizontal_scroll)
     no_horizontal_scroll(page)
 
 
+def test_the_caption_of_a_sheet_is_one_line_on_a_telephone(visit, root):
+    plan = build.activity().plan
+    build.approve(plan)
+    build.indicator(plan, measure="people-trained")
+    browser = visit(360, 800)
+    browser.sign_in(Client(), root)
+    browser.page.goto("/admin/actionplans/counts/")
+
+    assert browser.page.locator(".sheet > caption").bounding_box()["height"] < 40
+
+
 def test_an_old_decision_is_found_by_typing(visit, root, monkeypatch):
     monkeypatch.setattr("persian.offering.NEWEST", 1)
     old, _new = (build.adopted_decision(text=text) for text in ("معیارها پذیرفته شد.", "کارگروه بر پا شود."))
