@@ -9,7 +9,7 @@ from django.db import IntegrityError, connection, transaction
 from django.db.models.sql.compiler import SQLCompiler
 
 from accounts import roles, waiting
-from tests import build, costs, statements
+from tests import build, conftest, costs, statements
 from tests.changes import folders_to_test
 from tests.conftest import PARTS
 from tests.statements import choose, chosen, met, note, noting_locks, part, parts_to_run, shape
@@ -116,6 +116,13 @@ def test_each_test_runs_once_on_each_engine_that_needs_it(monkeypatch, tmp_path,
     test = SimpleNamespace(nodeid=name, iter_markers=lambda: [SimpleNamespace(name=mark) for mark in marks])
 
     assert [part for part in ("marked", "postgresql", "sqlite") if all(rule()(test) for rule in PARTS[part])] == parts
+
+
+@pytest.mark.sqlite
+@pytest.mark.parametrize("name", ["marked", "postgresql"])
+def test_a_part_of_postgresql_does_not_run_on_sqlite_unnoticed(name):
+    with pytest.raises(pytest.UsageError, match="for PostgreSQL"):
+        conftest.pytest_configure(SimpleNamespace(getoption=lambda _option: name))
 
 
 @pytest.mark.sqlite  # the notes are taken there

@@ -2,8 +2,10 @@
 
 import pytest
 from django.apps import apps
+from django.contrib.auth.models import Group
 from django.db import connection
-from django.db.models import Count, Exists, F, OuterRef, Value
+from django.db.models import Count, DateField, Exists, F, GeneratedField, OuterRef, TextField, Value
+from django.db.models.expressions import Col
 from django.db.models.sql.compiler import SQLCompiler
 
 from post.sqlite3 import compiler
@@ -45,6 +47,15 @@ def test_questions_about_every_table_are_those_of_django():
     for model in (table for table in tables if not table.__name__.startswith("Historical")):  # the same columns
         for name, rows in questions_about(model).items():
             assert written_by(compiler.SQLCompiler, rows) == written_by(SQLCompiler, rows), (model, name)
+
+
+def test_a_generated_column_is_converted_by_what_it_holds():
+    writer = Group.objects.all().query.get_compiler(connection=connection)
+    fields = [
+        GeneratedField(expression=F("x"), output_field=kind(), db_persist=True) for kind in (TextField, DateField)
+    ]
+
+    assert list(writer.get_converters([Col("table", field) for field in fields])) == [1]
 
 
 def test_it_is_the_one_that_writes():
