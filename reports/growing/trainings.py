@@ -79,8 +79,8 @@ def columns_of(model: Any) -> list[str]:
 
 def grow_enrolments(amount: int) -> None:
     """Add so many enrolments, in courses of the size that the sample has. Each is a person of its own."""
-    patterns = [pattern_of(course) for course in Course.objects.filter(is_sample=True, state=Course.State.CLOSED)]
-    patterns = [pattern for pattern in patterns if pattern.people and "-sample-" not in pattern.course.slug]
+    courses = Course.objects.filter(is_sample=True, state=Course.State.CLOSED).exclude(slug__contains="-sample-")
+    patterns = [pattern for pattern in map(pattern_of, courses) if pattern.people]
     weeks = weeks_of_programme()
     if amount <= 0 or not patterns or not weeks:
         return
