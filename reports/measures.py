@@ -69,13 +69,6 @@ def pass_share(plan, first, last):
     return Subquery(rows.annotate(share=percent(completed, Count("pk"))).values("share"), output_field=DecimalField())
 
 
-def shown_answers():
-    """Answers after courses that are shown by themselves, by the rule of ``trainings.distributions``."""
-    answers = CourseFeedback.objects.filter(kind=CourseFeedback.Kind.AFTER).order_by()
-    courses = answers.values("enrolment__course").annotate(given=Count("pk")).filter(given__gte=LEAST)
-    return answers.filter(enrolment__course__in=courses.values("enrolment__course"))
-
-
 def satisfaction(plan, first, last):
     """Of the answers after a course, how many percent call it good or very good; courses below five are left out."""
     return rounded(PleasedShare(answers_by_course(plan, first, last).values("given", "pleased")))

@@ -17,7 +17,8 @@ from persian.counting import how_many
 from persian.jalali import today
 from persian.questions import prepared
 from reports.measures import TRAINED
-from reports.year_counts import counted_years, with_people, with_registered_counts
+from reports.people_counts import add_people
+from reports.year_counts import counted_years, with_registered_counts
 from trainings.jobs.public import newest_vacancies
 from trainings.models import Certificate, Course, Enrolment, Vacancy
 from trainings.public.standing import next_courses
@@ -79,7 +80,7 @@ def read_years(user, *, counted=False):
 
     ``counted``: also their courses and what the portal counts, for the pages that show them.
     """
-    return with_people(years_with_counts(user)) if counted else years_with_returns(user)
+    return add_people(years_with_counts(user)) if counted else years_with_returns(user)
 
 
 @prepared

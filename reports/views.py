@@ -16,7 +16,6 @@ from reports import pages, reading, sections
 from reports.comparing import read_comparison
 from reports.days import DayRefusedError, asked_day
 from reports.exports import firms_csv_response, money_csv_response, year_csv_response
-from reports.people_counts import year_opinions
 from reports.plan_reading import read_plan
 from trainings.models import Course
 
@@ -120,8 +119,7 @@ def year_trainings(request, year):
     courses = reading.ended_courses(programme_year)
     page = Paginator(list(courses.values_list("pk", flat=True)), COURSES_ON_A_PAGE).get_page(request.GET.get("page"))
     rows = reading.read_trainings(Course.objects.filter(pk__in=page.object_list).order_by("ends_on", "pk"))
-    opinions = year_opinions(programme_year, courses)
-    context = pages.trainings_context(programme_year, rows, opinions) | {"page": page}
+    context = pages.trainings_context(programme_year, rows, programme_year.reach.opinions) | {"page": page}
     return render(request, "reports/year_trainings.html", context)
 
 

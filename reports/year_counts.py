@@ -1,6 +1,6 @@
 """What the yearly page counts of courses, indicators, gaps and the hand-over, asked for together with the year itself.
 
-They are subqueries of the question that reads the years; what rests on every enrolment is kept by ``people_counts``.
+They are subqueries of the question that reads the years; what rests on every enrolment is added by ``people_counts``.
 """
 
 from functools import cache
@@ -14,7 +14,6 @@ from handover.models import Criterion
 from market.findings.standing import gaps_addressed_in, gaps_closed_in
 from persian.counting import how_many
 from reports.json_lists import JSONList
-from reports.people_counts import people_counts
 
 _more = {}  # what rooms above this one count of a year: name -> function that gives the expression
 
@@ -48,20 +47,6 @@ def counted_years():
     )
 
 
-def with_people(rows):
-    """Rows of ``counted_years`` with how many ``courses`` ended in each, and whom they reached.
-
-    A query; a second one after something changed.
-    """
-    people = people_counts(rows)
-    for year in rows:
-        counts, live = people[year.pk]
-        vars(year).update(counts)
-        for row in year.counted or []:
-            row["live"] = live.get(row["pk"])
-    return rows
-
-
 def counted_indicators():
     """The indicators of approved plans that the portal counts: names, newest reading and its verdict."""
     newest = IndicatorReading.objects.counting().filter(indicator=OuterRef("pk")).order_by("-as_of", "-pk")
@@ -74,6 +59,7 @@ def counted_indicators():
     fields = {
         "pk": "pk",
         "plan": "plan__number",
+        "plan_key": "plan",
         "number": "number",
         "measure": "measure",
         "title": "title",

@@ -15,7 +15,7 @@ from trainings.models import CourseFeedback
 LEAST = 5
 Kind = CourseFeedback.Kind
 GRADES = (1, 2, 3, 4, 5)
-CHOICES = {
+CHOICES: dict[str, dict[str, tuple]] = {
     Kind.AFTER: dict.fromkeys(CourseFeedback.QUESTIONS, GRADES),
     Kind.FOLLOW_UP: {"use": tuple(CourseFeedback.Use.values), "effect": tuple(CourseFeedback.Effect.values)},
 }
@@ -80,9 +80,3 @@ def summed(kind, distributions):
     }
     answers = sum(part.answers for part in parts)
     return Distribution(kind, answers, questions, courses=len(parts), left_out=len(distributions) - len(parts))
-
-
-def distributions_of(courses):
-    """The sums over courses by kind, None for a kind that is about too few: for a year, a plan. One query."""
-    read = read_distributions(courses)
-    return {kind: summed(kind, by_course.values()) for kind, by_course in read.items()}

@@ -1,7 +1,6 @@
 """What networks did together is counted for the plan and for the hand-over, and names nobody."""
 
 import datetime as dt
-from types import SimpleNamespace
 
 import pytest
 from django.urls import reverse
@@ -13,7 +12,7 @@ from market.models import NeedAnswer
 from members.models import JointAction, Network
 from notices.models import Notice, NoticeReply
 from persian.jalali import today
-from reports import people_counts
+from reports import courses_kept, people_counts
 from tests import build
 from tests.market import build_joint, build_needs
 from tests.reports.build_year import day, small_year
@@ -99,8 +98,8 @@ def test_staff_choose_what_is_counted(client, staff):
 
 def test_the_yearly_page_counts_a_new_act_and_a_new_indicator_at_once(client, monkeypatch):
     """Neither leaves a line in the book, under which the other counts are kept."""
-    monkeypatch.setattr(people_counts, "connection", SimpleNamespace(in_atomic_block=False))
-    monkeypatch.setattr(people_counts, "_kept", {})
+    monkeypatch.setattr(courses_kept, "may_be_taken_back", lambda: False)
+    monkeypatch.setattr(people_counts, "KEPT", courses_kept.KeptCourses())
     plan, network = small_year().one, Network.objects.create(name="شبکه نرم‌افزار")
     build.indicator(plan, measure="active-networks")
 

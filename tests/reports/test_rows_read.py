@@ -11,7 +11,7 @@ from django.test.utils import CaptureQueriesContext
 from actionplans.models import ProgressEntry
 from council.models import Decision
 from filing.models import StateChange
-from reports.people_counts import newest_lines
+from reports.courses_kept import read_mark
 from reports.reading import read_obstacles
 from search.indexing import refresh_entries
 from search.models import SearchEntry
@@ -72,7 +72,7 @@ def test_postgresql_stops_at_the_newest_rows():
     if connection.vendor != "postgresql":
         return
     work, user, item = build.activity(), build.user(), build.agenda_item()
-    lines = [StateChange(model=kind, new="new") for kind in ("members.firm", "post.message") for _ in range(2_000)]
+    lines = [StateChange(model=kind, new="new") for kind in ("trainings.course", "post.message") for _ in range(2_000)]
     StateChange.objects.bulk_create(lines)
     ProgressEntry.objects.bulk_create(
         ProgressEntry(activity=work, as_of=day(3, 5), percent=40, recorded_by=user, obstacle="مانع") for _ in range(500)
@@ -88,7 +88,7 @@ def test_postgresql_stops_at_the_newest_rows():
 
     adopted = Decision.objects.visible_to(AnonymousUser()).adopted().order_by("-adopted_on", "-number")
     read = {
-        "the book": rows_read(newest_lines),
+        "the book": rows_read(read_mark),
         "reasons": rows_read(lambda: read_obstacles([work.plan_id], day(6, 31))),
         "decisions": rows_read(lambda: list(adopted[:12])),
     }

@@ -77,7 +77,7 @@ def test_the_page_of_the_years_courses_shows_each_and_the_sums(client, django_as
     year = small_year()
     two_courses(year.one, year.two)
 
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(5):
         page = shown(client.get(TRAININGS))
 
     assert page.one("section", id="courses").rows() == [
@@ -99,7 +99,7 @@ def test_many_courses_ask_no_more(client, django_assert_num_queries):
         courses.first._state.adding = True
         courses.first.save(force_insert=True)
 
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(5):
         client.get(TRAININGS)
     with django_assert_num_queries(9):
         client.get(YEAR)

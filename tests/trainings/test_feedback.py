@@ -12,7 +12,7 @@ from tests.trainings import build_trainings
 from tests.trainings.certifying import ended_course, taught
 from trainings.asking.panels import feedback_panel
 from trainings.asking.views import ask, feedback_token
-from trainings.distributions import Kind, distributions_of, read_distributions, shown
+from trainings.distributions import Kind, read_distributions, shown, summed
 from trainings.models import Course, CourseFeedback, Enrolment
 from trainings.services.learners import erase_learner
 
@@ -154,6 +154,10 @@ def test_the_bar_has_a_part_for_each_grade_that_was_given():
     assert (row["counts"], row["mean"]) == ([1, 0, 1, 1, 2], "۳٫۶")
 
 
+def distributions_of(courses):
+    return {kind: summed(kind, by_course.values()) for kind, by_course in read_distributions(courses).items()}
+
+
 def test_a_sum_holds_whole_courses_that_are_shown_by_themselves_only():
     """10 answers in all: five, four and one. Summed without the rule, ten minus five would be about the other two."""
     large, small, one = ended_course(), ended_course(), ended_course()
@@ -219,7 +223,7 @@ def test_any_number_of_courses_is_one_question(courses, django_assert_num_querie
         answered(ended_course(), (4, 4, 4, 4, 4))
 
     with django_assert_num_queries(1):
-        distributions_of(Course.objects.all())
+        read_distributions(Course.objects.all())
 
 
 def test_before_its_end_a_course_has_no_panel():
