@@ -3,7 +3,8 @@
 Two databases, equal but for what ``manage.py grow`` added, each behind a process of its own. The pages are found by
 following links, one of each kind, as everybody and as the people of the desks; both sides are asked in turn, through
 the whole stack of middleware; each page is drawn anew. Public pages are asked warm, and cold: each time as the first
-look after a new report and its verdict. A database that DATABASE_URL names is kept for the next time.
+look after a new report and its verdict; those of the years also after a course has ended. A database that DATABASE_URL
+names is kept for the next time.
 
 ROUNDS, PEOPLE and ONLY (a pattern for paths) in the environment choose how often, as whom and what is asked.
 """
@@ -35,7 +36,9 @@ from django.utils.http import urlencode
 
 from actionplans.models import Activity, ProgressEntry, Verification
 from benchmarks import sides
+from reports.growing.trainings import grow_enrolments
 from search.indexing import refresh_entries
+from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Learner, SessionAttendance
 
 SAMPLE = "samples/khuzestan/reported.toml"
 TIMES = {"firms": 6_000, "decisions": 3_600, "enrolments": 30_000, "entries": 24_000}  # a hundred times the sample
@@ -56,6 +59,8 @@ SEARCHES = [
 ] + ["/trainings/?kind=ict", "/council/decisions/?year=1402", "/members/?size=small"]
 ONLY = re.compile(os.environ.get("ONLY", ""))
 YEAR, PLAN = re.compile(r"\b140[123]\b"), re.compile(r"/plans/(\d+)/")
+NEWS = {"": "warm", "report": "after a report", "course": "after a course"}
+OF_YEARS = re.compile(r"/$|/progress/")
 PEOPLE = os.environ.get("PEOPLE", "everybody facilitator supervisor staff admin").split()
 
 
@@ -68,10 +73,11 @@ def main():
         paths = list(filter(ONLY.search, paths + SEARCHES * (person == "everybody")))
         if not paths:
             sys.exit(f"No page of {person} fits ONLY.")
-        for is_cold in (False, True) if person == "everybody" else (False,):
-            rows = [settle(few, many, person=person, path=path, is_cold=is_cold) for path in paths]
+        for news in NEWS if person == "everybody" else [""]:
+            asked = filter(OF_YEARS.match, paths) if news == "course" else paths
+            rows = [settle(few, many, person=person, path=path, news=news) for path in asked]
             slow += sum(ratio > BUDGET for ratio, *_rest in rows)
-            tell(f"{connection.vendor}, {person}, {'cold' if is_cold else 'warm'}", rows)
+            tell(f"{connection.vendor}, {person}, {NEWS[news]}", rows)
     for side in (few, many):
         side.process.stdin.close()
     if slow:
@@ -125,16 +131,16 @@ def settle(few, many, **page):
     return measure(few, many, MORE_ROUNDS, **page) if row[0] > TOLD else row
 
 
-def measure(few, many, times, *, is_cold, **page):
+def measure(few, many, times, *, news, **page):
     """(ratio, ms over few rows, ms over many, queries of both, path). The first answer of each side is not counted."""
     for side in (few, many):
         side.ask(**page)
     rounds = []
     for number in range(times):
         order = (few, many) if number % 2 else (many, few)
-        told = {side: side.ask(**page, report=number + 1 if is_cold else 0) for side in order}
+        told = {side: side.ask(**page, news=news, round=number + 1) for side in order}
         rounds.append((told[few]["ms"], told[many]["ms"]))
-    for side in (few, many) if is_cold else ():
+    for side in (few, many) if news else ():
         side.ask(**page, erase=True)  # else the sample would grow too
     small, large = (statistics.median(side) for side in zip(*rounds, strict=True))
     ratio = statistics.median(large / small for small, large in rounds)
@@ -145,18 +151,21 @@ def measure(few, many, times, *, is_cold, **page):
 def serve():
     call_command("migrate", verbosity=0, stdout=sys.stderr)
     logging.getLogger("django.request").setLevel(logging.ERROR)  # links lead to pages that a role may not open
-    clients, reports = {}, []
+    clients, reports, newest_course = {}, [], Course.objects.latest("pk").pk
     for line in sys.stdin:
         question = json.loads(line)
         person = question["person"]
         if person not in clients:
             clients[person] = client_of(person)
-        if question.get("report"):
-            reports.append(report(question["path"], question["report"]))
+        if question.get("news") == "report":
+            reports.append(report(question["path"], question["round"]))
+        if question.get("news") == "course":
+            grow_enrolments(1)
         if question.get("erase"):
             Verification.objects.filter(entry__in=reports).erase_sample()
             ProgressEntry.objects.filter(pk__in=reports).erase_sample()
             reports.clear()
+            erase_courses(newest_course)
         answer = pages(clients[person], question["find"]) if "find" in question else timed(clients[person], question)
         sys.stdout.write(json.dumps(answer) + "\n")
         sys.stdout.flush()
@@ -170,6 +179,17 @@ def report(path, number):
     entry = ProgressEntry.objects.create(activity=work, as_of=work.plan.year.end, percent=50, recorded_by=by)
     Verification.objects.create(entry=entry, verdict=Verification.Verdict.VERIFIED, percent=50, by=judge)
     return entry.pk
+
+
+def erase_courses(newest):
+    """Those that came after this one, with their people."""
+    courses = Course.objects.filter(pk__gt=newest)
+    places = Enrolment.objects.filter(course__in=courses)
+    people = list(places.values_list("learner", flat=True))
+    for model in (CourseFeedback, Certificate, SessionAttendance):
+        model.objects.filter(enrolment__in=places).delete()
+    for rows in (places, courses, Learner.objects.filter(pk__in=people)):
+        rows.delete()
 
 
 def client_of(person):
