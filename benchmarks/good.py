@@ -34,7 +34,9 @@ ROWS = {  # name -> (what, against what, goal, unit)
     "memory": ("three processes with their master", "", "≤ 210 MB", " MB"),
     "visit": ("first visit of the yearly page, all that is sent", "", "≤ 55 kB", " kB"),
     "height": ("the yearly page on a telephone of 360 pixels", "", "≤ 3,500 px", " px"),
+    "english": ("the same in English", "", "≤ 3,500 px", " px"),
 }
+HEIGHT = "document.documentElement.scrollHeight"
 SIDES = {"SQLite": [sys.executable], "PostgreSQL": [sys.executable, "deploy/with_postgres.py", sys.executable]}
 
 
@@ -137,9 +139,11 @@ def looked_at(url):
         network.on("Network.loadingFinished", lambda event: sizes.append(event["encodedDataLength"]))
         network.send("Network.enable")
         page.goto(url, wait_until="networkidle")
-        height = page.evaluate("document.documentElement.scrollHeight")
+        found = {"visit": sum(sizes) / 1000, "height": page.evaluate(HEIGHT)}
+        page.goto(url.replace(YEAR, f"/en{YEAR}"), wait_until="networkidle")
+        found["english"] = page.evaluate(HEIGHT)
         browser.close()
-    return {"visit": sum(sizes) / 1000, "height": height}
+    return found
 
 
 def write(table):

@@ -9,9 +9,12 @@ from playwright.sync_api import sync_playwright
 from tests.browser.starting import start
 
 PHONE = {"width": 360, "height": 800}
-LIMITS = {
+LIMITS = {  # with an anchor: where that begins; the decisions are the last of what two screens have to say
     "/": 2_700,
     "/progress/1403/": 3_500,
+    "/progress/1403/#decisions": 1_500,
+    "/en/progress/1403/": 3_500,
+    "/en/progress/1403/#decisions": 1_500,
     "/progress/1403/plans/5/": 5_000,
     "/progress/1403/plans/7/": 4_200,
     "/progress/compare/": 2_500,
@@ -24,7 +27,7 @@ LIMITS = {
 
 def too_high(client):
     """Pixels by address, of the pages above their limit."""
-    pages = {path: client.get(path).text for path in LIMITS}
+    pages = {path: client.get(path).text for path in LIMITS if "#" not in path}
     with ThreadPoolExecutor(1) as apart:  # another browser may be at work in this thread
         found = apart.submit(heights, pages).result()
     return {path: height for path, height in found.items() if height > LIMITS[path]}
@@ -35,7 +38,9 @@ def heights(pages):
         browser = start(playwright)
         context = browser.new_context(base_url="http://phone.example", viewport=PHONE)
         context.route("**/*", lambda route: answer(route, pages))
-        found = {path: height_of(context, path) for path in pages}
+        found = {}
+        for path in pages:
+            found |= heights_of(context, path)
         browser.close()
     return found
 
@@ -50,10 +55,13 @@ def answer(route, pages):
         route.abort()
 
 
-def height_of(context, path):
+def heights_of(context, path):
     page = context.new_page()
     page.goto(path)
     page.evaluate("document.fonts.ready")
-    height = page.evaluate("document.documentElement.scrollHeight")
+    found = {path: page.evaluate("document.documentElement.scrollHeight")}
+    for place in LIMITS:
+        if place.startswith(f"{path}#"):
+            found[place] = page.locator(place.removeprefix(path)).bounding_box()["y"]
     page.close()
-    return height
+    return found
