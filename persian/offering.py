@@ -18,12 +18,21 @@ ALL = "all"  # in the address of the form
 
 
 class NewestOrFound(AutocompleteSelect):
-    """Django's box to search in. Without script it is a list of the first rows, and a link leads to that of all."""
+    """Django's box to search in. Without script it is a list of the first rows, and a link leads to that of all.
+
+    So it is for whoever may not read such rows: Django refuses them the search.
+    """
 
     def __init__(self, link: Any, request: HttpRequest) -> None:
         """``link``: the column that points to such rows."""
         super().__init__(link, admin.site)
         self.asked, self.is_cut = request.GET, False
+        self.may_search = admin.site.get_model_admin(link.related_model).has_view_permission(request)
+
+    def build_attrs(self, base_attrs: Any, extra_attrs: Any = None) -> dict[str, Any]:
+        if self.may_search:
+            return super().build_attrs(base_attrs, extra_attrs)
+        return forms.Select().build_attrs(base_attrs, extra_attrs)
 
     def optgroups(self, name: str, value: Any, attrs: Any = None) -> list[Any]:
         field = self.choices.field
@@ -44,7 +53,8 @@ class NewestOrFound(AutocompleteSelect):
         asked = self.asked.copy()
         asked[ALL] = "1"
         words = _("Only the newest stand here. For an older one, open the form with all before you fill it in.")
-        return format_html('{}<noscript><a href="?{}">{}</a></noscript>', box, asked.urlencode(), words)
+        link = format_html('<a href="?{}">{}</a>', asked.urlencode(), words)
+        return format_html("{}<noscript>{}</noscript>" if self.may_search else "{} {}", box, link)
 
 
 class Offering(AutocompleteJsonView):

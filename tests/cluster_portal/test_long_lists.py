@@ -144,6 +144,22 @@ def test_who_may_propose_but_not_read_decisions_is_offered_no_confidential_words
     assert (offered(page, "supersedes"), secret.text in page.text) == ([str(secret.pk)], False)
 
 
+def test_who_may_not_search_decisions_gets_a_plain_list_and_the_link_to_all(client, desk):
+    for _decision in range(3):
+        build.adopted_decision()
+    assert "admin-autocomplete" in re.search(r'<select name="supersedes"[^>]*>', desk.get(NEW_DECISION).text)[0]
+    person = build.user(is_staff=True)
+    person.user_permissions.add(Permission.objects.get(codename="add_decision"))
+    client.force_login(person)
+
+    box, after = re.search(
+        r'(?s)(<select name="supersedes"[^>]*>).*?</select>(.{20})', client.get(NEW_DECISION).text
+    ).groups()
+
+    assert "autocomplete" not in box
+    assert after.strip().startswith('<a href="?all=1">')
+
+
 def test_what_waits_leads_to_a_place_that_its_page_has(desk):
     build.meeting(state="called", held_on=today())
     person = build.user(is_staff=True, is_superuser=True)
