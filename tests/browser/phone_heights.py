@@ -9,12 +9,12 @@ from playwright.sync_api import sync_playwright
 from tests.browser.starting import start
 
 PHONE = {"width": 360, "height": 800}
-LIMITS = {  # with an anchor: where that begins; the decisions are the last of what two screens have to say
+LIMITS = {  # with an anchor: where that ends; the last decision is the last thing that two screens have to say
     "/": 2_700,
     "/progress/1403/": 3_500,
-    "/progress/1403/#decisions": 1_500,
+    "/progress/1403/#decisions li p": 1_600,
     "/en/progress/1403/": 3_500,
-    "/en/progress/1403/#decisions": 1_500,
+    "/en/progress/1403/#decisions li p": 1_600,
     "/progress/1403/plans/5/": 5_000,
     "/progress/1403/plans/7/": 4_200,
     "/progress/compare/": 2_500,
@@ -62,6 +62,8 @@ def heights_of(context, path):
     found = {path: page.evaluate("document.documentElement.scrollHeight")}
     for place in LIMITS:
         if place.startswith(f"{path}#"):
-            found[place] = page.locator(place.removeprefix(path)).bounding_box()["y"]
+            page.evaluate("document.querySelector('.strip--demo')?.remove()")  # a cluster's own portal has none
+            box = page.locator(place.removeprefix(path)).first.bounding_box()
+            found[place] = box["y"] + box["height"]
     page.close()
     return found
