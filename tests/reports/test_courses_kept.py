@@ -35,6 +35,7 @@ def reads(monkeypatch):
     asked, before = [], courses_kept.courses_by_key
 
     def spy(rows):
+        assert people_counts.KEPT.lock.locked()  # the threads of a process share what is kept
         found = before(rows)
         asked.append(set(found))
         return found
@@ -195,6 +196,21 @@ def test_after_a_restore_the_same_ids_are_other_rows(reads, year, by):
     CourseFeedback.objects.filter(pk=answer(courses[1].enrolments.last(), 2).pk).update(id=newest.pk)
 
     assert (shown().grade_1, shown().grade_2, shown().grade_4) == (0, 1, len(first + second))
+
+
+@pytest.mark.parametrize("model", [Course, Certificate])
+def test_after_a_restore_the_same_line_of_the_book_says_something_else(model, reads, year, by):
+    course = held(year.one, by)
+    issue(course, by)
+    assert shown().completed == 2
+    line = courses_kept.lines_about(model).first()
+
+    StateChange.objects.filter(pk=line.pk).erase_sample()
+    line.sha256 = "0" * 64
+    line.save(force_insert=True)
+    course.enrolments.update(state=Enrolment.State.FAILED)
+
+    assert shown().completed == 0
 
 
 def test_what_a_transaction_reads_is_not_kept(year, monkeypatch):
