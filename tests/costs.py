@@ -71,11 +71,14 @@ def rule_for_quick():
 
 
 def longest_first(items):
-    """The tests sorted by file, those files first that last longest."""
+    """The tests sorted by file, those files first that last longest.
+
+    Before them come the browsers: they wait much, and the races on PostgreSQL, which begin with the run, fill that.
+    """
     seconds = Counter()
     for item in items:
         seconds[item.path] += lasted().get(item.nodeid) or seconds_of(item)
-    return sorted(items, key=lambda item: (-seconds[item.path], str(item.path)))
+    return sorted(items, key=lambda item: (item.path.parent.name != "browser", -seconds[item.path], str(item.path)))
 
 
 def file_of(test):

@@ -34,6 +34,7 @@ from cluster_portal.settings import DATABASES, STORAGES  # noqa: E402
 if DATABASES["default"]["ENGINE"].endswith("sqlite3"):
     DATABASES["default"]["NAME"] = str(SCRATCH / "main.sqlite3")
     DATABASES["default"]["TEST"] = {"NAME": str(SCRATCH / "test.sqlite3")}
+    DATABASES["default"]["OPTIONS"]["cached_statements"] = 3000  # tests repeat statements; a server saves the memory
 else:
     # A pool would hold connections open while the test database is dropped; the live portal of the race tests has one.
     DATABASES["default"]["OPTIONS"].pop("pool")
