@@ -22,6 +22,7 @@ FLAGS = [
     "--process-per-site",  # a new page runs in the warm process of the one before it
     "--renderer-process-limit=1",  # for each context: none is started in reserve
     "--in-process-gpu",
+    "--font-render-hinting=none",  # as on telephones; to fit letters to dots is a tenth of the browser's work
     # Nobody looks at the picture: pages are laid out as ever, but not painted.
     *("--force-gpu-mem-available-mb=1", "--default-tile-width=2048", "--default-tile-height=2048"),
     "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
