@@ -68,7 +68,8 @@ def lines(found):
 def shown(value, unit):
     if value is None:
         return "not measured"
-    return f"{value:,.0f}{unit}" if unit else f"{value:.2f}"
+    digits = {"": 2, " kB": 1}.get(unit, 0)
+    return f"{value:,.{digits}f}{unit}"
 
 
 def measure():
