@@ -50,6 +50,7 @@ class DirectoryEntry(models.Model):
         indexes = [
             models.Index(fields=["sort_text", "firm"], name="directoryentry_order"),
             models.Index(fields=["search_order", "firm"], name="directoryentry_search_order"),
+            models.Index(fields=["city", "search_order", "firm"], name="directoryentry_search_in_city"),
         ]
 
     def __str__(self):
