@@ -17,7 +17,7 @@ os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"
 
 YEAR = "/progress/1403/"
 ROUNDS, REQUESTS = 5, 200
-RUSHES = 6  # of two seconds each, in turn, so that whatever else the machine does meets all sides
+RUSHES = 11  # of two seconds each, in turn, so that whatever else the machine does meets all sides
 RESULTS = Path(__file__).with_name("RESULTS.md")
 PUBLIC = ["/", YEAR, f"{YEAR}plans/", f"{YEAR}plans/1/", "/council/decisions/", "/members/", "/trainings/", "/en/"]
 ROWS = {  # name -> (what, against what, goal, unit)
@@ -113,15 +113,17 @@ def rushes(kit, web, nginx):
     packed = web.ask(YEAR, Accept_Encoding="gzip")[2]
     (kit.static / "page.html.gz").write_bytes(packed)
     (kit.static / "page.html").write_bytes(gzip.decompress(packed))
-    file, behind, alone = 0.0, 0.0, 0.0
-    for _round in range(RUSHES):
-        answers = served.rush(f"https://{served.HOST}:{nginx.port}/static/page.html")
-        if answers is None:
+    sides = {
+        "rush": f"https://{served.HOST}:{nginx.port}{YEAR}",
+        "file": f"https://{served.HOST}:{nginx.port}/static/page.html",
+        "alone": f"http://{served.HOST}:{kit.port}{YEAR}",
+    }
+    rounds = []
+    for number in range(RUSHES):
+        rounds.append({side: served.rush(sides[side]) for side in (reversed(sides) if number % 2 else sides)})
+        if rounds[-1]["file"] is None:
             return {}
-        file += answers
-        behind += served.rush(f"https://{served.HOST}:{nginx.port}{YEAR}")
-        alone += served.rush(f"http://{served.HOST}:{kit.port}{YEAR}")
-    return {"rush": behind / file, "alone": alone / file}
+    return {side: statistics.median(one[side] / one["file"] for one in rounds) for side in ("rush", "alone")}
 
 
 def looked_at(url):
