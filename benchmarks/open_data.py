@@ -134,9 +134,8 @@ def paths(size):
 
 def place_of(table, number):
     """The key of the row with this number, found once and not measured."""
-    return table.key_of(
-        table.source.shown(list(table.source.rows().order_by(table.source.order)[number : number + 1]))[0]
-    )
+    row = table.source.rows().order_by(table.source.order)[number : number + 1]
+    return table.key_of(table.source.shown(row, table.fields)[0])
 
 
 def measured(path):
@@ -174,6 +173,9 @@ def memory():
 
 def export(file):
     """One file read to its end in this process: megabytes that it added, megabytes that it holds, seconds."""
+    if connection.vendor == "sqlite":
+        with connection.cursor() as cursor:
+            cursor.execute("PRAGMA mmap_size=0")  # else the system's cache of the database's file counts as ours
     client = Client(SERVER_NAME="localhost")
     client.get("/open-data/sections.csv").getvalue()
     read, seen = Table.read, [resident()]
