@@ -3,6 +3,7 @@
 import http.client
 import io
 import os
+import re
 import socket
 import ssl
 import subprocess
@@ -117,6 +118,22 @@ def test_what_was_taken_away_does_not_come_back_while_the_portal_is_away(portal,
     portal.answer = (503, {})
 
     assert {path: visit(path) for path in refusals} == {"/members/1/": 404, "/ideas/1/": 302}
+
+
+def test_the_log_holds_no_code_and_nothing_that_was_searched_for(visit, tmp_path):
+    logged = {
+        "/progress/1403/": "/progress/1403/",
+        "/search/?q=Ali": "/search/",
+        "/in/0123456789a/": "/in/0123456789a/",
+        "/in/0123456789ab/": "/in/...",
+    }
+    for path in logged:
+        visit(path)
+    log = tmp_path / "var/log/nginx/cluster-portal.log"
+    while len(found := re.findall(r'"GET (\S+)"', log.read_text())) < len(logged):
+        time.sleep(0.05)  # nginx writes it once a second: there is nothing to wait on
+
+    assert found == list(logged.values())
 
 
 def test_the_watcher_reads_how_long_the_certificate_lasts(portal, visit, settings):
