@@ -30,6 +30,7 @@ test: .venv/.installed-dev ## everything: lint, proofs, the suite on SQLite and 
 	@mkdir -p .run && date +%s >.run/began
 	@$(MAKE) --no-print-directory --jobs=3 lint proofs .run/tests
 	@$(PYTHON) deploy/with_postgres.py $(MAKE) --no-print-directory --jobs=2 on-postgresql
+	@echo "== What took longest on SQLite, in processor seconds" && cat .run/tests/longest.txt
 	@s=$$(( $$(date +%s) - $$(cat .run/began) )); echo "== All is well after $$((s / 60)) minutes and $$((s % 60)) seconds"
 
 # The first time the tests are compiled once, not by each process. What fails here fails in the suite, which says why.

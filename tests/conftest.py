@@ -85,7 +85,7 @@ def pytest_ignore_collect(collection_path, config):
 
 
 def pytest_collection_modifyitems(config, items):
-    """Leave out what this run does not ask for, and begin with the files that take longest."""
+    """Leave out what this run does not ask for, and begin with the browsers and the files that take longest."""
     part = config.getoption("--part")
     rules = [rule() for rule in PARTS.get(part, [])]
     other = "sqlite" if connection.vendor == "postgresql" else "postgresql"

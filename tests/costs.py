@@ -1,6 +1,6 @@
 """The processor time of each test: noted by ``make test``, kept in ``.run/tests`` for the runs after it.
 
-Files that last long come first, so that at the end of a run no process works alone while the others wait; there the
+After the browsers, files that last long come first, so that no process works alone at the end of a run; there the
 clock counts, since servers and browsers work beside a test. ``make check`` leaves out slow tests, every run ends with
 what took longest, and what was never measured counts by its marks.
 """
@@ -138,9 +138,11 @@ class Costs:
         for test, seconds in self.tests.items():
             files[file_of(test)] += seconds
         terminalreporter.section("what took longest, in processor seconds")
-        for name, seconds in files.most_common(LONGEST):
-            terminalreporter.write_line(f"{seconds:7.1f}  {name}")
-        terminalreporter.write_line(f"{files.total():7.1f}  all {len(self.tests)} tests")
+        longest = [*files.most_common(LONGEST), (f"all {len(self.tests)} tests", files.total())]
+        lines = "".join(f"{seconds:7.1f}  {name}\n" for name, seconds in longest)
+        terminalreporter.write(lines)
+        if self.is_kept:
+            (KEPT / "longest.txt").write_text(lines)  # `make test` ends with it
 
     def pytest_sessionfinish(self):
         if self.is_order_kept:

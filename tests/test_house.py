@@ -225,3 +225,8 @@ def demo(**environment):
         timeout=30,
         check=False,
     )
+
+
+def test_the_list_of_files_without_types_never_grows():
+    """Whoever takes a file off it lowers this number."""
+    assert len(read("deploy/untyped_files.txt").split()) == 687

@@ -130,7 +130,9 @@ def test_the_log_holds_no_code_and_nothing_that_was_searched_for(visit, tmp_path
     for path in logged:
         visit(path)
     log = tmp_path / "var/log/nginx/cluster-portal.log"
-    while len(found := re.findall(r'"GET (\S+)"', log.read_text())) < len(logged):
+    for _look in range(600):
+        if len(found := re.findall(r'"GET (\S+)"', log.read_text())) >= len(logged):
+            break
         time.sleep(0.05)  # nginx writes it once a second: there is nothing to wait on
 
     assert found == list(logged.values())
