@@ -73,7 +73,7 @@ def portal():
 
 @pytest.fixture
 def visit(portal, settings, tmp_path, monkeypatch):
-    """``visit("/", **headers)`` gives the status that nginx answers with."""
+    """``visit("/", **headers)`` gives the status that nginx answers with; ``visit.stop()`` ends nginx."""
     found = subprocess.run([settings.BASE_DIR / "deploy/nginx.sh"], stdout=subprocess.PIPE, text=True, check=True)
     program, port = found.stdout.strip(), free_port()
     settings.SITE_URL, settings.ALLOWED_HOSTS = f"https://{HOST}:{port}", [HOST]
@@ -96,6 +96,11 @@ def visit(portal, settings, tmp_path, monkeypatch):
             talk.close()
             return answer.status
 
+    def stop():
+        running.terminate()
+        running.wait()
+
+    visit.stop = stop
     running = subprocess.Popen([program, "-c", tmp_path / "main.conf"], stderr=subprocess.PIPE, text=True)
     try:
         while not (tmp_path / "pid").exists():  # it listens before it writes this
@@ -129,13 +134,10 @@ def test_the_log_holds_no_code_and_nothing_that_was_searched_for(visit, tmp_path
     }
     for path in logged:
         visit(path)
-    log = tmp_path / "var/log/nginx/cluster-portal.log"
-    for _look in range(600):
-        if len(found := re.findall(r'"GET (\S+)"', log.read_text())) >= len(logged):
-            break
-        time.sleep(0.05)  # nginx writes it once a second: there is nothing to wait on
+    visit.stop()  # it writes what it held back
 
-    assert found == list(logged.values())
+    log = (tmp_path / "var/log/nginx/cluster-portal.log").read_text()
+    assert re.findall(r'"GET (\S+)"', log) == list(logged.values())
 
 
 def test_the_watcher_reads_how_long_the_certificate_lasts(portal, visit, settings):
