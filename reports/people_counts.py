@@ -11,8 +11,7 @@ from typing import Any
 
 from actionplans.measures import with_live
 from actionplans.models import Indicator
-from members.aggregates import Sums
-from members.suppression import LEAST_TOTAL
+from members.aggregates import tables
 from persian.questions import prepared
 from reports.courses_kept import KEPT, Reach
 from reports.measures import PLEASED
@@ -71,10 +70,8 @@ OF_COURSES: dict[str, Callable[[Reach], Any]] = {
 
 def jobs(year: Any) -> int | None:
     """People employed in the firms that filed the year's return; nothing where too few did."""
-    total = Sums()
-    for amounts in year.return_round.sums.values() if hasattr(year, "return_round") else ():
-        total.add(amounts)
-    return total.staff if total.firms >= LEAST_TOTAL else None
+    total = tables(year.return_round.sums, ()).total if hasattr(year, "return_round") else None
+    return total.staff if total else None
 
 
 @prepared
