@@ -34,9 +34,14 @@ class BundlingStorage(CompressedManifestStaticFilesStorage):
             self._save(name, ContentFile(text.encode()))
 
     def _write_sheet(self, name, paths):
-        text = REMARKS.sub("", bundled(name, lambda part: _read(paths[part])))
+        text = as_served(name, lambda part: _read(paths[part]))
         self.delete(name)
         return self._save(name, ContentFile(text.encode()))
+
+
+def as_served(name, read):
+    """The bundle without its remarks."""
+    return REMARKS.sub("", bundled(name, read))
 
 
 def bundled(name, read):

@@ -1,22 +1,34 @@
 """The live portal for browsers that stay open from test to test."""
 
 from axe_playwright_python.base import AXE_FILE_PATH
+from django.conf import settings
 from django.contrib.staticfiles.handlers import StaticFilesHandler
-from django.http import FileResponse
+from django.http import FileResponse, HttpResponse
 
 from cluster_portal.call_stack import call_with_room
+from cluster_portal.storage import OURS, as_served
 
 AXE = "/static/axe.js"
 FOR_GOOD, ANEW = "public, max-age=31536000, immutable", "no-cache"
+STATIC = settings.BASE_DIR / "static"
+
+
+def read(name):
+    return (STATIC / name).read_text(encoding="utf-8")
 
 
 class KeptFiles(StaticFilesHandler):
     """A browser asks for a style sheet, script or font once, as it does where names hold a digest, and each time for a
     page, since the next test has other rows. axe is among the scripts: what stays in the cache is not compiled again.
+
+    Our style sheets come as ``collectstatic`` writes them: one that imports others would be read anew for each page.
     """
 
     def serve(self, request):
-        if request.path == AXE:
+        name = request.path.removeprefix(self.base_url.path)
+        if OURS.fullmatch(name) and (STATIC / name).exists():
+            response = HttpResponse(as_served(name, read), content_type="text/css")
+        elif request.path == AXE:
             response = FileResponse(AXE_FILE_PATH.open("rb"), content_type="text/javascript")
         else:
             response = super().serve(request)
