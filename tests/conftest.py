@@ -66,6 +66,7 @@ def is_whole(config):
 
 
 def pytest_configure(config):
+    gc.set_threshold(50_000, 20, 20)  # before the tests are collected, which leaves little garbage
     if config.getoption("--part") in {"marked", "postgresql"} and connection.vendor != "postgresql":
         raise pytest.UsageError("This part is for PostgreSQL: call it through deploy/with_postgres.py.")
     is_noting = config.getoption("--part") == "sqlite" and is_whole(config)
@@ -105,7 +106,6 @@ def pytest_collection_finish():
     """What was imported stays until the end: to look through all of it for garbage again and again takes long."""
     gc.collect()
     gc.freeze()
-    gc.set_threshold(50_000, 20, 20)
 
 
 @pytest.hookimpl(wrapper=True)

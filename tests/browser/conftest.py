@@ -21,6 +21,7 @@ from tests.browser.serving import KeptFiles
 from tests.browser.starting import start
 
 COARSE = 1 / 8  # a dot for 64: nobody looks at the picture, and all of it lies where it would lie otherwise
+WIDE = {"width": 1280, "height": 900}
 
 
 def pytest_collection_modifyitems(items):
@@ -70,7 +71,7 @@ class Contexts:
         return context
 
     def new(self, options):
-        always = {"base_url": self.base, "reduced_motion": "reduce", "device_scale_factor": COARSE}
+        always = {"base_url": self.base, "reduced_motion": "reduce", "device_scale_factor": COARSE, "viewport": WIDE}
         context = self.browser.new_context(**always, **options)
         context.add_init_script(TELL_OF_CSP)
         return context
@@ -115,8 +116,10 @@ class Visit:
         for event, listener in self._listeners.items():
             self.context.on(event, listener)
         self.page = self.context.new_page()
-        self.page.set_viewport_size({"width": width, "height": height})
-        self.page.emulate_media(color_scheme="dark" if dark else "light")
+        if (size := {"width": width, "height": height}) != WIDE:
+            self.page.set_viewport_size(size)
+        if dark:
+            self.page.emulate_media(color_scheme="dark")
 
     def sign_in(self, client, user):
         """Carry a signed-in session of the test client into the browser."""

@@ -56,7 +56,7 @@ class Reader:
         if public:
             self.note(name, self.width, [f"inline: {part}" for part in self.page.evaluate(INLINE)])
             direction = {"fa": "rtl", "en": "ltr"}[self.language]
-            if self.page.locator("html").get_attribute("dir") != direction:
+            if self.page.evaluate("document.dir") != direction:
                 self.note(name, self.width, [f"does not run {direction}"])
         self.note(name, self.width, self.browser.take_problems())
 

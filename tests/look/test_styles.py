@@ -8,11 +8,8 @@ from django.conf import settings
 
 CSS = settings.BASE_DIR / "static" / "css"
 SHEETS = sorted(CSS.glob("*.css"))
-TEMPLATES = sorted(
-    path
-    for path in settings.BASE_DIR.rglob("*.html")
-    if "templates" in path.parts and not {".venv", "staticfiles", "node_modules"} & set(path.parts)
-)
+FOLDERS = [path for path in settings.BASE_DIR.iterdir() if path.name not in {".venv", "staticfiles", "node_modules"}]
+TEMPLATES = sorted(path for folder in FOLDERS for path in folder.rglob("*.html") if "templates" in path.parts)
 INLINE = re.compile(
     r"""\sstyle\s*=\s*["']|\son[a-z]+\s*=\s*["']|<style\b|javascript:|<script\b(?![^>]*\b(?:src|type="application/)=?)"""
 )
