@@ -18,6 +18,7 @@ os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"
 YEAR = "/progress/1403/"
 ROUNDS, REQUESTS = 5, 200
 RUSHES = 11  # of two seconds each, in turn, so that whatever else the machine does meets all sides
+STARTS = 3  # of nginx, each with so many rushes: the figure differs from one start to the next
 RESULTS = Path(__file__).with_name("RESULTS.md")
 PUBLIC = ["/", YEAR, f"{YEAR}plans/", f"{YEAR}plans/1/", "/council/decisions/", "/members/", "/trainings/", "/en/"]
 ROWS = {  # name -> (what, against what, goal, unit)
@@ -89,8 +90,7 @@ def measure():
             for path in PUBLIC * 30:  # so often that each process has drawn each page
                 web.ask(path)
             found["memory"] = web.memory()
-            with kit.nginx() as nginx:
-                found |= rushes(kit, web, nginx)
+            found |= rushes(kit, web)
             found |= looked_at(f"http://{served.HOST}:{web.port}{YEAR}")
     return found
 
@@ -106,7 +106,7 @@ def costs(hello, web):
     return {"warm": statistics.median(warm), "unchanged": statistics.median(unchanged)}
 
 
-def rushes(kit, web, nginx):
+def rushes(kit, web):
     """nginx gives a file of the very bytes that a browser gets, then the kit's copy of the page."""
     from benchmarks import served
 
@@ -114,15 +114,17 @@ def rushes(kit, web, nginx):
     (kit.static / "page.html.gz").write_bytes(packed)
     (kit.static / "page.html").write_bytes(gzip.decompress(packed))
     sides = {
-        "rush": f"https://{served.HOST}:{nginx.port}{YEAR}",
-        "file": f"https://{served.HOST}:{nginx.port}/static/page.html",
+        "rush": f"https://{served.HOST}:{kit.https}{YEAR}",
+        "file": f"https://{served.HOST}:{kit.https}/static/page.html",
         "alone": f"http://{served.HOST}:{kit.port}{YEAR}",
     }
     rounds = []
-    for number in range(RUSHES):
-        rounds.append({side: served.rush(sides[side]) for side in (reversed(sides) if number % 2 else sides)})
-        if rounds[-1]["file"] is None:
-            return {}
+    for _start in range(STARTS):
+        with kit.nginx():
+            for number in range(RUSHES):
+                rounds.append({side: served.rush(sides[side]) for side in (reversed(sides) if number % 2 else sides)})
+                if rounds[-1]["file"] is None:
+                    return {}
     return {side: statistics.median(one[side] / one["file"] for one in rounds) for side in ("rush", "alone")}
 
 

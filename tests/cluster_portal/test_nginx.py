@@ -134,10 +134,21 @@ def test_the_log_holds_no_code_and_nothing_that_was_searched_for(visit, tmp_path
     }
     for path in logged:
         visit(path)
-    visit.stop()  # it writes what it held back
 
-    log = (tmp_path / "var/log/nginx/cluster-portal.log").read_text()
-    assert re.findall(r'"GET (\S+)"', log) == list(logged.values())
+    assert paths_in_log(visit, tmp_path) == list(logged.values())
+
+
+def test_the_log_holds_what_reached_the_portal_and_no_fresh_copy(portal, visit, tmp_path):
+    portal.answer = (200, {"Cache-Control": "public, s-maxage=3600"})
+    for headers in ({}, {}, {}, SIGNED_IN):
+        visit("/members/", **headers)
+
+    assert (portal.asked, paths_in_log(visit, tmp_path)) == (2, ["/members/"] * 2)
+
+
+def paths_in_log(visit, root):
+    visit.stop()  # it writes what it held back
+    return re.findall(r'"GET (\S+)"', (root / "var/log/nginx/cluster-portal.log").read_text())
 
 
 def test_the_watcher_reads_how_long_the_certificate_lasts(portal, visit, settings):
