@@ -80,3 +80,30 @@ def test_the_database_writes_what_was_seen_and_takes_it_back_for_nobody(rows, fa
     assert not models.IndicatorReading.objects.waiting().exists()
     with pytest.raises(DatabaseError, match="append-only"), transaction.atomic(), connection.cursor() as cursor:
         cursor.execute("UPDATE actionplans_progressentry SET is_seen = FALSE")
+
+
+@pytest.mark.postgresql
+def test_a_verdict_reads_no_other_report_that_waits(supervisor):
+    """Also where the planner last counted when none waited."""
+    activity = build.activity()
+
+    def report(number):
+        row = {"activity": activity, "percent": 50, "as_of": dt.date(2024, 9, 21), "recorded_by": supervisor}
+        return models.ProgressEntry.objects.bulk_create(models.ProgressEntry(**row) for _ in range(number))
+
+    def verify(entries):
+        verdict = {"verdict": "verified", "percent": 50, "by": supervisor}
+        models.Verification.objects.bulk_create(models.Verification(entry=entry, **verdict) for entry in entries)
+
+    def read_of_the_waiting():
+        cursor.execute("SELECT pg_stat_get_xact_tuples_returned('progressentry_unseen'::regclass)")
+        return cursor.fetchone()[0]
+
+    with connection.cursor() as cursor:
+        verify(report(300))
+        cursor.execute("ANALYZE actionplans_progressentry")
+        waiting, before = report(20), read_of_the_waiting()
+        verify(waiting[:1])
+
+        assert read_of_the_waiting() == before
+    assert models.ProgressEntry.objects.waiting().count() == 19
