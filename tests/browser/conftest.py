@@ -63,7 +63,9 @@ class Contexts:
         idle = self.idle.get(key_of(options))
         context = idle.pop() if idle else self.new(options)
         if not context.pages:
-            context.new_page().goto("/accounts/login/")
+            first = context.new_page()
+            first.goto("/accounts/login/")
+            first.locator("h1").click()  # away from the box: a caret that blinks is drawn for as long as the run lasts
         session = context.new_cdp_session(context.pages[0])
         session.send("Storage.clearDataForOrigin", {"origin": self.base, "storageTypes": "all"})
         session.detach()
