@@ -142,8 +142,10 @@ def test_the_log_holds_what_reached_the_portal_and_no_fresh_copy(portal, visit, 
     portal.answer = (200, {"Cache-Control": "public, s-maxage=3600"})
     for headers in ({}, {}, {}, SIGNED_IN):
         visit("/members/", **headers)
+    portal.answer = None
 
-    assert (portal.asked, paths_in_log(visit, tmp_path)) == (2, ["/members/"] * 2)
+    assert visit("/members/", **SIGNED_IN) == 200  # the copy
+    assert (portal.asked, paths_in_log(visit, tmp_path)) == (3, ["/members/"] * 3)
 
 
 def paths_in_log(visit, root):
