@@ -7,6 +7,7 @@ import socket
 import subprocess
 import sys
 from pathlib import Path
+from zlib import crc32
 
 import pytest
 
@@ -228,5 +229,7 @@ def demo(**environment):
 
 
 def test_the_list_of_files_without_types_never_grows():
-    """Whoever takes a file off it lowers this number."""
-    assert len(read("deploy/untyped_files.txt").split()) == 687
+    """Whoever takes a file off it lowers this number; the sum tells when one took the place of another."""
+    names = read("deploy/untyped_files.txt").split()
+
+    assert (len(names), crc32(" ".join(names).encode())) == (687, 1364255053)

@@ -83,27 +83,36 @@ def test_the_database_writes_what_was_seen_and_takes_it_back_for_nobody(rows, fa
 
 
 @pytest.mark.postgresql
-def test_a_verdict_reads_no_other_report_that_waits(supervisor):
+@pytest.mark.parametrize("kind", ["entry", "reading"])
+def test_a_verdict_reads_no_other_report_that_waits(supervisor, kind):
     """Also where the planner last counted when none waited."""
-    activity = build.activity()
+    model, about, said = {
+        "entry": (models.ProgressEntry, {"activity": build.activity()}, {"percent": 50}),
+        "reading": (models.IndicatorReading, {"indicator": build.indicator()}, {"value": 50}),
+    }[kind]
+    table, row = model._meta.db_table, {"as_of": dt.date(2024, 9, 21), "recorded_by": supervisor} | about | said
 
     def report(number):
-        row = {"activity": activity, "percent": 50, "as_of": dt.date(2024, 9, 21), "recorded_by": supervisor}
-        return models.ProgressEntry.objects.bulk_create(models.ProgressEntry(**row) for _ in range(number))
+        return model.objects.bulk_create(model(**row) for _ in range(number))
 
-    def verify(entries):
-        verdict = {"verdict": "verified", "percent": 50, "by": supervisor}
-        models.Verification.objects.bulk_create(models.Verification(entry=entry, **verdict) for entry in entries)
+    def verify(reports):
+        verdicts = [models.Verification(verdict="verified", by=supervisor, **said, **{kind: one}) for one in reports]
+        models.Verification.objects.bulk_create(verdicts)
 
-    def read_of_the_waiting():
-        cursor.execute("SELECT pg_stat_get_xact_tuples_returned('progressentry_unseen'::regclass)")
+    def rows_read():
+        """From the table and from each of its indexes."""
+        cursor.execute(
+            "SELECT pg_stat_get_xact_tuples_returned(indrelid) + sum(pg_stat_get_xact_tuples_returned(indexrelid)) "
+            "FROM pg_index WHERE indrelid = %s::regclass GROUP BY indrelid",
+            [table],
+        )
         return cursor.fetchone()[0]
 
     with connection.cursor() as cursor:
-        verify(report(300))
-        cursor.execute("ANALYZE actionplans_progressentry")
-        waiting, before = report(20), read_of_the_waiting()
+        verify(report(1000))
+        cursor.execute(f"ANALYZE {table}")
+        waiting, before = report(20), rows_read()
         verify(waiting[:1])
 
-        assert read_of_the_waiting() == before
-    assert models.ProgressEntry.objects.waiting().count() == 19
+        assert rows_read() - before <= 2
+    assert model.objects.waiting().count() == 19
