@@ -14,6 +14,12 @@ COUNCIL = ["/council/", "/council/meetings/", "/council/meetings/1403-01/", "/co
            "/council/decisions/1403-01-01/", "/council/institutions/host/"]  # fmt: skip
 FOUND = ["/progress/compare/", "/search/?q=برنامه"]
 REFUSED = ["/progress/1403/?as_of=1403-13-01", "/progress/1399/"]
+TABLES_ON_PAPER = """async () => {
+    await document.fonts.ready
+    const room = card => card.clientWidth - 2 * parseFloat(getComputedStyle(card).paddingLeft)
+    return [...document.querySelectorAll('.tbl')].map(table => ({
+        fits: table.offsetWidth <= room(table.parentElement), sum: getComputedStyle(table.tFoot).display}))
+}"""
 
 
 @pytest.fixture
@@ -147,6 +153,18 @@ def test_on_paper_the_tables_stay_and_the_controls_go(visit, year, no_horizontal
     assert [page.locator(part).is_visible() for part in (".sample", "#made table", "#scurve svg.scurve")] == [True] * 3
     assert page.evaluate("getComputedStyle(document.body).backgroundColor") == "rgb(255, 255, 255)"
     no_horizontal_scroll(page)
+
+
+def test_on_a_sheet_of_a4_no_column_of_money_is_cut_off_and_a_sum_stands_once(visit, year):
+    rials = 33_200_000_000
+    funding = build.funding(year.one, approved=rials, pledged=rials, decision=year.decision, institution=year.one.lead)
+    build.payment(funding, rials)
+    page = visit(width=688).page  # 210 mm without the margins
+    page.emulate_media(media="print")
+
+    for path in (MONEY, f"/en{MONEY}"):
+        page.goto(path)
+        assert page.evaluate(TABLES_ON_PAPER) == [{"fits": True, "sum": "table-row-group"}] * 2, path
 
 
 def test_an_address_of_a_report_opens_the_fold_that_holds_it(visit, year):
