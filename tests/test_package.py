@@ -67,7 +67,8 @@ def program(wheel, tmp_path_factory):
         for first in {file.parts[0] for file in library.files} - {"..", "__pycache__"}:
             if not (place / first).exists():
                 (place / first).symlink_to(library.locate_file(first))
-    (place / "sitecustomize.py").write_text(QUICKLY)
+    (place / "quickly.py").write_text(QUICKLY)
+    (place / "quickly.pth").write_text("import quickly\n")  # Debian's own sitecustomize would stand before ours
     return home / "bin" / "cluster-portal"
 
 
