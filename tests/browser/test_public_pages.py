@@ -6,6 +6,7 @@ from actionplans.models import ActionPlan
 from council.models import ProgramYear, Section, Statement
 from search.indexing import refresh_entries
 from tests import build
+from tests.market import build_findings
 from tests.reports.build_year import day, evidence, small_year
 
 FIGURES = ["/", "/progress/", "/progress/1403/?as_of=1403-06-31", "/progress/1403/plans/1/?as_of=1403-06-31"]
@@ -18,7 +19,8 @@ TABLES_ON_PAPER = """async () => {
     await document.fonts.ready
     const room = card => card.clientWidth - 2 * parseFloat(getComputedStyle(card).paddingLeft)
     return [...document.querySelectorAll('.tbl')].map(table => ({
-        fits: table.offsetWidth <= room(table.parentElement), sum: getComputedStyle(table.tFoot).display}))
+        fits: table.offsetWidth <= room(table.parentElement),
+        sum: table.tFoot && getComputedStyle(table.tFoot).display}))
 }"""
 
 
@@ -165,6 +167,17 @@ def test_on_a_sheet_of_a4_no_column_of_money_is_cut_off_and_a_sum_stands_once(vi
     for path in (MONEY, f"/en{MONEY}"):
         page.goto(path)
         assert page.evaluate(TABLES_ON_PAPER) == [{"fits": True, "sum": "table-row-group"}] * 2, path
+
+
+def test_on_a_sheet_of_a4_the_state_of_a_finding_is_not_cut_off(visit, groups):
+    section = Section.objects.create(order=1, name="محتوا", name_en="Content, education and online business")
+    build_findings.closed(section=section)
+    page = visit(width=688).page
+    page.emulate_media(media="print")
+
+    page.goto("/en/market/findings/")
+
+    assert page.evaluate(TABLES_ON_PAPER) == [{"fits": True, "sum": None}]
 
 
 def test_an_address_of_a_report_opens_the_fold_that_holds_it(visit, year):
