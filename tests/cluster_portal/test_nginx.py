@@ -138,7 +138,7 @@ def test_the_log_holds_no_code_and_nothing_that_was_searched_for(visit, tmp_path
     assert paths_in_log(visit, tmp_path) == list(logged.values())
 
 
-def test_the_log_holds_what_reached_the_portal_and_no_fresh_copy(portal, visit, tmp_path):
+def test_the_log_holds_only_what_the_portal_was_asked_also_in_vain(portal, visit, tmp_path):
     portal.answer = (200, {"Cache-Control": "public, s-maxage=3600"})
     for headers in ({}, {}, {}, SIGNED_IN):
         visit("/members/", **headers)
