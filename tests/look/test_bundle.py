@@ -10,12 +10,9 @@ from django.core.management import call_command
 from django.test import override_settings
 
 from cluster_portal.storage import bundled
+from tests.browser.serving import read
 
 CSS = settings.BASE_DIR / "static" / "css"
-
-
-def read(name):
-    return (settings.BASE_DIR / "static" / name).read_text()
 
 
 def test_the_bundle_holds_its_parts_in_their_order_and_print_only_for_print():
