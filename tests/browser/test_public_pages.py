@@ -167,6 +167,7 @@ def test_on_a_sheet_of_a4_no_column_of_money_is_cut_off_and_a_sum_stands_once(vi
     for path in (MONEY, f"/en{MONEY}"):
         page.goto(path)
         assert page.evaluate(TABLES_ON_PAPER) == [{"fits": True, "sum": "table-row-group"}] * 2, path
+    assert fitting_on_a_tablet(page) == [True, True]
 
 
 def test_on_a_sheet_of_a4_the_state_of_a_finding_is_not_cut_off(visit, groups):
@@ -178,6 +179,13 @@ def test_on_a_sheet_of_a4_the_state_of_a_finding_is_not_cut_off(visit, groups):
     page.goto("/en/market/findings/")
 
     assert page.evaluate(TABLES_ON_PAPER) == [{"fits": True, "sum": None}]
+    assert fitting_on_a_tablet(page) == [True]
+
+
+def fitting_on_a_tablet(page):
+    page.emulate_media(media="screen")
+    page.set_viewport_size({"width": 768, "height": 900})
+    return [table["fits"] for table in page.evaluate(TABLES_ON_PAPER)]
 
 
 def test_an_address_of_a_report_opens_the_fold_that_holds_it(visit, year):
