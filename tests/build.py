@@ -2,7 +2,6 @@
 
 import datetime as dt
 from decimal import Decimal
-from itertools import count
 
 from django.contrib.auth import get_user_model
 from django.utils import timezone
@@ -37,8 +36,8 @@ from council.models import (
 )
 from council.services.words import keep_words
 from persian.jalali import year_bounds
+from tests.serials import next_serial
 
-_serial = count(1)
 NOWRUZ_1403 = dt.date(2024, 3, 20)
 LAST_DAY_1403 = dt.date(2025, 3, 20)
 APPROVAL_DAY = dt.date(2024, 5, 15)
@@ -47,7 +46,7 @@ PASSWORD = "a long test password"
 
 def user(name="کاربر آزمایشی", **fields):
     """A person who may sign in, in no group."""
-    fields.setdefault("email", f"person{next(_serial)}@example.org")
+    fields.setdefault("email", f"person{next_serial()}@example.org")
     if {"mobile", "is_proved"} & set(fields) or not fields["email"]:
         return get_user_model().objects.create_user(full_name=name, password=PASSWORD, **fields)
     made = get_user_model()(full_name=name, **fields | {"email": fields["email"].lower()})
@@ -92,7 +91,7 @@ def institution(key=None, name="اداره کل آزمایشی", **fields):
     """The one with this key, which is made when it is not there."""
     facts = {"name": name, "kind": Institution.Kind.OTHER} | fields
     found = key and there(Institution, key=key)
-    return found or Institution.objects.create(key=key or f"institution-{next(_serial)}", **facts)
+    return found or Institution.objects.create(key=key or f"institution-{next_serial()}", **facts)
 
 
 def source(number="32075", **fields):
@@ -119,7 +118,7 @@ def mail_rule(**fields):
 
 def seat(person=None, role=Seat.Role.ACTOR, **fields):
     fields.setdefault("valid_from", dt.date(2022, 3, 21))
-    return Seat.objects.create(person=person or f"عضو {next(_serial)}", role=role, **fields)
+    return Seat.objects.create(person=person or f"عضو {next_serial()}", role=role, **fields)
 
 
 def meeting(number=None, held_on=APPROVAL_DAY, state=Meeting.State.HELD, **fields):

@@ -24,7 +24,7 @@ from hypothesis import settings as hypothesis_settings
 from accounts import roles
 from cluster_portal.call_stack import call_with_room
 from persian import holidays
-from tests import build, changes, costs, first_rows, kept_databases, signing_in, statements, widths
+from tests import build, changes, costs, first_rows, kept_databases, serials, signing_in, statements, widths
 from tests.live import LivePortal
 from tests.settings import SCRATCH
 from tests.taking_over import FilesTakenOver
@@ -71,6 +71,7 @@ def pytest_configure(config):
         raise pytest.UsageError("This part is for PostgreSQL: call it through deploy/with_postgres.py.")
     is_noting = config.getoption("--part") == "sqlite" and is_whole(config)
     config.pluginmanager.register(costs)
+    config.pluginmanager.register(serials)
     if is_noting:
         config.pluginmanager.register(statements)
         statements.begin()

@@ -2,7 +2,6 @@
 
 import datetime as dt
 from decimal import Decimal
-from itertools import count
 
 from django.core.files.uploadedfile import SimpleUploadedFile
 
@@ -11,14 +10,14 @@ from handover.models import Assessment, AssessmentEvidence, Criterion, Duty, Han
 from members.models import Network
 from tests import build
 from tests.papers import PDF
+from tests.serials import next_serial
 
-_serial = count(1)
 DAY = dt.date(2024, 9, 21)
 
 
 def criterion(score=None, as_of=DAY, **fields):
     """A must-have of weight 10 that is met from 3; ``score``: assessed with it on ``as_of``."""
-    number = next(_serial)
+    number = next_serial()
     values = {"key": f"criterion-{number}", "order": number, "text": f"معیار {number}", "weight": Decimal(10)}
     made = Criterion.objects.create(**(values | {"must_have": True} | fields))
     if score is not None:
@@ -40,7 +39,7 @@ def evidence(assessment, **fields):
 
 def network(**fields):
     values = {
-        "key": f"network-{next(_serial)}",
+        "key": f"network-{next_serial()}",
         "kind": "inclusive",
         "legal_form": "association",
         "name": "شبکه فراگیر",
@@ -56,7 +55,7 @@ def officer(network, user=None, **fields):
 
 def duty(state="planned", **fields):
     """A duty of an institution, as a row in one of its states."""
-    fields.setdefault("number", next(_serial))
+    fields.setdefault("number", next_serial())
     fields["receiver"] = fields.get("receiver") or network()
     if "holder_seat" not in fields:
         fields["holder"] = fields.get("holder") or build.institution()

@@ -1,21 +1,20 @@
 """Builders of the ideas' room: each makes one valid row, and whatever it stands on."""
 
 import datetime as dt
-from itertools import count
 
 from django.utils import timezone
 
 from ideas.models import Idea, IdeaCall, IdeaProposal, IdeaScore
 from persian.jalali import today
 from tests import build
+from tests.serials import next_serial
 
-_serial = count(1)
 NEEDS_SCORES = ("scored", "shortlisted", "adopted", "converted")
 
 
 def call(opens_in=-5, closes_in=5, **fields):
     """A call that is open today, all weights 25."""
-    number = next(_serial)
+    number = next_serial()
     values = {
         "slug": f"call-{number}",
         "title": f"فراخوان آزمایشی {number}",
@@ -28,7 +27,7 @@ def call(opens_in=-5, closes_in=5, **fields):
 
 def idea(state=Idea.State.SUBMITTED, **fields):
     """An idea of a person, unless a firm is named; as a row, with what its state demands."""
-    number = next(_serial)
+    number = next_serial()
     values = {
         "title": f"ایده آزمایشی {number}",
         "problem": "مسئله آزمایشی",

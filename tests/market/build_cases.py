@@ -1,7 +1,6 @@
 """Builders of procurement cases; each makes one valid row with as few words as possible."""
 
 import datetime as dt
-from itertools import count
 
 from django.utils import timezone
 
@@ -13,10 +12,10 @@ from market.services.cases import file_case, keep_keys
 from persian.codes import random_code
 from tests import build
 from tests.members import build_firms
+from tests.serials import next_serial
 
 State, Winner = ProcurementCase.State, ProcurementCase.Winner
 SUMMER_1403 = dt.date(2024, 8, 6)
-_serial = count(1)
 
 
 def reason(key="surplus-cost"):
@@ -39,7 +38,7 @@ def agent(of, user=None, **fields):
 def facts(**fields):
     """What a case is filed with."""
     values = {
-        "buyer_name": f"اداره {next(_serial)}",
+        "buyer_name": f"اداره {next_serial()}",
         "category": fields.get("category") or build_firms.capability(),
         "decided_on": SUMMER_1403,
         "amount": 1_000_000,

@@ -3,7 +3,6 @@
 import datetime as dt
 from collections import Counter
 from copy import copy
-from itertools import count
 
 from django.utils import timezone
 
@@ -15,11 +14,11 @@ from members.services.counts import add_to_counts
 from members.services.directory import cells_of, entry_of, is_overdue, may_be_listed, publish_firm, save_entries
 from members.services.returns import file_return
 from tests import build
+from tests.serials import next_serial
 
 ENTITY_IDS = ("10380284790", "10861677542", "10100302746")
 SHOWN = dict.fromkeys(("is_listed", *Firm.CONSENTS), True)
 LONG_AGO = dt.date(2020, 4, 1)  # a member in every year of the tests
-_serial = count(1)
 
 
 def entity_id(number):
@@ -40,7 +39,7 @@ def capability(key="web", name="طراحی وب", parent=None, **fields):
 
 def firm(name=None, state=Firm.State.ACTIVE, sections=(), capabilities=(), **fields):
     """An active company of Ahvaz that shows everything it may, in the directory too."""
-    serial = next(_serial)
+    serial = next_serial()
     code = new_code()
     values = {
         "name": name or f"شرکت آزمایشی {serial}",

@@ -1,16 +1,14 @@
 """Builders of the courses' room: each makes one valid row, and whatever it stands on."""
 
 import datetime as dt
-from itertools import count
 
 from django.utils import timezone
 
 from persian.jalali import today
 from tests import build
+from tests.serials import next_serial
 from trainings.models import Course, CourseSession, Enrolment, Learner
 from trainings.services.courses import refresh_days
-
-_serial = count(1)
 
 
 def course(state=Course.State.OPEN, seats=10, days=(7, 8, 9, 10), **fields):
@@ -18,7 +16,7 @@ def course(state=Course.State.OPEN, seats=10, days=(7, 8, 9, 10), **fields):
 
     ``days``: the days of its sessions, counted from today; past ones too.
     """
-    number = next(_serial)
+    number = next_serial()
     begins = today() + dt.timedelta(days=min(days, default=7))
     values = {
         "title": f"دوره آزمایشی {number}",
@@ -49,7 +47,7 @@ def session(course, day, starts_at=dt.time(9), ends_at=dt.time(13), **fields):
 
 def learner(name="کارآموز آزمایشی", **fields):
     if not {"email", "mobile", "user", "added_by_firm"} & set(fields):
-        fields["email"] = f"learner{next(_serial)}@example.org"
+        fields["email"] = f"learner{next_serial()}@example.org"
     return Learner.objects.create(full_name=name, **fields)
 
 
