@@ -38,9 +38,9 @@ def declarations(text):
     return re.sub(r"@media[^{]*\{", "{", without_comments(text))
 
 
-@pytest.mark.parametrize("path", TEMPLATES, ids=lambda path: str(path.relative_to(settings.BASE_DIR)))
-def test_a_template_has_no_inline_style_handler_or_script(path):
-    assert INLINE.findall(path.read_text()) == []
+def test_no_template_has_an_inline_style_handler_or_script():
+    assert len(TEMPLATES) > 500
+    assert {path: found for path in TEMPLATES if (found := INLINE.findall(path.read_text()))} == {}
 
 
 @pytest.mark.parametrize("path", SHEETS, ids=lambda path: path.name)
