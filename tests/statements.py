@@ -7,6 +7,7 @@ locks) run there always; of all others the cheapest are chosen that meet the sha
 name its parts (``part``): PostgreSQL then runs only those that bring something new.
 """
 
+import inspect
 import re
 import sys
 from collections import Counter, defaultdict
@@ -17,6 +18,7 @@ from heapq import heapify, heappop, heappush
 from time import process_time
 from types import MappingProxyType
 
+import pluggy
 import pytest
 from django.db import DatabaseError
 from django.db.backends.signals import connection_created
@@ -57,6 +59,7 @@ SHORTER_YET = [
     (re.compile(rf"(?<=WHERE ){CONDITION}(?: (?:AND|OR) {CONDITION})*"), "conditions"),
     (re.compile(rf"(?<=ON ){CONDITION}(?: (?:AND|OR) {CONDITION})*"), "conditions"),
 ]
+CALLS_TESTS = inspect.getfile(pluggy.HookCaller)  # and fixtures: no room stands below it
 INT4 = 2**31
 PART = "\t"  # between a test and one of its parts, where they are written down
 met = set()  # the shapes that the running test has met since its last part began
@@ -84,9 +87,11 @@ def parts_engines(value):
 def is_asked_by_portal():
     """Whether code of a room is at work; what a test asks to look at rows is no statement of the portal."""
     frame = sys._getframe(2)
-    while frame is not None and not is_of_a_room(frame.f_code.co_filename):
+    while frame is not None and (file := frame.f_code.co_filename) != CALLS_TESTS:
+        if is_of_a_room(file):
+            return True
         frame = frame.f_back
-    return frame is not None
+    return False
 
 
 @cache

@@ -65,7 +65,7 @@ class Contexts:
         if not context.pages:
             first = context.new_page()
             first.goto("/accounts/login/")
-            first.locator("h1").click()  # away from the box: a caret that blinks is drawn for as long as the run lasts
+            first.evaluate("document.body.inert = true")  # a caret that blinks is drawn for as long as the run lasts
         session = context.new_cdp_session(context.pages[0])
         session.send("Storage.clearDataForOrigin", {"origin": self.base, "storageTypes": "all"})
         session.detach()
