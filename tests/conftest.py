@@ -150,6 +150,16 @@ def language():
         yield
 
 
+@pytest.fixture(autouse=True)
+def own_limits():
+    """Worker and watcher limit the waits of their whole process. Here that ends with the test that called them."""
+    options = settings.DATABASES["default"]["OPTIONS"]
+    before = dict(options)
+    yield
+    options.clear()
+    options.update(before)
+
+
 @pytest.fixture(scope="session", autouse=True)
 def no_network():
     """A test that calls another machine fails: the suite says nothing about the weather out there."""

@@ -6,6 +6,7 @@ from django.db import connection
 
 from council.models import ProgramYear
 from market.models import CaseReason
+from post.patience import limit_waits
 from tests import build, first_rows
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.engines]
@@ -29,3 +30,11 @@ def test_what_was_there_comes_back_and_what_came_is_gone():
     assert rows() == before
     assert before[1] == 0
     assert [bool(keys) for keys in before[0].values()] == [True, True, True]
+
+
+@pytest.mark.postgresql
+@pytest.mark.parametrize("turn", [1, 2])
+def test_the_limits_that_one_test_set_do_not_hold_for_the_next(turn):
+    limit_waits({"lock_timeout": "1234ms"})
+
+    assert connection.get_connection_params()["options"].count("1234ms") == 1

@@ -56,8 +56,9 @@ def publish(edition, by=None):
 
 def adopt(proposal):
     """As adopting does, without meeting and quorum."""
-    number = f"1403/09-{proposal.pk % 100:02d}"
-    type(proposal).objects.filter(pk=proposal.pk).update(
+    decisions = type(proposal).objects
+    number = f"1403/09-{decisions.filter(number__startswith='1403/09-').count() + 1:02d}"
+    decisions.filter(pk=proposal.pk).update(
         state="adopted", number=number, snapshot={"electors": []}, adopted_on=build.APPROVAL_DAY
     )
     proposal.refresh_from_db()
