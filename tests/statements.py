@@ -2,9 +2,11 @@
 
 ``make test`` runs the whole suite on SQLite and notes the statements of each test. A shape is a statement of the portal
 without its values and lists of columns; a lock that SQLite leaves out counts as a part of it, and so do values on which
-the engines part (a zero byte, a number beyond 32 bits). Races and tests marked ``engines`` (order, search, triggers,
-locks) run there always; of all others the cheapest are chosen that meet the shapes which those leave. A long test may
-name its parts (``part``): PostgreSQL then runs only those that bring something new.
+the engines part (a zero byte, a number beyond 32 bits). Each line that asks for the engine counts as a shape too.
+
+Races and tests marked ``engines`` (order, search, triggers, locks) run there always; of all others the cheapest are
+chosen that meet the shapes which those leave. A long test may name its parts (``part``): PostgreSQL then runs only
+those that bring something new.
 """
 
 import inspect
@@ -20,12 +22,12 @@ from types import MappingProxyType
 
 import pluggy
 import pytest
-from django.db import DatabaseError
+from django.db import DEFAULT_DB_ALIAS, DatabaseError, connections
 from django.db.backends.signals import connection_created
 from django.db.models.sql.compiler import SQLCompiler
 
 from cluster_portal import call_stack
-from tests.changes import LEVEL
+from tests.changes import LEVEL, TESTS
 from tests.costs import file_of
 from tests.kept_databases import KEPT, ROOT
 
@@ -77,7 +79,11 @@ def shape(statement):
     if not PECULIAR.search(statement):
         for pattern, short in SHORTER_YET:
             statement = pattern.sub(short, statement)
-    return int.from_bytes(blake2b(statement.encode(), digest_size=7).digest())
+    return number_of(statement)
+
+
+def number_of(text):
+    return int.from_bytes(blake2b(text.encode(), digest_size=7).digest())
 
 
 def parts_engines(value):
@@ -115,6 +121,29 @@ def note(execute, sql, params, many, context):
         raise
 
 
+class Vendor(str):
+    """The engine's name, which notes who compares it: what a room or a test does on PostgreSQL alone, SQLite never
+    sees as a statement.
+    """
+
+    __slots__ = ()
+    __hash__ = str.__hash__
+
+    def __eq__(self, other):
+        note_line(sys._getframe(1))
+        return str.__eq__(self, other)
+
+    def __ne__(self, other):
+        note_line(sys._getframe(1))
+        return str.__ne__(self, other)
+
+
+def note_line(frame):
+    file = frame.f_code.co_filename
+    if is_of_a_room(file) or file.startswith(f"{TESTS}/"):
+        met.add(number_of(f"{file}:{frame.f_lineno}"))
+
+
 def watch_connection(connection, **_signal):
     if note not in connection.execute_wrappers:
         connection.execute_wrappers.append(note)
@@ -134,6 +163,8 @@ def begin():
     """Note all statements of this process from now on."""
     connection_created.connect(watch_connection)
     SQLCompiler.as_sql = noting_locks(SQLCompiler.as_sql)
+    engine = type(connections[DEFAULT_DB_ALIAS])
+    engine.vendor = Vendor(engine.vendor)
 
 
 def noting_locks(as_sql):

@@ -131,6 +131,7 @@ def test_a_key_that_changed_since_is_asked_for_at_the_terminal(archive, monkeypa
     assert sealed.key_for(path, KEY) == KEY
 
 
+@pytest.mark.engines
 def test_the_command_puts_all_back_keeps_what_stood_there_and_checks_it(capsys, tmp_path, settings, monkeypatch):
     person, file = build.user("پیش"), store("before")
     newest = MigrationRecorder.Migration.objects.filter(app="ideas", name="0003_plain_words")
@@ -156,6 +157,7 @@ def test_the_command_puts_all_back_keeps_what_stood_there_and_checks_it(capsys, 
     assert said.endswith("All is restored and checked.\n")
 
 
+@pytest.mark.engines
 def test_killed_in_the_middle_of_the_last_step_the_good_data_are_whole(monkeypatch, tmp_path):
     place = making.make_backup().backup.place
     with empty_place(tmp_path):
@@ -191,6 +193,7 @@ def test_killed_in_the_middle_of_the_last_step_the_good_data_are_whole(monkeypat
         assert not User.objects.filter(full_name="تازه").exists()
 
 
+@pytest.mark.engines
 def test_who_writes_meanwhile_is_noticed_and_loses_nothing(tmp_path, monkeypatch):
     place = making.make_backup().backup.place
     with empty_place(tmp_path), ExitStack() as others:
@@ -241,9 +244,8 @@ def test_a_long_persian_name_never_leads_to_the_living_database(monkeypatch):
     assert len({kept.encode()[:63] for kept in (name, *others)}) == 3
 
 
+@pytest.mark.sqlite  # a server looks after its own files
 def test_a_file_that_is_no_database_any_more_stays_beside(tmp_path):
-    if connection.vendor != "sqlite":
-        return  # a server looks after its own files
     place = making.make_backup().backup.place
     with empty_place(tmp_path):
         (tmp_path / "empty.sqlite3").write_bytes(b"damaged by a disk" * 100)

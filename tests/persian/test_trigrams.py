@@ -35,9 +35,8 @@ def test_what_is_written_changed_and_deleted_is_found_as_it_is_now():
     assert Decision.objects.count() == 2
 
 
+@pytest.mark.sqlite  # PostgreSQL keeps its indexes itself
 def test_an_index_that_lost_its_triggers_is_not_asked_and_is_made_anew(monkeypatch):
-    if connection.vendor != "sqlite":
-        return  # there an index is kept by the database
     made = build.adopted_decision(text="شبکه کارون")
     monkeypatch.setattr(trigrams, "_known", {})
     with connection.cursor() as cursor:

@@ -221,10 +221,9 @@ def test_one_letter_goes_by_mail_or_by_sms_in_the_active_language(language):
     assert "https://portal.example/x" in sms.body
 
 
+@pytest.mark.sqlite  # PostgreSQL's planner goes by the number of rows, and here are none
 def test_the_next_message_is_found_without_reading_all_that_wait(settings):
     """One notice may put 10,000 letters into the outbox; its worker looks for the next one after each."""
-    if connection.vendor != "sqlite":
-        return  # its planner goes by the number of rows, and here are none
     settings.MAIL_PER_HOUR = 9
     with CaptureQueriesContext(connection) as captured:
         next_due(["mail"], {})

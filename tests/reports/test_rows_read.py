@@ -34,10 +34,9 @@ READ_WHOLE = {}
 ALIAS = re.compile(r'"(\w+)" (?:AS )?"?([UVWT]\d+)"?')
 
 
+@pytest.mark.sqlite  # PostgreSQL's planner goes by the number of rows, and here are few
 @pytest.mark.django_db
 def test_no_public_page_goes_through_a_whole_table_that_grows(client, facilitator, supervisor):
-    if connection.vendor != "sqlite":
-        return  # its planner goes by the number of rows, and here are few
     small_year(facilitator=facilitator, supervisor=supervisor)
     build_firms.firm(name="شبکه کارون")
     refresh_entries()
@@ -66,11 +65,10 @@ def scanned(client, path):
     return found
 
 
+@pytest.mark.postgresql
 @pytest.mark.django_db
 def test_postgresql_stops_at_the_newest_rows():
     """It goes by how many rows it expects, so that those which are passed over have to be there."""
-    if connection.vendor != "postgresql":
-        return
     work, user, item = build.activity(), build.user(), build.agenda_item()
     lines = [StateChange(model=kind, new="new") for kind in ("trainings.course", "post.message") for _ in range(2_000)]
     StateChange.objects.bulk_create(lines)
@@ -95,11 +93,10 @@ def test_postgresql_stops_at_the_newest_rows():
     assert read == {"the book": 1, "reasons": 1, "decisions": 12}
 
 
+@pytest.mark.postgresql
 @pytest.mark.django_db
 def test_postgresql_asks_the_index_for_a_common_word():
     """It takes a text for as quickly read as a number, and would rather read all."""
-    if connection.vendor != "postgresql":
-        return
     words = " ".join(["شرکت", "کارون"] * 30)
     SearchEntry.objects.bulk_create(
         SearchEntry(kind="decision", row=row, search_text=f" {words} {'برنامه' if row % 8 == 0 else row} ")
