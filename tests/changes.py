@@ -19,13 +19,13 @@ LEVEL = {room: level for level, rooms in enumerate(LEVELS) for room in rooms}
 TOP = LEVELS[-1]
 OF_NO_ROOM = {
     "docs",
-    "deploy",
     "benchmarks",
     "README.md",
     "CHANGELOG.md",
     "CONTRIBUTING.md",
 }  # tests/test_*.py read them
-PAGES = {"static", "locale", "samples"}  # what only pages and their words are made of
+OF_THE_TOP = {"look", "watch"}  # folders of tests that are called after no room
+BESIDE = {"static", "locale", "samples", "deploy"}  # what only pages, their words and the server are made of
 
 
 def changed_files():
@@ -60,7 +60,7 @@ def folders_of(parts):
         return {parts[1]}
     room = next((part for part in parts[:3] if part in LEVEL), None)
     if room is not None:
-        return {room, *(above for above, level in LEVEL.items() if level > LEVEL[room])}
-    if top in PAGES:
-        return {*TOP, "look"}
+        return {room, *(above for above, level in LEVEL.items() if level > LEVEL[room]), *OF_THE_TOP}
+    if top in BESIDE:
+        return {*TOP, *OF_THE_TOP}
     return set() if top in OF_NO_ROOM else None

@@ -5,10 +5,12 @@ from types import SimpleNamespace
 
 import pytest
 from django.contrib.auth.models import Group
-from django.db import IntegrityError, connection, transaction
+from django.db import IntegrityError, connection, connections, transaction
 from django.db.models.sql.compiler import SQLCompiler
+from django.dispatch import Signal
 
 from accounts import roles, waiting
+from filing.backups import making, sqlite
 from tests import build, conftest, costs, statements
 from tests.changes import folders_to_test
 from tests.conftest import PARTS
@@ -150,6 +152,22 @@ def test_what_the_engines_part_on_is_a_shape_of_its_own(db, monkeypatch):
     assert len(shapes_of(make_twice)) == len(shapes_of(lambda: Group.objects.create(name="another"))) + 2
 
 
+@pytest.mark.sqlite  # the notes are taken there
+def test_each_line_that_asks_for_the_engine_is_a_shape_of_its_own(monkeypatch):
+    engine = type(connections["default"])
+    monkeypatch.setattr(engine, "vendor", "sqlite")
+    monkeypatch.setattr(SQLCompiler, "as_sql", SQLCompiler.as_sql)
+    monkeypatch.setattr(statements, "connection_created", Signal())
+    statements.begin()
+
+    met.clear()
+    assert connection.vendor == "sqlite"
+    assert connection.vendor != "postgresql"
+    assert len(met) == 2
+    assert [making.engine(), making.engine()] == [sqlite, sqlite]
+    assert len(met) == 3
+
+
 def test_what_a_test_alone_asks_is_no_statement_of_the_portal(db):
     with connection.execute_wrapper(note):
         met.clear()
@@ -163,7 +181,9 @@ def test_what_a_test_alone_asks_is_no_statement_of_the_portal(db):
     ("file", "folders"),
     [
         ("reports/year_counts.py", {"reports", "editions", "opendata", "search", "cluster_portal"}),
-        ("templates/admin/search/word.html", {"search", "cluster_portal"}),
+        ("templates/admin/search/word.html", {"search", "cluster_portal", "look"}),
+        ("cluster_portal/watch/views.py", {"cluster_portal", "watch"}),
+        ("deploy/server/web.service", {"cluster_portal"}),
         (
             "tests/members/build_firms.py",
             {"members", "trainings", "market", "ideas", "handover", "reports", "editions"},
