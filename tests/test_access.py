@@ -13,7 +13,9 @@ from functools import partial
 from pathlib import Path
 
 import pytest
+from django.apps import apps
 from django.conf import settings
+from django.contrib.auth.models import AnonymousUser
 from django.utils import translation
 
 from tests import build, statements
@@ -157,6 +159,20 @@ def write(role, met):
     width = max(map(len, rows))
     lines = [f"{name:<{width}}  {gets}  {posts}\n" for name, (gets, posts) in sorted(rows.items()) if name in met]
     TABLE.write_text(HEAD + "".join(lines), encoding="utf-8")
+
+
+def test_each_role_is_given_the_rows_that_it_may_see(db, shared_cast, world):
+    """Pages narrow most lists further, so they would not show a filter that is gone."""
+    lines = TABLE.with_name("rows_seen.txt").read_text(encoding="utf-8").splitlines()
+    table = {name: list(map(int, counts)) for name, *counts in map(str.split, lines) if name != "#"}
+    people = [shared_cast[role] or AnonymousUser() for role in ROLES]
+    seen = {
+        model._meta.label: [rows.count(), *(rows.visible_to(person).count() for person in people)]
+        for model in apps.get_models()
+        if hasattr(rows := model._default_manager.all(), "visible_to")
+    }
+
+    assert {name: counts for name, counts in seen.items() if len(set(counts)) > 1} == table
 
 
 def test_only_the_admin_has_addresses_without_a_name():

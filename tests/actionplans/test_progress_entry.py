@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import pytest
 import time_machine
+from django.contrib.auth.models import AnonymousUser
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils.translation import override
@@ -194,3 +195,17 @@ def test_a_reading_is_kept_and_may_go_up_and_down(plan, facilitator):
 
     keys = [reading.key for reading in IndicatorReading.objects.order_by("pk")]
     assert keys == ["1403/1/i1@2024-09-21#1", "1403/1/i1@2024-09-21#2"]
+
+
+def test_the_public_sees_activities_entries_and_readings_of_approved_plans_alone(db, facilitator):
+    made = []
+    for plan in (build.plan(), build.plan()):
+        entry = build.entry(build.activity(plan))
+        reading = build.indicator(plan).readings.create(as_of=entry.as_of, value=1, recorded_by=facilitator)
+        made.append((entry.activity, entry, reading))
+    build.approve(made[0][0].plan)
+
+    for approved, draft in zip(*made, strict=True):
+        rows = type(approved).objects
+        assert list(rows.visible_to(AnonymousUser())) == [approved]
+        assert set(rows.visible_to(facilitator)) == {approved, draft}

@@ -3,6 +3,7 @@
 import datetime as dt
 
 import pytest
+from django.contrib.auth.models import AnonymousUser
 from django.urls import reverse
 from django.utils import timezone
 
@@ -171,3 +172,17 @@ def test_questions_never_end_after_the_answers(client, agent, need):
     page = client.post(path("need_new"), {"title": "ن", "text": "ش", "questions_until": late} | later(4))
 
     assert "questions_until" in page.context["form"].errors
+
+
+def test_a_question_without_an_answer_is_given_to_its_firm_and_the_buyer_alone(
+    client, agent, need, firm, firm_a, firm_b
+):
+    build_needs.firm_of(firm_b)
+    ask(client, firm, need)
+
+    def seen():
+        return [NeedQuestion.objects.visible_to(one).count() for one in (firm_a, agent, firm_b, AnonymousUser())]
+
+    assert seen() == [1, 1, 0, 0]
+    NeedQuestion.objects.update(answer=SAID, answered_by=agent, answered_at=timezone.now())
+    assert seen() == [1, 1, 1, 1]
