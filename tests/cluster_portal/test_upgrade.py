@@ -182,6 +182,13 @@ def test_another_machine_that_does_not_see_the_page_has_to_be_stopped_first(upgr
     assert (upgrade.seen, maintenance.read()) == ([], None)
 
 
+@pytest.mark.postgresql
+def test_the_connections_of_this_machine_are_not_taken_for_another(upgrade, monkeypatch):
+    monkeypatch.setattr(way, "has_several", lambda: True)
+
+    assert "Tables" in upgrade.run()
+
+
 def test_a_database_of_a_later_release_is_refused(upgrade):
     MigrationRecorder(connection).record_applied("council", "0999_later")
 

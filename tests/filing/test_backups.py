@@ -11,6 +11,7 @@ from django.core.files.base import ContentFile
 from django.core.management import CommandError, call_command
 from django.db import connection
 
+from accounts.models import User
 from filing.backups import making, postgresql
 from filing.backups.kept import last_backup
 from filing.backups.restoring import restore_backup
@@ -32,6 +33,7 @@ def folder(tmp_path, settings):
     return settings.BACKUP_ROOT
 
 
+@pytest.mark.engines
 def test_what_was_backed_up_while_others_wrote_comes_back_whole_in_an_empty_place(tmp_path, monkeypatch):
     build.user("زهرا «الف» \\ \n\t؛")
     store("before")
@@ -64,6 +66,23 @@ def test_what_was_backed_up_while_others_wrote_comes_back_whole_in_an_empty_plac
     assert {name: came.get(name) for name in stood if name != "filing_storedfile"} == {
         name: value for name, value in stood.items() if name != "filing_storedfile"
     }
+
+
+@pytest.mark.postgresql
+def test_the_dump_and_its_counts_are_of_one_moment(tmp_path, monkeypatch):
+    run = postgresql.run
+
+    def write_and_run(*words, **named):
+        build.user()
+        run(*words, **named)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(postgresql, "run", write_and_run)
+        made = making.make_backup()
+
+    with empty_place(tmp_path):
+        restore_backup(made.backup.place, "", bring_up_to_date=lambda: None)
+        assert not User.objects.exists()
 
 
 def test_a_file_that_the_clock_removes_meanwhile_is_no_fault(monkeypatch, tmp_path):

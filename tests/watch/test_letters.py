@@ -13,7 +13,7 @@ from django.db import OperationalError, ProgrammingError, connection
 from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
 
-from cluster_portal.watch import measures, notes
+from cluster_portal.watch import measures, notes, shared
 from cluster_portal.watch.looking import close, compare
 from cluster_portal.watch.reading import Reading
 from filing.backups import kept
@@ -319,3 +319,13 @@ def test_codes_that_the_mail_server_keeps_back_are_told(healthy, minutes, answer
     minutes(5)
 
     assert subjects() == told
+
+
+@pytest.mark.postgresql
+def test_a_database_that_no_standby_follows_is_told(db, monkeypatch):
+    assert shared.standby() == []
+    monkeypatch.setattr(shared, "has_several", lambda: True)
+
+    (reading,) = shared.standby()
+
+    assert (reading.is_wrong, reading.figures, reading.command) == (True, {"standby_up": 0}, "")
