@@ -18,7 +18,6 @@ LEVELS = read_levels()
 LEVEL = {room: level for level, rooms in enumerate(LEVELS) for room in rooms}
 TOP = LEVELS[-1]
 OF_NO_ROOM = {
-    "docs",
     "benchmarks",
     "README.md",
     "CHANGELOG.md",
@@ -26,6 +25,7 @@ OF_NO_ROOM = {
 }  # tests/test_*.py read them
 OF_THE_TOP = {"look", "watch"}  # folders of tests that are called after no room
 BESIDE = {"static", "locale", "samples", "deploy"}  # what only pages, their words and the server are made of
+READ_DOCS = {"cluster_portal", "opendata", "reports"}  # their tests hold a page of it against the portal
 
 
 def changed_files():
@@ -63,4 +63,6 @@ def folders_of(parts):
         return {room, *(above for above, level in LEVEL.items() if level > LEVEL[room]), *OF_THE_TOP}
     if top in BESIDE:
         return {*TOP, *OF_THE_TOP}
+    if top == "docs":
+        return READ_DOCS
     return set() if top in OF_NO_ROOM else None

@@ -190,7 +190,7 @@ def test_what_a_test_alone_asks_is_no_statement_of_the_portal(db):
         ),
         ("tests/members/test_desk.py", {"members"}),
         ("static/css/desk.css", {"look", "cluster_portal"}),
-        ("docs/operations.md", set()),
+        ("docs/operations.md", {"cluster_portal", "opendata", "reports"}),
         ("tests/test_house.py", set()),
         ("tests/build.py", None),
         ("templates/includes/pager.html", None),
