@@ -1,4 +1,4 @@
-# What can be done here. Needs git, make and Python 3.11 or newer (or uv); everything else is installed into .venv.
+# What can be done here. Needs git, make and Python 3.11 or newer (or uv); libraries are installed into .venv.
 SHELL := /bin/sh
 .DEFAULT_GOAL := help
 .SUFFIXES:

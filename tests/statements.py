@@ -2,7 +2,7 @@
 
 ``make test`` runs the whole suite on SQLite and notes the statements of each test. A shape is a statement of the portal
 without its values and lists of columns; a lock that SQLite leaves out counts as a part of it, and so do values on which
-the engines part (a zero byte, a number beyond 32 bits). Each line that asks for the engine counts as a shape too.
+the engines part (a zero byte, a number beyond 32 bits). So is each line that compares ``connection.vendor``.
 
 Races and tests marked ``engines`` (order, search, triggers, locks) run there always; of all others the cheapest are
 chosen that meet the shapes which those leave. A long test may name its parts (``part``): PostgreSQL then runs only
