@@ -206,6 +206,6 @@ def test_the_public_sees_activities_entries_and_readings_of_approved_plans_alone
     build.approve(made[0][0].plan)
 
     for approved, draft in zip(*made, strict=True):
-        rows = type(approved).objects
+        rows = type(approved).objects.filter(pk__in=[approved.pk, draft.pk])
         assert list(rows.visible_to(AnonymousUser())) == [approved]
         assert set(rows.visible_to(facilitator)) == {approved, draft}
