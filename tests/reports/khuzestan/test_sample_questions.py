@@ -49,6 +49,7 @@ def first_three(client, text, prefix=""):
     return [item["url"].removeprefix(prefix) for group in page.context["groups"] for item in group["items"]][:3]
 
 
+@pytest.mark.engines
 def test_each_question_finds_its_page_among_the_first_three_results(client, subtests):
     for persian, english, page in QUESTIONS:
         with subtests.test(asked=persian):
@@ -80,6 +81,7 @@ def test_a_person_in_published_minutes_leads_to_them(client):
             assert who.seat.person in client.get(page).content.decode()
 
 
+@pytest.mark.engines
 def test_the_code_of_a_certificate_leads_to_its_check_and_tells_nothing_of_it(client):
     code = Certificate.objects.first().code
     for typed in (code, code.lower(), code.replace("-", " ")):

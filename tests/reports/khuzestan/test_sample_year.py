@@ -59,6 +59,7 @@ def statuses(year, day=None):
     return {plan.number: plan.status.value for plan in figures(year, day).plans}
 
 
+@pytest.mark.engines
 def test_the_sample_is_as_large_as_it_should_be():
     in_1403 = {"activity__plan__year__year": 1403}
 
@@ -342,6 +343,7 @@ def test_the_book_of_changes_holds_every_line_with_its_hash():
     assert len(lines) > 700
 
 
+@pytest.mark.engines
 def test_every_page_marks_samples_alone_and_turns_no_number_round(client):
     """A form about a sample course bears the strip alone: there is no title to mark. The foot marks what it says."""
     strip, mark = '<aside class="sample"', '<span class="mark">نمونه</span>'
@@ -384,6 +386,7 @@ def test_plans_that_end_late_say_what_stands_in_the_way_and_what_is_done():
     assert entries.filter(obstacle="").exclude(corrective_action="").count() == 0
 
 
+@pytest.mark.engines
 def test_the_whole_sample_goes(whole_sample):
     assert rows() != whole_sample.facts
     remove_sample()
