@@ -40,10 +40,8 @@ from market.models import AnswerPartner, Finding
 from market.services.findings import require_proof
 from persian.jalali import to_gregorian
 from reports.loading import remove_sample
-from tests.browser.phone_heights import too_high
 from tests.editions.test_schema import SECOND, VALIDATOR
 from tests.reports.counted import rows
-from tests.reports.walk import Bare, pages
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("whole_sample"), pytest.mark.long]
 HALF_YEAR = to_gregorian(1403, 6, 31)
@@ -341,25 +339,6 @@ def test_the_book_of_changes_holds_every_line_with_its_hash():
 
     assert [line.pk for line in lines if line.sha256 != line_hash(line)] == []
     assert len(lines) > 700
-
-
-@pytest.mark.engines
-def test_every_page_marks_samples_alone_and_turns_no_number_round(client):
-    """A form about a sample course bears the strip alone: there is no title to mark. The foot marks what it says."""
-    strip, mark = '<aside class="sample"', '<span class="mark">نمونه</span>'
-    walked = {address: page.partition('<footer class="foot"')[0] for address, page in pages(client)}
-    assert {address: Bare(page).found for address, page in walked.items() if Bare(page).found} == {}
-    found = {address: (strip in page, page.count(mark) > (strip in page)) for address, page in walked.items()}
-
-    assert len(found) > 50
-    assert [address for address, (has_strip, has_mark) in found.items() if has_mark and not has_strip] == []
-    bare = [address for address, (has_strip, has_mark) in found.items() if has_strip and not has_mark]
-    assert [address for address in bare if not address.endswith("/enrol/")] == []
-
-
-@pytest.mark.browser
-def test_each_page_fits_its_screens_of_a_telephone(client):
-    assert too_high(client) == {}
 
 
 def test_the_form_would_accept_every_row_of_the_running_year():

@@ -1,0 +1,27 @@
+"""The public pages of the whole sample: what they mark, and how high they are on a telephone."""
+
+import pytest
+
+from tests.browser.phone_heights import too_high
+from tests.reports.walk import Bare, pages
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("whole_sample"), pytest.mark.long]
+
+
+@pytest.mark.engines
+def test_every_page_marks_samples_alone_and_turns_no_number_round(client):
+    """A form about a sample course bears the strip alone: there is no title to mark. The foot marks what it says."""
+    strip, mark = '<aside class="sample"', '<span class="mark">نمونه</span>'
+    walked = {address: page.partition('<footer class="foot"')[0] for address, page in pages(client)}
+    assert {address: Bare(page).found for address, page in walked.items() if Bare(page).found} == {}
+    found = {address: (strip in page, page.count(mark) > (strip in page)) for address, page in walked.items()}
+
+    assert len(found) > 50
+    assert [address for address, (has_strip, has_mark) in found.items() if has_mark and not has_strip] == []
+    bare = [address for address, (has_strip, has_mark) in found.items() if has_strip and not has_mark]
+    assert [address for address in bare if not address.endswith("/enrol/")] == []
+
+
+@pytest.mark.browser
+def test_each_page_fits_its_screens_of_a_telephone(client):
+    assert too_high(client) == {}
