@@ -2,6 +2,7 @@
 
 import datetime as dt
 
+from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
@@ -21,6 +22,7 @@ from persian.fields import (
     PhoneField,
     SortKeyField,
     WebsiteField,
+    optional_link,
     user_link,
 )
 from persian.history import History
@@ -241,6 +243,13 @@ class Representative(models.Model):
     position = NormalisedCharField(_("position"), max_length=80, blank=True)
     joined_at = models.DateTimeField(_("since"), default=timezone.now, editable=False)
     left_at = models.DateTimeField(_("until"), null=True, blank=True, editable=False)
+    removed_by = optional_link(settings.AUTH_USER_MODEL, _("removed by"), related_name="+", editable=False)
+    removal_reason = NormalisedTextField(
+        _("reason for the removal"), max_length=500, blank=True, default="", db_default=""
+    )
+    muted_topics = models.JSONField(
+        _("messages that this person does not receive"), default=list, db_default=[], blank=True, editable=False
+    )
 
     objects = RepresentativeQuerySet.as_manager()
 
@@ -252,6 +261,10 @@ class Representative(models.Model):
 
     def __str__(self):
         return str(self.user)
+
+    @property
+    def is_current(self):
+        return self.left_at is None
 
 
 class RepresentativeInvitation(models.Model):
