@@ -9,7 +9,7 @@ class CouncilConfig(AppConfig):
 
     def ready(self):
         from accounts import personal_data, waiting
-        from council import correcting, effects, erasing, reminders, tomorrow
+        from council import correcting, effects, erasing, reminders, subjects, tomorrow
         from council.by_mail import mail_kind, nothing
         from council.elections import elected_seats, election_kind, proposed_seats
         from council.models import Agreement, MeetingFile
@@ -26,6 +26,7 @@ class CouncilConfig(AppConfig):
         corrections.register(correcting.decision_kind())
         effects.register("elections", run_elections, kinds=[election_kind()], undo=undo_elections)
         effects.register("by mail", nothing, kinds=[mail_kind()], undo=nothing)
+        subjects.register("by mail", describe=None, move=None)
         decision_panels.register(20, elected_seats)
         proposal_panels.register(20, proposed_seats)
         access.register("agreements", lambda user: Agreement.objects.with_file_for(user).values("file_id"))

@@ -1,0 +1,46 @@
+"""The subject of a proposal: the plans, money, people and other linked items that its adoption acts on.
+
+Each app that registers an effect (``council.effects``) also registers a subject under the same name. The council can
+then show, store, compare and move what a proposal acts on without knowing those apps.
+"""
+
+from council.subjects.display import Change, ShownFact, ShownItem, changes, display, require_unchanged
+from council.subjects.registry import (
+    Snapshot,
+    fingerprint,
+    move,
+    move_item,
+    register,
+    registered,
+    require_unlocked,
+    snapshot,
+    under_ballot,
+)
+from council.subjects.values import Fact, Item, choice, day, flag, money, number, percent, text
+
+__all__ = [
+    "Change",
+    "Fact",
+    "Item",
+    "ShownFact",
+    "ShownItem",
+    "Snapshot",
+    "changes",
+    "choice",
+    "day",
+    "display",
+    "fingerprint",
+    "flag",
+    "money",
+    "move",
+    "move_item",
+    "number",
+    "percent",
+    "register",
+    "registered",
+    "require_unchanged",
+    "require_unlocked",
+    "snapshot",
+    "text",
+    "under_ballot",
+]

@@ -1,0 +1,99 @@
+"""Which app describes and moves which linked items, and the lock on them during a ballot."""
+
+import hashlib
+import json
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db.models import Q, QuerySet
+from django.utils.translation import gettext as _
+
+from council.models import AgendaItem, Decision
+from council.subjects.values import Item, Stored
+
+Snapshot = list[Stored]
+Describe = Callable[[Decision], Iterable[Item]]
+Move = Callable[[Decision, Decision, Any], None]
+MoveItem = Callable[[AgendaItem, AgendaItem, Any], None]
+
+
+@dataclass(frozen=True)
+class Subject:
+    describe: Describe | None
+    move: Move | None
+    move_item: MoveItem | None
+    order: int
+
+
+_subjects: dict[str, Subject] = {}
+
+
+def register(
+    name: str, *, describe: Describe | None, move: Move | None, move_item: MoveItem | None = None, order: int = 50
+) -> None:
+    """Register the subject of the effect ``name``. Called in ``AppConfig.ready()``.
+
+    ``describe(decision)`` yields the items of a proposal that is not adopted yet. ``move(old, new, by)`` links them to
+    the proposal that continues it, and ``move_item(old, new, by)`` does so for what is linked to its agenda item. An
+    effect that has no linked items of its own passes None.
+    """
+    _subjects[name] = Subject(describe, move, move_item, order)
+
+
+def registered() -> dict[str, Subject]:
+    return dict(sorted(_subjects.items(), key=lambda pair: (pair[1].order, pair[0])))
+
+
+def snapshot(decision: Decision) -> Snapshot:
+    """Everything the proposal acts on right now, as JSON."""
+    return [
+        item.stored(f"{name}:")
+        for name, subject in registered().items()
+        if subject.describe
+        for item in subject.describe(decision)
+    ]
+
+
+def comparable(items: Snapshot) -> dict[str, Any]:
+    """A snapshot without its labels and its order."""
+    return {
+        item["key"]: [item["title"], {fact["key"]: fact["value"] for fact in item["facts"]}, comparable(item["parts"])]
+        for item in items
+    }
+
+
+def fingerprint(items: Snapshot) -> str:
+    """A short digest for a hidden form field: equal exactly when two snapshots have the same values."""
+    return hashlib.sha256(json.dumps(comparable(items), sort_keys=True).encode()).hexdigest()[:24]
+
+
+def move(old: Decision, new: Decision, by: Any) -> None:
+    for subject in registered().values():
+        if subject.move:
+            subject.move(old, new, by)
+
+
+def move_item(old: AgendaItem, new: AgendaItem, by: Any) -> None:
+    for subject in registered().values():
+        if subject.move_item:
+            subject.move_item(old, new, by)
+
+
+def under_ballot(which: Q) -> QuerySet[Decision]:
+    """The proposals matching ``which`` that were sent out for a vote by mail and have no result yet."""
+    return Decision.objects.filter(which, state=Decision.State.PROPOSED, ballot__isnull=False)
+
+
+def require_unlocked(which: Q) -> None:
+    """Refuse to change something while a proposal that acts on it (``which``) is under ballot. One query.
+
+    It takes no row lock, so it cannot deadlock with an adoption. An edit that races with sending the ballot is caught
+    when the result is recorded, by ``require_unchanged``.
+    """
+    if under_ballot(which).exists():
+        raise ValidationError(
+            _("The council is voting on this by mail. It cannot be changed until the ballot is closed or withdrawn."),
+            code="asked",
+        )
