@@ -92,11 +92,13 @@ class PortalAdminSite(admin.AdminSite):
     def get_urls(self):
         """The rooms' desks stand beside Django's own pages."""
         from actionplans.desks.urls import desk_urls  # noqa: PLC0415  (models load after the site)
+        from cluster_portal.data_review import review  # noqa: PLC0415  (models load after the site)
         from cluster_portal.first_page.finding import find  # noqa: PLC0415  (models load after the site)
         from cluster_portal.help import help_urls  # noqa: PLC0415  (models load after the site)
         from cluster_portal.watch.views import watch_urls  # noqa: PLC0415  (models load after the site)
 
         own = [path("find/", self.admin_view(find), name="find")]
+        own.append(path("records-to-review/", self.admin_view(review), name="data_review"))
         return [*own, *help_urls(self), *watch_urls(self), *desk_urls(self), *super().get_urls()]
 
     def get_app_list(self, request, app_label=None):

@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from council import redating
 from council.models import Decision, Meeting
 from council.services.locks import hold_meeting, lock
 from council.services.words import follow_correction
@@ -67,5 +68,7 @@ def date_decisions(meeting: Any, correction: ValueCorrection, by: Any) -> None:
     decisions = Decision.objects.select_for_update(of=("self",)).filter(agenda_item__meeting=meeting)
     for decision in decisions.filter(state=Decision.State.ADOPTED).order_by("pk"):
         write(decision, "adopted_on", meeting.held_on, correction.reason, by)
-        decision.adopted_on = meeting.held_on
+        old, decision.adopted_on = decision.adopted_on, meeting.held_on
         decision.save(update_fields=["adopted_on"])
+        if decision.is_in_force:
+            redating.follow(redating.DateChange(decision, old, meeting.held_on, correction.reason, by))

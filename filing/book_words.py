@@ -63,6 +63,7 @@ WORDS: dict[str, Any] = {
     "revoked": _("revoked"),
     "taken back": _("taken back"),
     "corrected": _("corrected"),
+    "reviewed": _("reviewed"),
     "asked": _("asked"),
     "answered": _("answered"),
     "elected": _("elected"),

@@ -178,3 +178,26 @@ class ValueCorrection(models.Model):
     def __str__(self):
         kind, what = kind_in_words(self.model), column_in_words(self.model, self.field)
         return f"{kind} {key_in_words(self.object_key)}: {what}"
+
+
+class AcknowledgedFinding(models.Model):
+    """A finding of a data check (see ``filing.data_checks``) that staff reviewed and chose to leave as it is.
+
+    The audit log says who did so, and when.
+    """
+
+    check_name = models.CharField(max_length=80)
+    finding_key = models.CharField(max_length=120)
+
+    class Meta:
+        verbose_name = _("reviewed record")
+        verbose_name_plural = _("reviewed records")
+        default_permissions = ()
+        constraints = [once(["check_name", "finding_key"], "acknowledgedfinding_once")]
+
+    def __str__(self):
+        return self.key
+
+    @property
+    def key(self):
+        return f"{self.check_name}/{self.pk}"

@@ -108,6 +108,8 @@ COMPUTED = {
     "filing.IdempotencyKey.key": lambda: SHA256,
     "filing.IdempotencyKey.action": lambda: "record_payment",
     "filing.IdempotencyKey.result": lambda: f"{SHA256}/{LAST}",
+    "filing.AcknowledgedFinding.check_name": lambda: "a" * 80,
+    "filing.AcknowledgedFinding.finding_key": lambda: f"{SHA256}/{LAST}",
     "filing.ListWord.of": lambda: "plans.indicators",
     "filing.ListWord.column": lambda: longest_of(column.name for column in apps.get_model("members.Firm")._meta.fields),
     "filing.ListWord.word": lambda: "a" * memory.LONGEST,

@@ -1,0 +1,42 @@
+"""The admin page and the dashboard queue for the findings of ``filing.data_checks``."""
+
+from typing import Any
+
+from django.contrib import admin, messages
+from django.core.exceptions import PermissionDenied, ValidationError
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from accounts.waiting import Kind, WaitingItem
+from filing import data_checks
+from persian.desk import read_or_write
+
+
+def waiting_items(user: Any) -> list[WaitingItem]:
+    """Shown only while there is something to review."""
+    count = data_checks.count_for(user)
+    hint = _("They may be wrong, and the portal cannot correct them by itself.")
+    item = WaitingItem(count, _("Records to review"), reverse("admin:data_review"), hint, kind=Kind.LATE)
+    return [item] if count else []
+
+
+@read_or_write
+def review(request: HttpRequest) -> HttpResponse:
+    checks = data_checks.checks_for(request.user)
+    if not checks:
+        raise PermissionDenied
+    if request.method == "POST":
+        name = request.POST.get("check", "")
+        if name not in {check.name for check in checks}:
+            raise PermissionDenied
+        try:
+            data_checks.acknowledge(name=name, key=request.POST.get("finding", ""), by=request.user)
+            messages.success(request, _("Marked as reviewed. The record itself has not changed."))
+        except ValidationError as refusal:
+            messages.info(request, refusal.messages[0])
+        return redirect("admin:data_review")
+    groups = [(check, findings) for check in checks if (findings := data_checks.open_findings(check.name))]
+    context = admin.site.each_context(request) | {"title": _("Records to review"), "groups": groups}
+    return render(request, "admin/data_review.html", context)

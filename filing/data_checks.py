@@ -1,0 +1,94 @@
+"""Stored records that may be wrong and that only a person can judge. Each app registers its own checks.
+
+Findings are computed, never stored, so one disappears as soon as its record is fixed.
+"""
+
+import datetime as dt
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from django.core.cache import cache
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils import timezone
+from django.utils.functional import Promise
+from django.utils.translation import gettext as _
+
+from filing.models import AcknowledgedFinding
+from filing.services import record_change
+
+CACHE_KEY = "data-checks"
+SCAN_EVERY = dt.timedelta(hours=1)
+
+
+@dataclass(frozen=True)
+class Finding:
+    """``key`` is stable, unique within its check, at most 120 characters and free of personal data.
+
+    ``problem`` says what is wrong; ``url`` leads to the next step, which ``action`` names.
+    """
+
+    key: str
+    problem: str
+    url: str
+    action: str
+
+
+@dataclass(frozen=True)
+class DataCheck:
+    """``find()`` only reads. Whoever has ``permission`` sees its findings and must be able to open their links."""
+
+    name: str
+    title: str | Promise
+    permission: str
+    find: Callable[[], Iterable[Finding]]
+
+
+_checks: dict[str, DataCheck] = {}
+
+
+def register(check: DataCheck) -> None:
+    """Called in ``AppConfig.ready()``."""
+    _checks[check.name] = check
+
+
+def checks_for(user: Any) -> list[DataCheck]:
+    return [check for check in _checks.values() if user.has_perm(check.permission)]
+
+
+def open_findings(name: str) -> list[Finding]:
+    """What the check finds now, without what staff have acknowledged."""
+    found = list(_checks[name].find())
+    if not found:
+        return []
+    known = set(AcknowledgedFinding.objects.filter(check_name=name).values_list("finding_key", flat=True))
+    return [finding for finding in found if finding.key not in known]
+
+
+def scan() -> None:
+    """Note which checks have findings, so that the dashboard runs only those."""
+    cache.set(CACHE_KEY, (timezone.now(), [name for name in _checks if open_findings(name)]), timeout=None)
+
+
+def scan_if_due() -> None:
+    last = cache.get(CACHE_KEY)
+    if last is None or timezone.now() - last[0] >= SCAN_EVERY:
+        scan()
+
+
+def count_for(user: Any) -> int:
+    """Open findings of the checks that found something in the last scan. At most one query when none did."""
+    checks = checks_for(user)
+    last = cache.get(CACHE_KEY) if checks else None
+    return sum(len(open_findings(check.name)) for check in checks if check.name in last[1]) if last else 0
+
+
+@transaction.atomic
+def acknowledge(*, name: str, key: str, by: Any) -> None:
+    """Take a finding off the list and leave its record as it is. Raises ValidationError if it is not open."""
+    if not any(finding.key == key for finding in open_findings(name)):
+        raise ValidationError(_("This record has already been fixed or reviewed."), code="gone")
+    row, is_new = AcknowledgedFinding.objects.get_or_create(check_name=name, finding_key=key)
+    if is_new:
+        record_change(row, by=by, old="", new="reviewed", why=key)

@@ -1,0 +1,58 @@
+"""Records to review: listed while a check finds them, until they are fixed or marked as reviewed."""
+
+import pytest
+from django.urls import reverse
+
+from accounts import waiting
+from council.models import Institution
+from filing import data_checks
+from filing.models import StateChange
+from post import clock
+from tests import build
+
+PAGE = "/admin/records-to-review/"
+
+
+def without_website():
+    for row in Institution.objects.filter(website="").order_by("pk"):
+        yield data_checks.Finding(row.key, f"{row.key} has no website", "/admin/council/institution/", "Add it")
+
+
+@pytest.fixture
+def found(db, monkeypatch):
+    monkeypatch.setattr(data_checks, "_checks", {})
+    data_checks.register(data_checks.DataCheck("websites", "Websites", "council.change_institution", without_website))
+    return [build.institution(key=key) for key in ("first", "second")]
+
+
+def listed(client):
+    return [finding.key for _check, findings in client.get(PAGE).context["groups"] for finding in findings]
+
+
+def on_dashboard(user):
+    return [item.count for item in waiting.items_for(user) if item.url == reverse("admin:data_review")]
+
+
+def test_a_finding_leaves_the_list_and_the_dashboard_once_fixed_or_reviewed(client, staff, found):
+    client.force_login(staff)
+    clock.jobs()["check stored records"]()
+    assert (listed(client), on_dashboard(staff)) == (["first", "second"], [2])
+
+    Institution.objects.filter(key="first").update(website="https://example.org")
+    assert (listed(client), on_dashboard(staff)) == (["second"], [1])
+
+    for _twice in range(2):
+        assert client.post(PAGE, {"check": "websites", "finding": "second"}).status_code == 302
+    assert (listed(client), on_dashboard(staff)) == ([], [])
+    assert list(StateChange.objects.filter(new="reviewed").values_list("by", "why")) == [(staff.pk, "second")]
+
+
+def test_only_who_has_the_permission_of_a_check_sees_or_reviews_its_findings(client, supervisor, found):
+    data_checks.scan()
+    client.force_login(supervisor)
+    assert (client.get(PAGE).status_code, on_dashboard(supervisor)) == (403, [])
+
+    data_checks.register(data_checks.DataCheck("other", "Other", "council.view_institution", list))
+    assert listed(client) == []
+    assert client.post(PAGE, {"check": "websites", "finding": "first"}).status_code == 403
+    assert len(data_checks.open_findings("websites")) == 2
