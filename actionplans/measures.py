@@ -21,6 +21,7 @@ class Measure:
     ``breakdown(plan, first, last)`` gives (head, rows): what the count is made of. Both days are included;
     the rows are a list, or give one when they are sliced.
     ``is_general``: it needs no plan and takes any period, so that a criterion of the hand-over can show it too.
+    ``is_yearly``: the count restarts from zero each year. False for a share, or a level such as the number of members.
     """
 
     key: str
@@ -28,6 +29,7 @@ class Measure:
     expression: Callable
     breakdown: Callable
     is_general: bool = False
+    is_yearly: bool = True
 
 
 _measures = {}
