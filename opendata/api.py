@@ -188,14 +188,17 @@ def openapi():
 
 
 def public_answer(view, parameters=frozenset()):
-    """Around each address: GET and HEAD only, no unknown or repeated parameter, open to other sites, kept by caches."""
+    """Around each address: GET and HEAD only, no unknown or repeated parameter, open to other sites, kept by caches.
+
+    With ``parameters=None`` the query is not checked: a mistyped address is not the fault of its parameters.
+    """
 
     @wraps(view)
     def answer(request, *args, **kwargs):
         if request.method not in ("GET", "HEAD"):
             return open_to_all(problem("read_only"))
         request.method = "GET"  # the body of the answer to HEAD is dropped by the server
-        wrong = wrong_parameters(request.GET, parameters)
+        wrong = parameters is not None and wrong_parameters(request.GET, parameters)
         if wrong:
             return open_to_all(problem("bad_parameter", wrong, sorted(parameters)))
         return open_to_all(view(request, *args, **kwargs))

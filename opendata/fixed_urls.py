@@ -21,7 +21,7 @@ urlpatterns = [
     path("api/v1/", public_answer(views.api_root), name="api_root"),
     path("api/v1/openapi.json", public_answer(views.openapi_json), name="openapi"),
     path("api/v1/", include((api_patterns(), "api-v1"))),
-    re_path(r"^api/(?P<rest>[\s\S]*)$", public_answer(views.nothing_here), name="api_nothing"),
+    re_path(r"^api/(?P<rest>[\s\S]*)$", public_answer(views.nothing_here, parameters=None), name="api_nothing"),
     re_path(r"^open-data/(?P<table>[a-z-]+)\.(?P<ending>csv|json)$", views.table_file, name="open_data_file"),
     path("open-data/catalogue.jsonld", views.catalogue_file, name="open_data_catalogue"),
 ]
