@@ -3,7 +3,8 @@
 The rule of suppression: a course with fewer than five answers of a kind is not shown, and a sum is the sum of the
 courses that are shown by themselves. So whichever sums somebody subtracts from each other, of a year, a plan or a kind,
 what is left is made of whole courses that everybody may see anyway; and a course never appears in a sum only. Within a
-course each question has the same number of answers, and no two questions are crossed.
+course each question has the same number of answers, and no two questions are crossed. A course's sums move
+five answers at a time (``services.feedback``), so comparing two visits reveals nobody's answer either.
 """
 
 from dataclasses import dataclass, field
@@ -51,7 +52,7 @@ def read_distributions(courses):
         for question, values in choices.items()
         for value in values
     }
-    rows = CourseFeedback.objects.filter(enrolment__course__in=courses).order_by()
+    rows = CourseFeedback.objects.published().filter(enrolment__course__in=courses).order_by()
     found = {kind: {} for kind in CHOICES}
     for row in rows.values("kind", "enrolment__course").annotate(answers=Count("pk"), **columns):
         kind = row["kind"]

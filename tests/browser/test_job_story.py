@@ -15,6 +15,7 @@ from tests.trainings import build_jobs
 from tests.trainings.enrolling import code_in
 from trainings.links import learner_token
 from trainings.models import Learner, Vacancy
+from trainings.services.hires import publish_hires
 
 WRITER = "sara@example.org"
 
@@ -88,6 +89,9 @@ def test_an_internship_is_filled_by_somebody_from_a_course_and_the_plan_counts_i
 
     plan = build.plan()
     Vacancy.objects.update(closed_on=plan.year.end)
+    for _other_employer in range(4):
+        build_jobs.vacancy(state="closed", taken_on=1, from_course=0, closed_on=plan.year.end)
+    publish_hires(closed_on=plan.year.end)
     row = build.indicator(plan, measure="taken-on-from-courses")
     assert with_live(Indicator.objects.filter(pk=row.pk)).get().live == 1
     look(look_over, owner, firm, learner)
@@ -100,7 +104,7 @@ def mine_of(learner):
 def look(look_over, owner, firm, learner):
     """Every page at both widths, in both languages: nothing sticks out, axe finds nothing."""
     offered = build_jobs.vacancy(firm, title="کارآموز " * 12, title_en="Intern " * 12)
-    closed = Vacancy.objects.get(state="closed")
+    closed = Vacancy.objects.get(state="closed", firm=firm)
     build_jobs.application(offered, shows_courses=True)
     mine, own = "/jobs/mine/", f"/jobs/mine/{offered.number}/"
     look_over("/jobs/", f"/jobs/{offered.number}/", f"/jobs/{offered.number}/apply/", mine_of(learner))

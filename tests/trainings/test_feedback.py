@@ -6,8 +6,13 @@ import pytest
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
+from actionplans.measures import with_live
+from actionplans.models import Indicator
 from persian.jalali import today
 from post.models import Message
+from reports.courses_kept import KEPT
+from tests import build
+from tests.reports.build_year import small_year
 from tests.trainings import build_trainings
 from tests.trainings.certifying import ended_course, taught
 from trainings.asking.panels import feedback_panel
@@ -303,3 +308,32 @@ def test_what_was_written_half_a_year_later_is_read_too(cast):
     CourseFeedback.objects.update(comment="در کار به دردم خورد")
 
     assert feedback_panel(course, cast["facilitator"])["context"]["comments"] == ["در کار به دردم خورد"] * 5
+
+
+@pytest.mark.parametrize(("kind", "typed"), [(Kind.AFTER, GOOD), (Kind.FOLLOW_UP, {"use": "never", "effect": "job"})])
+def test_the_public_sums_move_five_answers_at_a_time(client, kind, typed):
+    course, counts = ended_course(), []
+    for _person in range(11):
+        client.post(sheet(taught(course), kind), typed)
+        panel = client.get(f"/en/trainings/{course.slug}/").context["panel"]
+        sums = panel["after" if kind == Kind.AFTER else "later"]
+        counts.append(sums and sums["answers"])
+
+    assert counts == [None] * 4 + [5] * 5 + [10, 10]
+
+
+def test_a_withheld_answer_is_in_no_indicator_or_yearly_page_and_its_comment_is_not_shown(client, facilitator):
+    year = small_year()
+    course, first, last = ended_course(), year.one.year.start, year.one.year.end
+    Course.objects.filter(pk=course.pk).update(
+        plan=year.one, opens_on=first, closes_on=first, starts_on=last, ends_on=last
+    )
+    indicator = build.indicator(year.one, number=50, measure="satisfaction")
+    for _person in range(5):
+        client.post(sheet(taught(course)), GOOD | {"overall": "5", "comment": ""})
+
+    client.post(sheet(taught(course)), GOOD)
+
+    assert with_live(Indicator.objects.filter(pk=indicator.pk)).get().live == 100
+    assert KEPT.of([year.one.year])[0].opinions[Kind.AFTER].answers == 5
+    assert feedback_panel(course, facilitator)["context"]["comments"] == []

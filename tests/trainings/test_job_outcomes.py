@@ -1,14 +1,16 @@
 """Closing an offer: its people say how many were taken on, and how many of them from a course; plans count it."""
 
 import datetime as dt
+from importlib import import_module
 
 import pytest
+from django.apps import apps
+from django.test import Client
 from django.urls import reverse
 
 from actionplans.measures import breakdown_of, with_live
 from actionplans.models import Indicator
 from persian.jalali import today
-from reports.measures import MEASURES
 from tests import build
 from tests.reports.build_year import small_year
 from tests.trainings import build_jobs
@@ -73,22 +75,74 @@ def test_figures_that_cannot_be_are_refused_at_their_box_and_right_ones_can_be_c
     assert outcome() == ("closed", 2, 0)
 
 
-def test_indicators_count_what_was_closed_in_the_period_and_name_no_firm():
+def closed(day, taken_on=1, from_course=0, **fields):
+    """A vacancy whose employer reports its outcome through the page, with ``day`` as the day it closed."""
+    vacancy = build_jobs.vacancy(state="closed", taken_on=0, from_course=0, closed_on=day, **fields)
+    report(vacancy, taken_on, from_course)
+    return vacancy
+
+
+def report(vacancy, taken_on, from_course=0):
+    client = Client()
+    client.force_login(vacancy.firm.representatives.get().user)
+    assert close(client, vacancy, taken_on=taken_on, from_course=from_course).status_code == 302
+
+
+@pytest.fixture
+def plan():
     plan = small_year().one
+    for number, key in enumerate(("taken-on", "taken-on-from-courses"), 50):
+        build.indicator(plan, number=number, measure=key)
+    return plan
+
+
+def public_sums(last):
+    """Both indicators and their breakdown, up to that day."""
+    rows = with_live(Indicator.objects.filter(measure__startswith="taken-on"), last).order_by("number")
+    return [row.live for row in rows], breakdown_of(rows[0], last)[1]
+
+
+def test_hires_become_public_five_employers_at_a_time(plan):
     first, last = plan.year.start, plan.year.end
-    for closed_on, taken_on, from_course in ((first, 3, 1), (last, 2, 2), (today(), 9, 9)):
-        facts = {"taken_on": taken_on, "from_course": from_course, "closed_on": closed_on}
-        build_jobs.vacancy(state="closed", **facts)
-    build_jobs.vacancy()
+    firm = closed(first, 3, 1).firm
+    for _other in range(3):
+        closed(first)
+    closed(first, firm=firm)
+    closed(first, is_sample=True)
+    closed(today(), 9, 9)
+    assert public_sums(last) == ([None, None], [])
 
-    counted = {}
-    for number, measure in enumerate((one for one in MEASURES if one.key.startswith("taken-on")), 50):
-        row = build.indicator(plan, number=number, measure=measure.key)
-        live = with_live(Indicator.objects.filter(pk=row.pk), last).get().live
-        counted[measure.key] = live, breakdown_of(row, last)[1]
+    closed(last, 2, 2)
+    assert public_sums(last) == ([9, 3], [[6, 9, 3]])
+    assert public_sums(last - dt.timedelta(days=1)) == ([None, None], [])
 
-    rows = [["کارآموزی", 2, 5, 3]]
-    assert counted == {"taken-on": (5, rows), "taken-on-from-courses": (3, rows)}
+    closed(last, 7, 7)
+    assert public_sums(last) == ([9, 3], [[6, 9, 3]])
+
+
+def test_a_correction_of_hires_waits_for_four_other_employers(plan):
+    last = plan.year.end
+    vacancies = [closed(last) for _firm in range(5)]
+    for vacancy in vacancies[1:]:
+        report(vacancy, 1)
+
+    report(vacancies[0], 4)
+    assert public_sums(last) == ([5, 0], [[5, 5, 0]])
+
+    for _firm in range(4):
+        closed(last)
+    assert public_sums(last) == ([12, 0], [[9, 12, 0]])
+
+
+def test_the_upgrade_publishes_stored_hires_in_batches(plan):
+    first, last = plan.year.start, plan.year.end
+    for day in [first] * 5 + [last] * 4 + [today()]:
+        build_jobs.vacancy(state="closed", taken_on=2, from_course=1, closed_on=day)
+
+    for _run in range(2):
+        import_module("trainings.migrations.0017_publish_stored_hires").publish_stored_hires(apps, None)
+
+    assert public_sums(first) == public_sums(last) == ([10, 5], [[5, 10, 5]])
 
 
 def test_what_is_past_its_last_day_is_asked_for_where_its_people_land(client, vacancy, boss):

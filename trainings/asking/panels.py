@@ -21,7 +21,7 @@ def comments_of(course, user, kinds):
     """What learners wrote, for those who run the courses: without names, by its letters and not by time."""
     if not kinds or user is None or not user.has_perm("trainings.view_coursefeedback"):
         return []
-    written = CourseFeedback.objects.filter(enrolment__course=course, kind__in=kinds).exclude(comment="")
+    written = CourseFeedback.objects.published().filter(enrolment__course=course, kind__in=kinds).exclude(comment="")
     return sorted(written.values_list("comment", flat=True))
 
 

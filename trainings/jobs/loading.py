@@ -12,6 +12,7 @@ from members.models import Capability, Firm
 from post.models import Message
 from trainings.models import Application, Learner, Vacancy
 from trainings.notices.jobs import letters_of
+from trainings.services.hires import publish_hires
 
 State = Vacancy.State
 WRITER = {"email": files.text} | files.columns(Application, "text shows_courses?")
@@ -80,6 +81,8 @@ def load_vacancy(place: Any, row: dict[str, Any], loading: Loading) -> None:
     if vacancy.closed_on:
         way.append((State.CLOSED, noon(vacancy.closed_on)))
     loading.context.tell(vacancy, way, by=by)
+    if vacancy.closed_on:
+        publish_hires(closed_on=vacancy.closed_on, is_sample=True)
     for at, written in place.each(row, "people"):
         learner = at.find(written, "email", loading.learners)
         facts = {"vacancy": vacancy, "full_name": learner.full_name, "contact": learner.email, "is_sample": True}

@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.models import ContactProof
 from filing.models import StoredFile
-from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, part_of
+from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, part_of, user_link
 from persian.rules import once
 from trainings.models.vacancy import Vacancy, own_of
 
@@ -19,6 +19,10 @@ class ApplicationQuerySet(models.QuerySet["Application"]):
     def sent(self) -> "ApplicationQuerySet":
         """Those whose address was proved, so that they were passed on."""
         return self.filter(sent_at__isnull=False)
+
+    def originals(self) -> "ApplicationQuerySet":
+        """One for each applicant and vacancy: sent applications without their later additions."""
+        return self.sent().filter(addition_to=None)
 
     def visible_to(self, user: Any) -> "ApplicationQuerySet":
         """The people of the firm or institution alone: staff are not the readers of what applicants write."""
@@ -29,16 +33,20 @@ class Application(ContactProof):
     """Passed on when the code that was sent to the address comes back.
 
     ``shows_courses``: whether the reader may see which courses of the cluster this address completed; the desk then
-    reads them as ``courses``.
+    reads them as ``courses``. ``addition_to``: the earlier application of the same address, which this one adds to.
     """
 
     courses: list[str]
+    parts: list["Application"]
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     vacancy = part_of(Vacancy, _("job or internship"), related_name="applications")
     full_name = NormalisedCharField(_("full name"), max_length=120)
     text = NormalisedTextField(_("a few lines about you"), max_length=3000)
     file = optional_link(StoredFile, _("file"), related_name="+")
+    addition_to = models.ForeignKey(
+        "self", null=True, blank=True, on_delete=models.CASCADE, related_name="additions", editable=False
+    )
     shows_courses = models.BooleanField(default=False)
     language = models.CharField(max_length=2, default="fa")
     created_at = models.DateTimeField(default=timezone.now, editable=False, db_index=True)
@@ -53,8 +61,36 @@ class Application(ContactProof):
         verbose_name_plural = _("applications")
         ordering = ["-sent_at", "-created_at"]
         constraints = [
-            once(["vacancy", "contact"], "application_one_of_an_address", condition=Q(sent_at__isnull=False)),
+            once(
+                ["vacancy", "contact"],
+                "application_one_of_an_address",
+                condition=Q(sent_at__isnull=False, addition_to__isnull=True),
+            ),
         ]
 
     def __str__(self) -> str:
         return self.full_name
+
+
+class ApplicationReplyQuerySet(models.QuerySet["ApplicationReply"]):
+    def visible_to(self, user: Any) -> "ApplicationReplyQuerySet":
+        return self.filter(application__in=Application.objects.visible_to(user))
+
+
+class ApplicationReply(models.Model):
+    """The employer's reply, passed on by the portal. It is deleted with the application."""
+
+    application = part_of(Application, _("application"), related_name="replies")
+    text = NormalisedTextField(_("text"), max_length=1000)
+    by = user_link(_("written by"), editable=False)
+    sent_at = models.DateTimeField(_("sent at"), default=timezone.now, editable=False)
+
+    objects = ApplicationReplyQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = _("reply to an application")
+        verbose_name_plural = _("replies to applications")
+        ordering = ["sent_at", "pk"]
+
+    def __str__(self) -> str:
+        return str(self.pk)

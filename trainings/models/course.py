@@ -159,6 +159,8 @@ class Course(models.Model):
     ends_on = models.DateField(_("last day"), null=True, blank=True, editable=False)
     asked_all_at = models.DateTimeField(null=True, blank=True, editable=False)  # while a place is free for all who wait
     opened_at = models.DateTimeField(_("announced at"), null=True, blank=True, editable=False)
+    # When its days, place or fee last changed after it was announced, or when it was cancelled.
+    revised_at = models.DateTimeField(null=True, blank=True, editable=False)
     cancelled_because = NormalisedTextField(_("why it was cancelled"), max_length=500, blank=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
@@ -167,7 +169,9 @@ class Course(models.Model):
     sort_text = SortKeyField(source="title")
 
     objects = CourseQuerySet.as_manager()
-    history = History(excluded_fields=["taken", "last_number", "row_version", "sort_text", "asked_all_at"])
+    history = History(
+        excluded_fields=["taken", "last_number", "row_version", "sort_text", "asked_all_at", "revised_at"]
+    )
 
     class Meta:
         verbose_name = _("course")

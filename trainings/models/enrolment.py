@@ -157,6 +157,9 @@ class EnrolmentRequest(ContactProof):
         settings.AUTH_USER_MODEL, null=True, blank=True, on_delete=models.CASCADE, related_name="+", editable=False
     )
     language = models.CharField(max_length=2, default="fa")
+    told = models.ForeignKey(
+        CourseTerms, null=True, blank=True, on_delete=models.SET_NULL, related_name="+", editable=False
+    )
     enrolment = models.ForeignKey(
         Enrolment, null=True, blank=True, on_delete=models.SET_NULL, related_name="+", editable=False
     )

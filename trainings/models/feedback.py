@@ -11,10 +11,17 @@ from trainings.models.enrolment import Enrolment
 GRADE = {"choices": [(grade, str(grade)) for grade in range(1, 6)]}
 
 
+class CourseFeedbackQuerySet(models.QuerySet):
+    def published(self):
+        """The answers that sums may count."""
+        return self.filter(is_withheld=False)
+
+
 class CourseFeedback(models.Model):
     """One answer of one learner: five grades after the course, or what came of it six months later.
 
     Tied to the enrolment so that nobody answers twice; never shown with a name, and below five answers not at all.
+    Once a course's sums are shown, later answers are withheld until there are five of them.
     """
 
     class Kind(models.TextChoices):
@@ -45,6 +52,9 @@ class CourseFeedback(models.Model):
     effect = models.CharField(_("Outcome"), max_length=10, choices=Effect.choices, blank=True)
     comment = NormalisedTextField(_("What could be better?"), max_length=1000, blank=True)
     at = models.DateTimeField(_("answered at"), default=timezone.now, editable=False)
+    is_withheld = models.BooleanField(default=False, db_default=False, editable=False)
+
+    objects = CourseFeedbackQuerySet.as_manager()
 
     class Meta:
         verbose_name = _("feedback")

@@ -64,6 +64,7 @@ class Vacancy(models.Model):
 
     ``told_up_to``: the last learner whose letter is written; ``told_at``: when all of them were. ``asked_at``: when its
     people were asked for the outcome. ``taken_on`` and ``from_course`` are what they say, which nobody verifies.
+    ``revised_at``: when it last changed in a way that people who heard of it need to know, or closed early.
     """
 
     class Kind(models.TextChoices):
@@ -102,6 +103,7 @@ class Vacancy(models.Model):
     told_up_to = models.PositiveBigIntegerField(default=0, editable=False)
     told_at = models.DateTimeField(null=True, blank=True, editable=False)
     asked_at = models.DateTimeField(null=True, blank=True, editable=False)
+    revised_at = models.DateTimeField(null=True, blank=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
     posted_at = models.DateTimeField(_("posted at"), default=timezone.now, editable=False)

@@ -4,7 +4,9 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
+from trainings.distributions import LEAST
 from trainings.models import Course, CourseFeedback, Enrolment
+from trainings.services.places import lock_course
 
 Kind, State = CourseFeedback.Kind, Enrolment.State
 ASKED = {Kind.AFTER: (State.COMPLETED, State.FAILED), Kind.FOLLOW_UP: (State.COMPLETED,)}
@@ -27,10 +29,21 @@ def receive_feedback(*, enrolment, kind, answers):
     made.full_clean(validate_unique=False, validate_constraints=False)
     try:
         with transaction.atomic():
-            made.save(force_insert=True)
+            save_in_batch(made)
     except IntegrityError:  # sent twice, perhaps at the same moment
         first = CourseFeedback.objects.filter(enrolment=enrolment, kind=kind).first()
         if first is None:
             raise
         return first, False
     return made, True
+
+
+def save_in_batch(answer):
+    """Save an answer. If the course's sums are shown already, it counts only together with four more."""
+    course = lock_course(answer.enrolment.course)
+    answers = CourseFeedback.objects.filter(enrolment__course=course, kind=answer.kind)
+    answer.is_withheld = answers.published().count() >= LEAST
+    answer.save(force_insert=True)
+    withheld = answers.filter(is_withheld=True)
+    if withheld.count() >= LEAST:
+        withheld.update(is_withheld=False)

@@ -16,6 +16,7 @@ from post.set_aside import do_each
 from trainings.jobs.matching import fitting_learners
 from trainings.models import Vacancy
 from trainings.notices import jobs as notices
+from trainings.services.hires import lock_hires, publish_hires
 
 State = Vacancy.State
 LONGER = dt.timedelta(days=30)
@@ -81,6 +82,7 @@ def close_vacancy(
 
     ``people``: the keys of the applications that were successful. Raises ValidationError, by field.
     """
+    lock_hires()
     vacancy, people = lock_vacancy(vacancy), people or set()
     check_outcome(taken_on, from_course, len(people))
     old, vacancy.state = vacancy.state, State.CLOSED
@@ -93,6 +95,7 @@ def close_vacancy(
     ):
         rows.update(is_taken_on=is_taken_on)
     record_change(vacancy, by=by, old=old, new=State.CLOSED, why=f"{taken_on}/{from_course}")
+    publish_hires(closed_on=vacancy.closed_on, is_sample=vacancy.is_sample)
     return vacancy
 
 

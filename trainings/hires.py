@@ -1,0 +1,33 @@
+"""The public sums of hires. They count published batches only: see ``services.hires``."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django.db.models import Case, DecimalField, Exists, F, Func, QuerySet, Subquery, Sum, Value, When
+from django.db.models.functions import Coalesce
+from django.utils.translation import gettext as _
+
+from trainings.models import PublishedHires, Vacancy
+
+
+def published_between(first: Any, last: Any) -> QuerySet[PublishedHires]:
+    return PublishedHires.objects.filter(counted_on__gte=first, counted_on__lte=last).order_by()
+
+
+def hires_sum(column: str) -> Callable[[Any, Any, Any], Coalesce]:
+    """A measure's expression: 0 if no vacancy closed in the period, NULL while too few employers have reported."""
+
+    def expression(_plan: Any, first: Any, last: Any) -> Coalesce:
+        total = Func(F(column), function="SUM", output_field=DecimalField())
+        published = Subquery(published_between(first, last).annotate(total=total).values("total"))
+        closed = Vacancy.objects.filter(closed_on__gte=first, closed_on__lte=last)
+        return Coalesce(published, Case(When(~Exists(closed), then=Value(0))), output_field=DecimalField())
+
+    return expression
+
+
+def hires_breakdown(_plan: Any, first: Any, last: Any) -> tuple[list[str], list[list[int]]]:
+    """One line for all kinds of vacancy: a single kind may have had a single employer."""
+    sums = published_between(first, last).aggregate(Sum("offers"), Sum("taken_on"), Sum("from_course"))
+    head = [_("Offers closed"), _("People taken on"), _("Of them from a course")]
+    return head, [list(sums.values())] if sums["offers__sum"] else []
