@@ -101,6 +101,7 @@ def send_mail(message):
         subject=message.subject,
         body=message.body,
         to=[message.to],
+        reply_to=[message.reply_to] if message.reply_to else None,
         headers={"Message-ID": f"<{message_id(message)}>", "Content-Language": message.language},
     )
     if message.stop_url:

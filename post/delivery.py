@@ -8,6 +8,7 @@ from django.conf import settings
 from django.db.models import F
 from django.utils import timezone
 
+from post import kinds
 from post.channels import SENDERS, NoAnswer, is_enough, is_final, is_of_channel, message_key, one_mail_line
 from post.gateways.answers import NeedsStaff, own_sentence
 from post.models import Message
@@ -65,14 +66,34 @@ def claim(message):
     """Take a message for one try: of several workers only one gets it; the lease gives it back if it dies."""
     taken = Message.objects.filter(
         pk=message.pk, state=Message.State.WAITING, next_try_at=message.next_try_at, attempts=message.attempts
-    ).update(next_try_at=timezone.now() + LEASE, attempts=F("attempts") + 1)
+    ).update(next_try_at=timezone.now() + LEASE, attempts=F("attempts") + 1, is_in_transit=True)
     message.attempts += taken
     return bool(taken)
+
+
+def reason_to_drop(message):
+    """Why the message must not be sent as things are now; '' if it may leave."""
+    if owner := message.owner:
+        if not owner.is_active:
+            return Message.DropReason.ACCOUNT_CLOSED
+        if message.to not in (owner.email, owner.mobile):
+            return Message.DropReason.ADDRESS_CHANGED
+    kind = kinds.find(message.kind_name)
+    return Message.DropReason.OBSOLETE if kind and kind.check and not kind.check(message) else ""
+
+
+def drop(message, reason):
+    row = Message.objects.filter(pk=message.pk)
+    row.drop(reason)
+    row.update(is_in_transit=message.is_in_transit, attempts=message.attempts - 1)  # as they were before the claim
 
 
 def deliver(message, resting):
     """One try. Whatever the channel raises is kept in the row: a failed mail must never stop the next one."""
     try:
+        if reason := reason_to_drop(message):
+            drop(message, reason)
+            return 0
         kept = SENDERS[message.channel](message)
     except Exception as error:  # noqa: BLE001  (a mail library may raise anything; the row keeps it)
         logger.warning("message %s not sent: %s", message.pk, type(error).__name__)
@@ -89,6 +110,7 @@ def deliver(message, resting):
 def note_sent(message, kept=None):
     """``kept``: what else the channel said of it, as columns."""
     fields = {"state": Message.State.SENT, "sent_at": timezone.now(), "last_error": "", "sent_as": message_key(message)}
+    fields |= {"is_in_transit": False, "drop_reason": ""}
     Message.objects.filter(pk=message.pk).update(**fields | emptied(message) | (kept or {}))
     if message.channel == Message.Channel.SMS:
         help_came(message)
@@ -106,7 +128,7 @@ def empty_void_secrets():
 
 def after_failure(message, error):
     """Wait for the next try, or give up after the last one or a refusal for good; staff see both in the outbox."""
-    fields = {"last_error": type(error).__name__}
+    fields = {"last_error": type(error).__name__, "is_in_transit": isinstance(error, NoAnswer)}
     if not message.secret_until or own_sentence(str(error)):  # a gateway may repeat the text that it refused
         fields["last_error"] = f"{type(error).__name__}: {error}"[:500]
     if isinstance(error, NeedsStaff):
@@ -117,7 +139,9 @@ def after_failure(message, error):
         fields |= {"state": Message.State.FAILED} | emptied(message)
     else:
         fields["next_try_at"] = timezone.now() + WAITS[message.attempts - 1]
-    Message.objects.filter(pk=message.pk).update(**fields)
+    row = Message.objects.filter(pk=message.pk)
+    if not row.filter(state=Message.State.WAITING).update(**fields):  # dropped meanwhile: it stays dropped
+        row.update(is_in_transit=fields["is_in_transit"])
 
 
 def came_back(key, why):

@@ -2,18 +2,34 @@
 
 import datetime as dt
 
+from django.conf import settings
 from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from persian.fields import NormalisedCharField, NormalisedTextField, user_link
+from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, user_link
 from persian.rules import always, once
 
 DAY = range(8, 21)  # hours in Tehran in which a telephone may ring for what can wait
 SILENT_AFTER = dt.timedelta(minutes=3)
 
 
+def reference_to(subject):
+    """``notices.notice/12`` for a row; a string stands for itself."""
+    return f"{subject._meta.label_lower}/{subject.pk}" if isinstance(subject, models.Model) else str(subject or "")
+
+
 class MessageQuerySet(models.QuerySet):
+    def about(self, subject):
+        return self.filter(about=reference_to(subject))
+
+    def drop(self, reason):
+        """Never send those of these messages that are waiting or failed. Returns how many there were."""
+        unsent = self.filter(state__in=[Message.State.WAITING, Message.State.FAILED])
+        fields = {"state": Message.State.DROPPED, "drop_reason": reason}
+        secrets = unsent.filter(secret_until__isnull=False).update(**fields, body="", variables=None)
+        return secrets + unsent.update(**fields)
+
     def due(self, now=None):
         """Waiting messages whose next try has come, oldest first; at night only those that must not wait."""
         now = now or timezone.now()
@@ -45,6 +61,14 @@ class Message(models.Model):
         SENT = "sent", _("sent")
         FAILED = "failed", _("given up")
         CLOSED = "closed", _("seen to")  # given up, and staff did what was left to do
+        DROPPED = "dropped", _("withdrawn before sending")
+
+    class DropReason(models.TextChoices):
+        OBSOLETE = "obsolete", _("It no longer applies, or the recipient is no longer entitled to it.")
+        SUPERSEDED = "superseded", _("Its subject was changed or cancelled before it was sent.")
+        ACCOUNT_CLOSED = "account_closed", _("The recipient's account was closed.")
+        ADDRESS_CHANGED = "address_changed", _("The address no longer belongs to the recipient.")
+        ERASED = "erased", _("The personal data in it was erased.")
 
     key = models.CharField(_("message id"), max_length=120, unique=True)
     channel = models.CharField(_("channel"), max_length=4, choices=Channel.choices)
@@ -75,6 +99,21 @@ class Message(models.Model):
     arrived_at = models.DateTimeField(_("arrived"), null=True, editable=False)
     created_at = models.DateTimeField(_("written at"), default=timezone.now, editable=False)
     sent_at = models.DateTimeField(_("sent at"), null=True, blank=True, editable=False)
+    kind_name = models.CharField(_("kind"), max_length=60, blank=True, editable=False, db_default="")  # post.kinds
+    about = models.CharField(_("what it concerns"), max_length=120, blank=True, editable=False, db_default="")
+    facts = models.JSONField(null=True, editable=False)  # IDs that the kind's check needs; never personal data
+    owner = optional_link(
+        settings.AUTH_USER_MODEL, _("recipient"), on_delete=models.SET_NULL, related_name="+", editable=False
+    )
+    author = optional_link(
+        settings.AUTH_USER_MODEL, _("author"), on_delete=models.SET_NULL, related_name="+", editable=False
+    )
+    author_address = models.CharField(max_length=254, blank=True, editable=False, db_default="")
+    reply_to = models.CharField(max_length=254, blank=True, editable=False, db_default="")
+    drop_reason = models.CharField(
+        _("reason"), max_length=20, choices=DropReason.choices, blank=True, editable=False, db_default=""
+    )
+    is_in_transit = models.BooleanField(default=False, editable=False, db_default=False)  # an attempt has no result yet
 
     objects = MessageQuerySet.as_manager()
 
@@ -92,6 +131,7 @@ class Message(models.Model):
             models.Index(fields=["sent_as"], condition=~models.Q(sent_as=""), name="message_sent_as"),
             models.Index(fields=["channel", "sent_at"], name="message_sent_at"),
             models.Index(fields=["ask_at"], condition=models.Q(ask_at__isnull=False), name="message_ask_at"),
+            models.Index(fields=["about"], name="message_about"),
         ]
         constraints = [
             always(models.Q(state="sent", sent_at__isnull=False) | ~models.Q(state="sent"), "message_sent_has_time"),
@@ -107,6 +147,16 @@ class Message(models.Model):
 
     def __str__(self):
         return self.subject or self.key
+
+    @property
+    def about_id(self):
+        """The primary key of the row that it concerns, as text."""
+        return self.about.partition("/")[2]
+
+    @property
+    def has_left(self):
+        """Whether the recipient may know what it says: it was sent, is being sent, or staff passed it on."""
+        return self.is_in_transit or self.state in (self.State.SENT, self.State.CLOSED)
 
 
 class ShortLink(models.Model):

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from django.template.loader import render_to_string
 from django.utils import timezone, translation
 
-from post.models import Message
+from post.models import Message, reference_to
 
 LONGEST_SUBJECT = Message._meta.get_field("subject").max_length
 CODES_LIVE = dt.timedelta(days=1)  # at most; a link that opens a door for longer can wait until the morning
@@ -34,6 +34,12 @@ def message(
     at_once=False,
     code="",
     stop_url="",
+    kind=None,
+    about=None,
+    facts=None,
+    owner=None,
+    author=None,
+    reply_to="",
 ):
     """A message that is not in the outbox yet; ``key`` says what it is about, once and for all.
 
@@ -42,9 +48,17 @@ def message(
     at the telephone, or what the next morning would be too late for. ``code``: the text says this one-time code and
     nothing else of weight, so a provider of SMS may say it by a template of its own. ``stop_url``: one POST there ends
     letters of this kind; mail programs show a button for it.
+
+    ``kind``: from ``post.kinds``; its check reads ``about`` (a row) and ``facts`` (IDs). ``owner``: the recipient's
+    account, stored if ``to`` is one of its addresses. ``author``: the account or verified address of the person whose
+    words or personal data it carries; erasing them blanks it. ``reply_to`` is ignored unless it is an email address.
     """
     made = Message(channel=channel, to=to, body=body, key=key, language=language, secret_until=secret_until)
     made.stop_url = stop_url
+    made.kind_name, made.about, made.facts = kind.name if kind else "", reference_to(about), facts
+    made.owner = owner if owner is not None and to in (owner.email, owner.mobile) else None
+    made.author, made.author_address = (None, author) if isinstance(author, str) else (author, "")
+    made.reply_to = reply_to if channel == Message.Channel.MAIL and "@" in (reply_to or "") else ""
     is_code = secret_until is not None and secret_until <= timezone.now() + CODES_LIVE
     if code and channel == Message.Channel.SMS:
         made.kind, made.variables = "code", {"code": code}

@@ -1,0 +1,59 @@
+"""The registry of message kinds. Each app declares its kinds in its module ``message_kinds``."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import cache
+from typing import TYPE_CHECKING, Any
+
+from django.utils.module_loading import autodiscover_modules
+
+if TYPE_CHECKING:
+    from post.models import Message
+
+
+@dataclass(frozen=True)
+class Kind:
+    """What a message is for, whether staff may read it, and whether it is still to be sent."""
+
+    name: str
+    label: Any
+    staff_readable: bool = False
+    check: Callable[["Message"], bool] | None = None
+
+
+_kinds: dict[str, Kind] = {}
+
+
+def register(
+    name: str, label: Any, *, staff_readable: bool = False, check: Callable[["Message"], bool] | None = None
+) -> Kind:
+    """Declare a kind. ``name`` is stored with each message, so it never changes: ``notices.invitation``.
+
+    ``staff_readable``: staff see recipient, subject, text and key in the outbox; otherwise the delivery state only.
+    ``check(message)`` runs just before each attempt to send. If it returns False, the message is dropped.
+    """
+    if name in _kinds:
+        raise ValueError(f"The message kind {name} is already registered.")
+    _kinds[name] = Kind(name, label, staff_readable, check)
+    return _kinds[name]
+
+
+@cache
+def discover() -> None:
+    """Import every app's declarations on first use, so that they add nothing to the start of a process."""
+    autodiscover_modules("message_kinds")
+
+
+def registered() -> dict[str, Kind]:
+    discover()
+    return dict(_kinds)
+
+
+def find(name: str) -> Kind | None:
+    """None for a message that was queued before kinds existed."""
+    discover()
+    return _kinds.get(name)
+
+
+def readable_names() -> list[str]:
+    return [kind.name for kind in registered().values() if kind.staff_readable]

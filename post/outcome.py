@@ -1,0 +1,75 @@
+"""What was really queued and who cannot be reached, for the page that reports it."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from django.contrib import messages
+from django.http import HttpRequest
+from django.utils.text import get_text_list
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from persian.digits import localised
+from post.channels import can_send_sms
+from post.models import Message
+from post.services import send_missing, written
+
+MOST_NAMED = 10
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """``queued``: new messages. ``repeated``: those the outbox already held. ``unreachable``: names, not addresses."""
+
+    queued: int = 0
+    repeated: int = 0
+    unreachable: tuple[str, ...] = ()
+
+    def __add__(self, other: "Outcome") -> "Outcome":
+        names = tuple(dict.fromkeys(self.unreachable + other.unreachable))
+        return Outcome(self.queued + other.queued, self.repeated + other.repeated, names)
+
+    @property
+    def reached(self) -> int:
+        return self.queued + self.repeated
+
+    @property
+    def queued_text(self) -> str:
+        if not self.queued:
+            return _("No new message was queued.") if self.repeated else _("No message was sent.")
+        text = ngettext("%(count)s message was queued.", "%(count)s messages were queued.", self.queued)
+        return text % {"count": localised(self.queued)}
+
+    @property
+    def unreachable_text(self) -> str:
+        if not self.unreachable:
+            return ""
+        names = list(self.unreachable[:MOST_NAMED])
+        if more := len(self.unreachable) - len(names):
+            names.append(_("%(count)s more") % {"count": localised(more)})
+        return _("Cannot be reached by email or SMS: %(names)s.") % {"names": get_text_list(names, _("and"))}
+
+    def report(self, request: HttpRequest) -> None:
+        """Show both sentences on the next page."""
+        messages.add_message(request, messages.SUCCESS if self.reached else messages.WARNING, self.queued_text)
+        if self.unreachable:
+            messages.warning(request, self.unreachable_text)
+
+
+def can_reach(address: str | None) -> bool:
+    """Whether a message to this address can leave: a mobile number needs an SMS gateway."""
+    if not address or address.endswith(".invalid"):
+        return False
+    return "@" in address or can_send_sms()
+
+
+def queue(made: Iterable[Message | None], *, unreachable: Iterable[object] = ()) -> Outcome:
+    """Put messages into the outbox and count them. Two queries.
+
+    ``unreachable``: the people or firms for whom the caller found no address that passes ``can_reach``.
+    """
+    by_key = {message.key: message for message in made if message is not None}
+    known = written(by_key) if by_key else set()
+    new = [message for key, message in by_key.items() if key not in known]
+    send_missing(new)
+    return Outcome(len(new), len(known), tuple(dict.fromkeys(map(str, unreachable))))
