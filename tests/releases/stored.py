@@ -1,7 +1,7 @@
 """What users of an earlier release stored, opened by today's code on the engine of this run.
 
 The files lie in ``tests/data/releases/<release>/``: ``sample`` is the sample year as `make run` loads it, ``used`` the
-same with registrations, returns, enrolments and certificates. PostgreSQL has ``sample`` only; SQLite opens ``used``.
+same with registrations, returns, enrolments and certificates. PostgreSQL has ``sample`` only.
 """
 
 import gzip
@@ -59,6 +59,7 @@ WRITTEN_ANEW = re.compile(r"::(?:character varying|text)(?:\[\])?|[()]")  # when
 class Opened(NamedTuple):
     """What came of an earlier release's database."""
 
+    commit: str  # of the release
     new: dict  # the schema of a new portal
     stood: dict  # the sums of its tables before
     failure: str  # what the upgrade said when one of its migrations had failed, if it was to fail first
@@ -83,7 +84,7 @@ def opened(release, name, folder, *, fails_at=None):
         then = table_sums() if fails_at else {}
         said = upgrade()
         maintenance.end_if_finished()  # as the next web process does
-        yield Opened(new, stood, failure, then, said)
+        yield Opened(release, new, stood, failure, then, said)
     finally:
         made = connection.settings_dict["NAME"]
         kept_databases.use(database_before)

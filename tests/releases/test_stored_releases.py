@@ -6,7 +6,6 @@ On PostgreSQL the same database says whether its pages are compiled: nobody has 
 import pytest
 from django.conf import settings
 from django.db import connection
-from django.db.models import Count, Sum
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
@@ -17,16 +16,25 @@ from tests.releases import stored
 from tests.walking import Walk
 
 pytestmark = pytest.mark.engines
-STORED = {"sqlite": "used", "postgresql": "sample"}
-FAILS_AT = "accounts.0008_earlier_addresses"  # at first
+STORED = {
+    "sqlite": [("5741afa", "used"), ("2b71e74e", "used"), ("2b71e74e", "sample")],
+    "postgresql": [("5741afa", "sample"), ("2b71e74e", "sample")],
+}
+FAILS_AT = {
+    "5741afa": "accounts.0008_earlier_addresses",
+    "2b71e74e": "filing.0008_acknowledged_findings",
+}  # in the first attempt
 # What an upgrade writes: the list of migrations, the names of models and permissions, what the search compares.
 OF_UPGRADING = {
-    "django_migrations", "django_content_type", "auth_permission", "auth_group_permissions", "search_searchentry"
+    "django_migrations", "django_content_type", "auth_permission", "auth_group_permissions", "search_searchentry",
+    "search_portalpage",
 }  # fmt: skip
+TEXT_INDEX = "_trigrams"  # in the names of the tables of SQLite's full-text indexes
+REPAIRS = {"the year was closed"}  # the reasons of audit entries that an upgrade may add
 # Rows that are made anew from others: only their numbers change.
 MADE_ANEW = {"members_directorycell.id", "members_directoryentry_capabilities.id", "members_directoryentry_sections.id"}
-# The uploads that lie beside the databases are those of the SQLite files.
-COMPLAIN = {"sqlite": [], "postgresql": ["check_files", "verify_editions"]}
+# The first release stored only the uploads of its SQLite files.
+COMPLAIN = {("5741afa", "postgresql"): ["check_files", "verify_editions"]}
 OF_A_KIND = {"sqlite": 2, "postgresql": 1}  # rows in different states are the same for both
 GOOD = {"sqlite": {200, 301, 302}, "postgresql": {200, 301, 302, 503}}
 DESKS = {
@@ -40,11 +48,11 @@ DESKS = {
 }
 
 
-@pytest.fixture(scope="module")
-def release(django_db_setup, django_db_blocker, tmp_path_factory):
+@pytest.fixture(scope="module", params=STORED[connection.vendor], ids="-".join)
+def release(request, django_db_setup, django_db_blocker, tmp_path_factory):
     """The stored database, upgraded, for the tests of this file."""
-    folder, name = tmp_path_factory.mktemp("release"), STORED[connection.vendor]
-    with django_db_blocker.unblock(), stored.opened("5741afa", name, folder, fails_at=FAILS_AT) as found:
+    folder, (commit, name) = tmp_path_factory.mktemp("release"), request.param
+    with django_db_blocker.unblock(), stored.opened(commit, name, folder, fails_at=FAILS_AT[commit]) as found:
         yield found
 
 
@@ -104,19 +112,20 @@ def test_its_tables_are_those_of_a_new_portal(release):
 
 def test_it_opens_whole(release):
     now = stored.table_sums()
-    closed = StateChange.objects.filter(new="closed", role="system", why="the year was closed")  # by the upgrade
-    added = closed.aggregate(rows=Count("pk"), id=Sum("pk"))
+    written = StateChange.objects.order_by("pk")[release.stood["filing_statechange"]["rows"] :]
+    assert {(entry.role, entry.why) for entry in written} <= {("system", why) for why in REPAIRS}
+    added = {"rows": len(written), "id": sum(entry.pk for entry in written)}
     for column, value in added.items():
         now["filing_statechange"][column] -= value
     lost = {
         f"{table}.{column}": (value, now.get(table, {}).get(column))
         for table, sums in release.stood.items()
         for column, value in sums.items()
-        if table not in OF_UPGRADING and now.get(table, {}).get(column) != value
+        if table not in OF_UPGRADING and TEXT_INDEX not in table and now.get(table, {}).get(column) != value
     }
     assert set(lost) <= MADE_ANEW, lost
     complaints = [line.split()[0] for line in release.said if " complains, " in line]
-    assert complaints == COMPLAIN[connection.vendor]
+    assert complaints == COMPLAIN.get((release.commit, connection.vendor), [])
 
     visitor = Walk(Client(), of_a_kind=OF_A_KIND[connection.vendor])
     assert {path: status for path, status in visitor.met.items() if status not in GOOD[connection.vendor]} == {}
