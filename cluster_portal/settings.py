@@ -91,6 +91,7 @@ MIDDLEWARE = [
     "cluster_portal.health.HealthMiddleware",
     "cluster_portal.unavailable.AwayMiddleware",
     "django.middleware.http.ConditionalGetMiddleware",
+    "filing.resubmission.ResubmissionMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "accounts.lasting.LastingSessionMiddleware",
     "cluster_portal.languages.LanguageMiddleware",
