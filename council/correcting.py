@@ -8,11 +8,11 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from council import redating
 from council.models import Decision, Meeting
+from council.services import meeting_dates
 from council.services.locks import hold_meeting, lock
 from council.services.words import follow_correction
-from filing.corrections import Correctable, write
+from filing.corrections import Correctable
 from filing.models import ValueCorrection
 from persian.jalali import today
 
@@ -45,7 +45,10 @@ def refuse_meeting(meeting: Meeting) -> None:
     if meeting.source_id:
         raise ValidationError(_("A source reports this meeting: it stands as the source has it."), code="reported")
     if meeting.state != Meeting.State.PUBLISHED:
-        text = _("The minutes are not published yet: open them again and write what is right.")
+        text = _(
+            "The minutes are not published yet. Correct the date with “Correct the date” in the meeting's form, and "
+            "everything else in the editor."
+        )
         raise ValidationError(text, code="open")
 
 
@@ -65,10 +68,4 @@ def date_decisions(meeting: Any, correction: ValueCorrection, by: Any) -> None:
     if not meeting.year.start <= meeting.held_on <= meeting.year.end:
         text = _("The day lies outside the year of the meeting's number. Only a day of that year can be a slip.")
         raise ValidationError({"held_on": text})
-    decisions = Decision.objects.select_for_update(of=("self",)).filter(agenda_item__meeting=meeting)
-    for decision in decisions.filter(state=Decision.State.ADOPTED).order_by("pk"):
-        write(decision, "adopted_on", meeting.held_on, correction.reason, by)
-        old, decision.adopted_on = decision.adopted_on, meeting.held_on
-        decision.save(update_fields=["adopted_on"])
-        if decision.is_in_force:
-            redating.follow(redating.DateChange(decision, old, meeting.held_on, correction.reason, by))
+    meeting_dates.date_decisions(meeting, correction.reason, by)

@@ -5,7 +5,9 @@ from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext_lazy as _
 
+from council import subjects
 from council.effects import Kind
+from council.models import Seat
 
 
 def election_kind():
@@ -14,6 +16,25 @@ def election_kind():
 
 def election_url(decision):
     return f"{reverse('admin:council_seatelection_add')}?{urlencode({'decision': decision.pk})}"
+
+
+def describe_elections(decision):
+    """Whom the proposal puts on the council, as voters see it. One query."""
+    for row in decision.seat_elections.select_related("institution", "replaces", "user").order_by("pk"):
+        facts = [
+            subjects.choice("role", _("role"), row.role, Seat.Role(row.role).label, in_minutes=True),
+            subjects.flag("is_voting", _("has a vote"), value=row.is_voting, in_minutes=True),
+            subjects.day("valid_from", _("from day"), row.valid_from, in_minutes=True),
+        ]
+        if row.institution:
+            name = (row.institution.name, row.institution.name_en)
+            facts.append(subjects.choice("institution", _("institution"), row.institution.key, name, in_minutes=True))
+        if row.replaces:
+            name = (row.replaces.person, row.replaces.person_en)
+            facts.append(subjects.choice("replaces", _("replaces the seat of"), row.replaces_id, name, in_minutes=True))
+        if row.user:
+            facts.append(subjects.choice("user", _("account"), row.user_id, _("Yes")))
+        yield subjects.Item(f"elect/{row.pk}", _("Appoint to the council"), (row.person, row.person_en), facts)
 
 
 def proposed_seats(decision, user):

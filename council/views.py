@@ -18,6 +18,7 @@ from council.models import (
     Statement,
 )
 from council.panels import institution_panels
+from persian import periods
 from persian.jalali import today
 
 ON_A_PAGE = 20  # views and meetings of an institution
@@ -31,11 +32,11 @@ def composition(request):
     seats = list(Seat.objects.visible_to(request.user).select_related("institution", "alternate_for").order_by("pk"))
     rank = {role: place for place, role in enumerate(Seat.Role.values)}
     seats.sort(key=lambda seat: (rank[seat.role], seat.pk))
-    current = [seat for seat in seats if seat.valid_from <= day and (seat.valid_to is None or seat.valid_to >= day)]
+    current = [seat for seat in seats if seat.is_in_force(day)]
     context = {
         "room": "council",
         "seats": current,
-        "former": [seat for seat in seats if seat.valid_to is not None and seat.valid_to < day],
+        "former": [seat for seat in seats if seat.has_ended(day)],
         "voting": sum(seat.is_voting and seat.alternate_for_id is None for seat in current),
         "rule": CouncilRule.objects.in_force(day),
         "mail_rule": MailRule.objects.in_force(day),
@@ -53,7 +54,7 @@ def institution_list(request):
     Three queries and the frame's one.
     """
     day = today()
-    held = Q(seats__valid_from__lte=day) & (Q(seats__valid_to__isnull=True) | Q(seats__valid_to__gte=day))
+    held = periods.in_force(day, start="seats__valid_from", end="seats__valid_to")
     institutions = Institution.objects.visible_to(request.user).annotate(
         held=Count("seats", filter=held, distinct=True), agreed=Count("agreements", distinct=True)
     )
@@ -112,7 +113,6 @@ def institution_detail(request, key):
         "agreements": list(institution.agreements.visible_to(request.user).select_related("file")),
         "open_files": set(institution.agreements.with_file_for(request.user).values_list("pk", flat=True)),
         "statements": cooperation() if institution.kind in LEARNED else [],
-        "day": today(),
         "panels": institution_panels.of(institution, request.user),
     }
     return render(request, "council/institution_detail.html", context)

@@ -78,8 +78,10 @@ def remove_council():
     delete_with_history(seats.filter(alternate_for__isnull=False))
     delete_with_history(seats)
     InstitutionAgent.objects.filter(Q(is_sample=True) | Q(institution__is_sample=True)).delete()
-    for model in (CouncilRule, MailRule, Section, Institution, ProgramYear):
+    for model in (CouncilRule, MailRule, Section):
         model.objects.filter(is_sample=True).delete()
+    delete_with_history(Institution.objects.filter(is_sample=True))
+    ProgramYear.objects.filter(is_sample=True).delete()
     for cluster in Cluster.objects.filter(has_sample_office=True):
         cluster.drop_sample_office()
         cluster.save()

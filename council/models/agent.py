@@ -6,13 +6,14 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from council.models.institution import Institution
+from persian import periods
 from persian.fields import NormalisedCharField, required_link, user_link
 from persian.rules import once
 
 
 class InstitutionAgentQuerySet(models.QuerySet):
     def current(self):
-        return self.filter(left_at__isnull=True)
+        return self.filter(periods.in_force(timezone.now(), start=None, end="left_at", end_included=False))
 
     def institutions_of(self, user):
         """The keys of the institutions that this person acts for now; none of a stranger. For use inside a query."""

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as _
 from council.models.decision import Decision
 from council.models.institution import Seat
 from council.models.voting import Vote
+from persian import periods
 from persian.fields import NormalisedCharField, optional_link, part_of, required_link, user_link
 from persian.jalali import today
 from persian.rules import always, once
@@ -23,7 +24,7 @@ from post.models import Message
 class MailRuleQuerySet(models.QuerySet):
     def in_force(self, day: dt.date) -> "MailRule | None":
         """The rule that holds on ``day``: the newest that began by then; None before the first. One query."""
-        return self.filter(valid_from__lte=day).order_by("-valid_from").first()
+        return self.filter(periods.in_force(day, end=None)).order_by("-valid_from").first()
 
 
 class MailRule(models.Model):
@@ -95,13 +96,20 @@ class BallotQuerySet(models.QuerySet):
     def running(self) -> "BallotQuerySet":
         return self.filter(decision__state=Decision.State.PROPOSED)
 
+    def open_on(self, day: dt.date) -> "BallotQuerySet":
+        """Running ones that take votes on that day."""
+        return self.running().filter(periods.in_force(day, start=None, end="last_day"))
+
     def over(self, day: dt.date) -> "BallotQuerySet":
         """Running ones whose last day is over: somebody records the result."""
         return self.running().filter(last_day__lt=day)
 
 
 class Ballot(models.Model):
-    """A proposal that was sent to every member with a vote, under the rule of that day, with a last day for answers."""
+    """A proposal that was sent to every member with a vote, under the rule of that day, with a last day for answers.
+
+    ``subject`` is what the voters were shown (see ``council.subjects``); None for a ballot sent before it was stored.
+    """
 
     decision = models.OneToOneField(
         Decision, on_delete=models.CASCADE, related_name="ballot", verbose_name=_("decision"), editable=False
@@ -110,6 +118,7 @@ class Ballot(models.Model):
     sent_on = models.DateField(_("sent on"), editable=False)
     last_day = models.DateField(_("last day for answers"))
     sent_by = user_link(_("sent by"), null=True, editable=False)
+    subject = models.JSONField(_("linked items"), null=True, blank=True, editable=False)
 
     objects = BallotQuerySet.as_manager()
 
@@ -135,11 +144,19 @@ class Ballot(models.Model):
     @property
     def takes_answers(self) -> bool:
         """Through the end of the last day in Tehran."""
-        return self.is_running and today() <= self.last_day
+        return self.is_running and not periods.has_ended(today(), self.last_day)
+
+    @property
+    def is_withdrawn(self) -> bool:
+        return self.decision.state == Decision.State.WITHDRAWN
 
 
 class BallotPaper(models.Model):
-    """One member's answer. ``recorded_by``: who entered it for them, because it came by telephone or on paper."""
+    """One member's answer. ``recorded_by``: who entered it for them, because it came by telephone or on paper.
+
+    ``elector`` is the member as of the day the ballot was sent, in the form of ``Decision.snapshot``; None for a ballot
+    sent before it was stored. ``messages_sent`` counts the messages about this ballot, to give each its own key.
+    """
 
     ballot = part_of(Ballot, _("ballot by mail"), related_name="papers", editable=False)
     seat = required_link(Seat, _("seat"), related_name="ballot_papers", editable=False)
@@ -148,6 +165,8 @@ class BallotPaper(models.Model):
     choice = models.CharField(_("vote"), max_length=7, choices=Vote.Choice.choices, blank=True, default="")
     answered_at = models.DateTimeField(_("answered at"), null=True, blank=True, editable=False)
     recorded_by = user_link(_("recorded by"), null=True, blank=True, editable=False)
+    elector = models.JSONField(_("member"), null=True, blank=True, editable=False)
+    messages_sent = models.PositiveIntegerField(default=0, db_default=0, editable=False)
 
     class Meta:
         verbose_name = _("answer to a ballot")

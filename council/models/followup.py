@@ -13,6 +13,7 @@ from council.models.decision import Decision, is_open_on
 from council.models.institution import Institution, Seat
 from council.models.meeting import AgendaItem, Meeting
 from filing.models import StoredFile
+from persian import periods
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, part_of, required_link, user_link
 from persian.history import History
 from persian.jalali import today
@@ -46,6 +47,10 @@ class ActionItemQuerySet(models.QuerySet):
             return self
         is_open = Q(decision__isnull=True) | is_open_on(today(), "decision__")
         return self.filter(is_open, meeting__state=Meeting.State.PUBLISHED)
+
+    def without_owner(self, day):
+        """Open ones of a seat that has ended: nobody is reminded of them, and nobody can report on them."""
+        return self.open().filter(seat__isnull=False).exclude(periods.in_force(day, start=None, end="seat__valid_to"))
 
     def owned_by(self, user, day):
         """Those of the seats that a person holds on a day, and of the institutions that these seats stand for."""
@@ -176,3 +181,11 @@ class Agreement(models.Model):
         return in_language(self.subject, self.subject_en)
 
     shown_subject = shown("subject")
+
+    @property
+    def is_in_force_today(self):
+        return periods.is_in_force(today(), self.valid_from, self.valid_to)
+
+    @property
+    def has_ended(self):
+        return periods.has_ended(today(), self.valid_to)

@@ -1,5 +1,6 @@
 """Institutions, the seats of the council, and the rule under which it decides."""
 
+import datetime as dt
 from fractions import Fraction
 
 from django.core.exceptions import ValidationError
@@ -9,6 +10,7 @@ from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
 from council.models.cluster import in_language
+from persian import periods
 from persian.fields import EmailField, NormalisedCharField, SortKeyField, WebsiteField, optional_link, user_link
 from persian.history import History
 from persian.pairs import shown
@@ -47,6 +49,7 @@ class Institution(models.Model):
     sort_text = SortKeyField(source="name")
 
     objects = InstitutionQuerySet.as_manager()
+    history = History(excluded_fields=["sort_text"])
 
     class Meta:
         verbose_name = _("institution")
@@ -64,7 +67,11 @@ class SeatQuerySet(models.QuerySet):
 
     def in_force(self, day):
         """Seats held on ``day``: both ends count."""
-        return self.filter(Q(valid_from__lte=day), Q(valid_to__isnull=True) | Q(valid_to__gte=day))
+        return self.filter(periods.in_force(day))
+
+    def overlapping(self, first, last=None):
+        """Seats held on any day from ``first`` to ``last`` (None: until further notice)."""
+        return self.filter(periods.in_force_between(first, last or dt.date.max))
 
     def voting(self):
         """Seats that make the electorate: voting ones, without alternates (an alternate sits in for a member)."""
@@ -125,12 +132,15 @@ class Seat(models.Model):
 
     def is_in_force(self, day):
         """The same question as ``in_force`` of the queryset, for one seat that is at hand."""
-        return self.valid_from <= day and (self.valid_to is None or self.valid_to >= day)
+        return periods.is_in_force(day, self.valid_from, self.valid_to)
+
+    def has_ended(self, day):
+        return periods.has_ended(day, self.valid_to)
 
     def overlaps(self, first, last):
         """Whether the seat is held on any day from ``first`` to ``last`` (None: open)."""
         begins_in_time = last is None or self.valid_from <= last
-        return begins_in_time and (self.valid_to is None or self.valid_to >= first)
+        return begins_in_time and not self.has_ended(first)
 
     shown_person = shown("person")
 
@@ -153,9 +163,7 @@ class Seat(models.Model):
     def require_one_role(self):
         """Nobody holds seats of two roles on one day."""
         others = Seat.objects.filter(alternate_for__isnull=True).exclude(pk=self.pk).exclude(role=self.role)
-        others = others.filter(Q(valid_to__isnull=True) | Q(valid_to__gte=self.valid_from))
-        if self.valid_to:
-            others = others.filter(valid_from__lte=self.valid_to)
+        others = others.overlapping(self.valid_from, self.valid_to)
         held = next((seat for seat in others if seat.is_of(self.person, self.user_id)), None)
         if held is not None:
             raise ValidationError(
@@ -179,7 +187,7 @@ class Seat(models.Model):
 class CouncilRuleQuerySet(models.QuerySet):
     def in_force(self, day):
         """The rule that holds on ``day``: the newest that began by then; None before the first. One query."""
-        return self.filter(valid_from__lte=day).order_by("-valid_from").first()
+        return self.filter(periods.in_force(day, end=None)).order_by("-valid_from").first()
 
 
 class CouncilRule(models.Model):

@@ -34,7 +34,11 @@ class Vote(models.Model):
 
 
 class SeatElection(models.Model):
-    """Whom a decision puts on the council. Adopting it opens the seat and ends the one that it replaces."""
+    """Whom a decision puts on the council. Adopting it opens the seat and ends the one that it replaces.
+
+    Adoption notes what it changed, so that a revocation or a corrected date touches nothing else: ``opened_seat``, and
+    in ``replaced_until`` the last day that the replaced seat had before (None: it had none).
+    """
 
     decision = part_of(Decision, _("decision"), related_name="seat_elections")
     role = models.CharField(_("role"), max_length=12, choices=Seat.Role.choices)
@@ -45,6 +49,8 @@ class SeatElection(models.Model):
     is_voting = models.BooleanField(_("has a vote"), default=True)
     replaces = optional_link(Seat, _("replaces the seat of"), related_name="+")
     valid_from = models.DateField(_("from day"), null=True, blank=True)
+    opened_seat = optional_link(Seat, _("seat"), on_delete=models.SET_NULL, related_name="+", editable=False)
+    replaced_until = models.DateField(_("to day"), null=True, blank=True, editable=False)
 
     class Meta:
         verbose_name = _("appointment to a seat")
@@ -58,10 +64,13 @@ class SeatElection(models.Model):
         """Who replaces somebody takes over a seat of the same role that is still held."""
         if self.replaces_id and self.replaces.role != self.role:
             raise ValidationError({"replaces": _("The seat that is replaced has another role.")})
-        if self.replaces_id and self.replaces.valid_to is not None:
+        if not self.decision_id:
+            return
+        day = self.first_day(self.decision.decided_on)
+        if self.replaces_id and self.replaces.has_ended(day):
             raise ValidationError({"replaces": _("This seat has ended already.")})
-        if self.decision_id and self.role and self.person:
-            self.require_free(self.first_day(self.decision.decided_on))
+        if self.role and self.person:
+            self.require_free(day)
 
     def first_day(self, decided_on):
         """From when the person holds the seat: the day that is given, else that of the decision."""
@@ -69,7 +78,7 @@ class SeatElection(models.Model):
 
     def require_free(self, day):
         """One chair at a time, and nobody in two roles at once. Raises ValidationError at the field to change."""
-        others = Seat.objects.in_force(day).filter(alternate_for__isnull=True).exclude(pk=self.replaces_id)
+        others = Seat.objects.overlapping(day).filter(alternate_for__isnull=True).exclude(pk=self.replaces_id)
         if self.role == Seat.Role.CHAIR and others.filter(role=Seat.Role.CHAIR).exists():
             raise ValidationError({"replaces": _("There is a chair on that day: say whose seat is taken over.")})
         others = others.exclude(role=self.role)

@@ -4,9 +4,10 @@ from django.core.paginator import Paginator
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
+from council import names
 from council.caching import public_page
 from council.exports import decisions_csv
-from council.models import Decision, Institution, Seat, Vote
+from council.models import Decision, Seat, Vote
 from council.panels import decision_panels
 from council.register import DecisionFilterForm, filtered
 from filing.corrections import corrections_of
@@ -94,19 +95,20 @@ def chain_of(decision):
 def electors_of(decision):
     """The frozen electorate with roles, institutions and votes in the reader's language; none of a closed decision.
 
-    One query at the most.
+    Institutions have the names they had when it was recorded. One query at the most.
     """
     if not decision.shown_snapshot:
         return []
     keys = {key for elector in decision.snapshot["electors"] for key in elector["institutions"]}
-    names = {row.key: row for row in Institution.objects.filter(key__in=keys)} if keys else {}
+    past = names.of_institutions(keys)
+    called = {key: in_language(*name) for key in keys if (name := past.at(key, decision.recorded_at))}
     return [
         elector
         | {
             "person": in_language(elector["person"], elector.get("person_en", "")),
             "roles": [Seat.Role(role).label for role in elector["roles"]],
             "vote": Vote.Choice(elector["vote"]).label if elector.get("vote") else "",
-            "institutions": [names[key] for key in elector["institutions"] if key in names],
+            "institutions": [called[key] for key in elector["institutions"] if key in called],
         }
         for elector in decision.snapshot["electors"]
     ]

@@ -10,8 +10,12 @@ from django.utils.translation import gettext as _
 from accounts.invitations import tell_appointed
 from council.models import Attendance, Decision, Seat
 from council.services.locks import lock, raise_version
+from filing.corrections import CORRECTED
+from filing.models import ValueCorrection
 from filing.services import record_change
 from persian.jalali import format_day
+
+DAY = dt.timedelta(days=1)
 
 
 @transaction.atomic
@@ -34,6 +38,11 @@ def withdraw_election(*, election, by):
         raise ValidationError(_("The decision was adopted: only a later decision can change it."))
     election.delete()
     raise_version(meeting)
+
+
+def move_elections(old, new, by):
+    """The proposal goes on as ``new``, and takes its candidates along."""
+    old.seat_elections.update(decision=new)
 
 
 def run_elections(decision, by):
@@ -66,16 +75,60 @@ def undo_elections(decision, by, why):
         if seat.user is not None and not seat.is_sample:
             tell_appointed(seat.user, lambda: _("Your appointment to the council was taken back."))
     for election in decision.seat_elections.filter(replaces__isnull=False).order_by("pk"):
-        resume_seat(election.replaces, decision, by=by, why=why)
+        resume_seat(election, decision, by=by, why=why)
 
 
-def resume_seat(seat, decision, *, by, why):
-    """It ends when it would have ended without the decision."""
-    before = seat.history.filter(history_date__lt=decision.recorded_at).order_by("-history_date").first()
-    seat.valid_to = before.valid_to if before else None
-    seat.row_version += 1
-    seat.save(update_fields=["valid_to", "row_version"])
+def resume_seat(election, decision, *, by, why):
+    """Give the replaced seat the end that it had before the decision, unless somebody has set another one since."""
+    seat = Seat.objects.select_for_update().get(pk=election.replaces_id)
+    if seat.valid_to not in ends_set_by(election, decision):
+        return
+    seat.valid_to = election.replaced_until
+    save_days(seat)
     record_change(seat, by=by, old="ended", new="held", why=why)
+
+
+def ends_set_by(election, decision):
+    """The last days that the decision may have given the replaced seat: its own date may have been corrected."""
+    return {election.first_day(day) - DAY for day in (decision.adopted_on, *former_dates(decision))}
+
+
+def former_dates(decision):
+    rows = ValueCorrection.objects.filter(model=decision._meta.label_lower, row_id=decision.pk, field="adopted_on")
+    return [dt.date.fromisoformat(text) for text in rows.values_list("former", flat=True)]
+
+
+def save_days(seat):
+    """Store a seat's new first or last day. Raises ValidationError, naming its holder, if the seat cannot have it."""
+    try:
+        seat.clean()
+        seat.validate_constraints()
+    except ValidationError as refusal:
+        text = _("The seat of %(person)s must be corrected first: %(problem)s")
+        raise ValidationError(text % {"person": seat.shown_person, "problem": refusal.messages[0]}) from refusal
+    seat.row_version += 1
+    seat.save(update_fields=["valid_from", "valid_to", "row_version"])
+
+
+def follow_date(change):
+    """Move the first day of the seats that began with the decision, and the last day of those they replaced.
+
+    A day that the election named itself, or that staff have changed since, stays.
+    """
+    elections = change.decision.seat_elections.filter(valid_from=None, opened_seat__valid_from=change.old)
+    seats = Seat.objects.select_for_update()
+    for election in elections.order_by("pk"):
+        opened = seats.get(pk=election.opened_seat_id)
+        opened.valid_from = change.new
+        moved = [(opened, _("The seat of %(person)s begins on %(day)s."), change.new)]
+        replaced = seats.filter(pk=election.replaces_id, valid_to=change.old - DAY).first()
+        if replaced is not None:
+            replaced.valid_to = min(change.new - DAY, election.replaced_until or dt.date.max)
+            moved.append((replaced, _("The seat of %(person)s ends on %(day)s."), replaced.valid_to))
+        for seat, text, day in moved if change.new > change.old else reversed(moved):  # never overlapping in between
+            save_days(seat)
+            record_change(seat, by=change.by, old="", new=CORRECTED, why=change.reason)
+            yield text % {"person": seat.shown_person, "day": format_day(day)}
 
 
 def open_seat(election, decision, by):
@@ -95,6 +148,8 @@ def open_seat(election, decision, by):
     )
     seat.full_clean()
     seat.save()
+    election.opened_seat = seat
+    election.save(update_fields=["opened_seat", "replaced_until"])
     record_change(seat, by=by, old="", new="elected", why=decision.number)
     tell_seated(seat)
 
@@ -114,14 +169,14 @@ def end_replaced(election, day, decision, by):
     if election.replaces_id is None:
         return
     seat = Seat.objects.get(pk=election.replaces_id)
-    if seat.valid_to is not None and seat.valid_to < day:
+    if seat.has_ended(day):
         raise ValidationError(_("The seat of %(person)s has ended already.") % {"person": seat.shown_person})
     if seat.valid_from >= day:
         raise ValidationError(
             _("The seat of %(person)s begins on %(day)s: it can be taken over from a later day on.")
             % {"person": seat.shown_person, "day": format_day(seat.valid_from)}
         )
-    seat.valid_to = day - dt.timedelta(days=1)
+    election.replaced_until, seat.valid_to = seat.valid_to, day - DAY
     seat.row_version += 1
     seat.save(update_fields=["valid_to", "row_version"])
     record_change(seat, by=by, old="held", new="ended", why=decision.number)

@@ -1,0 +1,44 @@
+"""The page on which the date of a held meeting is corrected, after a preview of what follows."""
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from council.admin.pages import find_meeting, frame
+from council.models import Meeting
+from council.services.meeting_dates import correct_meeting_date, preview_meeting_date, require_correctable
+from persian.desk import REFUSED, for_who_may
+from persian.forms import JalaliDateField, NormalisedCharField
+from persian.refusals import refusal_in
+
+
+class DateForm(forms.Form):
+    held_on = JalaliDateField(label=gettext_lazy("Correct date"))
+    reason = NormalisedCharField(
+        label=gettext_lazy("Why it is corrected (public)"), max_length=1000, widget=forms.Textarea({"rows": 2})
+    )
+
+
+@for_who_may("council.add_correction")
+def meeting_date(request: HttpRequest, object_id: int) -> HttpResponse:
+    """The date is saved only by the button under its own preview."""
+    meeting, form = find_meeting(object_id), DateForm(request.POST or None)
+    context = frame(request, Meeting, title=_("Correct the date"), meeting=meeting, form=form)
+    try:
+        require_correctable(meeting)
+    except ValidationError as refusal:
+        context["refusal"] = refusal.messages[0]
+    if "refusal" not in context and form.is_valid():
+        with refusal_in(form, at_fields=True):
+            day = form.cleaned_data["held_on"].isoformat()
+            if request.POST.get("confirm") == day:
+                correct_meeting_date(meeting=meeting, by=request.user, **form.cleaned_data)
+                messages.success(request, _("The date was corrected."))
+                return redirect("admin:council_meeting_board", meeting.pk)
+            lines = preview_meeting_date(meeting=meeting, by=request.user, **form.cleaned_data)
+            context |= {"preview": lines, "previewed": day}
+    return render(request, "admin/council/meeting_date.html", context, status=REFUSED if form.errors else 200)
