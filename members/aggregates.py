@@ -1,6 +1,6 @@
 """From the sums of a round to the tables the public sees: totals, by section, by size, each cell shown or hidden.
 
-Pure arithmetic over ``ReturnRound.sums``; which cells are hidden is decided in ``suppression``.
+Pure arithmetic over sums in the form of ``ReturnRound.sums``; ``suppression`` decides which cells are hidden.
 """
 
 from dataclasses import dataclass, field

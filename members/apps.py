@@ -23,6 +23,7 @@ class MembersConfig(AppConfig):
         from members.services import exports
         from members.services.drafts import forget_drafts
         from members.services.imports import forget_files, run_waiting
+        from members.services.snapshots import publish_due_snapshots
         from members.start import firm_parts
         from post import clock
 
@@ -34,6 +35,7 @@ class MembersConfig(AppConfig):
         clock.register(gettext_noop("files of imports"), forget_files)
         clock.register(gettext_noop("files of exports"), exports.forget_files)
         clock.register(gettext_noop("yearly returns"), returns.remind)
+        clock.register(gettext_noop("survey snapshots"), publish_due_snapshots)
         clock.register_work(gettext_noop("imports of firms"), run_waiting)
         clock.register_work(gettext_noop("exports of lists"), exports.run_waiting)
         lists.register(firms.FIRMS, lists.Kind("members.export_firm", _("Firms"), firms.open_firms))

@@ -31,7 +31,9 @@ from members.models import (
 from members.services.directory import publish_firms
 from members.services.growth import grown_anew
 from members.services.returns import CLOSED, FILED, OPEN, names_of, summed_anew
+from members.services.snapshots import publish_opening_snapshot
 from persian.digits import localised
+from persian.jalali import today
 
 Act, State = FirmReview.Act, Firm.State
 PATHS = {
@@ -260,10 +262,11 @@ def load_returns(told, loading):
             returns.append(made_return(at, figures, firm, sections, loading))
     for filed in bulk_create_with_history(returns, FirmReturn):
         record_change(filed, by=filed.filed_by, old="", new=FILED, at=filed.filed_at)
-    for own in loading.rounds.values():
+    for _year, own in sorted(loading.rounds.items()):
         own.asked = Firm.objects.filter(active_since__lte=own.year.end).count() if own.closed_on else None
         own.sums, own.growth = summed_anew(own), grown_anew(own)
         own.save(update_fields=["sums", "asked", "growth"])
+        publish_opening_snapshot(own, day=own.closed_on or own.opened_on)
     loading.context.made[FirmReturn._meta.verbose_name_plural] += len(returns)
 
 
@@ -309,13 +312,16 @@ def remove_firms():
 
 def remove_returns(firms):
     """The sample's returns and rounds; what is left in real rounds is added up anew."""
+    with_sample = set(FirmReturn.objects.filter(firm__in=firms).values_list("year__year", flat=True))
     delete_with_history(FirmReturn.objects.filter(firm__in=firms))
     rounds = ReturnRound.objects.select_related("year")
-    for own in rounds:
+    for own in rounds.order_by("year__year"):
         left = FirmReturn.objects.filter(year=own.year_id)
         if own.is_sample and left.exists():
             raise ProtectedError("Returns stand in a round of the sample.", set(left.select_related("firm", "year")))
         own.sums = summed_anew(own)
         own.growth = grown_anew(own)
         own.save(update_fields=["sums", "growth"])
+        if own.year.year in with_sample:
+            publish_opening_snapshot(own, day=today())
     rounds.filter(is_sample=True).delete()

@@ -8,20 +8,23 @@ A count is never an indicator's value by itself: it would change after it was ve
 to it. Staff record it as a reading, which the supervisor verifies; the yearly page shows today's count beside it.
 """
 
-from django.db.models import Count, DecimalField, Exists, F, FloatField, Func, OuterRef, Q, Subquery, Sum, Value
+from django.db.models import Count, DecimalField, Exists, FloatField, IntegerField, OuterRef, Q, Subquery, Sum, Value
+from django.db.models.fields.json import KT
 from django.db.models.functions import Cast, Round
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.measures import Measure
 from council.models.cluster import in_language
-from members.models import Firm, FirmReturn
-from members.suppression import LEAST_TOTAL
+from members.aggregates import MEASURES as SURVEY_MEASURES
+from members.models import Firm, PublishedReturn, ReturnRound
+from members.snapshots import snapshot_of
 from persian.counting import how_many
 from persian.jalali import format_day
 from reports import joint_acts
 from trainings.distributions import LEAST
-from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Vacancy
+from trainings.hires import hires_breakdown, hires_sum
+from trainings.models import Certificate, Course, CourseFeedback, Enrolment
 
 State = Enrolment.State
 TRAINED = (State.COMPLETED, State.FAILED)  # whoever came at least once
@@ -76,7 +79,7 @@ def satisfaction(plan, first, last):
 
 def answers_by_course(plan, first, last):
     """For each course that is shown by itself how many answers were ``given``, and how many ``pleased``."""
-    answers = CourseFeedback.objects.filter(kind=CourseFeedback.Kind.AFTER).order_by()
+    answers = CourseFeedback.objects.published().filter(kind=CourseFeedback.Kind.AFTER).order_by()
     courses = answers.filter(**ended("enrolment__course__", plan, first, last)).values("enrolment__course")
     counted = courses.annotate(given=Count("pk"), pleased=Count("pk", filter=Q(overall__gte=PLEASED)))
     return counted.filter(given__gte=LEAST)
@@ -106,25 +109,10 @@ def active_firms(plan, first, last):
 
 
 def jobs(plan, first, last):
-    """People employed in the firms that filed the return of the year that begins on ``first``; nothing below five."""
-    filed = FirmReturn.objects.counted().filter(year__start=first).order_by().values("year")
-    sums = filed.annotate(firms=Count("pk"), people=Sum("staff")).filter(firms__gte=LEAST_TOTAL)
-    return Subquery(sums.values("people"), output_field=DecimalField())
-
-
-def closed_jobs(first, last):
-    """Jobs and internships that were closed with their outcome in the period."""
-    return Vacancy.objects.filter(state=Vacancy.State.CLOSED, closed_on__gte=first, closed_on__lte=last)
-
-
-def taken_on(column):
-    """A sum of what firms and institutions said when they closed an offer; the same for every plan."""
-
-    def count(plan, first, last):
-        total = Func(F(column), template="COALESCE(SUM(%(expressions)s), 0)", output_field=DecimalField())
-        return Subquery(closed_jobs(first, last).order_by().annotate(total=total).values("total"))
-
-    return count
+    """People employed according to the published snapshot of the year that begins on ``first``."""
+    answers = PublishedReturn.objects.filter(round__year__start=first, until=None).order_by().values("round")
+    people = Sum(Cast(KT(f"amounts__{SURVEY_MEASURES.index('staff')}"), IntegerField()))
+    return Subquery(answers.annotate(people=people).values("people"), output_field=DecimalField())
 
 
 def joint_contracts(plan, first, last):
@@ -186,16 +174,9 @@ def of_sizes(plan, first, last):
 
 
 def of_returns(plan, first, last):
-    filed = FirmReturn.objects.counted().filter(year__start=first).aggregate(firms=Count("pk"), people=Sum("staff"))
-    return [_("Firms"), _("People employed")], [[filed["firms"], filed["people"]]]
-
-
-def of_jobs(plan, first, last):
-    """A line for each kind: no firm is named beside what it said."""
-    sums = {"offers": Count("pk"), "people": Sum("taken_on"), "graduates": Sum("from_course")}
-    rows = closed_jobs(first, last).order_by("kind").values("kind").annotate(**sums)
-    head = [_("Kind"), _("Offers closed"), _("People taken on"), _("Of them from a course")]
-    return head, [[str(Vacancy.Kind(row["kind"]).label), *(row[name] for name in sums)] for row in rows]
+    survey = ReturnRound.objects.filter(year__start=first).first()
+    total = snapshot_of(survey).total() if survey else None
+    return [_("Firms"), _("People employed")], [[total.firms, total.staff]] if total else []
 
 
 MEASURES = [
@@ -227,18 +208,25 @@ MEASURES = [
         firms_reached,
         of_enrolments(gettext_lazy("Firms"), "enrolments__firm"),
     ),
-    Measure("pass-share", gettext_lazy("share that completed, in percent"), pass_share, of_shares),
-    Measure("satisfaction", gettext_lazy("satisfaction with courses, in percent"), satisfaction, of_answers),
-    Measure("active-firms", gettext_lazy("active member firms"), active_firms, of_sizes, is_general=True),
-    Measure("jobs", gettext_lazy("people employed by firms that filed"), jobs, of_returns),
+    Measure("pass-share", gettext_lazy("share that completed, in percent"), pass_share, of_shares, is_yearly=False),
     Measure(
-        "taken-on", gettext_lazy("people taken on through the portal, as firms report"), taken_on("taken_on"), of_jobs
+        "satisfaction", gettext_lazy("satisfaction with courses, in percent"), satisfaction, of_answers, is_yearly=False
+    ),
+    Measure(
+        "active-firms", gettext_lazy("active member firms"), active_firms, of_sizes, is_general=True, is_yearly=False
+    ),
+    Measure("jobs", gettext_lazy("people employed by firms that filed"), jobs, of_returns, is_yearly=False),
+    Measure(
+        "taken-on",
+        gettext_lazy("people taken on through the portal, as firms report"),
+        hires_sum("taken_on"),
+        hires_breakdown,
     ),
     Measure(
         "taken-on-from-courses",
         gettext_lazy("people taken on who had taken a course, as firms report"),
-        taken_on("from_course"),
-        of_jobs,
+        hires_sum("from_course"),
+        hires_breakdown,
     ),
     Measure(
         "joint-contracts",

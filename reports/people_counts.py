@@ -1,7 +1,7 @@
 """Whom the courses of each year reached, and what its indicators count now.
 
 People are counted once however many courses they took. What rests on courses alone is summed from ``courses_kept``, to
-the same results as ``reports.measures`` gives, jobs from the sums of the returns. The other measures are asked of the
+the same results as ``reports.measures`` gives, jobs from the survey's snapshot. The other measures are asked of the
 database at each look.
 """
 
@@ -11,7 +11,7 @@ from typing import Any
 
 from actionplans.measures import with_live
 from actionplans.models import Indicator
-from members.aggregates import tables
+from members.snapshots import snapshot_of
 from persian.questions import prepared
 from reports.courses_kept import KEPT, Reach
 from reports.measures import PLEASED
@@ -70,7 +70,7 @@ OF_COURSES: dict[str, Callable[[Reach], Any]] = {
 
 def jobs(year: Any) -> int | None:
     """People employed in the firms that filed the year's return; nothing where too few did."""
-    total = tables(year.return_round.sums, ()).total if hasattr(year, "return_round") else None
+    total = snapshot_of(year.return_round).total() if hasattr(year, "return_round") else None
     return total.staff if total else None
 
 

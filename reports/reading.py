@@ -102,7 +102,7 @@ def read_firms(year, years):
     """The returns of a year: one query, for the firms that are asked, while they are collected; none afterwards."""
     return_round = round_of(year)
     is_open = return_round is not None and return_round.is_open
-    return FirmRows(year, years, Firm.objects.members_in(year).count() if is_open else None)
+    return FirmRows(year, years, Firm.objects.asked_for(year).count() if is_open else None)
 
 
 def ended_courses(year):

@@ -13,6 +13,7 @@ from filing.admin import ReadOnlyAdmin
 from members.models import Firm, ReturnRound
 from members.notices.returns import is_rung, late_firms, late_list, occasion_of
 from members.services.returns import close_round, move_due_day, open_round
+from members.services.snapshots import count_unpublished
 from persian.admin import column
 from persian.counting import page_of
 from persian.desk import read_or_write
@@ -96,7 +97,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
         form = DueForm(request.POST or None, initial={"due_on": return_round.due_on})
         if request.method == "POST" and act(request, return_round, form):
             return redirect("admin:members_returnround_change", return_round.pk)
-        asked, filed = Firm.objects.members_in(return_round.year).count(), filed_count(return_round)
+        asked, filed = Firm.objects.asked_for(return_round.year).count(), filed_count(return_round)
         page = page_of(late_firms(return_round), ON_A_PAGE, request.GET.get("page")) if return_round.is_open else None
         context = self.frame(
             request,
@@ -107,6 +108,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
             page=page,
             late=late_list(return_round, page) if page else [],
             filed=filed,
+            unpublished=count_unpublished(return_round),
             asked=asked if return_round.is_open else return_round.asked,
             is_rung=is_rung(return_round),
             occasion=bool(return_round.is_open and occasion_of(return_round, today())),

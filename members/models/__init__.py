@@ -8,5 +8,5 @@ from members.models.firm import Firm, Representative, RepresentativeInvitation
 from members.models.imports import ImportJob
 from members.models.network import JointAction, Network, NetworkMember
 from members.models.registration import FirmDocument, RegistrationDraft
-from members.models.returns import FirmReturn, ReturnRound
+from members.models.returns import FirmReturn, PublishedReturn, ReturnRound
 from members.models.review import FirmChange, FirmReview, ReviewReason

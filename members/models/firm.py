@@ -57,6 +57,11 @@ class FirmQuerySet(models.QuerySet):
         """Active firms that were members when the programme year ended: their return of it is asked."""
         return self.active().filter(active_since__lte=year.end)
 
+    def asked_for(self, year):
+        """``members_in()``, and the firms that answered that year's survey before they left or were suspended."""
+        answers = self.model.returns.rel.related_model.objects.filter(firm=models.OuterRef("pk"), year=year)
+        return self.filter(Q(state=Firm.State.ACTIVE) | models.Exists(answers), active_since__lte=year.end)
+
     def awaiting_review(self):
         """Firms whose application waits for a reviewer, the oldest first."""
         return self.filter(state=Firm.State.APPLIED).order_by("applied_at", "pk")

@@ -21,11 +21,11 @@ class ReturnRoundQuerySet(models.QuerySet):
 class ReturnRound(models.Model):
     """The call for the returns of one programme year.
 
-    ``sums`` holds what the public pages add up, kept by ``file_return()`` under this row's lock: for each set of
-    sections and size, as ``FirmReturn.cell`` names it, the numbers of ``aggregates.MEASURES`` in their order. So the
-    yearly page reads them with the year itself, whether ten firms filed or a hundred thousand. ``sections`` keeps by id
-    the names and order of the sections as they were when returns were filed, for the same page. ``growth``: how many
-    firms filed the year before too, and what they have more of ``aggregates.GROWING`` than then; empty for none.
+    ``sums`` is updated by ``file_return()`` under this row's lock: for each set of sections and size, as
+    ``FirmReturn.cell`` names it, the numbers of ``aggregates.MEASURES`` in their order. ``growth``: how many firms
+    filed the year before too, and what they have more of ``aggregates.GROWING`` than then; empty for none. Both follow
+    every single return and are never public: public pages read ``published``, a ``members.snapshots.Snapshot``, with
+    the year itself. ``sections`` holds by id the names and order of the sections as they were when returns were filed.
     """
 
     year = models.OneToOneField(
@@ -39,6 +39,7 @@ class ReturnRound(models.Model):
     sums = models.JSONField(default=dict, editable=False)
     sections = models.JSONField(default=dict, editable=False)
     growth = models.JSONField(default=list, editable=False)
+    published = models.JSONField(default=dict, db_default={}, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
     objects = ReturnRoundQuerySet.as_manager()
@@ -159,3 +160,23 @@ class FirmReturn(models.Model):
     @property
     def key(self):
         return f"{self.firm.tracking_code}/{self.year.year}"
+
+
+class PublishedReturn(models.Model):
+    """A firm's answers as the public sums count them, from snapshot ``first`` until a correction replaces them."""
+
+    round = models.ForeignKey(ReturnRound, on_delete=models.CASCADE, related_name="published_returns")
+    firm = models.ForeignKey(Firm, on_delete=models.CASCADE, related_name="+")
+    cell = models.CharField()
+    amounts = models.JSONField()
+    first = models.PositiveIntegerField()
+    until = models.PositiveIntegerField(null=True)
+
+    class Meta:
+        verbose_name = _("published survey answers")
+        verbose_name_plural = _("published survey answers")
+        default_permissions = ()
+        constraints = [once(["round", "firm"], "publishedreturn_one_current", condition=Q(until__isnull=True))]
+
+    def __str__(self):
+        return f"{self.round_id}/{self.firm_id}/{self.first}"

@@ -10,6 +10,7 @@ from filing.services import record_change
 from members.aggregates import cell_of, measured, moved
 from members.models import Firm, FirmReturn, ReturnRound
 from members.services.growth import count_growth, returns_around
+from members.services.snapshots import publish_snapshot
 from members.services.states import lock_firm
 from persian.digits import localised
 from persian.jalali import format_day, today
@@ -95,9 +96,11 @@ def close_round(*, return_round, by, closed_on=None):
     return_round = lock_round(return_round)
     require_open(return_round)
     return_round.closed_on = closed_on or today()
-    return_round.asked = Firm.objects.members_in(return_round.year).count()
+    return_round.asked = Firm.objects.asked_for(return_round.year).count()
     return_round.save(update_fields=["closed_on", "asked"])
     record_change(return_round, by=by, old=OPEN, new=CLOSED)
+    if publish_snapshot(return_round):
+        return_round.refresh_from_db(fields=["published"])
     return return_round
 
 
@@ -106,8 +109,10 @@ def file_return(*, firm, return_round, figures, by, seen_version=None, at=None):
     """File a firm's figures of the round's year, or correct them; gives the row and whether anything changed.
 
     ``figures`` by field name: people as numbers, money in whole rials. ``seen_version``: the version of the return that
-    the person saw, None when there was none. The same figures again change nothing. The round's sums follow in the same
-    transaction. Raises ReturnChangedError when a colleague filed meanwhile, ValidationError by field when a figure
+    the person saw, None when there was none. The same figures again change nothing. The round's private sums follow
+    at once; the public ones wait for a snapshot.
+
+    Raises ReturnChangedError when a colleague filed meanwhile, ValidationError by field when a figure
     cannot be, or when the round is closed or the firm is not active or was no member in that year.
     """
     return_round, following = lock_with_next(return_round)

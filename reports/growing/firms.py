@@ -15,6 +15,7 @@ from members.models import DirectoryEntry, Firm, FirmReturn, FirmReview, ReturnR
 from members.services.counts import add_to_counts
 from members.services.directory import LINKS, cells_of
 from members.services.growth import grown_anew
+from members.services.snapshots import publish_opening_snapshot
 from persian.codes import random_code
 from persian.identifiers import is_entity_id
 from persian.text import search_key, sort_key
@@ -150,8 +151,9 @@ def pour_returns(copies: list[Copy], known: list[Firm]) -> None:
     pour(FirmReturn, ["firm_id", *columns], rows)
     number = Counter(one.like.pk for one in copies)
     counted = set(FirmReturn.objects.counted().filter(firm__in=known).values_list("pk", flat=True))
-    for own in ReturnRound.objects.select_related("year"):
+    for own in ReturnRound.objects.select_related("year").order_by("year__year"):
         for row in (row for rows in there.values() for row in rows if row.year_id == own.year_id and row.pk in counted):
             own.sums = moved(own.sums, row.cell, measured(row), number[row.firm_id])
         own.growth = grown_anew(own)
         own.save(update_fields=["sums", "growth"])
+        publish_opening_snapshot(own, day=own.closed_on or own.opened_on)

@@ -6,6 +6,7 @@ from django.utils.translation import ngettext, pgettext
 from actionplans.figures import default_day
 from members.aggregates import NO_SECTION, shown_growth, tables
 from members.models import Firm
+from members.snapshots import section_order, snapshot_of
 from members.suppression import LEAST_FIRMS, LEAST_TOTAL
 from persian.numbers import rial, rial_in_words
 from reports.pages.addresses import Addresses
@@ -17,17 +18,14 @@ PEOPLE = ("firms", "staff", "women", "graduates")
 
 
 def tables_of(year):
-    """The tables of a year's returns; None before there is a round or a return."""
+    """The published tables of a year's survey; None before there is a round or a return."""
     return_round = round_of(year)
     if return_round is None:
         return None
-    found = tables(return_round.sums, section_order(return_round))
-    return None if found.is_empty else found
-
-
-def section_order(return_round):
-    rows = return_round.sections
-    return tuple(sorted((int(key) for key in rows), key=lambda key: (rows[str(key)]["order"], key)))
+    found = snapshot_of(return_round).tables(section_order(return_round))
+    if found.total is None:
+        found.has_sample = tables(return_round.sums, ()).has_sample
+    return found if return_round.sums else None
 
 
 def has_sums(year):
@@ -52,7 +50,7 @@ def year_firms(year, years, words):
         return block
     before = year_before(year, years)
     return block | {
-        "total": headline(found.total, before, return_round.growth, words),
+        "total": headline(found.total, before, snapshot_of(return_round).growth, words),
         "sizes": table(sizes(found), words),
         "sections": table(sections(found, return_round, words), words),
         "has_hidden": found.has_hidden,
@@ -62,11 +60,11 @@ def year_firms(year, years, words):
 def state_of(return_round, words):
     if return_round.closed_on:
         return _("The returns were closed on %(day)s.") % {"day": words.day(return_round.closed_on)}
-    return _("Returns are still coming in; these sums are of those filed so far.")
+    return _("The survey is still open. The sums are updated when at least five more firms have answered.")
 
 
 def too_few(words):
-    text = _("Fewer than %(least)s firms have filed their return; sums are shown from then on.")
+    text = _("Sums are published within a day once at least %(least)s firms have answered.")
     return text % {"least": words.count(LEAST_TOTAL)}
 
 

@@ -13,6 +13,7 @@ from members.models import Capability, DirectoryEntry, Firm, FirmReturn, Represe
 from members.services.counts import add_to_counts
 from members.services.directory import cells_of, entry_of, is_overdue, may_be_listed, publish_firm, save_entries
 from members.services.returns import file_return
+from members.services.snapshots import publish_opening_snapshot
 from tests import build
 from tests.serials import next_serial
 
@@ -102,12 +103,14 @@ def return_round(year=None, **fields):
     return ReturnRound.objects.get_or_create(year=year, defaults=days | fields)[0]
 
 
-def firm_return(of=None, year=None, **fields):
-    """A return filed in its year's open round, with the round's sums."""
+def firm_return(of=None, year=None, is_published=True, **fields):
+    """A return filed in its year's open round. ``is_published``: the public sums hold it at once, like loaded data."""
     filed, _is_new = file_return(
         firm=of or firm(active_since=LONG_AGO),
         return_round=return_round(year),
         figures=figures(**fields),
         by=build.user(),
     )
+    if is_published:
+        publish_opening_snapshot(return_round(year), day=filed.year.end)
     return filed

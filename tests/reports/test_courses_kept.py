@@ -12,6 +12,7 @@ from actionplans.measures import with_live
 from actionplans.models import Indicator
 from filing.models import StateChange
 from members.services.returns import file_return
+from members.services.snapshots import publish_due_snapshots
 from reports import courses_kept, people_counts
 from reports.measures import MEASURES, TRAINED
 from reports.reading import ended_courses, read_years
@@ -240,6 +241,7 @@ def test_jobs_come_from_the_sums_of_the_returns_and_are_hidden_below_five(year, 
     for people in (5, 8, 20, 30, 40):
         figures = build_firms.figures(people, women=0, graduates=0)
         file_return(firm=build_firms.firm(), return_round=called, figures=figures, by=staff)
+        publish_due_snapshots()
         with django_assert_num_queries(2):
             counts.append(shown().counted[0]["live"])
 

@@ -77,7 +77,7 @@ def test_every_page_and_the_file_show_the_same(client):
     assert [[cell.translate(latin) for cell in row] for row in shown] == [line[2:6] for line in lines[2:]]
 
 
-def test_the_page_moves_with_a_return_and_so_does_its_tag(client):
+def test_the_page_moves_with_a_snapshot_and_so_does_its_tag(client):
     tag = client.get(YEAR).headers["ETag"]
 
     build_firms.firm_return(staff=9)

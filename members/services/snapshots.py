@@ -1,0 +1,131 @@
+"""Publishing the sums of the annual surveys. ``members.snapshots`` has the rules."""
+
+import datetime as dt
+import hashlib
+import json
+from dataclasses import asdict, replace
+
+from django.db import transaction
+
+from filing.services import claim_key, record_change
+from members.aggregates import measured
+from members.models import FirmReturn, PublishedReturn, ReturnRound
+from members.snapshots import (
+    Snapshot,
+    Version,
+    next_batch,
+    section_order,
+    snapshot_of,
+    sums_of,
+    with_explicit_rows,
+    with_growth_moved,
+    with_rows_moved,
+)
+from persian.jalali import today
+from post.set_aside import do_each
+
+BATCH_SIZE = 500
+
+
+@transaction.atomic
+def publish_snapshot(return_round: ReturnRound) -> bool:
+    """Let in the answers that may enter, and move the figures that may move. Returns whether anything did.
+
+    The tables wait for the survey's last day: rows that were published early could only follow in steps of five.
+    """
+    survey = ReturnRound.objects.select_for_update(of=("self",)).select_related("year").get(pk=return_round.pk)
+    last = with_explicit_rows(snapshot_of(survey), section_order(survey))
+    number = last.number + 1
+    batch = next_batch(_current_versions(survey), _filed_versions(survey, number))
+    if not batch and not last.number:
+        return False
+    _store(survey, batch)
+    versions = _versions(survey)
+    snapshot = replace(last, number=number, sums=sums_of(versions, number))
+    if _tables_are_due(survey) or last.moves:
+        snapshot = with_rows_moved(snapshot, versions, section_order(survey))
+    if previous := _previous(survey):
+        snapshot = with_growth_moved(snapshot, versions, snapshot_of(previous), _versions(previous))
+    if not batch and (snapshot.rows, snapshot.growth) == (last.rows, last.growth):
+        return False
+    survey.published = asdict(replace(snapshot, day=today().isoformat()) if batch else snapshot)
+    survey.save(update_fields=["published"])
+    record_change(survey, by=None, old=f"snapshot {last.number}", new=f"snapshot {number}")
+    return True
+
+
+def publish_due_snapshots() -> None:
+    """Scheduled job: a survey's totals move at most once a day, and it is looked at again only after a change."""
+    surveys = list(ReturnRound.objects.select_related("year").order_by("year__year"))
+    numbers = {survey.year.year: snapshot_of(survey).number for survey in surveys}
+
+    def publish(survey: ReturnRound) -> None:
+        inputs = [survey.pk, survey.sums, _tables_are_due(survey), numbers.get(survey.year.year - 1)]
+        digest = hashlib.sha256(json.dumps(inputs, sort_keys=True).encode()).hexdigest()[:32]
+        with transaction.atomic():
+            if claim_key(key=f"survey/{digest}", action="survey snapshot")[1]:
+                publish_snapshot(survey)
+
+    due = [survey for survey in surveys if survey.sums and snapshot_of(survey).day != today().isoformat()]
+    do_each("survey snapshots", due, publish)
+
+
+def publish_opening_snapshot(return_round: ReturnRound, *, day: dt.date) -> None:
+    """Publish all answers at once and forget the earlier snapshots: for sample data that is loaded or removed.
+
+    The round's ``sums`` and ``growth`` must be up to date, and the previous year's snapshot made first.
+    """
+    return_round.published_returns.all().delete()
+    previous = _previous(return_round)
+    opening = Snapshot(
+        number=1,
+        day=day.isoformat(),
+        sums=return_round.sums,
+        growth=return_round.growth,
+        growth_basis=[1, snapshot_of(previous).number if previous else 0],
+    )
+    return_round.published = {}
+    if opening.total():
+        _store(return_round, _filed_versions(return_round, 1))
+        return_round.published = asdict(opening)
+    return_round.save(update_fields=["published"])
+
+
+def count_unpublished(return_round: ReturnRound) -> int:
+    """How many firms filed or corrected figures that the public sums do not hold yet. Two queries."""
+    published = {firm: version.amounts for firm, version in _current_versions(return_round).items()}
+    return sum(published.get(version.firm) != version.amounts for version in _filed_versions(return_round, 0))
+
+
+def _tables_are_due(survey: ReturnRound) -> bool:
+    return not survey.is_open or survey.due_on < today()
+
+
+def _previous(survey: ReturnRound) -> ReturnRound | None:
+    found: ReturnRound | None = ReturnRound.objects.filter(year__year=survey.year.year - 1).first()
+    return found
+
+
+def _versions(survey: ReturnRound) -> list[Version]:
+    rows = survey.published_returns.values_list("firm_id", "cell", "amounts", "first", "until")
+    return [Version(firm, cell, tuple(amounts), first, until) for firm, cell, amounts, first, until in rows]
+
+
+def _current_versions(survey: ReturnRound) -> dict[int, Version]:
+    return {version.firm: version for version in _versions(survey) if version.until is None}
+
+
+def _filed_versions(survey: ReturnRound, number: int) -> list[Version]:
+    filed = FirmReturn.objects.counted().filter(year=survey.year_id).order_by("pk")
+    return [Version(row.firm_id, row.cell, tuple(measured(row)), number) for row in filed]
+
+
+def _store(survey: ReturnRound, batch: list[Version]) -> None:
+    for start in range(0, len(batch), BATCH_SIZE):
+        part = batch[start : start + BATCH_SIZE]
+        replaced = survey.published_returns.filter(until=None, firm__in=[version.firm for version in part])
+        replaced.update(until=part[0].first)
+        PublishedReturn.objects.bulk_create(
+            PublishedReturn(round=survey, firm_id=new.firm, cell=new.cell, amounts=new.amounts, first=new.first)
+            for new in part
+        )

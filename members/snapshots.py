@@ -1,0 +1,217 @@
+"""The published sums of an annual survey, and how they move. Pure arithmetic.
+
+The totals move when a batch of changes enters in which five firms move every figure that moves. A row of the tables
+follows when five of its own firms have changed since it was last published, and only if no combination of everything
+ever published for that year would then be about one firm. Until then it keeps its earlier figures.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass, field, replace
+from itertools import pairwise
+from typing import Any
+
+from members.aggregates import GROWING, MEASURES, Sums, Tables, moved, places_of, tables
+from members.batching import LEAST_CHANGED, releasable
+from members.models import ReturnRound
+from members.suppression import LEAST_FIRMS, narrowest, reduced
+
+FIGURES = range(len(MEASURES) - 1)  # positions in ``amounts``; the last one only marks sample firms
+TOTAL = "total"
+Moves = dict[str, list[int]]
+
+
+@dataclass(frozen=True)
+class Version:
+    """One firm's answers as the snapshots from number ``first`` up to, but not including, ``until`` count them."""
+
+    firm: int
+    cell: str
+    amounts: tuple[int, ...]
+    first: int
+    until: int | None = None
+
+    def counts_in(self, number: int) -> bool:
+        return self.first <= number and (self.until is None or number < self.until)
+
+
+@dataclass(frozen=True)
+class Snapshot:
+    """What the public sees of a survey; stored in ``ReturnRound.published``. Number 0 is the empty one.
+
+    ``rows`` holds the table rows that are shown and ``moves`` the numbers of the snapshots in which each was published.
+    Both are None in an opening snapshot (an upgrade, loaded data), whose tables follow from ``sums`` alone.
+    ``growth_basis``: the numbers of this year's and the previous year's snapshot that ``growth`` was worked out from.
+    """
+
+    number: int = 0
+    day: str = ""
+    sums: dict[str, list[int]] = field(default_factory=dict)
+    rows: dict[str, list[int]] | None = None
+    moves: Moves | None = None
+    growth: list[int] = field(default_factory=list)
+    growth_basis: list[int] = field(default_factory=lambda: [0, 0])
+
+    def total(self) -> Sums | None:
+        total: Sums | None = tables(self.sums, ()).total
+        return total
+
+    def tables(self, section_ids: tuple[int, ...]) -> Tables:
+        found: Tables = tables(self.sums, section_ids)
+        if self.rows is not None:
+            shown = {name: Sums(*amounts) for name, amounts in self.rows.items()}
+            found.sections = {key: shown.get(f"section/{key}") for key in found.sections}
+            found.sizes = {key: shown.get(f"size/{key}") for key in found.sizes}
+        return found
+
+
+def snapshot_of(return_round: ReturnRound) -> Snapshot:
+    return Snapshot(**return_round.published)
+
+
+def section_order(return_round: ReturnRound) -> tuple[int, ...]:
+    rows = return_round.sections
+    return tuple(sorted((int(key) for key in rows), key=lambda key: (rows[str(key)]["order"], key)))
+
+
+def next_batch(published: dict[int, Version], filed: Iterable[Version]) -> list[Version]:
+    """Those of the filed answers that may enter the totals now. ``published``: what counts so far, by firm."""
+
+    def figures_moved(new: Version) -> list[int]:
+        old = published.get(new.firm)
+        return [place for place in FIGURES if old is None or old.amounts[place] != new.amounts[place]]
+
+    return releasable(filed, cells=figures_moved, source=lambda version: version.firm)
+
+
+def sums_of(versions: Iterable[Version], number: int) -> dict[str, list[int]]:
+    sums: dict[str, list[int]] = {}
+    for version in versions:
+        if version.counts_in(number):
+            sums = moved(sums, version.cell, version.amounts, 1)
+    return sums
+
+
+def with_explicit_rows(snapshot: Snapshot, section_ids: tuple[int, ...]) -> Snapshot:
+    """An opening snapshot with the rows that it shows written out."""
+    if snapshot.rows is not None:
+        return snapshot
+    rows = _rows_that_may_be_shown(snapshot.sums, section_ids)
+    return replace(snapshot, rows=rows, moves={name: [snapshot.number] for name in rows})
+
+
+def with_rows_moved(snapshot: Snapshot, versions: list[Version], section_ids: tuple[int, ...]) -> Snapshot:
+    """Bring up to date every row of the tables that can follow the totals safely."""
+    rows, moves, now = dict(snapshot.rows or {}), dict(snapshot.moves or {}), snapshot.number
+    places = {cell: _names(cell, section_ids) for cell in {version.cell for version in versions}}
+    wanted = _rows_that_may_be_shown(snapshot.sums, section_ids)
+
+    def has_enough_changes(name: str) -> bool:
+        inside = [version for version in versions if name in places[version.cell]]
+        return _five_changed(_answers(inside, moves[name][-1]), _answers(inside, now))
+
+    def plus(names: list[str]) -> Moves:
+        return moves | {name: [*moves.get(name, []), now] for name in names}
+
+    due = [
+        name for name in wanted if wanted[name] != rows.get(name) and (name not in moves or has_enough_changes(name))
+    ]
+    due.sort(key=lambda name: -wanted[name][0])
+    all_are_safe = not due or not _reveals_a_firm(versions, places, plus(due), now)
+    for name in due:
+        if all_are_safe or not _reveals_a_firm(versions, places, plus([name]), now):
+            rows[name], moves = wanted[name], plus([name])
+    filled = {name for cell in snapshot.sums for name in places[cell]}
+    rows = {name: amounts for name, amounts in rows.items() if amounts[0] or name not in filled}  # no outdated zeros
+    return replace(snapshot, rows=rows, moves=moves)
+
+
+def with_growth_moved(
+    snapshot: Snapshot, versions: list[Version], before: Snapshot, earlier: list[Version]
+) -> Snapshot:
+    """Bring the growth of the firms that answered in both years up to date, if five of them have changed."""
+
+    def differences(own_number: int, earlier_number: int) -> dict[int, tuple[int, ...]]:
+        later, former = _answers(versions, own_number), _answers(earlier, earlier_number)
+        positions = [MEASURES.index(name) for name in GROWING]
+        both = later.keys() & former.keys()
+        return {firm: (1, *(later[firm][place] - former[firm][place] for place in positions)) for firm in both}
+
+    basis = [snapshot.number, before.number]
+    old, new = differences(*snapshot.growth_basis), differences(*basis)
+    if old == new or not _five_changed(old, new):
+        return snapshot
+    return replace(snapshot, growth=[sum(column) for column in zip(*new.values(), strict=True)], growth_basis=basis)
+
+
+def _answers(versions: list[Version], number: int) -> dict[int, tuple[int, ...]]:
+    return {version.firm: version.amounts[:-1] for version in versions if version.counts_in(number)}
+
+
+def _five_changed(old: dict[int, tuple[int, ...]], new: dict[int, tuple[int, ...]]) -> bool:
+    """Whether every figure that differs between two sets of answers differs for at least five firms."""
+    changed: dict[int, int] = defaultdict(int)
+    for firm in old.keys() | new.keys():
+        was, now = old.get(firm), new.get(firm)
+        for place in range(len(was or now or ())):
+            changed[place] += was is None or now is None or was[place] != now[place]
+    return all(count == 0 or count >= LEAST_CHANGED for count in changed.values())
+
+
+def _names(cell: str, section_ids: tuple[int, ...]) -> set[str]:
+    return {TOTAL, *(f"{table}/{key}" for table, key in places_of(cell, section_ids))}
+
+
+def _rows_that_may_be_shown(sums: dict[str, list[int]], section_ids: tuple[int, ...]) -> dict[str, list[int]]:
+    """The rows that are not suppressed when these sums are looked at alone."""
+    found = tables(sums, section_ids)
+    cells = [("section", *item) for item in found.sections.items()] + [("size", *item) for item in found.sizes.items()]
+    return {f"{table}/{key}": [getattr(row, name) for name in MEASURES] for table, key, row in cells if row is not None}
+
+
+def _reveals_a_firm(versions: list[Version], places: dict[str, set[str]], moves: Moves, now: int) -> bool:
+    """Whether the totals and rows of all snapshots, added or subtracted in any way, isolate a firm's figure.
+
+    Each step from one publication of a row to the next is an equation whose unknowns are the firms' answers.
+    """
+    steps = [
+        (name, old, new)
+        for name, numbers in (moves | {TOTAL: list(range(1, now + 1))}).items()
+        for old, new in pairwise([0, *numbers])
+    ]
+    columns: dict[tuple[str, int, int | None], list[int]] = {}
+    for version in versions:
+        if (key := (version.cell, version.first, version.until)) not in columns:
+            inside = places[version.cell]
+            columns[key] = [
+                (name in inside) * (version.counts_in(new) - version.counts_in(old)) for name, old, new in steps
+            ]
+    systems = {_unknowns(versions, columns, place) for place in FIGURES[1:]}
+    return any(_isolates_a_firm(list(system)) for system in systems)
+
+
+def _unknowns(versions: list[Version], columns: dict[Any, list[int]], place: int) -> frozenset[Any]:
+    """The distinct columns for one figure, each with its firms. A correction that leaves it alone adds no unknown."""
+    by_answer = defaultdict(list)
+    for version in versions:
+        by_answer[version.firm, version.amounts[place]].append(columns[version.cell, version.first, version.until])
+    firms = defaultdict(set)
+    for (firm, _answer), parts in by_answer.items():
+        firms[tuple(map(sum, zip(*parts, strict=True)))].add(firm)
+    return frozenset((column, frozenset(found)) for column, found in firms.items())
+
+
+def _isolates_a_firm(unknowns: list[tuple[tuple[int, ...], frozenset[int]]]) -> bool:
+    basis = reduced(zip(*(column for column, _firms in unknowns), strict=True))
+    for positions in narrowest(basis):
+        if len({firm for position in positions for firm in unknowns[position][1]}) < LEAST_FIRMS:
+            return True
+    alone = defaultdict(set)  # a firm that corrected its answers has several unknowns
+    for position, (_column, firms) in enumerate(unknowns):
+        if len(firms) == 1:
+            alone[firms].add(position)
+    for own in (positions for positions in alone.values() if len(positions) > 2):
+        others = [[value for at, value in enumerate(row) if at not in own] for pivot, row in basis if pivot in own]
+        if len(reduced(others)) < len(others):
+            return True
+    return False

@@ -1,0 +1,207 @@
+"""No two publications of the annual survey's sums differ by a single firm."""
+
+import csv
+import datetime as dt
+from importlib import import_module
+from io import StringIO
+
+import pytest
+import time_machine
+from django.apps import apps
+from django.urls import reverse
+from django.utils import timezone
+
+from actionplans.measures import breakdown_of, with_live
+from actionplans.models import Indicator
+from editions.document.year import firm_facts
+from members.models import FirmReturn, PublishedReturn, ReturnRound
+from members.services.returns import close_round, file_return
+from members.snapshots import snapshot_of
+from persian.jalali import today
+from post import clock
+from tests import build
+from tests.members import build_firms
+from tests.reports.build_year import small_year
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(autouse=True)
+def next_day():
+    """Lets a day pass and runs the scheduled job."""
+    with time_machine.travel(timezone.now(), tick=True) as traveller:
+
+        def run():
+            traveller.shift(dt.timedelta(days=1))
+            clock.jobs()["survey snapshots"]()
+
+        yield run
+
+
+@pytest.fixture(autouse=True)
+def year():
+    return small_year()
+
+
+def answer(*staff, year=None, **fields):
+    firms = [build_firms.firm(active_since=build_firms.LONG_AGO) for _people in staff]
+    for firm, people in zip(firms, staff, strict=True):
+        build_firms.firm_return(firm, year, is_published=False, staff=people, women=1, graduates=1, **fields)
+    return firms
+
+
+def correct(firm, **changes):
+    filed = FirmReturn.objects.get(firm=firm)
+    figures = build_firms.figures(filed.staff, filed.women, filed.graduates, exports=filed.exports) | changes
+    survey = ReturnRound.objects.get()
+    file_return(firm=firm, return_round=survey, figures=figures, by=filed.filed_by, seen_version=filed.row_version)
+
+
+def table(client):
+    """(firms, people) of the total and of the rows micro, small and medium in the public file."""
+    lines = list(csv.reader(StringIO(client.get("/en/progress/1403/firms.csv").content.decode("utf-8-sig"))))
+    return [tuple(line[2:4]) for line in lines[1:5]]
+
+
+def everything_public(client):
+    indicator = with_live(Indicator.objects.filter(measure="jobs")).get()
+    survey_year = type(build.year()).objects.get(year=1403)
+    return {
+        "file": client.get("/progress/1403/firms.csv").content,
+        "api": client.get("/api/v1/firm-returns").json(),
+        "page": client.get("/progress/1403/firms/").context["firms"],
+        "earlier day": client.get("/progress/1403/", {"as_of": "1403-10-01"}).context["facts"],
+        "home": "۱۱۵" in client.get("/").text,
+        "indicator": (indicator.live, breakdown_of(indicator, survey_year.end)),
+        "annual report": firm_facts(survey_year),
+    }
+
+
+def test_a_late_answer_or_a_correction_moves_nothing_that_is_public(client, year, next_day):
+    build.indicator(year.one, measure="jobs")
+    firms = answer(21, 22, 23, 24, 25)
+    next_day()
+    before = everything_public(client)
+    assert (before["home"], before["indicator"][0], table(client)[0]) == (True, 115, ("5", "115"))
+
+    answer(41)
+    correct(firms[0], staff=30)
+    next_day()
+
+    assert everything_public(client) == before
+
+
+def test_the_sums_move_with_the_fifth_firm_but_only_once_a_day(client, next_day):
+    answer(10, 10, 10, 10)
+    next_day()
+    assert table(client) == []
+    answer(10)
+    next_day()
+    answer(11, 11, 11, 11, 11)
+    clock.jobs()["survey snapshots"]()
+    assert table(client)[0] == ("5", "50")
+
+    next_day()
+
+    assert table(client) == [("10", "105"), ("0", "0"), ("10", "105"), ("0", "0")]
+
+
+def test_each_figure_needs_five_firms_of_its_own(client, next_day):
+    firms = answer(10, 10, 10, 10, 10, 10)
+    next_day()
+    for firm in firms[:5]:
+        correct(firm, staff=12)
+    correct(firms[5], exports=777)
+
+    next_day()
+
+    total = snapshot_of(ReturnRound.objects.get()).total()
+    assert (total.staff, total.exports) == (70, 0)
+
+
+def test_a_row_waits_for_five_of_its_own_firms(client, next_day):
+    answer(5, 5, 5, 20, 20, 20)
+    next_day()
+    answer(6, 6, 6, 21, 21, 21)
+    next_day()
+    assert table(client)[:3] == [("12", "156"), ("3", "15"), ("3", "60")]
+
+    answer(7, 7, 7, 22, 22, 22)
+    next_day()
+
+    assert table(client)[:3] == [("18", "243"), ("9", "54"), ("9", "189")]
+
+
+def test_a_row_waits_if_the_total_minus_that_row_would_be_one_firm(client, next_day):
+    answer(5, 5, 5, 20, 20, 20)
+    next_day()
+
+    answer(6, 6, 6, 6, 6, 41)
+    next_day()
+
+    assert table(client)[:3] == [("12", "146"), ("3", "15"), ("3", "60")]
+
+
+def test_a_row_waits_if_it_would_isolate_one_firms_correction(client, next_day):
+    firms = answer(5, 5, 5, 20, 20, 20)
+    next_day()
+
+    answer(6, 6, 6, 6, 6)
+    correct(firms[-1], staff=33)
+    next_day()
+
+    assert table(client)[:3] == [("11", "118"), ("3", "15"), ("3", "60")]
+
+
+def test_a_row_that_was_empty_is_hidden_and_not_zero_once_a_firm_is_in_it(client, next_day):
+    answer(20, 20, 20, 20, 20)
+    next_day()
+
+    answer(20, 20, 20, 20, 99)
+    next_day()
+
+    assert table(client) == [("10", "279"), ("0", "0"), ("5", "100"), ("hidden", "hidden")]
+
+
+def test_the_tables_wait_for_the_last_day_or_the_closing(client, staff, next_day):
+    survey = build_firms.return_round(due_on=today() + dt.timedelta(days=30))
+    answer(5, 5, 5, 20, 20, 20)
+    next_day()
+    assert table(client)[:2] == [("6", "75"), ("hidden", "hidden")]
+    answer(9)
+    client.force_login(staff)
+    assert client.get(reverse("admin:members_returnround_change", args=[survey.pk])).context["unpublished"] == 1
+
+    close_round(return_round=survey, by=staff)
+
+    assert table(client)[:3] == [("6", "75"), ("3", "15"), ("3", "60")]
+
+
+def test_growth_waits_for_five_firms_that_answered_in_both_years(next_day):
+    before = build.year(1402, state="closed")
+    firms = answer(*[10] * 11, year=before)
+    growth = []
+    for returning, newcomers in ((firms[:5], 0), (firms[5:6], 4), (firms[6:], 0)):
+        for firm in returning:
+            build_firms.firm_return(firm, is_published=False, staff=12, women=1, graduates=1)
+        answer(*[30] * newcomers)
+        next_day()
+        growth.append(snapshot_of(ReturnRound.objects.get(year__year=1403)).growth)
+
+    assert growth == [[5, 10, 0, 0], [5, 10, 0, 0], [11, 22, 0, 0]]
+
+
+@pytest.mark.engines
+def test_an_upgraded_portal_starts_from_the_sums_that_were_public(client, year, next_day):
+    build.indicator(year.one, measure="jobs")
+    answer(5, 5, 5, 20, 20, 60, 61)
+    answer(1, 2, year=build.year(1402, state="closed"))
+
+    import_module("members.migrations.0027_first_survey_snapshots").publish_what_was_public(apps, None)
+
+    before = everything_public(client)
+    assert (table(client)[:2], before["indicator"][0]) == ([("7", "176"), ("3", "15")], 176)
+    assert PublishedReturn.objects.count() == 7
+    answer(8)
+    next_day()
+    assert everything_public(client) == before
