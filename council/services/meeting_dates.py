@@ -153,9 +153,8 @@ def lost_quorums(meeting: Meeting, decisions: list[Decision]) -> list[str]:
         return []
     numbers = {"numbers": _(", ").join(lost)}
     if meeting.state == State.PUBLISHED:
-        return [
-            _("On the new date these decisions had no quorum: %(numbers)s. Put them to the council again.") % numbers
-        ]
+        text = _("On the new date these decisions had no quorum: %(numbers)s. Put them to the council again.")
+        return [text % numbers]
     text = _(
         "On the new date these decisions had no quorum: %(numbers)s. Check the seats, the rule and the attendance, or "
         "revoke the decisions first."
