@@ -11,6 +11,7 @@ class ActionplansConfig(AppConfig):
         from accounts import waiting
         from accounts.start import on_start
         from actionplans import correcting, kinds, visits
+        from actionplans import subjects as linked
         from actionplans.leading import letters, reading
         from actionplans.leading.start import word_awaited
         from actionplans.models import Evidence, LeadReport, Payment, SupervisionVisit
@@ -18,7 +19,7 @@ class ActionplansConfig(AppConfig):
         from actionplans.queues import desks, waiting_items
         from actionplans.services import accept_fundings, run_plan_proposals
         from actionplans.services.undoing import undo_fundings, undo_plans
-        from council import effects
+        from council import effects, subjects
         from filing import access, corrections
         from post import clock
 
@@ -26,6 +27,8 @@ class ActionplansConfig(AppConfig):
             corrections.register(kind)
         effects.register("plans", run_plan_proposals, kinds=kinds.plan_kinds(), undo=undo_plans)
         effects.register("accept_fundings", accept_fundings, kinds=[kinds.ACCEPT_FUNDING], undo=undo_fundings)
+        subjects.register("plans", describe=linked.describe_plans, move=linked.move_plans, order=10)
+        subjects.register("accept_fundings", describe=linked.describe_fundings, move=linked.move_fundings, order=20)
         access.register("evidence", lambda user: Evidence.objects.visible_to(user).values("file_id"))
         access.register(
             "reports of lead institutions", lambda user: LeadReport.objects.visible_to(user).values("file_id")

@@ -65,6 +65,7 @@ def page_of_plan(row: Any) -> str:
 def refuse(plan: Any) -> None:
     if plan.approved_by_id is None:
         raise ValidationError(_("This plan is a draft: write what is right in its form."), code="draft")
+    plan.require_unlocked()
 
 
 def refuse_part(row: Any) -> None:

@@ -4,13 +4,15 @@ from decimal import Decimal
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.db.models import Case, When
+from django.db.models import Case, Q, When
 from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
 from actionplans import measures
 from actionplans.desks.forms import FigureField, PercentField
 from actionplans.models import ActionPlan, Activity, Funding, Indicator, IndicatorReading, ProgressEntry
+from actionplans.models.undecided import undecided
+from council import subjects
 from council.models import Decision, ProgramYear
 from filing.versions import VersionedModelForm
 from persian.digits import localised
@@ -207,11 +209,17 @@ def offer_decisions(field, year):
     field.label_from_instance = decision_label
 
 
+def editable_proposals():
+    """Proposals that can take more linked items: undecided, and not under ballot."""
+    return Decision.objects.filter(undecided("")).exclude(pk__in=subjects.under_ballot(Q()).values("pk"))
+
+
 def offered_decisions(year, *, with_year_before=False):
     """The year's proposed decisions; plans are mostly decided before their year begins."""
     years = [year.year, year.year - 1] if with_year_before else [year.year]
     return (
-        Decision.objects.filter(state=Decision.State.PROPOSED, agenda_item__meeting__year__year__in=years)
+        editable_proposals()
+        .filter(agenda_item__meeting__year__year__in=years)
         .select_related("agenda_item__meeting__year")
         .order_by("agenda_item__meeting__year__year", "agenda_item__meeting__number", "pk")
     )
@@ -222,7 +230,7 @@ def open_decisions(year):
     one after it on what the last one left.
     """
     is_other = Case(When(agenda_item__meeting__year=year, then=0), default=1)
-    rows = Decision.objects.waiting().select_related("agenda_item__meeting__year")
+    rows = editable_proposals().select_related("agenda_item__meeting__year")
     return rows.order_by(is_other, "agenda_item__meeting__held_on", "agenda_item__meeting__number", "pk")
 
 

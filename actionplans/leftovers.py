@@ -19,6 +19,7 @@ from actionplans.models import (
     ProgressEntry,
 )
 from actionplans.models.plan import ActivityQuerySet
+from actionplans.models.undecided import undecided
 from actionplans.visits import missed_since
 from council.models import Decision, Meeting, ProgramYear
 
@@ -75,7 +76,7 @@ def proposed_for(year: ProgramYear) -> Iterable[Decision]:
     """Decisions that the council has yet to take on plans and money of the year."""
     plans = PlanProposal.objects.filter(decision=OuterRef("pk"), plan__year=year)
     money = Funding.objects.filter(decision=OuterRef("pk"), plan__year=year)
-    rows = Decision.objects.waiting().filter(Exists(plans) | Exists(money))
+    rows = Decision.objects.filter(undecided(""), Exists(plans) | Exists(money))
     return rows.select_related("agenda_item__meeting__year").order_by("pk")
 
 

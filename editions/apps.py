@@ -10,12 +10,13 @@ class EditionsConfig(AppConfig):
     def ready(self):
         from accounts import waiting
         from actionplans import year_guards
-        from council import effects, table_words
+        from council import effects, subjects, table_words
         from council.panels import decision_panels, proposal_panels
         from editions import compared, freezing_jobs, kinds, loading, year_editions
         from editions.interim import views
         from editions.models import EditionFile
         from editions.services import publishing
+        from editions.subjects import describe_editions, move_editions
         from filing import access
         from post import clock
         from reports import comparing
@@ -32,6 +33,7 @@ class EditionsConfig(AppConfig):
             kinds=[kinds.PUBLISH_EDITION],
             undo=publishing.undo_publication,
         )
+        subjects.register("publish an edition", describe=describe_editions, move=move_editions, order=60)
         decision_panels.register(60, kinds.decision_editions)
         proposal_panels.register(60, kinds.proposal_editions)
         access.register("files of editions", lambda user: EditionFile.objects.visible_to(user).values("file_id"))

@@ -10,7 +10,7 @@ class HandoverConfig(AppConfig):
     def ready(self):
         from accounts import personal_data, waiting
         from accounts.start import on_start
-        from council import effects
+        from council import effects, redating, subjects
         from council.panels import decision_panels, proposal_panels
         from filing import access, book_words
         from handover import panels, queues
@@ -18,6 +18,7 @@ class HandoverConfig(AppConfig):
         from handover.pack import jobs
         from handover.services import closing, criteria, duties
         from handover.start import duties_to_accept
+        from handover.subjects import describe_closing, follow_date, move_closing
         from post import clock
 
         book_words.name_by("handover.criterion", "key", also=["handover.assessment", "handover.assessmentevidence"])
@@ -26,6 +27,9 @@ class HandoverConfig(AppConfig):
             "close the hand-over", closing.run_closing, kinds=[panels.CLOSE_HANDOVER], undo=closing.undo_closing
         )
         effects.register("criteria", lambda decision, by: None, undo=criteria.undo_confirmation)
+        subjects.register("close the hand-over", describe=describe_closing, move=move_closing, order=70)
+        subjects.register("criteria", describe=None, move=None)
+        redating.register("handover", follow_date)
         access.register(
             "evidence of assessments", lambda user: AssessmentEvidence.objects.visible_to(user).values("file_id")
         )

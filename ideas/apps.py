@@ -11,7 +11,7 @@ class IdeasConfig(AppConfig):
         from accounts import personal_data, waiting
         from accounts.start import on_start
         from actionplans.planning import beginnings
-        from council import effects
+        from council import effects, subjects
         from council.panels import decision_panels, proposal_panels
         from filing import access, book_words
         from ideas import kinds, queues
@@ -20,6 +20,7 @@ class IdeasConfig(AppConfig):
         from ideas.models import IdeaAttachment
         from ideas.services import deciding, drafts, erasing
         from ideas.start import questions_asked
+        from ideas.subjects import describe_ideas, move_ideas, move_shortlist
         from members.desk import export
         from members.panels import desk_panels
         from post import clock
@@ -31,6 +32,7 @@ class IdeasConfig(AppConfig):
         proposal_panels.register(40, kinds.proposed_ideas)
         beginnings.register("idea", kinds.beginning_of_plans())
         effects.register("ideas", deciding.decide_ideas, kinds=[kinds.idea_kind()], undo=deciding.undo_ideas)
+        subjects.register("ideas", describe=describe_ideas, move=move_ideas, move_item=move_shortlist, order=40)
         personal_data.register("ideas", erasing.erase_person)
         personal_data.register_addresses("ideas", erasing.addresses_of_ideas)
         desk_panels.register(40, firm_panel)

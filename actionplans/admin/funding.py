@@ -8,12 +8,13 @@ from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
-from actionplans.admin.base import FigureAdminMixin
+from actionplans.admin.base import BallotLockMixin, FigureAdminMixin
 from actionplans.admin.filters import UnpaidFilter, program_year_filter
 from actionplans.desks import money as pages
 from actionplans.forms import FundingForm, decision_label, open_decisions
 from actionplans.importing.payments import blank_payments, payments_importer
 from actionplans.models import Funding, Payment
+from actionplans.models.undecided import is_undecided
 from council.admin.base import ClosingAdmin, ReadableHistoryAdmin
 from filing.admin import ReadOnlyAdmin
 from filing.importing.admin import ImportingAdmin
@@ -27,7 +28,7 @@ from persian.widgets import RialInput
 
 
 @admin.register(Funding)
-class FundingAdmin(ClosingAdmin, VersionedAdmin, FigureAdminMixin, ReadableHistoryAdmin):
+class FundingAdmin(BallotLockMixin, ClosingAdmin, VersionedAdmin, FigureAdminMixin, ReadableHistoryAdmin):
     form = FundingForm
     formfield_overrides = FigureAdminMixin.formfield_overrides | {
         models.BigIntegerField: {"form_class": RialField, "widget": RialInput}
@@ -78,10 +79,12 @@ class FundingAdmin(ClosingAdmin, VersionedAdmin, FigureAdminMixin, ReadableHisto
     def change_view(self, request, object_id, form_url="", extra_context=None):
         funding = self.get_object(request, object_id)
         offered = []
-        if funding and funding.is_open and request.user.has_perm("actionplans.propose_funding"):
+        is_free = bool(funding) and funding.is_open and not is_undecided(funding.decision)
+        if is_free and request.user.has_perm("actionplans.propose_funding"):
             decisions = open_decisions(funding.plan.year)
             offered = [(decision.pk, decision_label(decision)) for decision in decisions]
-        return super().change_view(request, object_id, form_url, {"offered": offered} | (extra_context or {}))
+        context = {"offered": offered, "is_free": is_free} | (extra_context or {})
+        return super().change_view(request, object_id, form_url, context)
 
     def changelist_view(self, request, extra_context=None):
         """The sums of what the filters leave over stand above the list."""

@@ -6,7 +6,7 @@ from django.urls import path
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.admin import closing, pages
-from actionplans.admin.base import FigureAdminMixin
+from actionplans.admin.base import BallotLockMixin, FigureAdminMixin
 from actionplans.admin.filters import program_year_filter
 from actionplans.admin.rows import ActivityInline, IndicatorInline, sum_of_weights
 from actionplans.amending import views as amending
@@ -35,7 +35,7 @@ class PlanList(DeclaredList):
 
 
 @admin.register(ActionPlan)
-class ActionPlanAdmin(VersionedAdmin, FigureAdminMixin, ReadableHistoryAdmin):
+class ActionPlanAdmin(BallotLockMixin, VersionedAdmin, FigureAdminMixin, ReadableHistoryAdmin):
     form = PlanForm
     list_display = ["shown_number", "title", "shown_year", "shown_state", "shown_weight", "year_sum", "lead"]
     list_display_links = ["shown_number", "title"]
@@ -54,6 +54,7 @@ class ActionPlanAdmin(VersionedAdmin, FigureAdminMixin, ReadableHistoryAdmin):
     own_pages = [
         path("<int:pk>/amend/", amending.plan_amend, name="actionplans_amend"),
         path("<int:pk>/stop/", amending.plan_stop, name="actionplans_stop"),
+        path("<int:pk>/withdraw/", amending.plan_withdraw, name="actionplans_withdraw"),
         path("planning/", planning.planning, name="actionplans_planning"),
         path("planning/<int:year>/", planning.year_sheet, name="actionplans_sheet"),
         path("planning/<int:year>/begin/", planning.year_begin, name="actionplans_begin"),
@@ -84,12 +85,16 @@ class ActionPlanAdmin(VersionedAdmin, FigureAdminMixin, ReadableHistoryAdmin):
         return fieldsets if obj else fieldsets[:2]
 
     def has_delete_permission(self, request, obj=None):
-        return (obj is None or obj.is_draft) and super().has_delete_permission(request, obj)
+        return (obj is None or (obj.is_draft and not obj.is_under_ballot)) and super().has_delete_permission(
+            request, obj
+        )
 
     def render_change_form(self, request, context, *args, **kwargs):
         for inline in context["inline_admin_formsets"]:
             if inline.formset.model is Activity:
                 inline.weight_sum = sum_of_weights(inline.formset)
+        if plan := kwargs.get("obj"):
+            context["proposal"] = amending.last_proposal(plan)
         return super().render_change_form(request, context, *args, **kwargs)
 
     def changelist_view(self, request, extra_context=None):

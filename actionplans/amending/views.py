@@ -1,18 +1,22 @@
 """The pages on which a change of an approved plan, or its stop, is put to a proposed decision."""
 
 from django.contrib import admin, messages
+from django.contrib.auth.decorators import permission_required
 from django.db import transaction
 from django.http import Http404
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
 
 from actionplans import services
 from actionplans.amending.forms import AmendForm, StopForm
 from actionplans.models import ActionPlan, PlanProposal
+from actionplans.models.undecided import is_undecided
 from actionplans.planning.asking import weights_asked
 from actionplans.planning.proposing import back_to_meeting
+from council.models import Decision
 from persian.desk import for_who_may
-from persian.refusals import refusal_in
+from persian.refusals import refusal_in, refusal_told
 
 Act, State = PlanProposal.Act, ActionPlan.State
 
@@ -50,6 +54,35 @@ def plan_stop(request, pk):
         return back_to_meeting(form.cleaned_data["decision"])
     context = frame(request, plan, title=_("Propose to stop the plan"), form=form)
     return render(request, "admin/actionplans/stop.html", context)
+
+
+def last_proposal(plan):
+    """The plan's newest link to a proposal that is not adopted, with ``is_undecided``; or None. One query.
+
+    A rejected amendment is history, but a plan whose approval was rejected still needs a way back to being a draft.
+    """
+    rows = plan.proposals.exclude(decision__state=Decision.State.ADOPTED)
+    if plan.state != State.PROPOSED:
+        rows = rows.exclude(decision__state=Decision.State.REJECTED)
+    proposal = rows.select_related("decision__agenda_item__meeting__year").order_by("-pk").first()
+    if proposal is not None:
+        proposal.is_undecided = is_undecided(proposal.decision)
+    return proposal
+
+
+@require_POST
+@permission_required("actionplans.propose_plan", raise_exception=True)
+def plan_withdraw(request, pk):
+    """Remove a plan from a proposal that is not adopted."""
+    plan = get_object_or_404(ActionPlan, pk=pk)
+    proposal = last_proposal(plan)
+    if proposal is None or str(proposal.decision_id) != request.POST.get("decision"):
+        messages.info(request, _("The plan is no longer linked to that proposal."))
+    else:
+        with refusal_told(request):
+            services.withdraw_proposal(proposal=proposal, by=request.user)
+            messages.success(request, _("The plan was removed from the proposal."))
+    return redirect("admin:actionplans_actionplan_change", plan.pk)
 
 
 def asked(request):

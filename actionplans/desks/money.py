@@ -6,6 +6,7 @@ from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
+from django.db.models import Q
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
@@ -13,9 +14,10 @@ from django.views.decorators.http import require_POST
 from actionplans import services
 from actionplans.desks.attachments import keep_files, kept_token
 from actionplans.desks.money_forms import PaymentForm, ReversalForm
-from actionplans.forms import FundingProposalForm, funding_label
+from actionplans.forms import FundingProposalForm, editable_proposals, funding_label
 from actionplans.models import Funding, Payment
 from actionplans.money import running_payments
+from council import subjects
 from council.models import Decision
 from filing.services import claim_key
 from persian.desk import for_who_may, framed
@@ -49,7 +51,8 @@ def funding_propose(request, pk):
         title=_("Put funding commitments to the council"),
         decision=decision,
         meeting=decision.agenda_item.meeting,
-        is_proposed=decision.state == Decision.State.PROPOSED,
+        is_proposed=editable_proposals().filter(pk=decision.pk).exists(),
+        is_locked=subjects.under_ballot(Q(pk=decision.pk)).exists(),
         carried=[(funding, funding_label(funding)) for funding in carried],
         form=form,
     )

@@ -1,14 +1,18 @@
 """Money and goods for a plan: pledged by an institution, approved by a decision, paid in parts."""
 
+from functools import cached_property
+
 from django.core.exceptions import ValidationError
 from django.core.validators import MinValueValidator
 from django.db import models
-from django.db.models import F, Q, Sum
+from django.db.models import Exists, F, OuterRef, Q, Sum
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.models.plan import ActionPlan
+from actionplans.models.undecided import undecided
+from council import subjects
 from council.models import Decision, Institution
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
@@ -34,8 +38,8 @@ class FundingQuerySet(models.QuerySet):
 
     def pledged_only(self):
         """Pledges that no open or adopted decision names: they may be put to the council."""
-        named = [Decision.State.PROPOSED, Decision.State.ADOPTED]
-        return self.filter(approved__isnull=True).exclude(decision__isnull=False, decision__state__in=named)
+        holding = Decision.objects.filter(undecided("") | Q(state=Decision.State.ADOPTED), pk=OuterRef("decision"))
+        return self.filter(~Exists(holding), approved__isnull=True)
 
     def unpaid(self):
         """What was approved and is not wholly paid, save for what nobody will pay any more."""
@@ -106,7 +110,14 @@ class Funding(models.Model):
 
     shown_subject = shown("subject")
 
+    @cached_property
+    def is_under_ballot(self):
+        """Whether the council is voting on this pledge by mail, so that it may not be edited. At most one query."""
+        return self.is_open and bool(self.decision_id) and subjects.under_ballot(Q(pk=self.decision_id)).exists()
+
     def clean(self):
+        if self.is_open and self.decision_id:
+            subjects.require_unlocked(Q(pk=self.decision_id))
         if self.pledged_on is not None and self.pledged_on > jalali.today():
             raise ValidationError({"pledged_on": _("The day lies in the future: enter the day of the promise.")})
 

@@ -1,6 +1,7 @@
 """Action plans with their activities and indicators: the draft that a decision turns into a baseline."""
 
 import datetime as dt
+from functools import cached_property
 
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
@@ -10,6 +11,8 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from actionplans.arithmetic import baseline_in_force
+from actionplans.models.undecided import undecided
+from council import subjects
 from council.models import Decision, Institution, ProgramYear, Section
 from council.models.cluster import in_language
 from persian.digits import localised
@@ -27,8 +30,17 @@ class ActionPlanQuerySet(models.QuerySet):
 
     def proposable(self):
         """Drafts, and plans whose proposal came to nothing: no decision that is still open names them."""
-        waiting = PlanProposal.objects.filter(plan=OuterRef("pk"), decision__state=Decision.State.PROPOSED)
+        waiting = PlanProposal.objects.filter(undecided(), plan=OuterRef("pk"))
         return self.filter(state__in=[ActionPlan.State.DRAFT, ActionPlan.State.PROPOSED]).exclude(Exists(waiting))
+
+    def awaiting_approval(self):
+        """Plans that an undecided proposal is to approve."""
+        waiting = PlanProposal.objects.filter(undecided(), plan=OuterRef("pk"))
+        return self.filter(Exists(waiting), state=ActionPlan.State.PROPOSED)
+
+    def under_ballot(self):
+        """Plans that the council is voting on by mail."""
+        return self.filter(Exists(subjects.under_ballot(Q(plan_proposals__plan=OuterRef("pk")))))
 
     def visible_to(self, user):
         """The public sees approved plans; who may view plans in admin also sees the drafts."""
@@ -127,6 +139,19 @@ class ActionPlan(models.Model):
     def is_draft(self):
         """Whether weights, dates and targets may still be edited without a decision."""
         return self.state in (self.State.DRAFT, self.State.PROPOSED)
+
+    @cached_property
+    def is_under_ballot(self):
+        """Whether the council is voting on this plan by mail, so that nothing of it may be edited. One query."""
+        return self.pk is not None and subjects.under_ballot(Q(plan_proposals__plan=self.pk)).exists()
+
+    def require_unlocked(self):
+        """Raises ValidationError while the council is voting on this plan by mail."""
+        if self.pk is not None:
+            subjects.require_unlocked(Q(plan_proposals__plan=self.pk))
+
+    def clean(self):
+        self.require_unlocked()
 
     def next_number(self, model):
         """The number of this plan's next activity or indicator: one that it never had, deleted rows included."""

@@ -7,9 +7,10 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan, PlanProposal
+from actionplans.models.undecided import undecided
 from actionplans.services.weights import check_activity_weights
 from actionplans.shares import FULL, sum_of
-from council.models import Decision, ProgramYear
+from council.models import ProgramYear
 from persian.numbers import number
 
 
@@ -46,7 +47,7 @@ def sum_with(year: ProgramYear, plans: Sequence[ActionPlan]) -> Decimal:
     """The weights that count once these are approved, with all that is approved or on the council's table already."""
     keys = {plan.pk for plan in plans}
     drafts = set(year.plans.proposable().values_list("pk", flat=True))
-    open_changes = PlanProposal.objects.filter(plan__year=year, decision__state=Decision.State.PROPOSED)
+    open_changes = PlanProposal.objects.filter(undecided(), plan__year=year)
     new = {
         plan: Decimal(said["weight"]) for plan, said in open_changes.values_list("plan", "payload") if "weight" in said
     }

@@ -4,11 +4,12 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import ProtectedError
+from django.db.models import ProtectedError, Q
 from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan
 from actionplans.planning.beginnings import give_back
+from council import subjects
 from filing.services import record_change
 
 
@@ -19,6 +20,7 @@ def drop_draft(*, plan: ActionPlan, by: Any) -> None:
     if plan.state != ActionPlan.State.DRAFT:
         text = _("%(plan)s is %(state)s and is no draft any more.")
         raise ValidationError(text % {"plan": plan, "state": plan.get_state_display()})
+    subjects.require_unlocked(Q(fundings__plan=plan))
     try:
         give_back(plan, by)
         for rows in (plan.activities, plan.indicators, plan.fundings):

@@ -116,8 +116,15 @@ class Sheet:
         plans = list(year.plans.order_by("number").prefetch_related("activities"))
         for plan in plans:
             plan.year = year
-        self.decided = [plan for plan in plans if not plan.is_draft]
-        self.plans = [PlanLines(plan, posted) for plan in plans if plan.is_draft]
+        voted_on = set(year.plans.under_ballot().values_list("pk", flat=True))
+        # A plan that was locked after the page was opened keeps its form, which then shows the refusal.
+        self.locked = [
+            plan
+            for plan in plans
+            if plan.is_draft and plan.pk in voted_on and f"p{plan.pk}-title" not in (posted or {})
+        ]
+        self.decided = [plan for plan in plans if not plan.is_draft or plan in self.locked]
+        self.plans = [PlanLines(plan, posted) for plan in plans if plan not in self.decided]
         places = count_new(posted, lambda place: f"{new_plan(place)}-title")
         self.new = [
             PlanLine(
@@ -164,6 +171,8 @@ class Sheet:
         year = hold_open_year(self.year)
         for form in self.changed:
             row = form.instance
+            if isinstance(row, Activity):
+                row.plan.require_unlocked()
             if is_removed(form) and isinstance(row, ActionPlan):
                 drop_draft(plan=row, by=by)
             elif is_removed(form):

@@ -20,7 +20,7 @@ def next_steps(user: Any) -> list[WaitingItem]:
     """Years whose plans the council has approved, and approved ones that have begun. One query."""
     if not user.has_perm("council.approve_year"):
         return []
-    tabled = ActionPlan.objects.filter(year=OuterRef("pk"), state=ActionPlan.State.PROPOSED)
+    tabled = ActionPlan.objects.awaiting_approval().filter(year=OuterRef("pk"))
     approved = ActionPlan.objects.approved().filter(year=OuterRef("pk"))
     is_decided = Q(Exists(approved), ~Exists(tabled), state=ProgramYear.State.PLANNING)
     has_begun = Q(state=ProgramYear.State.APPROVED, start__lte=today())
@@ -67,5 +67,5 @@ def waiting_items(user: Any) -> list[WaitingItem]:
 def is_on_its_way(last: ProgramYear, *, is_open: bool) -> bool:
     """Its plans are on the council's table, or there is no year to plan."""
     if is_open:
-        return last.plans.exclude(state=ActionPlan.State.DRAFT).exists()
+        return last.plans.exclude(pk__in=last.plans.proposable().values("pk")).exists()
     return not Cluster.objects.filter(years__gt=last.ordinal).exists()

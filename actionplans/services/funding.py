@@ -5,6 +5,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from actionplans.models import Funding, Payment, PaymentReversal
+from actionplans.models.undecided import is_undecided
 from council.models import Decision, ProgramYear
 from council.services import lock, raise_version
 from filing.models import StoredFile
@@ -29,7 +30,7 @@ def propose_funding(*, funding, decision, by):
         )
     funding = held(funding)
     require_open(funding)
-    if funding.decision_id is not None and funding.decision.state == Decision.State.PROPOSED:
+    if is_undecided(funding.decision):
         raise ValidationError(_("%(funding)s waits for another decision already.") % {"funding": funding})
     tie(funding, decision)
     raise_version(meeting)

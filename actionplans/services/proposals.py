@@ -5,6 +5,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan, PlanProposal
+from actionplans.models.undecided import undecided
 from actionplans.services.weights import check_activity_weights
 from council.models import Decision
 from council.services import lock, raise_version
@@ -44,8 +45,10 @@ def propose_plan(decision, plan, act, payload, by):
         raise ValidationError(
             _("%(plan)s is %(state)s, so this cannot be proposed.") % {"plan": plan, "state": plan.get_state_display()}
         )
-    if plan.proposals.filter(decision__state=Decision.State.PROPOSED).exists():
+    if plan.proposals.filter(undecided()).exists():
         raise ValidationError(_("%(plan)s waits for another decision already.") % {"plan": plan})
+    # A deferred or cancelled proposal may be taken up again: it must not bring the plan back with it.
+    plan.proposals.exclude(decision__state__in=[Decision.State.ADOPTED, Decision.State.REJECTED]).delete()
     proposal = PlanProposal(decision=decision, plan=plan, act=act, payload=payload)
     proposal.full_clean()
     if act == Act.APPROVE:
@@ -76,7 +79,7 @@ def withdraw_proposal(*, proposal, by):
     if decision.state == Decision.State.ADOPTED:
         raise ValidationError(_("The decision was adopted: only a later decision can change it."))
     proposal.delete()
-    if plan.state == State.PROPOSED and not plan.proposals.filter(decision__state=Decision.State.PROPOSED).exists():
+    if plan.state == State.PROPOSED and not plan.proposals.filter(undecided()).exists():
         move_plan(plan, State.DRAFT, by=by)
     raise_version(meeting)
 

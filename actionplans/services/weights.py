@@ -44,8 +44,9 @@ def check_plan_weights(year, *, approved_on, since):
 def spread_weights(*, year):
     """The year's drafts, and the activities of each, keep their proportions and sum to 100 with what is decided."""
     plans = list(year.plans.select_for_update(of=("self",)).order_by("number"))
-    drafts = [plan for plan in plans if plan.is_draft]
-    left = FULL - sum_of([plan.weight for plan in plans if not plan.is_draft])
+    locked = set(year.plans.under_ballot().values_list("pk", flat=True))
+    drafts = [plan for plan in plans if plan.is_draft and plan.pk not in locked]
+    left = FULL - sum_of([plan.weight for plan in plans if plan not in drafts])
     if drafts and left > 0:
         save_weights(drafts, largest_remainder([share * left / FULL for share in shares_of(drafts)], 2, total=left))
     for plan in drafts:

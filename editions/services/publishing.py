@@ -5,6 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from actionplans.models.undecided import is_undecided
 from council.models import Decision, ProgramYear
 from council.services import lock, raise_version
 from editions.models import TakenBackEdition, YearEdition
@@ -32,7 +33,7 @@ def propose_edition(*, edition, decision, by):
     if hasattr(edition, "taken_back"):
         raise ValidationError(_("This edition was taken back: it is not published any more."), code="taken back")
     held_by = edition.decision
-    if held_by is not None and held_by.pk != decision.pk and held_by.state == Decision.State.PROPOSED:
+    if held_by != decision and is_undecided(held_by):
         raise ValidationError(_("The edition waits for another proposed decision. Take it off there first."))
     for other in lock_tied(decision):
         if other.pk != edition.pk:
@@ -69,11 +70,13 @@ def take_back_edition(*, edition, by, why):
         raise ValidationError(text, code="state")
     if hasattr(edition, "taken_back"):
         raise ValidationError(_("This edition was taken back: it is not published any more."), code="taken back")
-    if edition.decision is not None and edition.decision.state == Decision.State.PROPOSED:
+    if is_undecided(edition.decision):
         raise ValidationError(_("The edition waits for a proposed decision. Take it off there first."), code="proposed")
     row = TakenBackEdition(edition=edition, reason=normalise(why), by=by)
     row.full_clean()
     row.save(force_insert=True)
+    if edition.decision is not None:  # a deferred proposal may be taken up again, and must not publish it then
+        take_off(edition, edition.decision, by=by)
     record_change(edition, by=by, old=State.FROZEN, new="taken back", why=row.reason)
     return row
 

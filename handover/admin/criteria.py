@@ -16,6 +16,7 @@ from django.views.decorators.http import require_POST
 from actionplans import measures
 from actionplans.admin.base import FigureAdminMixin
 from actionplans.desks.attachments import keep_files, kept_token
+from council import subjects
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from council.forms import WholeNumberField, WholeNumberInput
 from filing.admin import ReadOnlyAdmin
@@ -25,6 +26,7 @@ from handover import services
 from handover.admin.assessing import STALE, assess_list
 from handover.admin.forms import AssessForm, ConfirmForm, WhyForm
 from handover.models import Assessment, AssessmentEvidence, Criterion
+from handover.models.criterion import CLOSES_HANDOVER
 from handover.public.reading import mark_visible, read_assessments
 from handover.services.criteria import TO_CONFIRM, terms_of
 from persian.admin import column
@@ -147,6 +149,11 @@ class AssessmentEvidenceAdmin(VersionedAdmin):
                 services.release_evidence(evidence=obj, is_public=obj.is_public, by=request.user)
 
 
+def is_under_ballot():
+    """Whether the council is voting by mail on closing the handover, against the criteria as they are."""
+    return subjects.under_ballot(CLOSES_HANDOVER).exists()
+
+
 @admin.register(Criterion)
 class CriterionAdmin(ClosingAdmin, FigureAdminMixin, CouncilAdmin):
     formfield_overrides = (
@@ -184,7 +191,7 @@ class CriterionAdmin(ClosingAdmin, FigureAdminMixin, CouncilAdmin):
         return forms.ChoiceField(label=db_field.verbose_name, choices=choices, required=False, help_text=help_text)
 
     def has_delete_permission(self, request, obj=None):
-        is_free = obj is None or (obj.is_open and not obj.assessments.exists())
+        is_free = obj is None or (obj.is_open and not obj.assessments.exists() and not is_under_ballot())
         return is_free and super().has_delete_permission(request, obj)
 
     def save_model(self, request, obj, form, change):

@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from actionplans import measures
+from council import subjects
 from council.models import Decision
 from council.models.cluster import in_language
 from filing.append_only import AppendOnlyQuerySet
@@ -23,6 +24,7 @@ from persian.rules import always
 BEST = 4  # the highest score
 USUAL_THRESHOLD = 3
 HALF_YEAR = dt.timedelta(days=183)
+CLOSES_HANDOVER = Q(handover_closing__isnull=False)
 
 
 class CriterionQuerySet(models.QuerySet):
@@ -97,6 +99,10 @@ class Criterion(models.Model):
 
     def __str__(self):
         return in_language(self.text, self.text_en)
+
+    def clean(self):
+        """The criteria are part of what the council votes on when it closes the handover."""
+        subjects.require_unlocked(CLOSES_HANDOVER)
 
     shown_source = shown("source")
     shown_measure = shown("measure")

@@ -4,6 +4,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from actionplans.models.undecided import undecided
 from council.models import Decision
 from council.services import lock, raise_version
 from filing.services import record_change
@@ -26,9 +27,10 @@ def propose_closing(*, decision, exception="", seen=None, by):
     closing = HandoverClosing.objects.select_for_update().filter(decision=decision).first()
     if closing is None or closing.exception != exception:  # the same words twice take nothing away
         require_seen(closing, seen)
-    other = HandoverClosing.objects.filter(decision__state=Decision.State.PROPOSED).exclude(decision=decision).first()
-    if other is not None:
+    others = HandoverClosing.objects.exclude(decision=decision)
+    if others.filter(undecided()).exists():
         raise ValidationError(_("The closing waits for another proposed decision already. Take it off there first."))
+    others.exclude(decision__state__in=[Decision.State.ADOPTED, Decision.State.REJECTED]).delete()
     old = closing.state if closing else ""
     closing = closing or HandoverClosing(decision=decision, proposed_by=by)
     closing.exception = exception

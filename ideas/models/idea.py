@@ -8,6 +8,7 @@ from django.utils.translation import pgettext_lazy
 
 from accounts.services import confirmed_addresses
 from actionplans.models import ActionPlan, Activity
+from actionplans.models.undecided import undecided
 from council.models import AgendaItem, Decision, Section
 from council.models.decision import is_open_on
 from ideas.models.call import EQUAL, IdeaCall
@@ -91,7 +92,7 @@ def declared(user):
 
 
 def open_proposals():
-    return related("proposals").filter(idea=OuterRef("pk"), decision__state=Decision.State.PROPOSED)
+    return related("proposals").filter(undecided(), idea=OuterRef("pk"))
 
 
 class Idea(models.Model):

@@ -5,6 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from actionplans.models.undecided import undecided
 from council.models import AgendaItem, Decision
 from council.services import hold_meeting, lock, raise_version, require_open
 from filing.services import move_row, record_change
@@ -43,11 +44,17 @@ def leave_shortlist(*, idea, by, why=""):
     idea = lock_idea(idea)
     refuse_conflict(idea, by)
     refuse_open_proposal(idea)
+    drop_stale_links(idea)
     return move_idea(idea, State.SCORED, by=by, why=why, agenda_item=None)
 
 
+def drop_stale_links(idea):
+    """A deferred or cancelled proposal may be taken up again: it must not bring the idea back with it."""
+    idea.proposals.exclude(decision__state__in=[Decision.State.ADOPTED, Decision.State.REJECTED]).delete()
+
+
 def refuse_open_proposal(idea):
-    if idea.proposals.filter(decision__state=Decision.State.PROPOSED).exists():
+    if idea.proposals.filter(undecided()).exists():
         raise ValidationError(
             _("A proposed decision names «%(idea)s». Take it off that decision first.") % {"idea": idea},
             code="proposed",
@@ -78,6 +85,7 @@ def propose_idea(decision, idea, act, reason, by):
         raise ValidationError(text % {"idea": idea, "state": idea.get_state_display()}, code="wrong_state")
     refuse_conflict(idea, by)
     refuse_open_proposal(idea)
+    drop_stale_links(idea)
     proposal = IdeaProposal(decision=decision, idea=idea, act=act, reason=reason)
     proposal.full_clean()
     proposal.save()

@@ -1,0 +1,39 @@
+"""An annual report as the linked item of a proposal: what voters are shown, and how the link moves."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.utils.translation import gettext_lazy as _
+
+from council import subjects
+from council.models import Decision
+from council.subjects.values import in_both_languages
+from editions.models import YearEdition
+from editions.services.publishing import lock_tied
+from filing.services import record_change
+from persian.digits import localised
+
+FROZEN = YearEdition.State.FROZEN
+
+
+def describe_editions(decision: Decision) -> Iterator[subjects.Item]:
+    """The report cannot change once it is final, and its checksum identifies the whole document. One query."""
+    for row in decision.editions.filter(state=FROZEN).select_related("year").defer("document"):
+        facts = [
+            subjects.day("as_of", _("figures for"), row.as_of, in_minutes=True),
+            subjects.text("erratum", _("what is corrected and why"), row.erratum, row.erratum_en),
+            subjects.text("sha256", _("SHA-256"), row.sha256, in_minutes=True),
+        ]
+        words = in_both_languages(_("Year %(year)s, version %(number)s"))
+        persian, english = (
+            words[language] % {"year": localised(row.year.year, language), "number": localised(row.number, language)}
+            for language in ("fa", "en")
+        )
+        yield subjects.Item(f"publish/{row.pk}", _("Publish annual report"), (persian, english), facts)
+
+
+def move_editions(old: Decision, new: Decision, by: Any) -> None:
+    for edition in lock_tied(old):
+        edition.decision = new
+        edition.save(update_fields=["decision"])
+        record_change(edition, by=by, old=FROZEN, new=FROZEN, why=f"proposed: {new.key}")

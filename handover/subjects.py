@@ -1,0 +1,50 @@
+"""The end of the handover as the linked item of a proposal: what voters are shown, and how the link moves."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.utils.translation import gettext_lazy as _
+
+from council import subjects
+from council.models import Decision
+from council.redating import DateChange
+from council.subjects.values import in_both_languages
+from filing.corrections import write
+from handover.models import Criterion, HandoverClosing
+from persian.jalali import format_day
+
+State = HandoverClosing.State
+
+
+def describe_closing(decision: Decision) -> Iterator[subjects.Item]:
+    """The stated exception, and the criteria against which the handover is closed. At most two queries."""
+    closing = HandoverClosing.objects.filter(decision=decision, state=State.PROPOSED).first()
+    if closing is not None:
+        facts = [
+            subjects.text("exception", _("the exception that the decision states"), closing.exception, in_minutes=True)
+        ]
+        title = in_both_languages(_("Handover of the cluster"))
+        parts = [criterion_item(row) for row in Criterion.objects.order_by("order")]
+        yield subjects.Item("close", _("Declare complete"), (title["fa"], title["en"]), facts, parts)
+
+
+def criterion_item(row: Criterion) -> subjects.Item:
+    facts = [
+        subjects.number("weight", _("weight"), row.weight),
+        subjects.flag("must_have", _("must-have"), value=row.must_have),
+        subjects.number("threshold", _("score from which it is met"), row.threshold),
+    ]
+    return subjects.Item(f"criterion/{row.pk}", _("Criterion"), (row.text, row.text_en), facts)
+
+
+def move_closing(old: Decision, new: Decision, by: Any) -> None:
+    HandoverClosing.objects.filter(decision=old, state=State.PROPOSED).update(decision=new)
+
+
+def follow_date(change: DateChange) -> Iterator[str]:
+    """The handover is closed on the day of its decision. The scores on which the council decided stay as recorded."""
+    for closing in HandoverClosing.objects.select_for_update().filter(decision=change.decision, state=State.CLOSED):
+        write(closing, "closed_on", change.new, change.reason, change.by)
+        closing.closed_on = change.new
+        closing.save(update_fields=["closed_on"])
+        yield _("The handover is complete as of %(day)s.") % {"day": format_day(change.new)}

@@ -1,0 +1,45 @@
+"""Ideas as the linked items of a proposal: what voters are shown, and how the links move."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.db.models import F
+from django.utils.translation import gettext_lazy as _
+
+from council import subjects
+from council.models import AgendaItem, Decision
+from ideas.models import Idea, IdeaProposal
+from persian.digits import localised
+
+ACTIONS: dict[str, Any] = {IdeaProposal.Act.ADOPT: _("Adopt idea"), IdeaProposal.Act.REJECT: _("Decline idea")}
+
+
+def describe_ideas(decision: Decision) -> Iterator[subjects.Item]:
+    """Each idea in full, without its submitter. One query.
+
+    Titles are printed in the public minutes. A declined idea is never public, so its number takes the title's place.
+    """
+    for proposal in decision.idea_proposals.select_related("idea").order_by("idea_id"):
+        idea, is_adopted = proposal.idea, proposal.act == IdeaProposal.Act.ADOPT
+        facts = [
+            subjects.text("title", _("title of the idea"), "" if is_adopted else idea.title),
+            subjects.text("problem", _("the problem"), idea.problem),
+            subjects.text("solution", _("the solution"), idea.solution),
+            subjects.text("effect", _("expected effect"), idea.expected_effect),
+            subjects.text("reason", _("reason that the submitter reads"), proposal.reason),
+        ]
+        title = (idea.title, "") if is_adopted else (localised(idea.key, "fa"), idea.key)
+        yield subjects.Item(f"{proposal.act}/{idea.pk}", ACTIONS[proposal.act], title, facts)
+
+
+def move_ideas(old: Decision, new: Decision, by: Any) -> None:
+    linked = Idea.objects.filter(pk__in=old.idea_proposals.values("idea"), state=Idea.State.SHORTLISTED)
+    linked.update(agenda_item=new.agenda_item, row_version=F("row_version") + 1)
+    IdeaProposal.objects.filter(decision=old).update(decision=new)
+
+
+def move_shortlist(old: AgendaItem, new: AgendaItem, by: Any) -> None:
+    """Shortlisted ideas follow their agenda item, unless the council has already turned them down there."""
+    waiting = Idea.objects.filter(agenda_item=old, state=Idea.State.SHORTLISTED)
+    waiting = waiting.exclude(pk__in=Idea.objects.turned_down().values("pk"))
+    waiting.update(agenda_item=new, row_version=F("row_version") + 1)
