@@ -1,4 +1,6 @@
-"""The outbox as staff read it: every message as it was sent, save the codes and personal links that open a door."""
+"""The outbox for staff: the delivery state of every message, and the content only of kinds declared readable."""
+
+import re
 
 from django.apps import apps
 from django.contrib import admin, messages
@@ -10,47 +12,104 @@ from django.utils.translation import gettext_lazy as _
 
 from persian.admin import ListedAdmin, column
 from persian.digits import localised
+from persian.direction import contact
+from persian.jalali import format_day, format_moment
+from persian.numbers import DASH
+from post import kinds
 from post.delivery import close, try_again
-from post.gateways.answers import in_words_of_the_reader
 from post.links import hide_links
 from post.models import Message, SetAside
+from post.privacy import error_for_staff
+
+
+class KindFilter(admin.SimpleListFilter):
+    title = _("kind")
+    parameter_name = "kind"
+
+    def lookups(self, request, model_admin):
+        return sorted(((kind.name, str(kind.label)) for kind in kinds.registered().values()), key=lambda one: one[1])
+
+    def queryset(self, request, queryset):
+        return queryset.filter(kind_name=self.value()) if self.value() in kinds.registered() else queryset
+
+
+def when(message, moment):
+    """Only the day of a private message: the minute would tie it to whoever was signed in then."""
+    if moment is None:
+        return DASH
+    return format_moment(moment) if message.is_staff_readable else format_day(timezone.localdate(moment))
 
 
 @admin.register(Message)
 class MessageAdmin(ListedAdmin):
-    list_display = ["created_at", "channel", "to", "subject", "state", "attempts", "sent_at"]
-    list_filter = ["state", "channel"]
+    """No column is sorted, filtered or searched by what it hides."""
+
+    list_display = ["shown_created", "shown_kind", "channel", "shown_to", "shown_subject", "state", "attempts"]
+    list_filter = ["state", "channel", KindFilter]
     search_fields = ["to", "subject", "key"]
-    fields = [
-        "channel",
-        "to",
-        "subject",
-        "shown_body",
-        "attachment_name",
-        "attachment",
-        "language",
-        "state",
-        "attempts",
-        "next_try_at",
-        "sent_at",
-        "provider_id",
-        "arrived_at",
-    ]
-    fields += ["shown_error", "created_at", "key"]
+    search_help_text = _("Private messages are not searched.")
     actions = ["send_again", "close"]
     never = ("add", "delete")
 
+    shown_kind = column(_("kind"), "label", order=None)
+
+    @admin.display(description=_("written at"), ordering="created_at")
+    def shown_created(self, message):
+        return when(message, message.created_at)
+
+    @admin.display(description=_("sent at"))
+    def shown_sent(self, message):
+        return when(message, message.sent_at)
+
+    @admin.display(description=_("next try at"))
+    def shown_next_try(self, message):
+        return when(message, message.next_try_at)
+
+    @admin.display(description=_("arrived"))
+    def shown_arrived(self, message):
+        return when(message, message.arrived_at)
+
+    @admin.display(description=_("recipient"))
+    def shown_to(self, message):
+        return contact(message.to) if message.is_staff_readable else _("Private")
+
+    @admin.display(description=_("subject"))
+    def shown_subject(self, message):
+        return (message.subject or DASH) if message.is_staff_readable else _("Private")
+
     @admin.display(description=_("text"))
     def shown_body(self, message):
+        if not message.is_staff_readable:
+            return _("This message is private. Staff see its delivery state only.")
         return "«…»" if message.secret_until else hide_links(message.body)
+
+    @admin.display(description=_("content of the attachment"))
+    def shown_attachment(self, message):
+        """A calendar entry folds its lines, which would cut a personal link in two."""
+        return hide_links(re.sub(r"\r?\n ", "", message.attachment))
 
     @admin.display(description=_("last error"))
     def shown_error(self, message):
-        """A gateway may repeat the text that it refused."""
-        return hide_links(in_words_of_the_reader(message.last_error))
+        return error_for_staff(message) or DASH
+
+    def get_fields(self, request, obj=None):
+        if obj is None:
+            return []
+        fields = ["shown_kind", "channel", "shown_body", "state", *(["drop_reason"] if obj.drop_reason else [])]
+        fields += ["attempts", *(["shown_next_try"] if obj.state == Message.State.WAITING else [])]
+        fields += ["shown_created", "shown_sent", "shown_arrived", "shown_error"]
+        if obj.is_staff_readable:
+            fields[2:2] = ["shown_to", "subject"]
+            fields += ["attachment_name", "shown_attachment", "language", "provider_id", "key"]
+        return fields
 
     def get_readonly_fields(self, request, obj=None):
-        return self.fields
+        return self.get_fields(request, obj)
+
+    def get_search_results(self, request, queryset, search_term):
+        if search_term:
+            queryset = queryset.filter(kind_name__in=kinds.readable_names())
+        return super().get_search_results(request, queryset, search_term)
 
     @admin.action(description=_("Send the chosen messages again"), permissions=["change"])
     def send_again(self, request, queryset):

@@ -7,8 +7,10 @@ from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, user_link
 from persian.rules import always, once
+from post import kinds
 
 DAY = range(8, 21)  # hours in Tehran in which a telephone may ring for what can wait
 SILENT_AFTER = dt.timedelta(minutes=3)
@@ -146,7 +148,18 @@ class Message(models.Model):
         ]
 
     def __str__(self):
-        return self.subject or self.key
+        """Safe for staff: it ends up in headings and in the admin's log."""
+        return self.subject if self.subject and self.is_staff_readable else f"{self.label} {localised(self.pk or '')}"
+
+    @property
+    def label(self):
+        kind = kinds.find(self.kind_name)
+        return str(kind.label if kind else _("Message"))
+
+    @property
+    def is_staff_readable(self):
+        kind = kinds.find(self.kind_name)
+        return kind is not None and kind.staff_readable
 
     @property
     def about_id(self):

@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db import models, transaction
 from django.utils import timezone
+from django.utils.crypto import salted_hmac
 
 from post import pulse
 from post.models import Message, SetAside
@@ -70,7 +71,14 @@ def write_letters(job: str, rows: Iterable[Any], make: Callable[[Any], Message |
     """Put the letters that ``make(row)`` gives into the outbox; one that cannot be made or written stops no other."""
     letters = [letter for letter in do_each(job, rows, make, is_writing=False) if letter is not None]
     if letters:
-        do_together(job, letters, send_missing, name=lambda letter: letter.key)
+        do_together(job, letters, send_missing, name=name_of_message)
+
+
+def name_of_message(message: Message) -> str:
+    """Staff read it, and the key of a private message may say whom it is for."""
+    if message.is_staff_readable:
+        return message.key
+    return f"{message.kind_name or 'message'}/{salted_hmac('post.set_aside', message.key).hexdigest()[:12]}"
 
 
 def name_of(row: Any) -> str:

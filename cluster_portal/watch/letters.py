@@ -18,6 +18,7 @@ from django.utils.translation import pgettext
 
 from accounts.models import User
 from accounts.roles import ADMINISTRATOR
+from cluster_portal.message_kinds import ALERT
 from cluster_portal.watch.reading import LOOKS, Reading
 from post import maintenance
 from post.at_once import send_at_once
@@ -59,7 +60,8 @@ def tell(worse: list[Reading], better: list[Reading], since: dict[str, float]) -
             subject, body = words(worse, better, since)
         news = [[one.name for one in part] for part in (worse, better)]
         key = f"{KEY}{digest(news, since, address)}"
-        letters.append(message(channel="mail", to=address, subject=subject, body=body, key=key, language=language))
+        content = {"subject": subject, "body": body, "language": language}
+        letters.append(message(channel="mail", to=address, key=key, kind=ALERT, **content))
     if better and not maintenance.is_resting():
         forget_waiting()
     left = send_at_once(letters, [None, *second_server()])

@@ -11,6 +11,7 @@ from django.db import connection
 from django.test import RequestFactory
 from django.utils import timezone
 
+from cluster_portal.message_kinds import ALERT
 from persian.admin import ListedAdmin
 from post.services import send_later
 from tests import build
@@ -95,7 +96,7 @@ def columns_seen_from(model):
 
 
 def test_codes_and_telephones_of_a_list_keep_their_order(client, staff):
-    send_later(channel="sms", to="+989161234567", subject="", body="متن", key="sms-1")
+    send_later(channel="sms", to="+989161234567", subject="", body="متن", key="sms-1", kind=ALERT)
     firm(tracking_code="8887-CSXE-2RWB")
     client.force_login(staff)
 

@@ -332,7 +332,7 @@ def test_a_code_stays_in_no_column():
     assert "012345" not in json.dumps(Message.objects.values().get(), default=str)
 
 
-def test_the_desk_shows_the_id_and_the_reason_in_persian_and_no_code(use, client, staff):
+def test_the_desk_shows_the_reason_in_persian_and_no_code(use, client, staff):
     row = code()
     with Provider(refused(411)) as provider:
         use(Kavenegar, provider)
@@ -340,7 +340,7 @@ def test_the_desk_shows_the_id_and_the_reason_in_persian_and_no_code(use, client
     Message.objects.update(provider_id="Kavenegar 8792343")
     client.force_login(staff)
     page = client.get(reverse("admin:post_message_change", args=[row.pk])).content.decode()
-    assert "Kavenegar 8792343" in page
+    assert "8792343" not in page  # the provider's panel would give the number for it
     assert "سرویس پیامک این شماره را نمی‌پذیرد. (411)" in page
     assert "012345" not in page
     assert "012345" not in json.dumps(list(Message.objects.values()), default=str)

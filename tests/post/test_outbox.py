@@ -1,4 +1,4 @@
-"""The outbox: written with its cause, delivered by the worker, tried again, seen by staff as it was sent."""
+"""The outbox: written with its cause, delivered by the worker, tried again, seen by staff."""
 
 import datetime as dt
 
@@ -11,6 +11,7 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone, translation
 
+from cluster_portal.message_kinds import ALERT
 from post import channels, clock, delivery
 from post.delivery import deliver_due, next_due
 from post.models import Message
@@ -157,8 +158,8 @@ def test_the_worker_survives_a_database_that_is_away(monkeypatch):
     call_command("worker", once=True)
 
 
-def test_staff_read_every_message_as_it_was_sent(client, staff):
-    message = letter()
+def test_staff_read_a_message_of_a_readable_kind_as_it_was_sent(client, staff):
+    message = letter(kind=ALERT)
     client.force_login(staff)
 
     page = client.get(reverse("admin:post_message_change", args=[message.pk])).content.decode()

@@ -1,9 +1,10 @@
-"""A letter keeps its words for staff to read; what opens its reader's own pages is theirs alone."""
+"""Even where staff may read a message, the links that open its recipient's own pages are hidden."""
 
 import pytest
 from django.urls import URLPattern, get_resolver, reverse
 from django.utils import translation
 
+from cluster_portal.message_kinds import ALERT
 from ideas.notices.letters import tell_submitter
 from post.links import hide_links
 from post.models import Message
@@ -21,6 +22,8 @@ WORDS = {"step", "topic"}  # of a public list
 
 
 def seen(client, message):
+    """As if its kind were declared readable by staff."""
+    Message.objects.filter(pk=message.pk).update(kind_name=ALERT.name)
     return client.get(reverse("admin:post_message_change", args=[message.pk])).text
 
 

@@ -18,7 +18,7 @@ from council.models import InstitutionAgent
 from post import clock, pulse
 from post.models import Message, SetAside
 from post.services import message
-from post.set_aside import do_each, write_letters
+from post.set_aside import do_each, name_of_message, write_letters
 from tests import build
 
 pytestmark = pytest.mark.django_db
@@ -100,7 +100,8 @@ def test_a_letter_that_cannot_be_written_stops_no_other(caplog):
     write_letters("letters", ["a@example.org", "bad@example.org", "b@example.org"], letter)
 
     assert set(Message.objects.values_list("to", flat=True)) == {"a@example.org", "b@example.org"}
-    assert SetAside.objects.get().row == "bad@example.org"
+    assert SetAside.objects.get().row == name_of_message(letter("bad@example.org"))
+    assert "example" not in SetAside.objects.get().row
 
 
 def test_a_job_that_fails_as_a_whole_is_told_until_it_goes_well(monkeypatch, capsys):
