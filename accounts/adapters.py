@@ -12,6 +12,7 @@ from cryptography.fernet import Fernet, MultiFernet
 from django.conf import settings
 from django.contrib.auth import get_user_model
 from django.core.exceptions import ImproperlyConfigured, ValidationError
+from django.db import transaction
 from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import get_language
@@ -20,7 +21,7 @@ from django.utils.translation import gettext_lazy as _
 from accounts import known_browsers, letters, waits, words
 from accounts.kept import forms as kept_forms
 from accounts.models import canonical
-from accounts.proof import note_earlier
+from accounts.proof import proved_addresses, settle_addresses
 from accounts.sessions import SIGNED_IN_AT
 from accounts.sign_in_fields import MobileField
 from accounts.waiting import landing_for
@@ -61,13 +62,22 @@ class AccountAdapter(DefaultAccountAdapter):
     def phone_form_field(self, **kwargs):
         return MobileField(**kwargs)
 
+    @transaction.atomic
+    def confirm_email(self, request, email_address):
+        before = proved_addresses(email_address.user)
+        is_confirmed = super().confirm_email(request, email_address)
+        settle_addresses(get_user_model().objects.get(pk=email_address.user_id), before)
+        return is_confirmed
+
+    @transaction.atomic
     def set_phone(self, user, phone, verified):
         """The owner of the earlier number is told that it opens the account no more."""
-        if user.mobile and user.is_mobile_verified and user.mobile != phone:
-            note_earlier(user, user.mobile)
+        lost = [user.mobile] if user.mobile and user.is_mobile_verified and user.mobile != phone else []
+        if lost:
             letters.write("notice", user.mobile, text=_("The mobile number of your account was changed."))
         user.mobile, user.is_mobile_verified = phone, verified
         user.save(update_fields=["mobile", "is_mobile_verified"])
+        settle_addresses(user, lost)
 
     def get_phone(self, user):
         return (user.mobile, user.is_mobile_verified) if user.mobile else None
@@ -161,8 +171,6 @@ class AccountAdapter(DefaultAccountAdapter):
 
     def send_notification_mail(self, template_prefix, user, context=None, email=None):
         """Tell the owner that something was changed, at the old address when the address is what changed."""
-        if template_prefix == "account/email/email_changed":
-            note_earlier(user, context["from_email"])
         text, recipient = letters.notice_text(template_prefix), email or user.email or user.mobile
         if text and recipient:
             letters.write("notice", recipient, text=text)

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from accounts import letters, roles
 from accounts.invitations import tell_appointed
 from accounts.models import User
-from accounts.proof import note_earlier, note_new_addresses, proved_addresses
+from accounts.proof import note_new_addresses, proved_addresses, settle_addresses
 from accounts.services import ROLE_TAKEN
 from filing.services import record_change
 
@@ -45,6 +45,7 @@ def settle_edit(user: User, before: dict[str, Any], by: User) -> None:
         if after[name] != before.get(name, False):
             record_change(user, by=by, old=off if after[name] else on, new=on if after[name] else off)
     new = note_new_addresses(user, before)
+    settle_addresses(user, before.get("proved", ()))
     tell(user, before, new, given, is_opened=user.is_staff and not before.get("is_staff"))
 
 
@@ -52,7 +53,6 @@ def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *
     lost = [address for address in before.get("proved", ()) if address not in (user.email, user.mobile)]
     with translation.override(user.language):
         for address in lost:
-            note_earlier(user, address)
             letters.write("notice", address, text=_("This address opens your account no more: it was changed."))
         if before["is_active"] and not user.is_active:
             address = next(iter(proved_addresses(user)), None)

@@ -6,20 +6,35 @@ import uuid
 from collections.abc import Callable
 
 from django.conf import settings
-from django.core import signing
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
+from accounts.links import Claim, LinkRefusedError, PersonalLink, read_legacy
+from accounts.message_kinds import APPOINTMENT, INVITATION
 from accounts.models import User
 from accounts.proof import proved_addresses, take_over
 from post.models import Message
 from post.services import send_letter
 
 OPEN_FOR = dt.timedelta(days=14)
-SALT = "accounts.invitation"
+SALT = "accounts.invitation"  # of the links of release 0.2.0
+
+
+def legacy_claim(token: str) -> Claim | None:
+    found = read_legacy(token, SALT, max_age=OPEN_FOR, is_json=True)
+    return Claim(str(found[0]), user_id=found[0], address=found[1]) if found else None
+
+
+LINK = PersonalLink(
+    purpose="account",
+    lifetime=OPEN_FOR,
+    find=lambda key: User.objects.filter(pk=key).first(),
+    holders=lambda user: [] if proved_addresses(user) else [user],
+    legacy=legacy_claim,
+)
 
 
 @transaction.atomic
@@ -50,24 +65,24 @@ def tell_appointed(user: User, what: Callable[[], str], page: str = "accounts:ho
             context,
             subject=_("Your invitation to the portal") if is_invited else _("You were given a task in the portal"),
             key=f"appointed/{uuid.uuid4()}",
+            kind=INVITATION if is_invited else APPOINTMENT,
+            about=user,
+            owner=user,
             secret_until=timezone.now() + OPEN_FOR if is_invited else None,
         )
 
 
 def token_of(user: User, address: str) -> str:
-    return signing.dumps([user.pk, address], salt=SALT)
+    return LINK.token(user.pk, user=user, address=address)
 
 
 def find_invited(token: str) -> tuple[User, str] | None:
     """Who is invited by this link, and at which address. None once the address was proved, changed, or time is over."""
     try:
-        key, address = signing.loads(token, salt=SALT, max_age=OPEN_FOR)
-    except signing.BadSignature:
+        link = LINK.open(token)
+    except LinkRefusedError:
         return None
-    user = User.objects.find(address)
-    if user is None or user.pk != key or not user.is_active or proved_addresses(user):
-        return None
-    return user, address
+    return link.subject, link.address
 
 
 @transaction.atomic

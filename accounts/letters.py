@@ -9,6 +9,7 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.message_kinds import CODE, NOTICE
 from accounts.proof import proved_addresses
 from persian.digits import localised
 from post.services import send_letter
@@ -34,6 +35,7 @@ def write(kind, recipient, **context):
         addresses() | context,
         subject=SUBJECTS[kind],
         key=f"account/{uuid.uuid4()}",
+        kind=CODE if kind == "code" else NOTICE,
         at_once=True,  # whoever is written to stands at a door
         secret_until=timezone.now() + dt.timedelta(seconds=settings.CODE_LIFETIME) if kind == "code" else None,
         code=context["code"] if kind == "code" else "",

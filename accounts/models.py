@@ -168,6 +168,7 @@ class EarlierAddress(models.Model):
     user = models.ForeignKey(User, on_delete=models.CASCADE, related_name="earlier_addresses")
     address = models.CharField(max_length=254)
     until = models.DateTimeField(default=timezone.now)
+    is_replaced = models.BooleanField(default=True, db_default=True)  # see ``accounts.address_changes``
 
     class Meta:
         verbose_name = _("earlier address")

@@ -10,6 +10,7 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
+from accounts.message_kinds import SUMMARY
 from accounts.models import User, WaitingNote
 from accounts.waiting import WaitingItem, items_for, people_with_work
 from persian.jalali import today
@@ -52,4 +53,4 @@ def write(user: User, items: list[WaitingItem], day: dt.date) -> None:
         "desk": reverse("admin:index" if user.is_staff else "accounts:home"),
     }
     subject, key = _("What waits for you at the desk"), f"waiting/{user.pk}/{day.isoformat()}"
-    send_letter(user.email, "accounts/email/waiting", context, subject=subject, key=key)
+    send_letter(user.email, "accounts/email/waiting", context, subject=subject, key=key, kind=SUMMARY, owner=user)

@@ -28,6 +28,7 @@ _finders = {}
 def register(name, eraser):
     """``eraser(user)`` blanks what a room knows of this person; it sees the row as it was, and runs in the transaction.
 
+    A row is the person's by a foreign key or by one of ``addresses_of(user)``, never because a text contains the name.
     Rows that name who acted stay: they point to the user's row, which will carry a number.
     """
     _erasers[name] = eraser
@@ -68,10 +69,11 @@ def pseudonymise_user(*, user, by):
         raise ValidationError(_("Nobody removes themselves: ask another administrator."))
     if user.is_pseudonym:
         raise ValidationError(_("This person was removed already."))
-    addresses = addresses_of(user) | {user.email, user.mobile}
+    claimed = set() if proved_addresses(user) else {user.email, user.mobile}  # beside a verified one it may be a typo
+    addresses = addresses_of(user) | claimed
     for eraser in erasers().values():
         eraser(user)
-    forget_letters(addresses, pseudonym_address(user.pk))
+    forget_letters(addresses, pseudonym_address(user.pk), user)
     forget_earlier(user)
     forget_access(user)
     become_a_number(user)
@@ -80,23 +82,32 @@ def pseudonymise_user(*, user, by):
     return user
 
 
-def forget_letters(addresses, pseudonym):
-    """Messages to the person keep their place and time in the outbox, not their text; waiting ones are not sent."""
-    blank_letters(Message.objects.filter(to__in=[address for address in addresses if address]), to=pseudonym)
+def forget_letters(addresses, pseudonym, user=None):
+    """Messages to and from the person keep their place and time in the outbox, not their text; unsent ones are dropped.
+
+    With ``user``: also the account's messages at any address, and none that belong to another account.
+    """
+    addresses = [address for address in addresses if address]
+    received, written = Q(to__in=addresses), Q(author_address__in=addresses)
+    if user is not None:
+        received, written = (received & Q(owner=None)) | Q(owner=user), written | Q(author=user)
+    blank_letters(Message.objects.filter(written))
+    blank_letters(Message.objects.filter(received), to=pseudonym)
 
 
 def forget_earlier(user):
     """Of an address that somebody else has today only the letters from this person's time are taken."""
     for earlier in user.earlier_addresses.all():
-        letters = Message.objects.filter(to=earlier.address, created_at__lte=earlier.until)
+        letters = Message.objects.filter(to=earlier.address, created_at__lte=earlier.until, owner=None)
         blank_letters(letters, to=pseudonym_address(user.pk))
     user.earlier_addresses.all().delete()
 
 
 def blank_letters(letters, **more):
     """The same for these messages, whoever they were to."""
-    letters.filter(state=Message.State.WAITING).update(state=Message.State.FAILED, body="", variables=None)
-    emptied = dict.fromkeys(("subject", "body", "attachment", "attachment_name", "last_error", "provider_id"), "")
+    letters.drop(Message.DropReason.ERASED)
+    texts = ("subject", "body", "attachment", "attachment_name", "last_error", "provider_id")
+    emptied = dict.fromkeys((*texts, "reply_to", "author_address", "stop_url"), "")
     letters.update(**emptied, variables=None, ask_at=None, **more)
 
 

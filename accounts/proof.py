@@ -5,6 +5,7 @@ and types the code, is the one who set what stands there.
 """
 
 import datetime as dt
+from collections.abc import Iterable
 from contextlib import suppress
 
 from allauth.account.models import EmailAddress
@@ -16,6 +17,7 @@ from django.db.models import Exists, OuterRef, ProtectedError, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts import address_changes
 from accounts.models import User
 from accounts.sessions import end_sessions
 from filing.services import record_change
@@ -86,12 +88,23 @@ def confirm(user: User, contact: str) -> None:
     else:
         user.is_mobile_verified = True
         user.save(update_fields=["is_mobile_verified"])
+    settle_addresses(user)
+
+
+@transaction.atomic
+def settle_addresses(user: User, before: Iterable[str] = ()) -> None:
+    """Call after an address was verified or given up, with the addresses that were verified until then."""
+    verified = proved_addresses(user)
+    for address in set(before) - verified:
+        note_earlier(user, address)
+    address_changes.follow(user, verified)
 
 
 def note_earlier(user: User, address: str | None) -> None:
     """This address was the person's until now."""
     if address:
-        user.earlier_addresses.update_or_create(address=address, defaults={"until": timezone.now()})
+        facts = {"until": timezone.now(), "is_replaced": False}
+        user.earlier_addresses.update_or_create(address=address, defaults=facts)
 
 
 @transaction.atomic

@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy
 
 from accounts.letters import notify
 from accounts.models import canonical
-from accounts.proof import proved_addresses
+from accounts.proof import proved_addresses, settle_addresses
 from accounts.sessions import end_sessions
 from filing.services import record_change
 
@@ -41,11 +41,13 @@ def confirmed_addresses(user):
 @transaction.atomic
 def vouch_for(user):
     """The addresses of the row count as confirmed: who keeps the list of users says that they are this person's."""
+    before = proved_addresses(user)
     user.emailaddress_set.exclude(email=user.email or "").delete()
     if user.email:
         user.emailaddress_set.update_or_create(email=user.email, defaults={"verified": True, "primary": True})
     user.is_mobile_verified = user.mobile is not None
     user.save(update_fields=["is_mobile_verified"])
+    settle_addresses(user, before)
 
 
 def describe_oneself(*, user, full_name, language):

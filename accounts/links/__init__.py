@@ -1,8 +1,8 @@
 """Signed links that act for a person. No other module of the project makes or checks one."""
 
+from accounts.link_tokens import Claim, PlainLink, read_legacy
 from accounts.links.pages import link_view, refusal_page
 from accounts.links.personal import Holder, LinkRefusedError, OpenedLink, PersonalLink, Refusal
-from accounts.links.tokens import Claim, PlainLink, read_legacy
 
 __all__ = [
     "Claim",

@@ -10,8 +10,8 @@ from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from accounts.link_tokens import Claim, read_token, write_token
 from accounts.links.codes import is_verified_here
-from accounts.links.tokens import Claim, read_token, write_token
 from accounts.models import EarlierAddress, User
 from accounts.proof import proved_addresses
 

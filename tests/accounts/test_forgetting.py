@@ -107,7 +107,7 @@ def test_a_code_that_waits_does_not_stop_the_removal(administrator):
 
     pseudonymise_user(user=person, by=administrator)
 
-    assert Message.objects.values_list("state", "body").get() == ("failed", "")
+    assert Message.objects.values_list("state", "body").get() == ("dropped", "")
 
 
 # Ways in ---------------------------------------------------------------------------------

@@ -151,7 +151,7 @@ def test_staff_never_read_a_code(client, administrator):
     page = client.get(reverse("admin:post_message_change", args=[message.pk])).text
     found = client.get(reverse("admin:post_message_changelist"), {"q": code}).context["cl"]
 
-    assert "«…»" in page
+    assert "known@example.org" not in page
     assert code not in page
     assert code not in message.subject + message.key
     assert list(found.result_list) == []

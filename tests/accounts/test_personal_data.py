@@ -71,7 +71,7 @@ def test_nothing_personal_is_left_in_the_database(leaver, administrator):
         f"removed-{leaver.pk}@removed.invalid",
         "",
         "",
-        "failed",
+        "dropped",
     )
     everything = [
         *LogEntry.objects.values_list("object_repr", "change_message"),
