@@ -8,7 +8,7 @@ class NoticesConfig(AppConfig):
     verbose_name = _("Notices to members")
 
     def ready(self) -> None:
-        from accounts import personal_data, waiting
+        from accounts import address_changes, personal_data, waiting
         from members.desk import export
         from members.panels import desk_panels
         from members.start import firms_on_start
@@ -36,5 +36,6 @@ class NoticesConfig(AppConfig):
         waiting.register_own_pages(60, own_pages)
         personal_data.register("answers to notices", erasing.erase_person)
         personal_data.register("what is followed", erasing.erase_follows)
+        address_changes.register("followers", following.move_follower)
         export.register("answers_to_notices", erasing.answers_of)
         export.register("calls_to_buy", erasing.calls_of)

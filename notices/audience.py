@@ -9,8 +9,10 @@ from django.utils import timezone
 from members.capability_tree import below, line_up
 from members.models import Capability, Firm
 from members.neighbours import firms_in
-from notices.models import Notice, NoticeStop
+from members.recipients import Audience, Topic, audience_of
+from notices.models import Notice, NoticeReply, NoticeStop
 from persian.jalali import today
+from persian.periods import in_force
 
 NEWS_STAY = dt.timedelta(days=30)  # on the desks of firms, where no day says how long
 
@@ -33,6 +35,29 @@ def to_write_to(notice: Notice) -> QuerySet[Firm]:
     """The same without those that want no messages, and without the firm that asks itself."""
     firms = firms_for(notice).exclude(pk__in=NoticeStop.objects.values("firm"))
     return firms.exclude(pk=notice.from_firm_id) if notice.from_firm_id else firms
+
+
+def reach_of(notice: Notice) -> Audience:
+    """The firms that a message about the notice would reach now, and those that have no usable address."""
+    return audience_of(to_write_to(notice).order_by("sort_text", "pk"), Topic.EVENTS)
+
+
+def eligible_firms(notice: Notice) -> QuerySet[Firm]:
+    """Firms that may read and answer it today: active members, and of its network if it was sent to one.
+
+    A firm that changes its sector or capabilities stays eligible, so that it can still change its answer.
+    """
+    firms = Firm.objects.active()
+    if notice.to_network_id:
+        return firms.filter(Q(pk__in=firms_in(notice.to_network_id).values("firm")) | Q(pk=notice.from_firm_id))
+    return firms
+
+
+def counted_replies(notice: Notice) -> QuerySet[NoticeReply]:
+    """Replies of eligible firms. Recorded attendance and a completed purchase stay as they were."""
+    if notice.bought_on:
+        return notice.replies.filter(is_left_out=False)
+    return notice.replies.filter(Q(firm__in=eligible_firms(notice).values("pk")) | Q(came__isnull=False))
 
 
 def parts_of(notice: Notice) -> set[int | None]:
@@ -60,8 +85,8 @@ def notices_for(firm: Firm) -> list[Notice]:
     parents = dict(Capability.objects.values_list("pk", "parent_id"))
     able = {one for key in firm.capabilities.values_list("pk", flat=True) for one in line_up(key, parents)}
     sections = set(firm.sections.values_list("pk", flat=True))
-    own = firm.networks.filter(left_on=None).values_list("network_id", "network__part_of")
-    networks = {key for pair in own for key in pair}
+    own = firm.networks.filter(in_force(day, start="joined_on", end="left_on", end_included=False))
+    networks = {key for pair in own.values_list("network_id", "network__part_of") for key in pair}
     return [
         row
         for row in rows

@@ -2,19 +2,29 @@
 
 from typing import Any
 
+from django.db.models import Q
+
 from accounts.personal_data import addresses_of
-from members.models import Firm
+from members.models import Firm, Representative
 from notices.following.services import unfollow
 from notices.models import Follower, Notice, NoticeReply
+from persian.text import search_key
 
 ANSWER = ("notice__title", "is_coming", "people", "names", "amount", "answered_at", "came")
 CALL = ("title", "text", "unit", "to_network__name", "sent_at", "last_day", "bought", "bought_on", "price")
 
 
 def erase_person(user: Any) -> None:
-    """Blank who comes where it names this person."""
-    if user.full_name:
-        NoticeReply.objects.filter(names__contains=user.full_name).update(names="")
+    """Take this person's name off the guest lists of firms that they represent or represented.
+
+    Only an entry that is their whole name goes: other guests stay, and so do namesakes at other firms.
+    """
+    firms = Representative.objects.filter(user=user).values("firm")
+    for reply in NoticeReply.objects.filter(Q(firm__in=firms) | Q(by=user)).exclude(names=""):
+        others = [name for name in reply.guests if search_key(name) != search_key(user.full_name)]
+        if others != reply.guests:
+            reply.names = ("، " if "، " in reply.names else "،").join(others)
+            reply.save(update_fields=["names"])
 
 
 def erase_follows(user: Any) -> None:

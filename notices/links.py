@@ -1,35 +1,63 @@
-"""The signed links of a notice: reading and answering it for a firm without signing in, and ending such messages."""
+"""The links of a notice: reading and answering it for a firm without signing in, and unsubscribing."""
 
-from django.core import signing
+import datetime as dt
+from typing import Any
 
+from django.utils.translation import gettext_lazy as _
+
+from accounts.links import Claim, PersonalLink, PlainLink, read_legacy
 from members.models import Firm
+from members.recipients import Recipient, Topic, recipients_of
+from notices.audience import eligible_firms
 from notices.models import Notice
+from persian.jalali import today
 
-READ, STOP = "notices.read", "notices.stop"
-
-
-def read_token(notice: Notice, firm: Firm) -> str:
-    return signing.Signer(salt=READ, sep=".").sign(f"{notice.pk}-{firm.pk}")
+LIFETIME = dt.timedelta(days=180)  # after the gathering or the last day, if there is one
 
 
-def find_reader(token: str) -> tuple[Notice, Firm] | None:
-    """The notice and the firm behind a link; None for a forged one, and once the firm is no member any more."""
-    try:
-        notice, firm = signing.Signer(salt=READ, sep=".").unsign(token).split("-")
-    except signing.BadSignature:
-        return None
-    found = Notice.objects.select_related("institution", "from_network", "from_firm").filter(pk=notice).first()
-    member = Firm.objects.active().filter(pk=firm).first()
-    return (found, member) if found and member else None
+def find_notice(key: str) -> tuple[Notice, Firm] | None:
+    notice_id, firm_id = key.split("-")
+    notice = Notice.objects.select_related("institution", "from_network", "from_firm").filter(pk=notice_id).first()
+    firm = Firm.objects.filter(pk=firm_id).first()
+    return (notice, firm) if notice and firm else None
+
+
+def readers_of(subject: tuple[Notice, Firm]) -> list[Recipient]:
+    notice, firm = subject
+    return recipients_of(firm, Topic.MEMBERSHIP) if eligible_firms(notice).filter(pk=firm.pk).exists() else []
+
+
+def legacy_claim(token: str) -> Claim | None:
+    """Release 0.2.0 named only the firm."""
+    key = read_legacy(token, "notices.read")
+    return Claim(key) if key else None
+
+
+READ = PersonalLink(
+    purpose="notice",
+    lifetime=LIFETIME,
+    find=find_notice,
+    holders=readers_of,
+    legacy=legacy_claim,
+    refusal=_("You no longer represent this firm, or it is no longer among the members that the notice is for."),
+)
+STOP = PlainLink("notices.stop")
+
+
+def read_token(notice: Notice, firm: Firm, person: Any = None) -> str:
+    """For a ``Recipient`` or a user; by default for the firm's first recipient."""
+    person = person or recipients_of(firm, Topic.MEMBERSHIP)[0]
+    user, address = (person.user, person.address) if isinstance(person, Recipient) else (person, "")
+    last = max(filter(None, (notice.held_on, notice.last_day, today())))
+    expires = dt.datetime.combine(last + LIFETIME, dt.time(), dt.UTC)
+    return READ.token(f"{notice.pk}-{firm.pk}", user=user, address=address, expires=expires)
 
 
 def stop_token(firm: Firm) -> str:
     """Works for good: nobody should have to sign in to be left alone."""
-    return signing.Signer(salt=STOP, sep=".").sign(str(firm.pk))
+    return STOP.token(firm.pk)
 
 
 def find_stopping(token: str) -> Firm | None:
-    try:
-        return Firm.objects.filter(pk=signing.Signer(salt=STOP, sep=".").unsign(token)).first()
-    except signing.BadSignature:
-        return None
+    key = STOP.key(token)
+    return Firm.objects.filter(pk=key).first() if key else None

@@ -1,5 +1,7 @@
 """What members are told together, with or without a day on which they meet; what somebody follows by letters."""
 
+import datetime as dt
+import re
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -49,6 +51,7 @@ class NoticeQuerySet(models.QuerySet["Notice"]):
 
 class Notice(models.Model):
     """One text to members. ``told_up_to``: the last firm that the worker wrote to; ``told_at``: when it was done.
+    Both start again, with ``told``, after a correction or a cancellation. ``corrected``: the fields last corrected.
 
     In whose name: an institution's, a network's (``from_network``), else the office's. To whom: the members of a
     section, those with a capability, those of a network (``to_network``), else all.
@@ -90,6 +93,7 @@ class Notice(models.Model):
     by = user_link(_("written by"), editable=False)
     sent_at = models.DateTimeField(_("sent at"), default=timezone.now, editable=False, db_index=True)
     changed_at = models.DateTimeField(_("changed at"), default=timezone.now, editable=False)
+    corrected = models.CharField(max_length=200, blank=True, db_default="", editable=False)
     told_up_to = models.PositiveBigIntegerField(default=0, editable=False)
     told = models.PositiveIntegerField(_("firms written to"), default=0, editable=False)
     told_at = models.DateTimeField(_("all were written to at"), null=True, blank=True, editable=False)
@@ -154,6 +158,11 @@ class Notice(models.Model):
         return str(self.section or self.capability or self.to_network or _("all members"))
 
     @property
+    def is_asker_inactive(self) -> bool:
+        """Whether the firm that called for this joint purchase has left or is suspended."""
+        return self.from_firm is not None and self.from_firm.state != Firm.State.ACTIVE
+
+    @property
     def is_cancelled(self) -> bool:
         return self.state == self.State.CANCELLED
 
@@ -175,7 +184,8 @@ class Notice(models.Model):
 class NoticeReply(models.Model):
     """What a firm answered to a gathering, and how many of its people were there (``came``; unknown before).
 
-    To a call to buy together: how much it needs (``amount``).
+    To a call to buy together: how much it needs (``amount``). ``is_left_out``: the firm was no longer a member
+    when the purchase was made.
     """
 
     notice = part_of(Notice, _("notice"), related_name="replies")
@@ -184,6 +194,8 @@ class NoticeReply(models.Model):
     people = models.PositiveSmallIntegerField(_("how many"), default=1, validators=[MaxValueValidator(MOST_PEOPLE)])
     names = NormalisedCharField(_("who comes"), max_length=200, blank=True)
     amount = models.DecimalField(_("how much it needs"), max_digits=12, decimal_places=2, null=True, blank=True)
+    by = user_link(_("written by"), null=True, blank=True, editable=False)
+    is_left_out = models.BooleanField(default=False, db_default=False, editable=False)
     answered_at = models.DateTimeField(_("answered at"), default=timezone.now, editable=False)
     came = models.PositiveSmallIntegerField(
         _("how many were there"), null=True, blank=True, validators=[MaxValueValidator(MOST_PEOPLE)]
@@ -200,6 +212,11 @@ class NoticeReply(models.Model):
 
     def __str__(self) -> str:
         return str(self.firm)
+
+    @property
+    def guests(self) -> list[str]:
+        """The names one by one."""
+        return [name.strip() for name in re.split(r"[,،;؛]| و | and ", self.names) if name.strip()]
 
 
 class NoticeStop(models.Model):
@@ -251,6 +268,7 @@ class Follow(models.Model):
 
     follower = part_of(Follower, _("follower"), related_name="follows")
     topic = models.CharField(_("what is followed"), max_length=100)
+    begun_at = models.DateTimeField(_("begun at"), null=True, editable=False)
     told_until = models.DateTimeField(_("told up to"), default=timezone.now)
 
     class Meta:
@@ -261,3 +279,8 @@ class Follow(models.Model):
 
     def __str__(self) -> str:
         return self.topic
+
+    @property
+    def since(self) -> dt.datetime:
+        """When it was first followed. Earlier releases recorded that for the address only."""
+        return self.begun_at or self.follower.begun_at

@@ -11,20 +11,27 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from filing.services import move_row, record_change, require_step
-from market.notices.needs import with_people
 from members.models import Firm
-from notices import letters
-from notices.audience import to_write_to
+from notices import audience, letters, sending, states
+from notices.audience import counted_replies, eligible_firms
 from notices.models import Notice, NoticeReply, NoticeStop
+from notices.states import closed_because, is_current, is_to_come
 from persian.digits import localised
 from persian.jalali import today
 from persian.text import normalise
+from post.models import Message
+from post.outcome import Outcome
 from post.services import written
 from post.set_aside import do_each
 
 AT_A_TIME = 200  # letters of one step of the worker
 MOST, WITHIN = 4, dt.timedelta(days=30)  # notices of one institution or network; the office writes when it has to
 JOB = "notices to members"
+CORRECTABLE = (
+    "held_on", "starts_at", "ends_at", "place", "place_en", "last_day", "unit",
+    "title", "title_en", "text", "text_en", "website",
+)  # fmt: skip
+takes_answers, to_write_to = states.takes_answers, audience.to_write_to  # names of release 0.2.0
 
 
 @transaction.atomic
@@ -63,65 +70,111 @@ def require_few(notice: Notice) -> None:
 def write_letters() -> int:
     """What the worker does: write to the next firms of a notice. Gives how many it wrote to.
 
-    A firm gets one letter about a notice, whatever happens: the outbox holds its key. The place in the list is kept on
-    the notice, so that a step costs the same at any number of firms.
+    A person gets one message about each version of a notice: the outbox holds its key. The place in the list is kept
+    on the notice, so that a step costs the same at any number of firms.
     """
     return sum(do_each(JOB, untold().order_by("sent_at", "pk").only("pk"), write_next, at_once=1))
 
 
 def untold() -> Any:
-    return Notice.objects.filter(told_at=None, state=Notice.State.SENT)
+    """Notices with messages still to be queued."""
+    return Notice.objects.filter(told_at=None)
 
 
 def write_next(notice: Notice) -> int:
-    """One step for this notice, unless it was told or called off at this moment."""
+    """One step for this notice, unless it was finished at this moment."""
     found = untold().select_for_update(of=("self",)).filter(pk=notice.pk).first()
     if found is None:
         return 0
-    firms = list(with_people(to_write_to(found).filter(pk__gt=found.told_up_to).order_by("pk"))[:AT_A_TIME])
-    count = letters.tell_firms(letters.NEW, found, firms)
-    found.told += count
-    if firms:
-        found.told_up_to = firms[-1].pk
-    if len(firms) < AT_A_TIME:
-        found.told_at = timezone.now()
-    found.save(update_fields=["told", "told_up_to", "told_at"])
-    return count
+    before = found.told
+    sending.queue_batch(found, AT_A_TIME)
+    return int(found.told - before)
+
+
+def lock_notice(notice: Notice) -> Notice:
+    return Notice.objects.select_for_update(of=("self",)).get(pk=notice.pk)
 
 
 @transaction.atomic
 def answer_notice(
-    *, notice: Notice, firm: Firm, is_coming: bool, people: int = 1, names: str = "", amount: Decimal | None = None
+    *,
+    notice: Notice,
+    firm: Firm,
+    is_coming: bool,
+    people: int = 1,
+    names: str = "",
+    amount: Decimal | None = None,
+    by: Any = None,
 ) -> NoticeReply:
     """The firm's word, which it may change until the day of the gathering, or the last day for answers.
 
-    ``amount``: how much it needs of what is bought together.
+    ``amount``: how much it needs of what is bought together. ``by``: the account of the person who answers.
     """
-    found = Notice.objects.select_for_update(of=("self",)).get(pk=notice.pk)
+    found = lock_notice(notice)
     require_open(found)
+    if not eligible_firms(found).filter(pk=firm.pk).exists():
+        raise ValidationError(_("This firm is no longer among the members that the notice is for."), code="firm")
     values = {"is_coming": is_coming, "people": people if is_coming else 0, "names": names if is_coming else ""}
     values["amount"] = amount if is_coming else None
     return NoticeReply.objects.update_or_create(
-        notice=found, firm=firm, defaults=values | {"answered_at": timezone.now()}
+        notice=found, firm=firm, defaults=values | {"answered_at": timezone.now(), "by": by}
     )[0]
 
 
-def takes_answers(notice: Notice) -> bool:
-    day = notice.last_day or notice.held_on
-    return bool((notice.held_on or notice.unit) and day and day >= today()) and not notice.is_cancelled
-
-
 def require_open(notice: Notice) -> None:
-    if notice.is_cancelled:
-        raise ValidationError(_("It was called off."))
-    if not takes_answers(notice):
-        raise ValidationError(_("The time to answer is over. Call the secretariat if you want to come all the same."))
+    if reason := closed_because(notice):
+        raise ValidationError(reason, code="closed")
 
 
 @transaction.atomic
+def correct_notice(*, notice: Notice, values: Mapping[str, Any], by: Any) -> Outcome | None:
+    """Change the text, time or place. Answers are retained, and whoever knows of the notice is told once.
+
+    Returns what was queued, or None if nothing differs. Raises ValidationError.
+    """
+    found = lock_notice(notice)
+    if not is_current(found):
+        raise ValidationError(_("This notice is over or was cancelled, so it can no longer be corrected."))
+    changed = [name for name in CORRECTABLE if name in values and values[name] != getattr(found, name)]
+    if not changed:
+        return None
+    require_correctable(found, {name: values[name] for name in changed})
+    for name in changed:
+        setattr(found, name, values[name])
+    found.full_clean()
+    is_unsent = letters.describing_messages(found).filter(state=Message.State.WAITING).exists() or not found.told_at
+    found.corrected = " ".join(dict.fromkeys([*(found.corrected.split() if is_unsent else []), *changed]))
+    found.row_version += 1
+    found.changed_at = timezone.now()
+    found.save(update_fields=[*changed, "corrected", "row_version", "changed_at"])
+    record_change(found, by=by, old=found.state, new=found.state, why=f"corrected: {', '.join(changed)}")
+    return sending.restart(found, AT_A_TIME)
+
+
+def require_correctable(notice: Notice, changes: Mapping[str, Any]) -> None:
+    """A correction must not change what the answers mean."""
+    require_day_to_come(Notice(held_on=changes.get("held_on"), last_day=changes.get("last_day")))
+    if "held_on" in changes and changes["held_on"] is None:
+        raise ValidationError({"held_on": _("A gathering needs a day. If it does not take place, cancel it.")})
+    if "held_on" in changes and notice.replies.filter(came__isnull=False).exists():
+        raise ValidationError({"held_on": _("Attendance is already recorded, so the day cannot be changed.")})
+    if "unit" in changes and has_amounts(notice):
+        raise ValidationError({"unit": _("Other firms have already answered in this unit, so it cannot be changed.")})
+
+
+def has_amounts(notice: Notice) -> bool:
+    return notice.replies.filter(is_coming=True).exclude(firm=notice.from_firm_id).exists()
+
+
 def cancel_notice(*, notice: Notice, why: str, by: Any) -> Notice:
-    """Call a gathering off, or a call to buy together: whoever takes part is told why. Raises ValidationError."""
-    found = Notice.objects.select_for_update(of=("self",)).get(pk=notice.pk)
+    """Cancel a gathering or a joint purchase: whoever knows of it is told why. Raises ValidationError."""
+    return cancel_and_tell(notice=notice, why=why, by=by)[0]
+
+
+@transaction.atomic
+def cancel_and_tell(*, notice: Notice, why: str, by: Any) -> tuple[Notice, Outcome]:
+    """``cancel_notice()``, with what was queued. Invitations that have not left yet are dropped."""
+    found = lock_notice(notice)
     require_step(found, Notice.State.CANCELLED)
     why = normalise(why)
     if not why:
@@ -131,26 +184,17 @@ def cancel_notice(*, notice: Notice, why: str, by: Any) -> Notice:
     found.why = why
     found.save(update_fields=["why"])
     move_row(found, Notice.State.CANCELLED, by=by, why=why, changed_at=timezone.now())
-    letters.tell_firms(letters.CANCELLED, found, others_in(found))
-    return found
-
-
-def is_to_come(notice: Notice) -> bool:
-    """A gathering until its day is over; a joint purchase until it was made."""
-    if notice.unit:
-        return notice.bought_on is None
-    return notice.held_on is not None and notice.held_on >= today()
+    return found, sending.restart(found, AT_A_TIME)
 
 
 def coming(notice: Notice) -> Any:
-    """The answers of firms that come."""
-    return notice.replies.filter(is_coming=True)
+    """The counted answers of firms that come."""
+    return counted_replies(notice).filter(is_coming=True)
 
 
 def others_in(notice: Notice) -> Any:
-    """The firms that take part, with their ``people``; without the one that asked them."""
-    replies = coming(notice).exclude(firm=notice.from_firm_id)
-    return with_people(Firm.objects.filter(pk__in=replies.values("firm")))
+    """The firms that take part, without the one that asked them."""
+    return Firm.objects.filter(pk__in=coming(notice).exclude(firm=notice.from_firm_id).values("firm"))
 
 
 @transaction.atomic
@@ -162,6 +206,8 @@ def note_who_came(*, notice: Notice, came: Mapping[int, int | None], others: int
     found = Notice.objects.select_for_update(of=("self",)).get(pk=notice.pk)
     if found.held_on is None or found.held_on > today():
         raise ValidationError(_("Who came is noted on the day of the gathering, or after it."))
+    if found.is_cancelled:
+        raise ValidationError(_("It was called off."))
     replies = list(found.replies.filter(pk__in=came))
     for reply in replies:
         reply.came = came[reply.pk]
@@ -179,12 +225,10 @@ def remind() -> None:
 
 
 def remind_of(notice: Notice) -> int:
-    keys = {letters.key_of(letters.TOMORROW, notice, row.firm_id): row.firm_id for row in coming(notice)}
-    missing = set(keys) - written(keys)
-    if not missing:
-        return 0
-    firms = Firm.objects.filter(pk__in=[keys[key] for key in missing])
-    return letters.tell_firms(letters.TOMORROW, notice, with_people(firms))
+    """A firm that an earlier release reminded is not reminded again, unless the gathering has moved since."""
+    firms = {letters.key_of(letters.TOMORROW, notice, firm.pk): firm for firm in others_in(notice)}
+    reminded = set() if notice.corrected else written(firms)
+    return letters.tell_firms(letters.TOMORROW, notice, [firms[key] for key in firms if key not in reminded]).queued
 
 
 @transaction.atomic

@@ -3,6 +3,7 @@
 from django.urls import path
 
 from notices.buying import views as buying
+from notices.desk import correcting
 from notices.desk import views as desk
 from notices.firm import views as firm
 from notices.following import views as following
@@ -21,6 +22,7 @@ urlpatterns = [
     path("follow/<str:topic>/", following.follow, name="follow"),
     path("follow/<str:topic>/<str:token>/", following.follow_code, name="follow_code"),
     path("<int:pk>/", desk.notice_detail, name="notice"),
+    path("<int:pk>/correct/", correcting.notice_correct, name="correct"),
     path("<int:pk>/door/", desk.notice_door, name="door"),
     path("<int:pk>/list.pdf", desk.notice_sheet, name="sheet"),
 ]

@@ -163,7 +163,7 @@ def with_results(courses: QuerySet[Course]) -> QuerySet[Any]:
         "is_sample",
         listed(came, "learner", "firm", "state"),
         how_many(Certificate.objects.valid().filter(enrolment__course=OuterRef("pk"))),
-        listed(CourseFeedback.objects.filter(enrolment__course=OuterRef("pk")), "kind", *QUESTIONS),
+        listed(CourseFeedback.objects.published().filter(enrolment__course=OuterRef("pk")), "kind", *QUESTIONS),
     )
 
 

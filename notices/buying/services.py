@@ -1,6 +1,7 @@
 """A call to buy together is a notice to a network with a unit: its last day, and what was bought, are its own."""
 
 import datetime as dt
+from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any
 
@@ -11,10 +12,12 @@ from django.utils.translation import gettext as _
 
 from filing.services import record_change
 from notices import letters
+from notices.audience import counted_replies
 from notices.models import Notice
-from notices.services import answer_notice, others_in, send_notice
+from notices.services import answer_notice, correct_notice, others_in, send_notice
 from persian.jalali import today
 from persian.text import normalise
+from post.outcome import Outcome
 from post.services import written
 from post.set_aside import do_each
 
@@ -27,8 +30,18 @@ def ask_to_buy(*, notice: Notice, amount: Decimal | None, by: Any) -> Notice:
     """Send the call; ``amount``: what the asking firm needs itself. Raises ValidationError."""
     sent = send_notice(notice=notice, by=by)
     if sent.from_firm and amount:
-        answer_notice(notice=sent, firm=sent.from_firm, is_coming=True, people=0, amount=amount)
+        answer_notice(notice=sent, firm=sent.from_firm, is_coming=True, people=0, amount=amount, by=by)
     return sent
+
+
+@transaction.atomic
+def correct_call(*, notice: Notice, values: Mapping[str, Any], amount: Decimal | None, by: Any) -> Outcome | None:
+    """``correct_notice()``, and the asking firm's own amount, of which nobody is told."""
+    outcome = correct_notice(notice=notice, values=values, by=by)
+    if amount:
+        own = notice.replies.filter(firm=notice.from_firm_id).exclude(amount=amount)
+        own.update(amount=amount, is_coming=True, answered_at=timezone.now())
+    return outcome
 
 
 def is_over(notice: Notice) -> bool:
@@ -36,16 +49,23 @@ def is_over(notice: Notice) -> bool:
     return notice.last_day is not None and notice.last_day < today()
 
 
-@transaction.atomic
 def note_purchase(*, notice: Notice, bought: str, bought_on: dt.date, price: int | None, by: Any) -> Notice:
     """What was bought together, and the price of one where it is told; whoever takes part is told, once.
 
     The same once more is taken for the same. Raises ValidationError, by field where one is.
     """
+    return note_and_tell(notice=notice, bought=bought, bought_on=bought_on, price=price, by=by)[0]
+
+
+@transaction.atomic
+def note_and_tell(
+    *, notice: Notice, bought: str, bought_on: dt.date, price: int | None, by: Any
+) -> tuple[Notice, Outcome]:
+    """``note_purchase()``, with what was queued."""
     found = Notice.objects.select_for_update(of=("self",)).get(pk=notice.pk)
     bought = normalise(bought)
     if (found.bought, found.bought_on, found.price) == (bought, bought_on, price):
-        return found
+        return found, Outcome()
     if found.bought_on or found.is_cancelled:
         raise ValidationError(_("What came of it is noted already. Open the page again to read it."), code="done")
     if not is_over(found):
@@ -55,12 +75,12 @@ def note_purchase(*, notice: Notice, bought: str, bought_on: dt.date, price: int
         raise ValidationError(
             {"bought_on": _("It was bought after the last day for answers, and not later than today.")}
         )
+    found.replies.exclude(pk__in=counted_replies(found).values("pk")).update(is_left_out=True)
     found.bought, found.bought_on, found.price, found.changed_at = bought, bought_on, price, timezone.now()
     found.full_clean()
     found.save(update_fields=["bought", "bought_on", "price", "changed_at"])
     record_change(found, by=by, old=found.state, new=BOUGHT)
-    letters.tell_firms(letters.BOUGHT, found, others_in(found))
-    return found
+    return found, letters.tell_firms(letters.BOUGHT, found, others_in(found))
 
 
 def tell_askers() -> None:
@@ -72,7 +92,7 @@ def tell_askers() -> None:
 
 
 def tell_asker(notice: Notice) -> int:
-    """Once, as the outbox knows."""
-    if written([letters.key_of(letters.CLOSED, notice, 0)]):
+    """Once for each last day. The key without a day is that of an earlier release."""
+    if not notice.corrected and written([letters.key_of(letters.CLOSED, notice, 0)]):
         return 0
     return letters.tell_asker(notice)

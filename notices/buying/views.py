@@ -14,16 +14,19 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 
+from accounts.closed_forms import closed_form
 from accounts.start import Ask
 from members.desk.views import posted
 from members.models import Firm
 from notices import services
 from notices.buying.forms import BoughtForm, CallForm
-from notices.buying.services import ask_to_buy, is_over, note_purchase
+from notices.buying.services import ask_to_buy, is_over, note_and_tell
 from notices.desk.forms import CancelForm
+from notices.desk.reporting import report, report_new
 from notices.desk.views import send_once
 from notices.models import Notice
 from notices.senders import buyers_of
+from notices.states import closed_because, is_current
 from persian.desk import REFUSED, read_or_write
 from persian.refusals import refusal_in
 
@@ -43,7 +46,7 @@ def buying_new(request: HttpRequest) -> HttpResponse:
         with refusal_in(form, at_fields=True):
             send = partial(ask_to_buy, notice=form.instance, amount=form.cleaned_data.get("amount"))
             notice = send_once(request, send)
-            messages.success(request, _("The members of the network are asked."))
+            report_new(request, notice)
             return redirect("notices:buying", notice.pk)
     key = request.POST.get("key") or uuid.uuid4().hex
     only = buyers[0] if len(buyers) == 1 else None
@@ -58,24 +61,37 @@ def buying(request: HttpRequest, pk: int) -> HttpResponse:
     rows = Notice.objects.visible_to(request.user).exclude(unit="")
     notice = get_object_or_404(rows.select_related("from_firm", "from_network", "to_network"), pk=pk)
     is_open = not notice.bought_on and not notice.is_cancelled
+    is_paused = is_open and notice.is_asker_inactive
+    shows_names = is_over(notice) and not is_paused
     data = request.POST or None
-    bought = BoughtForm(data if "bought" in request.POST else None) if is_open and is_over(notice) else None
+    bought = BoughtForm(data if "bought" in request.POST else None) if is_open and shows_names else None
     cancel = CancelForm(data if "why" in request.POST else None) if is_open else None
     for form, act, words in (
-        (bought, note_purchase, _("It is noted, and who takes part is told.")),
-        (cancel, services.cancel_notice, _("It was called off, and who takes part is told.")),
+        (bought, note_and_tell, _("The purchase was recorded.")),
+        (cancel, services.cancel_and_tell, _("It was called off.")),
     ):
         if form and form.is_bound and form.is_valid():
             with refusal_in(form, at_fields=True):
-                act(notice=notice, by=request.user, **form.cleaned_data)
+                _notice, outcome = act(notice=notice, by=request.user, **form.cleaned_data)
                 messages.success(request, words)
+                report(request, notice, outcome)
                 return redirect("notices:buying", pk)
+    if request.method == "POST" and not any(form and form.is_bound for form in (bought, cancel)):
+        typed = CancelForm() if "why" in request.POST else BoughtForm()
+        return closed_form(request, why_not_saved(notice), back=request.path, form=typed)
     replies = services.coming(notice).select_related("firm")
     context = {"notice": notice, "count": replies.count(), "bought": bought, "cancel": cancel}
-    if is_over(notice):
+    context |= {"may_correct": is_current(notice), "paused": closed_because(notice) if is_paused else ""}
+    if shows_names:
         context |= {"replies": replies, "sum": replies.aggregate(sum=Sum("amount"))["sum"]}
     is_refused = any(form and form.errors for form in (bought, cancel))
     return show(request, "call", status=REFUSED if is_refused else 200, **context)
+
+
+def why_not_saved(notice: Notice) -> str:
+    if notice.bought_on:
+        return _("What came of it is noted already. Open the page again to read it.")
+    return closed_because(notice) or _("Members can still answer: the purchase is noted after the last day.")
 
 
 def show(request: HttpRequest, name: str, *, status: int = 200, **context: Any) -> HttpResponse:
@@ -96,5 +112,5 @@ def purchases_to_note(firms: list[Firm], _user: Any) -> list[Ask]:
             is_sample=notice.is_sample,
         )
         for notice in rows.select_related("from_firm")
-        if is_over(notice)
+        if is_over(notice) and is_current(notice)
     ]

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy, ngettext
 from council.models import Section
 from members.models import Capability, Network
 from notices.models import MOST_PEOPLE, Notice, NoticeReply
-from notices.senders import Sender
+from notices.senders import Sender, existing_networks
 from persian.digits import localised
 from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
 from persian.layout import English, Group, laid_out
@@ -80,7 +80,7 @@ def circles() -> list[Any]:
     found: list[Any] = [(ALL, _("All members"))]
     for name, title, rows in (
         ("section", _("Sections"), Section.objects.all()),
-        ("to_network", _("Networks"), Network.objects.filter(dissolved_on=None)),
+        ("to_network", _("Networks"), existing_networks()),
         ("capability", _("Firms that can do"), Capability.objects.all()),
     ):
         choices = [(f"{name}-{row.pk}", str(row)) for row in rows]
@@ -129,7 +129,7 @@ def said_of(reply: NoticeReply) -> str:
 class CancelForm(forms.Form):
     why = NormalisedCharField(
         label=gettext_lazy("Why it is called off"),
-        help_text=gettext_lazy("Who takes part reads it."),
+        help_text=gettext_lazy("Every firm that was told of it gets this reason."),
         max_length=500,
         widget=forms.Textarea({"rows": 3}),
     )

@@ -47,6 +47,6 @@ def people_of(notice: Notice) -> list[tuple[str, str]]:
     """(name or nothing, firm) for each person that a firm announced, in the order of the firms. One query."""
     found = []
     for reply in coming(notice).select_related("firm"):
-        names = [name.strip() for name in reply.names.replace(",", "،").split("،") if name.strip()]
+        names = reply.guests
         found += [(name, str(reply.firm)) for name in names + [""] * (reply.people - len(names))]
     return found

@@ -19,14 +19,18 @@ from django.utils.translation import ngettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from accounts.closed_forms import closed_form
 from accounts.waiting import Desk
 from market.once import claim_page, result_of, set_result
+from members.models import Firm
 from notices import services
-from notices.audience import to_write_to
+from notices.audience import counted_replies
 from notices.desk.forms import CancelForm, DoorForm, NoticeForm
+from notices.desk.reporting import reach_context, report, report_new
 from notices.desk.sheet import sheet_pdf
 from notices.models import READ, SEND, Notice, own_senders
 from notices.senders import senders_of
+from notices.states import is_current
 from persian.desk import REFUSED, read_or_write
 from persian.digits import localised
 from persian.jalali import today
@@ -56,8 +60,9 @@ def for_senders(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse
 @for_senders
 def notice_list(request: Any) -> HttpResponse:
     rows = Notice.objects.visible_to(request.user).select_related("institution", "from_network", "section")
+    is_counted = Q(replies__firm__state=Firm.State.ACTIVE) | Q(replies__came__isnull=False)
     rows = rows.select_related("capability", "to_network").annotate(
-        firms=Count("replies", filter=Q(replies__is_coming=True))
+        firms=Count("replies", filter=is_counted & Q(replies__is_coming=True))
     )
     # Rows that are counted lose the order of their model.
     page = Paginator(rows.order_by("-sent_at", "-pk"), ON_A_PAGE).get_page(request.GET.get("page"))
@@ -76,11 +81,11 @@ def notice_new(request: Any) -> HttpResponse:
     if is_ready and "send" in request.POST:
         with refusal_in(form, at_fields=True):
             notice = send_once(request, partial(services.send_notice, notice=form.instance))
-            messages.success(request, _("The notice is on its way."))
+            report_new(request, notice)
             return redirect("notices:notice", notice.pk)
     context = {"form": form, "key": request.POST.get("key") or uuid.uuid4().hex}
     if is_ready and not form.errors:
-        context |= {"notice": form.instance, "count": to_write_to(form.instance).count()}
+        context |= {"notice": form.instance} | reach_context(request.user, form.instance)
     return show(request, "new", status=REFUSED if request.method == "POST" and form.errors else 200, **context)
 
 
@@ -108,17 +113,24 @@ def notice_detail(request: Any, pk: int) -> HttpResponse:
         return redirect("notices:buying", pk)
     may_cancel = services.is_to_come(notice) and not notice.is_cancelled
     form = CancelForm(request.POST or None) if may_cancel else None
+    if request.method == "POST" and form is None:
+        reason = _("It was called off.") if notice.is_cancelled else _("Only what is still to come can be called off.")
+        return closed_form(request, reason, back=request.path, form=CancelForm())
     if form and request.method == "POST" and form.is_valid():
         with refusal_in(form, at_fields=True):
-            services.cancel_notice(notice=notice, by=request.user, **form.cleaned_data)
-            messages.success(request, _("The gathering was called off. Who comes is told."))
+            _notice, outcome = services.cancel_and_tell(notice=notice, by=request.user, **form.cleaned_data)
+            messages.success(request, _("The gathering was called off"))
+            report(request, notice, outcome)
             return redirect("notices:notice", notice.pk)
-    replies = notice.replies.select_related("firm")
+    replies, may_correct = counted_replies(notice).select_related("firm"), is_current(notice)
     context = {
         "notice": notice,
         "replies": replies,
         "people": replies.aggregate(people=Sum("people"), came=Sum("came")),
+        "uncounted": notice.replies.exclude(pk__in=replies.values("pk")).select_related("firm"),
         "form": form,
+        "may_correct": may_correct,
+        "unreachable": reach_context(request.user, notice)["unreachable"] if may_correct else "",
         "is_held": notice.held_on and notice.held_on <= today() and not notice.is_cancelled,
     }
     return show(request, "notice", status=REFUSED if form and form.errors else 200, **context)

@@ -3,13 +3,15 @@
 from typing import Any
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_safe
 
+from accounts.closed_forms import closed_form
+from accounts.links import OpenedLink, link_view
 from members.models import Firm
 from members.neighbours import neighbours_of
 from notices import services
@@ -17,41 +19,60 @@ from notices.audience import notices_for
 from notices.buying.forms import AmountForm
 from notices.entries import calendar_file
 from notices.firm.forms import ReplyForm
-from notices.links import find_reader, find_stopping, read_token, stop_token
+from notices.links import READ, find_stopping, read_token, stop_token
 from notices.models import Notice, NoticeReply, NoticeStop
+from notices.states import closed_because
 from persian.desk import REFUSED, read_or_write
 from persian.refusals import refusal_in
 
 
-@never_cache
 @read_or_write
-def read(request: HttpRequest, token: str) -> HttpResponse:
+@link_view(READ)
+def read(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """The notice, and the answer at one press. Looking answers nothing: mail programs open links by themselves."""
-    found = find_reader(token)
-    if found is None:
-        return render(request, "notices/refused.html", {"room": "members"}, status=404)
-    notice, firm = found
+    notice, firm = link.subject
     reply = notice.replies.filter(firm=firm).first()
-    form = reply_form(request, notice, reply) if services.takes_answers(notice) else None
-    if form and "none" in request.POST:
-        services.answer_notice(notice=notice, firm=firm, is_coming=False)
-        messages.success(request, _("Thank you, your answer is noted."))
-        return redirect("notices:read", token)
-    if form and request.method == "POST" and form.is_valid():
-        with refusal_in(form):
-            services.answer_notice(notice=notice, firm=firm, **form.cleaned_data)
+    form, closed = reply_form(request, notice, reply), closed_because(notice)
+    if request.method == "POST":
+        if closed:
+            return closed_form(request, closed, back=request.path, form=form)
+        if save_reply(request, link, form, reply):
             messages.success(request, _("Thank you, your answer is noted."))
-            return redirect("notices:read", token)
-    context = {"notice": notice, "firm": firm, "reply": reply, "form": form, "token": token}
-    context |= {"room": "members", "stop_token": stop_token(firm)}
-    return render(request, "notices/read.html", context, status=REFUSED if form and form.errors else 200)
+            return redirect("notices:read", link.token)
+    context = {"notice": notice, "firm": firm, "reply": reply, "form": None if closed else form, "token": link.token}
+    context |= {"room": "members", "stop_token": stop_token(firm), "seen": version_of(reply), "closed": closed}
+    return render(request, "notices/read.html", context, status=REFUSED if request.method == "POST" else 200)
+
+
+def save_reply(request: HttpRequest, link: OpenedLink, form: ReplyForm | AmountForm, reply: NoticeReply | None) -> bool:
+    """Whether it was saved. An answer that a colleague gave since the page was opened is not replaced unseen."""
+    notice, firm = link.subject
+    declines = "none" in request.POST
+    if not declines and not form.is_valid():
+        return False
+    if reply and reply.by != link.user and request.POST.get("seen") != version_of(reply):
+        text = _("A colleague has answered for your firm in the meantime. Send your answer again to replace theirs.")
+        form.add_error(None, text)
+        return False
+    with refusal_in(form):
+        values = {"is_coming": False} if declines else form.cleaned_data
+        services.answer_notice(notice=notice, firm=firm, by=link.user, **values)
+        return True
+    return False
+
+
+def version_of(reply: NoticeReply | None) -> str:
+    return reply.answered_at.isoformat() if reply else ""
 
 
 def reply_form(request: HttpRequest, notice: Notice, reply: Any) -> ReplyForm | AmountForm:
     """Who comes to a gathering; how much is needed of what is bought together."""
-    if notice.unit:
-        return AmountForm(request.POST or None, unit=notice.unit, initial={"amount": reply.amount if reply else None})
-    return ReplyForm(request.POST or None, initial=first_values(reply))
+    data = request.POST if request.method == "POST" else None
+    if not notice.unit:
+        return ReplyForm(data, initial=first_values(reply))
+    form = AmountForm(data, unit=notice.unit, initial={"amount": reply.amount if reply else None})
+    form.fields["amount"].required = "none" not in request.POST
+    return form
 
 
 def first_values(reply: Any) -> dict[str, Any]:
@@ -60,14 +81,14 @@ def first_values(reply: Any) -> dict[str, Any]:
     return {"is_coming": "yes" if reply.is_coming else "no", "people": reply.people or None, "names": reply.names}
 
 
-@never_cache
+@link_view(READ)
 @require_safe
-def notice_calendar(request: HttpRequest, token: str) -> HttpResponse:
+def notice_calendar(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """The gathering for the reader's own calendar."""
-    found = find_reader(token)
-    if found is None or found[0].held_on is None:
-        return render(request, "notices/refused.html", {"room": "members"}, status=404)
-    file = calendar_file(found[0])
+    notice, _firm = link.subject
+    if notice.held_on is None:
+        raise Http404
+    file = calendar_file(notice)
     response = HttpResponse(file.content, content_type="text/calendar; charset=utf-8")
     response.headers["Content-Disposition"] = f'attachment; filename="{file.name}"'
     return response
@@ -97,5 +118,5 @@ def firm_panel(firm: Firm, user: Any) -> dict[str, Any] | None:
     if not found and not may_ask:
         return None
     replies = dict(NoticeReply.objects.filter(firm=firm, notice__in=found).values_list("notice", "is_coming"))
-    rows = [(notice, read_token(notice, firm), replies.get(notice.pk)) for notice in found]
+    rows = [(notice, read_token(notice, firm, user), replies.get(notice.pk)) for notice in found]
     return {"template": "notices/panel.html", "context": {"rows": rows, "firm": firm, "may_ask": may_ask}}

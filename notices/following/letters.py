@@ -13,6 +13,7 @@ from council.documents.addresses import absolute
 from council.models import Cluster
 from notices.following.links import code_token, mine_token, stop_token
 from notices.following.subjects import Named, News, names_of
+from notices.message_kinds import DIGEST, FOLLOW_CODE
 from notices.models import Follower
 from persian.numbers import number
 from post.models import Message
@@ -62,6 +63,8 @@ def send_code(follower: Follower, topic: str, code: str) -> None:
         secret_until=sent_at + CODE_LIVES,
         code=context["code"],
         at_once=True,
+        kind=FOLLOW_CODE,
+        about=follower,
     )
 
 
@@ -86,7 +89,10 @@ def news_letter(follower: Follower, parts: Sequence[Part], cluster: Cluster | No
     }
     subject = subject_of(parts[0].news[0].title, count - 1)
     key = f"{key_of(follower)}{now.timestamp()}"
-    made = letter(follower.contact, "notices/email/follow", context, subject=subject, key=key, stop_url=stop_url)
+    content = {"kind": DIGEST, "about": follower, "facts": {"topics": [part.topic for part in parts]}}
+    made = letter(
+        follower.contact, "notices/email/follow", context, subject=subject, key=key, stop_url=stop_url, **content
+    )
     made.is_bulk = True
     return made
 

@@ -5,6 +5,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any
 
 from django.contrib.auth.models import AnonymousUser
+from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import capfirst
@@ -18,8 +19,10 @@ from members.capability_tree import line_up, read_tree, section_of
 from members.models import Capability
 from notices.following.subjects import Named, News, Subject
 from persian.cities import city_name
-from persian.jalali import format_day, format_moment
+from persian.jalali import format_day, format_moment, today
 from trainings.models import Course, Vacancy
+from trainings.models.vacancy import offered_on
+from trainings.notices.jobs import update_prefix
 
 NOBODY = AnonymousUser()
 Moment = dt.datetime
@@ -67,31 +70,62 @@ def names_of_needs(keys: Collection[str]) -> Mapping[str, Named]:
 
 
 # Courses and jobs --------------------------------------------------------------
+def revised(since: Moment, until: Moment) -> Q:
+    return Q(revised_at__gt=since, revised_at__lte=until)
+
+
+def with_revision(row: Any, news: News, *, is_offered: bool, title: str, text: str, told_as: str) -> list[News]:
+    """The announcement while it holds, and the latest change. ``parts_of`` gives a follower at most one of them."""
+    found = [news] if is_offered else []
+    return [*found, News(row.revised_at, title, text, news.url, told_as, revises=news.at)] if row.revised_at else found
+
+
+def within(found: list[News], since: Moment, until: Moment) -> list[News]:
+    return [news for news in found if since < news.at <= until]
+
+
 def new_courses(since: Moment, until: Moment) -> list[Course]:
-    """Those that were announced and did not begin yet. At most three queries."""
-    rows = Course.objects.visible_to(NOBODY).filter(state=Course.State.OPEN)
-    rows = rows.filter(opened_at__gt=since, opened_at__lte=until).select_related("provider")
+    """Those that were announced and did not begin yet, changed or were cancelled. At most three queries."""
+    is_new = Q(state=Course.State.OPEN, opened_at__gt=since, opened_at__lte=until)
+    rows = Course.objects.visible_to(NOBODY).filter(is_new | revised(since, until)).select_related("provider")
     return list(rows.prefetch_related("capabilities", "sections").order_by("-opened_at", "-pk"))
 
 
-def news_of_course(course: Any) -> News:
+def news_of_course(course: Any) -> list[News]:
     begins = _("from %(day)s") % {"day": format_day(course.starts_on)}
     text = joined(course.provider, course.city and city_name(course.city), begins)
-    return News(course.opened_at, str(course), text, absolute("trainings:course_detail", course.slug))
+    title = _("The course does not take place: %(course)s") if course.is_cancelled else _("Changed: %(course)s")
+    return with_revision(
+        course,
+        News(course.opened_at, str(course), text, absolute("trainings:course_detail", course.slug)),
+        is_offered=course.state == Course.State.OPEN,
+        title=title % {"course": course},
+        text=course.cancelled_because or text,
+        told_as="",
+    )
 
 
 def new_vacancies(since: Moment, until: Moment) -> list[Vacancy]:
-    """Those that one can still apply for. One query."""
-    rows = Vacancy.objects.visible_to(NOBODY).filter(posted_at__gt=since, posted_at__lte=until)
+    """Those that one can still apply for, and those that changed or closed early. One query."""
+    is_new = offered_on(today()) & Q(posted_at__gt=since, posted_at__lte=until)
+    rows = Vacancy.objects.filter(is_new | revised(since, until))
     return list(rows.select_related("firm", "institution").order_by("-posted_at", "-pk"))
 
 
-def news_of_vacancy(vacancy: Vacancy) -> News:
+def news_of_vacancy(vacancy: Vacancy) -> list[News]:
     title = f"{capfirst(vacancy.get_kind_display())}: {vacancy}"
     until = _("Apply by %(day)s") % {"day": format_day(vacancy.last_day)}
     text = joined(vacancy.poster, city_name(vacancy.city), until)
     url = absolute("trainings:job_detail", vacancy.number)
-    return News(vacancy.posted_at, title, text, url, told_as=f"vacancy/{vacancy.pk}/")
+    revision = _("Changed: %(title)s") if vacancy.is_offered else _("No longer offered: %(title)s")
+    return with_revision(
+        vacancy,
+        News(vacancy.posted_at, title, text, url, told_as=f"vacancy/{vacancy.pk}/"),
+        is_offered=vacancy.is_offered,
+        title=revision % {"title": vacancy},
+        text=text if vacancy.is_offered else "",
+        told_as=update_prefix(vacancy),
+    )
 
 
 # All of it, by section ---------------------------------------------------------
@@ -103,22 +137,25 @@ def news_of_sections(since: Moment, until: Moment) -> Iterable[tuple[int | None,
     needs, courses, vacancies = new_needs(since, until), new_courses(since, until), new_vacancies(since, until)
     rows = read_tree()[0] if needs or courses or vacancies else {}
     made: list[tuple[Any, News]] = [(need, news_of_need(need)) for need in needs]
-    made += [(course, news_of_course(course)) for course in courses]
+    made += [(course, news) for course in courses for news in within(news_of_course(course), since, until)]
     for row, news in made:
         chosen = {section.pk for section in row.sections.all()}
         derived = {section_of(capability.pk, rows) for capability in row.capabilities.all()}
         yield from ((key, news) for key in chosen or derived)
     for vacancy in vacancies:
-        yield section_of(vacancy.capability_id, rows), news_of_vacancy(vacancy)
+        section = section_of(vacancy.capability_id, rows)
+        yield from ((section, news) for news in within(news_of_vacancy(vacancy), since, until))
 
 
 def whole_list(
-    title: Any, page: str, rows: Callable[[Moment, Moment], list[Any]], news: Callable[[Any], News]
+    title: Any, page: str, rows: Callable[[Moment, Moment], list[Any]], news: Callable[[Any], list[News]]
 ) -> Subject:
     """A list that is followed as a whole: ``rows`` that are new in it, and what each is as ``news``."""
     return Subject(
         names=lambda keys: {"": Named(str(title), reverse(page))} if "" in keys else {},
-        news=lambda _keys, since, until: {"": [news(row) for row in rows(since, until)]},
+        news=lambda _keys, since, until: {
+            "": within([one for row in rows(since, until) for one in news(row)], since, until)
+        },
         offered=lambda: [""],
     )
 

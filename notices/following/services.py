@@ -4,14 +4,16 @@ import datetime as dt
 import uuid
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import get_language
 
+from accounts.address_changes import AddressChange
 from accounts.contact_codes import new_code
 from notices.following import letters
 from notices.following.links import id_of
 from notices.models import Follow, Follower
-from post.models import Message
+from post.models import Message, reference_to
 from post.set_aside import do_each
 
 FORGOTTEN_AFTER = dt.timedelta(days=2)  # an address that nobody proved
@@ -30,7 +32,9 @@ def begin_following(*, contact: str, topic: str) -> tuple[Follower, bool]:
 
 
 def row_of(contact: str) -> Follower:
-    values = {"id": id_of(contact), "language": get_language() or "fa"}
+    """The ID of an address may still belong to a follower who has since moved to another one."""
+    is_taken = Follower.objects.filter(pk=id_of(contact)).exclude(contact=contact).exists()
+    values = {"id": uuid.uuid4() if is_taken else id_of(contact), "language": get_language() or "fa"}
     return Follower.objects.get_or_create(contact=contact, defaults=values)[0]
 
 
@@ -50,7 +54,7 @@ def follow(*, contact: str, topic: str) -> Follower:
     follower.language = get_language() or "fa"
     follower.confirmed_at = follower.confirmed_at or timezone.now()
     follower.save(update_fields=["language", "confirmed_at"])
-    Follow.objects.get_or_create(follower=follower, topic=topic)
+    Follow.objects.get_or_create(follower=follower, topic=topic, defaults={"begun_at": timezone.now()})
     return follower
 
 
@@ -66,8 +70,24 @@ def unfollow(*, pk: uuid.UUID, topic: str = "") -> None:
         forget(follower)
 
 
+def move_follower(change: AddressChange) -> None:
+    """What the old address followed goes to the new one, joining whatever that follows already."""
+    rows = Follower.objects.select_for_update(of=("self",))
+    follower = rows.filter(contact=change.old, confirmed_at__isnull=False).first()
+    if follower is None or not change.new:
+        return
+    if other := rows.filter(contact=change.new).first():
+        follower.follows.exclude(topic__in=other.follows.values("topic")).update(follower=other)
+        other.confirmed_at = other.confirmed_at or timezone.now()
+        other.save(update_fields=["confirmed_at"])
+        Message.objects.about(follower).update(about=reference_to(other))
+        follower.delete()
+    else:
+        rows.filter(pk=follower.pk).update(contact=change.new, code_hash="", code_sent_at=None)
+
+
 def forget(follower: Follower) -> None:
-    Message.objects.filter(key__startswith=letters.key_of(follower)).delete()
+    Message.objects.filter(Q(key__startswith=letters.key_of(follower)) | Q(about=reference_to(follower))).delete()
     follower.delete()
 
 

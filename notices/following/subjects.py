@@ -26,6 +26,7 @@ class News:
     """One new thing, in the language that is active. ``url``: whole; it also says which things are the same.
 
     ``told_as``: how the keys of other letters about it begin: who got one of those is not told again.
+    ``revises``: for a change or cancellation, when the thing was first announced. Only who heard that is told.
     """
 
     at: dt.datetime
@@ -33,6 +34,7 @@ class News:
     text: str
     url: str
     told_as: str = ""
+    revises: dt.datetime | None = None
 
 
 @dataclass(frozen=True)

@@ -10,7 +10,7 @@ from django.utils import timezone, translation
 
 from council.models import Cluster
 from notices.following.letters import Part, news_letter
-from notices.following.subjects import JOB, Fresh, news_of
+from notices.following.subjects import JOB, Fresh, News, news_of
 from notices.models import Follow, Follower
 from post.models import Message
 from post.services import send_missing
@@ -34,7 +34,7 @@ def write_next() -> int:
     now = timezone.now()
     due = list(Follower.objects.due(now).select_for_update(of=("self",))[:AT_A_TIME])
     follows = defaultdict(list)
-    for row in Follow.objects.filter(follower__in=due):
+    for row in Follow.objects.filter(follower__in=due).select_related("follower"):
         follows[row.follower_id].append(row)
     made: list[Message] = []
     told: list[int] = []
@@ -91,13 +91,18 @@ def told_already(readers: Iterable[Follower], news: Mapping[str, Fresh]) -> Mapp
     return known
 
 
+def is_news_to(follow: Follow, news: News) -> bool:
+    heard_of_it = news.revises is None or follow.since <= news.revises <= follow.told_until
+    return heard_of_it and news.at > follow.told_until
+
+
 def parts_of(follows: Iterable[Follow], news: Mapping[str, Fresh], known: set[str]) -> list[Part]:
     """What one follower is told: each thing once, under the first topic that has it."""
     parts: list[Part] = []
     seen: set[str] = set()
     for row in follows:
         fresh = news[row.topic]
-        new = [one for one in fresh.news if one.at > row.told_until and one.told_as not in known]
+        new = [one for one in fresh.news if is_news_to(row, one) and one.told_as not in known]
         if fresh.named and (new := [one for one in new if one.url not in seen]):
             seen |= {one.url for one in new}
             parts.append(Part(row.topic, fresh.named, new))

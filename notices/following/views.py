@@ -14,12 +14,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 
 from accounts import door
+from accounts.links import LinkRefusedError, Refusal, refusal_page
 from accounts.services import confirmed_addresses
 from accounts.sign_in_fields import ContactField
 from accounts.throttle import STRANGERS, Throttle, too_many
 from notices.following import services
-from notices.following.links import code_token, find_coded, find_own, find_stopping, mine_token
-from notices.following.subjects import Named, names_of, news_of, offered_topics
+from notices.following.links import MINE, code_token, find_coded, find_stopping, mine_token
+from notices.following.subjects import Fresh, Named, News, names_of, news_of, offered_topics
 from notices.following.telling import WEEK
 from notices.models import Follow, Follower
 from persian.desk import REFUSED, read_or_write
@@ -64,14 +65,14 @@ def own_addresses(request: HttpRequest) -> list[str]:
     """Those that this reader proved: of the account, else in this browser."""
     if found := [one for one in confirmed_addresses(request.user) if "@" in one or can_send_sms()]:
         return sorted(found, key=lambda address: ("@" not in address, address))
-    known = Follower.objects.filter(pk__in=[request.session.get(PROVED)], confirmed_at__isnull=False)
+    known = Follower.objects.filter(contact=request.session.get(PROVED, ""), confirmed_at__isnull=False)
     return list(known.values_list("contact", flat=True))
 
 
 def go_on(request: HttpRequest, address: str, topic: str) -> HttpResponse:
     """The address is proved: it follows, and sees so on its own page."""
     follower = services.follow(contact=address, topic=topic)
-    request.session[PROVED] = follower.pk.hex
+    request.session[PROVED] = follower.contact
     messages.success(request, _("You follow this now."))
     return redirect("notices:follow_mine", mine_token(follower))
 
@@ -119,14 +120,15 @@ def follow_code(request: HttpRequest, topic: str, token: str) -> HttpResponse:
 @read_or_write
 def follow_mine(request: HttpRequest, token: str) -> HttpResponse:
     """What this address follows, with what was new in a week; each can be ended, others added, all ended."""
-    is_right, follower = find_own(token)
-    if not is_right:
-        return show(request, "follow_refused", {}, status=404)
-    if follower is None:
-        return show(request, "follow_ended", {"is_all": True})
+    try:
+        follower = MINE.open(token, request).subject
+    except LinkRefusedError as refused:
+        if refused.reason == Refusal.GONE:
+            return show(request, "follow_ended", {"is_all": True})
+        return refusal_page(request, refused)
     if request.method == "POST":
         return change(request, follower)
-    request.session[PROVED] = follower.pk.hex
+    request.session[PROVED] = follower.contact
     rows = list(follower.follows.all())
     known = {row.topic for row in rows}
     offered = {topic: one for topic, one in offered_topics().items() if topic not in known}
@@ -138,10 +140,12 @@ def with_news(rows: list[Follow]) -> list[dict[str, Any]]:
     """Each follow with its name and the news of a week; what is no longer public has neither."""
     topics, now = [row.topic for row in rows], timezone.now()
     names, news = names_of(topics), news_of(topics, now - WEEK, now)
-    return [
-        {"topic": row.topic, "named": names.get(row.topic), "news": news[row.topic].news if row.topic in news else []}
-        for row in rows
-    ]
+    return [{"topic": row.topic, "named": names.get(row.topic), "news": shown_news(row, news)} for row in rows]
+
+
+def shown_news(row: Follow, news: dict[str, Fresh]) -> list[News]:
+    found = news[row.topic].news if row.topic in news else []
+    return [one for one in found if one.revises is None or one.revises >= row.since]
 
 
 def change(request: HttpRequest, follower: Follower) -> HttpResponse:

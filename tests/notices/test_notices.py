@@ -116,7 +116,7 @@ def test_a_firm_gets_one_letter_in_steps_and_none_once_it_said_so(client, monkey
 
 
 def test_a_firm_answers_by_its_link_and_changes_its_word(client):
-    firm, notice = build_firms.firm(), build_notices.notice(day=3)
+    firm, notice = build_firms.firm(contact_email="a@firm.example"), build_notices.notice(day=3)
     page = reverse("notices:read", args=[read_token(notice, firm)])
 
     client.get(page)
@@ -152,6 +152,7 @@ def test_who_comes_is_reminded_once_and_told_when_it_is_called_off(client, staff
     assert [*Message.objects.order_by("pk").values_list("to", "subject")] == [
         ("a@firm.example", "فردا: روز خرید"),
         ("a@firm.example", "لغو شد: روز خرید"),
+        ("b@firm.example", "لغو شد: روز خرید"),
     ]
     assert services.write_letters() == 0
     with pytest.raises(ValidationError):

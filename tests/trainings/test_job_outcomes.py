@@ -120,7 +120,7 @@ def test_hires_become_public_five_employers_at_a_time(plan):
     assert public_sums(last) == ([9, 3], [[6, 9, 3]])
 
 
-def test_a_correction_of_hires_waits_for_four_other_employers(plan):
+def test_a_correction_of_hires_waits_for_a_batch(plan):
     last = plan.year.end
     vacancies = [closed(last) for _firm in range(5)]
     for vacancy in vacancies[1:]:
@@ -129,9 +129,9 @@ def test_a_correction_of_hires_waits_for_four_other_employers(plan):
     report(vacancies[0], 4)
     assert public_sums(last) == ([5, 0], [[5, 5, 0]])
 
-    for _firm in range(4):
+    for _firm in range(5):
         closed(last)
-    assert public_sums(last) == ([12, 0], [[9, 12, 0]])
+    assert public_sums(last) == ([13, 0], [[10, 13, 0]])
 
 
 def test_the_upgrade_publishes_stored_hires_in_batches(plan):

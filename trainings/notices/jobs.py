@@ -115,3 +115,8 @@ def ask_outcome(vacancy: Vacancy) -> None:
             subject = _("Was somebody taken on? %(title)s") % {"title": vacancy}
             key = f"vacancy-over/{vacancy.pk}/{vacancy.last_day}/{place}"
             put(letter(address, "trainings/email/vacancy_over", context, subject=subject, key=key))
+
+
+def update_prefix(vacancy: Vacancy) -> str:
+    """How the keys of the messages about its latest revision begin."""
+    return f"vacancy-update/{vacancy.pk}/{vacancy.revised_at.timestamp() if vacancy.revised_at else 0}/"

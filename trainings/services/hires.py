@@ -6,7 +6,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Count, Sum
 
-from members.suppression import LEAST_TOTAL
+from members.batching import releasable
 from persian.jalali import year_bounds, year_of
 from trainings.models import PublishedHires, Vacancy
 
@@ -38,7 +38,13 @@ def publish_hires(*, closed_on: dt.date, is_sample: bool = False) -> bool:
         }
         if any(change.values()):
             pending.append(PublishedHires(vacancy=vacancy, counted_on=counted_on, **change))
-    if len({(row.vacancy.firm_id, row.vacancy.institution_id) for row in pending}) < LEAST_TOTAL:
-        return False
-    PublishedHires.objects.bulk_create(pending)
-    return True
+    batch = releasable(
+        pending, cells=figures_moved, source=lambda row: (row.vacancy.firm_id, row.vacancy.institution_id)
+    )
+    PublishedHires.objects.bulk_create(batch)
+    return bool(batch)
+
+
+def figures_moved(row: PublishedHires) -> list[str]:
+    """An outcome contributes to every figure, also with a zero; a correction only to those that it changes."""
+    return [name for name in ("offers", "taken_on", "from_course") if row.offers or getattr(row, name)]

@@ -1,0 +1,99 @@
+"""The page on which a notice, a gathering or a joint purchase is corrected after it was sent."""
+
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.cache import never_cache
+
+from accounts.closed_forms import closed_form
+from filing.versions import VersionedModelForm
+from notices.buying.forms import AmountField, CallForm
+from notices.buying.services import correct_call
+from notices.desk.forms import NoticeForm
+from notices.desk.reporting import report
+from notices.models import Notice
+from notices.services import has_amounts
+from notices.states import is_current
+from persian.desk import REFUSED, read_or_write
+from persian.layout import English, Group, laid_out
+from persian.refusals import refusal_in
+
+
+class NoticeCorrectionForm(VersionedModelForm):
+    """Sender and audience stay as they are."""
+
+    use_required_attribute = False
+
+    held_on, starts_at, ends_at, last_day = (
+        NoticeForm.base_fields[name] for name in ("held_on", "starts_at", "ends_at", "last_day")
+    )
+    helper = laid_out(
+        Group(
+            "title", "text", "website", "last_day", English("title_en", "text_en", "place_en"),
+            title=gettext_lazy("What members read"),
+        ),
+        Group("held_on", "starts_at", "ends_at", "place", title=gettext_lazy("A gathering")),
+    )  # fmt: skip
+
+    class Meta(NoticeForm.Meta):
+        fields = [*NoticeForm.Meta.fields, "held_on", "starts_at", "ends_at", "last_day"]
+
+
+class CallCorrectionForm(VersionedModelForm):
+    use_required_attribute = False
+
+    amount = AmountField(label=gettext_lazy("How much your firm needs"))
+    unit, last_day = (CallForm.base_fields[name] for name in ("unit", "last_day"))
+    helper = laid_out(
+        Group("title", "text", title=gettext_lazy("What the members read")),
+        Group("unit", "amount", "last_day", title=gettext_lazy("Amount and time")),
+    )
+
+    class Meta(CallForm.Meta):
+        pass
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if own := self.instance.replies.filter(firm=self.instance.from_firm_id).first():
+            self.initial["amount"] = own.amount
+        else:
+            del self.fields["amount"]
+        if has_amounts(self.instance):
+            self.fields["unit"].disabled = True
+            self.fields["unit"].help_text = _(
+                "Other firms have already answered in this unit, so it cannot be changed."
+            )
+
+
+@never_cache
+@login_required
+@read_or_write
+def notice_correct(request: HttpRequest, pk: int) -> HttpResponse:
+    notice = get_object_or_404(Notice.objects.visible_to(request.user).select_related("from_firm"), pk=pk)
+    back, title = reverse("notices:buying" if notice.unit else "notices:notice", args=[pk]), str(notice)
+    is_open, is_post = is_current(notice), request.method == "POST"
+    form_class: type[forms.ModelForm] = CallCorrectionForm if notice.unit else NoticeCorrectionForm
+    form = form_class(request.POST if is_post else None, instance=notice)
+    if not is_open:
+        reason = _("This notice is over or was cancelled, so it can no longer be corrected.")
+        if is_post:
+            return closed_form(request, reason, back=back, form=form)
+        messages.info(request, reason)
+        return redirect(back)
+    if is_post and form.is_valid():
+        with refusal_in(form, at_fields=True):
+            values = form.cleaned_data
+            outcome = correct_call(notice=notice, values=values, amount=values.get("amount"), by=request.user)
+            messages.success(request, _("Saved."))
+            if outcome is not None:
+                report(request, notice, outcome)
+            return redirect(back)
+    context = {"room": "members", "form": form, "back": back, "title": title}
+    return render(request, "notices/correct.html", context, status=REFUSED if is_post else 200)

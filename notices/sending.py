@@ -1,0 +1,58 @@
+"""Queuing the messages about a notice, a batch of firms at a time: invitations, then changes or the cancellation."""
+
+from django.db.models import Q
+from django.utils import timezone
+
+from members.models import Firm
+from notices import letters
+from notices.audience import eligible_firms, to_write_to
+from notices.models import Notice, NoticeStop
+from post.models import Message
+from post.outcome import Outcome
+
+
+def restart(notice: Notice, limit: int) -> Outcome:
+    """After a correction or cancellation of a locked notice: drop what is unsent, and queue the first batch."""
+    letters.describing_messages(notice).drop(Message.DropReason.SUPERSEDED)
+    notice.told, notice.told_up_to, notice.told_at = 0, 0, None
+    return queue_batch(notice, limit)
+
+
+def queue_batch(notice: Notice, limit: int) -> Outcome:
+    """Write to the next firms and save the position on the locked notice.
+
+    A firm that knows of the notice gets the change or the cancellation; any other gets the invitation as it is now.
+    """
+    told = letters.people_told(notice) if notice.row_version else {}
+    informed = informed_firms(notice, set(told)) if notice.row_version else set()
+    wanted = Q(pk__in=informed)
+    if not notice.is_cancelled:
+        invited = to_write_to(notice).filter(is_sample=True) if notice.is_sample else to_write_to(notice)
+        wanted |= Q(pk__in=invited.values("pk"))
+    firms = list(Firm.objects.filter(wanted, pk__gt=notice.told_up_to).order_by("pk")[:limit])
+    outcome = Outcome()
+    for kind, group in (
+        (letters.NEW, [firm for firm in firms if firm.pk not in informed]),
+        (letters.CANCELLED if notice.is_cancelled else letters.CHANGED, [one for one in firms if one.pk in informed]),
+    ):
+        if group:
+            audience = letters.audience_for(kind, notice, group, told)
+            outcome += letters.tell_audience(kind, notice, audience)
+            notice.told += len(audience.reached)
+    if firms:
+        notice.told_up_to = firms[-1].pk
+    if len(firms) < limit:
+        notice.told_at = timezone.now()
+    notice.save(update_fields=["told", "told_up_to", "told_at"])
+    return outcome
+
+
+def informed_firms(notice: Notice, told: set[int]) -> set[int]:
+    """Firms that got a message or answered. One that unsubscribed hears of changes only if it takes part.
+
+    A firm that has left is told of a cancellation, which clears its calendar, but is not invited to a new date.
+    """
+    replies = dict(notice.replies.values_list("firm", "is_coming"))
+    stopped = set(NoticeStop.objects.values_list("firm", flat=True))
+    firms = {firm for firm in told | set(replies) if replies.get(firm) or firm not in stopped} - {notice.from_firm_id}
+    return firms if notice.is_cancelled else firms & set(eligible_firms(notice).values_list("pk", flat=True))
