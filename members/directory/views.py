@@ -7,7 +7,8 @@ import csv
 import io
 from dataclasses import dataclass
 
-from django.db.models import Count, F, Q
+from django.db.models import Exists, F, OuterRef
+from django.db.models.functions import Coalesce
 from django.http import StreamingHttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils.safestring import mark_safe
@@ -21,7 +22,8 @@ from filing.spreadsheets import BYTE_ORDER_MARK, formula_safe, taken
 from members.directory.asking import asked_of, read_labels, text_of
 from members.directory.pages import SIZES, detail_context, further_facts, leaves, list_context
 from members.directory.searching import holding, search, under
-from members.models import DirectoryEntry, Network, NetworkMember
+from members.models import DirectoryEntry, Firm, Network, NetworkMember
+from persian.counting import how_many
 from persian.jalali import format_day, today
 
 ROWS = 500  # read and sent together
@@ -97,7 +99,8 @@ def firm_list(request):
 def firm_detail(request, slug):
     """What a firm lets the public see. Three queries and the frame's one."""
     entry = get_object_or_404(DirectoryEntry.objects.exclude(slug__in=RESERVED), slug=slug)
-    memberships = NetworkMember.objects.filter(firm=entry.pk).select_related("network").order_by("-joined_on", "pk")
+    memberships = NetworkMember.objects.filter(firm=entry.pk, joined_on__lte=today())
+    memberships = memberships.select_related("network").order_by("-joined_on", "pk")
     context = detail_context(entry, read_labels(), list(memberships))
     context["json_ld"] = mark_safe(context["json_ld"])  # noqa: S308  (its signs are escaped as JSON)
     return render(request, "members/firm_detail.html", context)
@@ -122,7 +125,7 @@ def network_list(request):
     networks = (
         Network.objects.visible_to(request.user)
         .select_related("part_of")
-        .annotate(firms=Count("members", filter=current(today())))
+        .annotate(firms=how_many(current(today()).filter(network=OuterRef("pk"))))
         .order_by("-kind", "sort_text", "pk")  # the inclusive one first
     )
     return render(request, "members/network_list.html", {"room": "members", "networks": list(networks)})
@@ -136,14 +139,13 @@ def network_detail(request, key):
     A firm that is not listed is counted, never named.
     """
     network = get_object_or_404(Network.objects.visible_to(request.user).select_related("part_of"), key=key)
-    members, day = read_members(network), today()
-    former = [row for row in members if row["left_on"] and row["left_on"] < day]
+    members = read_members(network, today())
     context = {
         "room": "members",
         "network": network,
         "purpose": in_language(network.purpose, network.purpose_en),
-        "members": Shown.of([row for row in members if row not in former]),
-        "former": Shown.of(former),
+        "members": Shown.of([row for row in members if row["is_current"]]),
+        "former": Shown.of([row for row in members if not row["is_current"]]),
         "actions": list(network.actions.all()),
         "networks": list(network.networks.order_by("sort_text", "pk")),
     }
@@ -151,18 +153,19 @@ def network_detail(request, key):
 
 
 def current(day):
-    """Members of that day; the day on which a firm leaves is its last one."""
-    return Q(members__joined_on__lte=day) & (Q(members__left_on__isnull=True) | Q(members__left_on__gte=day))
+    """Memberships in force on that day, of firms that are members of the cluster."""
+    return NetworkMember.objects.in_force(day).filter(firm__state=Firm.State.ACTIVE)
 
 
-def read_members(network):
-    """Days of all members; names of those that stand in the directory, as it writes them. One query."""
+def read_members(network, day):
+    """Days of all who have joined; names of those that stand in the directory, as it writes them. One query."""
     return list(
-        NetworkMember.objects.filter(network=network)
+        NetworkMember.objects.filter(network=network, joined_on__lte=day)
         .order_by(F("firm__entry__sort_text").asc(nulls_last=True), "joined_on", "pk")
         .values(
             "joined_on",
-            "left_on",
+            last_day=Coalesce("left_on", "network__dissolved_on"),
+            is_current=Exists(current(day).filter(pk=OuterRef("pk"))),
             slug=F("firm__entry__slug"),
             name=F("firm__entry__name"),
             name_en=F("firm__entry__name_en"),

@@ -28,6 +28,7 @@ from persian.fields import (
 from persian.history import History
 from persian.identifiers import check_entity_id, check_postal_code
 from persian.jalali import MAX_YEAR
+from persian.periods import has_ended, in_force
 from persian.rules import always, once
 
 CONFIRMED_FOR = dt.timedelta(days=365)  # a firm's profile counts as fresh for a year after it was confirmed
@@ -237,7 +238,8 @@ class Firm(models.Model):
 
 class RepresentativeQuerySet(models.QuerySet):
     def current(self):
-        return self.filter(left_at__isnull=True)
+        """In force now. ``joined_at`` is stamped when somebody joins, so it is never ahead."""
+        return self.filter(in_force(timezone.now(), start=None, end="left_at", end_included=False))
 
 
 class Representative(models.Model):
@@ -269,7 +271,7 @@ class Representative(models.Model):
 
     @property
     def is_current(self):
-        return self.left_at is None
+        return not has_ended(timezone.now(), self.left_at, end_included=False)
 
 
 class RepresentativeInvitation(models.Model):

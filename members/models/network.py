@@ -7,10 +7,16 @@ from django.utils.translation import gettext_lazy as _
 from council.models.cluster import in_language
 from members.models.firm import Firm
 from persian.fields import NormalisedCharField, NormalisedTextField, SortKeyField, optional_link
+from persian.jalali import today
+from persian.periods import has_ended, in_force
 from persian.rules import always, once
 
 
 class NetworkQuerySet(models.QuerySet):
+    def in_force(self, day):
+        """Founded by that day, and not dissolved on or before it."""
+        return self.filter(in_force(day, start="founded_on", end="dissolved_on", end_included=False))
+
     def visible_to(self, user):
         """Networks are public; which firms they show is the firms' consent."""
         return self
@@ -66,6 +72,19 @@ class Network(models.Model):
     def __str__(self):
         return in_language(self.name, self.name_en)
 
+    @property
+    def is_dissolved(self):
+        return has_ended(today(), self.dissolved_on, end_included=False)
+
+
+class NetworkMemberQuerySet(models.QuerySet):
+    def in_force(self, day):
+        """Memberships of that day in networks that existed then. ``left_on`` is the last day of a membership."""
+        return self.filter(
+            in_force(day, start="joined_on", end="left_on"),
+            in_force(day, start="network__founded_on", end="network__dissolved_on", end_included=False),
+        )
+
 
 class NetworkMember(models.Model):
     """A firm in a network, from when to when."""
@@ -74,6 +93,8 @@ class NetworkMember(models.Model):
     firm = models.ForeignKey(Firm, on_delete=models.PROTECT, related_name="networks", verbose_name=_("firm"))
     joined_on = models.DateField(_("joined on"))
     left_on = models.DateField(_("left on"), null=True, blank=True)
+
+    objects = NetworkMemberQuerySet.as_manager()
 
     class Meta:
         verbose_name = _("member of a network")
