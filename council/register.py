@@ -10,7 +10,7 @@ from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
 from council import effects
-from council.models import ActionItem, Decision, DecisionWords, Institution, ProgramYear, Remark
+from council.models import ActionItem, AgendaItem, Decision, DecisionWords, Institution, ProgramYear, Remark
 from council.models.decision import is_open_on
 from council.panels import decision_filters
 from persian.digits import localised
@@ -75,7 +75,7 @@ def filtered(decisions, form, user):
     chosen = form.chosen
     if "year" in chosen:
         decisions = decisions.filter(agenda_item__meeting__year__year=chosen["year"])
-    conditions = [content_filter(name, value) for name, value in chosen.items() if name not in ("year", "q")]
+    conditions = [content_filter(name, value, user) for name, value in chosen.items() if name not in ("year", "q")]
     if conditions and not user.has_perm("council.view_decision"):
         decisions = decisions.open_on(today())
     for condition in conditions:
@@ -83,12 +83,14 @@ def filtered(decisions, form, user):
     return with_text(decisions, chosen["q"], user) if "q" in chosen else decisions
 
 
-def content_filter(name, value):
+def content_filter(name, value, user):
     """The condition of one filter that asks what a decision is about."""
     if name == "kind":
         return kind_filter(value)
     if name == "institution":
-        return institution_filter(Institution.objects.get(key=value))
+        return institution_filter(
+            Institution.objects.get(key=value), reads_confidential=user.has_perm("council.view_decision")
+        )
     return decision_filters.lists[name].which(value)
 
 
@@ -102,9 +104,12 @@ def kind_filter(name):
     return condition
 
 
-def institution_filter(institution):
+def institution_filter(institution, *, reads_confidential=False):
     """Where it gave its view at the item, has something to do, or sits on the seat that was filled; and upper rooms."""
-    heard = Remark.objects.filter(institution=institution).values("agenda_item")
+    remarks = Remark.objects.filter(institution=institution)
+    if not reads_confidential:
+        remarks = remarks.exclude(agenda_item__in=AgendaItem.objects.confidential())
+    heard = remarks.values("agenda_item")
     charged = ActionItem.objects.filter(Q(institution=institution) | Q(seat__institution=institution))
     condition = Q(agenda_item__in=heard) | Q(pk__in=charged.filter(decision__isnull=False).values("decision"))
     condition |= Q(seat_elections__institution=institution)

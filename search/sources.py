@@ -184,9 +184,9 @@ def joined(*names):
 def meetings():
     """With the published minutes: who was there, and of each item what was said.
 
-    As its page, this keeps back what belongs to an item on which a confidential decision was made, and its title too.
+    As its page, this keeps back what belongs to a confidential item, and its title too.
     """
-    closed = Decision.objects.filter(confidential_until__gte=today()).values("agenda_item")
+    closed = AgendaItem.objects.confidential()
     published = {"meeting__state": Meeting.State.PUBLISHED}
     agenda = AgendaItem.objects.filter(**published).exclude(pk__in=closed)
     people = Attendance.objects.filter(**published)

@@ -49,6 +49,10 @@ class DecisionQuerySet(models.QuerySet):
         # By the joined column itself: only so PostgreSQL knows that nearly all stay, and reads the newest alone.
         return self.filter(state=Decision.State.ADOPTED, revocation__decision__isnull=True)
 
+    def undecided(self):
+        """Proposals that the council may still decide on, at their meeting or at another one."""
+        return self.filter(state__in=[Decision.State.PROPOSED, Decision.State.DEFERRED])
+
     def waiting(self):
         """What the council is to decide on still; the proposals of a cancelled meeting wait for nobody.
 
@@ -172,6 +176,14 @@ class Decision(models.Model):
             raise ValidationError({"by_consensus": _("Give either the votes or «by consensus», not both.")})
         if self.supersedes_id:
             self.require_superseding()
+        if self._state.adding and self.agenda_item_id:
+            self.require_not_moved()
+
+    def require_not_moved(self):
+        """Once an item has gone to another meeting, its proposals are made there."""
+        if moved := self.agenda_item.continuation:
+            text = _("This agenda item was moved to another meeting: %(meeting)s. Continue there.")
+            raise ValidationError(text % {"meeting": moved.meeting}, code="moved")
 
     def require_superseding(self):
         """A decision takes the place of one adopted decision that nothing adopted has replaced: the chain is a line."""
@@ -253,7 +265,14 @@ class Decision(models.Model):
     def is_open(self):
         """Whether its text and votes may still be written."""
         waits = {self.State.PROPOSED, self.State.DEFERRED}
-        return self.state in waits and self.agenda_item.meeting.is_open and not self.is_sent_round
+        return (
+            self.state in waits and self.agenda_item.meeting.is_open and not (self.is_sent_round or self.is_continued)
+        )
+
+    @property
+    def is_continued(self):
+        """Whether it was deferred and proposed again at another meeting; this row then only serves the minutes."""
+        return self.state == self.State.DEFERRED and self.agenda_item.continuation is not None
 
     @property
     def row_version(self):

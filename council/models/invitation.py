@@ -11,6 +11,8 @@ from persian.fields import NormalisedCharField, NormalisedTextField, optional_li
 from persian.rules import once
 from post.models import Message
 
+NOT_DELIVERED = (Message.State.FAILED, Message.State.DROPPED)
+
 
 class Invitation(models.Model):
     """Who was invited to which meeting, when and where to; and what they answered.
@@ -31,6 +33,8 @@ class Invitation(models.Model):
     person = NormalisedCharField(_("person"), max_length=120, editable=False)
     message = optional_link(Message, _("message"), blank=False, related_name="+", editable=False)
     agenda = models.JSONField(_("agenda as it was sent"), null=True, editable=False)  # see council.calling.changes.kept
+    # The proposals with their subjects, on the first row of each round only: see council.calling.proposals.
+    proposals = models.JSONField(_("proposals as they were sent"), null=True, editable=False)
     invited_at = models.DateTimeField(_("invited at"), default=timezone.now, editable=False)
     answer = models.CharField(_("answer"), max_length=9, choices=Answer.choices, blank=True, default=Answer.NONE)
     alternate = NormalisedCharField(_("alternate"), max_length=120, blank=True)

@@ -3,7 +3,8 @@
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q, Subquery
+from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
 from council.models.cluster import ProgramYear, Source
@@ -11,6 +12,7 @@ from council.models.institution import Institution, Seat
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, part_of
 from persian.history import History
+from persian.jalali import today
 from persian.pairs import shown
 from persian.rules import always, once
 
@@ -109,7 +111,12 @@ class Meeting(models.Model):
         if self.next_on and self.held_on and self.next_on <= self.held_on:
             raise ValidationError({"next_on": _("The next meeting is on a later day than this one.")})
 
+    def next_order(self):
+        """The place of one more item on the agenda."""
+        return (self.agenda.aggregate(last=models.Max("order"))["last"] or 0) + 1
+
     shown_place = shown("place")
+    outcome = None  # post.outcome.Outcome of the messages that a service queued about this instance
 
     @property
     def is_open(self):
@@ -125,7 +132,56 @@ class Meeting(models.Model):
         return f"{self.year.year}-{self.number:02d}"
 
 
+def confidential_until_of(item=""):
+    """A subquery for the last day on which an agenda item is confidential; NULL if it is not confidential today.
+
+    ``item`` leads from the outer row to the item (``"agenda_item__"``). What was said or filed under an item is as
+    confidential as any proposal under it, at this meeting or at another one that the item was moved from or to.
+    """
+    decisions = AgendaItem._meta.get_field("decisions").related_model.objects
+    same_matter = Q(agenda_item=OuterRef(f"{item}pk")) | Q(agenda_item__thread=OuterRef(f"{item}thread"))
+    found = decisions.filter(same_matter, confidential_until__gte=today()).order_by("-confidential_until")
+    return Subquery(found.values("confidential_until")[:1])
+
+
+class AgendaItemQuerySet(models.QuerySet):
+    def _decisions(self):
+        return self.model._meta.get_field("decisions").related_model.objects
+
+    def confidential(self):
+        """Items whose discussion, views, files and action items are closed to the public today.
+
+        The rule of ``confidential_until_of``, starting from the few confidential proposals.
+        """
+        secret = self._decisions().filter(confidential_until__gte=today())
+        threads = secret.filter(agenda_item__thread__isnull=False).values("agenda_item__thread")
+        return self.filter(Q(pk__in=secret.values("agenda_item")) | Q(thread__in=threads))
+
+    def with_confidentiality(self):
+        """Add ``confidential_until``."""
+        return self.annotate(confidential_until=confidential_until_of())
+
+    def unfinished(self):
+        """Items that can go to another meeting and have not: postponed, never reached, or with an undecided proposal.
+
+        Adds ``has_undecided``.
+        """
+        decisions = self._decisions().filter(agenda_item=OuterRef("pk"))
+        state = self.model.State
+        return (
+            self.annotate(has_undecided=Exists(decisions.undecided()))
+            .filter(Q(has_undecided=True) | Q(state=state.POSTPONED) | Q(~Exists(decisions), state=state.OPEN))
+            .filter(~Exists(self.model.objects.filter(carried_from=OuterRef("pk"))))
+            .exclude(meeting__number=Meeting.BETWEEN)
+        )
+
+
 class AgendaItem(models.Model):
+    """``thread`` is shared by an item and its continuations at other meetings: the key of the first of them.
+
+    It is no foreign key, so the others stay together when one is deleted. NULL until an item is moved.
+    """
+
     class Kind(models.TextChoices):
         REPORT = "report", _("report")
         DECISION = "decision", _("decision")
@@ -151,6 +207,9 @@ class AgendaItem(models.Model):
     state = models.CharField(_("state"), max_length=9, choices=State.choices, default=State.OPEN)
     why = NormalisedTextField(_("why it was put off or taken off"), blank=True, db_default="")
     carried_from = optional_link("self", _("carried over from"), on_delete=models.SET_NULL, related_name="carried_to")
+    thread = models.BigIntegerField(null=True, blank=True, editable=False, db_index=True)
+
+    objects = AgendaItemQuerySet.as_manager()
 
     class Meta:
         verbose_name = _("agenda item")
@@ -168,6 +227,16 @@ class AgendaItem(models.Model):
     def row_version(self):
         """A meeting and all that is written under it share one version."""
         return self.meeting.row_version
+
+    @cached_property
+    def continuation(self):
+        """The item of another meeting that this one was moved to, or None. One query, and only in a thread."""
+        return self.carried_to.select_related("meeting__year").order_by("pk").first() if self.thread else None
+
+    @property
+    def has_confidential_files(self):
+        """Deleting such an item would leave its files to the meeting, and so to the public."""
+        return AgendaItem.objects.confidential().filter(pk=self.pk, files__isnull=False).exists()
 
     shown_title = shown("title")
 

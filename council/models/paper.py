@@ -6,11 +6,9 @@ from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from council.models.decision import Decision
 from council.models.meeting import AgendaItem, Meeting
 from filing.models import StoredFile
 from persian.fields import NormalisedCharField, optional_link, part_of, required_link, user_link
-from persian.jalali import today
 from persian.rules import always
 
 
@@ -18,14 +16,14 @@ class MeetingFileQuerySet(models.QuerySet):
     def visible_to(self, user: Any) -> "MeetingFileQuerySet":
         """All of them for who reads drafts and confidential words; the public has those of published minutes.
 
-        What belongs to an item with a confidential decision is as confidential, and so is a scan of minutes that hold
-        one: it shows every word.
+        The files of a confidential item are confidential, and so is a scan of minutes that hold one: it shows every
+        word.
         """
         if user.has_perm("council.view_meeting") and user.has_perm("council.view_decision"):
             return self
-        secret = Decision.objects.filter(confidential_until__gte=today())
-        of_items = models.Q(agenda_item__in=secret.values("agenda_item"), agenda_item__isnull=False)
-        scans = models.Q(kind=MeetingFile.Kind.SCAN, meeting__in=secret.values("agenda_item__meeting"))
+        secret = AgendaItem.objects.confidential()
+        of_items = models.Q(agenda_item__in=secret, agenda_item__isnull=False)
+        scans = models.Q(kind=MeetingFile.Kind.SCAN, meeting__in=secret.values("meeting"))
         return self.filter(meeting__state=Meeting.State.PUBLISHED).exclude(of_items).exclude(scans)
 
 

@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
 from council.models import Decision
-from council.subjects.registry import Snapshot, snapshot
+from council.subjects.registry import Snapshot, hold, snapshot
 from council.subjects.values import Stored
 from persian.jalali import format_day
 from persian.numbers import DASH, number, rial
@@ -71,10 +71,8 @@ def shown_value(fact: Stored | None) -> str:
         return DASH
     value = fact["value"]
     match fact["type"]:
-        case "text":
-            return translated(value)
-        case "choice":
-            return translated(fact["wording"])
+        case "text" | "choice":
+            return translated(fact.get("wording", value))
         case "day":
             return str(format_day(dt.date.fromisoformat(value)))
         case "money":
@@ -137,6 +135,7 @@ def differing_texts(old: dict[str, str], new: dict[str, str]) -> tuple[str, str]
 
 def require_unchanged(decision: Decision, shown: Snapshot) -> None:
     """Refuse to go on if the proposal no longer acts on what voters were shown. The error names the differences."""
+    hold(decision)
     found = changes(shown, snapshot(decision))
     if found:
         message = _("The linked items are no longer what was put to the vote. %(changes)s")

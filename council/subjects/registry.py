@@ -7,9 +7,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
+from council import effects
 from council.models import AgendaItem, Decision
 from council.subjects.values import Item, Stored
 
@@ -24,6 +25,7 @@ class Subject:
     describe: Describe | None
     move: Move | None
     move_item: MoveItem | None
+    hold: Callable[[Decision], object] | None
     order: int
 
 
@@ -31,15 +33,22 @@ _subjects: dict[str, Subject] = {}
 
 
 def register(
-    name: str, *, describe: Describe | None, move: Move | None, move_item: MoveItem | None = None, order: int = 50
+    name: str,
+    *,
+    describe: Describe | None,
+    move: Move | None,
+    move_item: MoveItem | None = None,
+    hold: Callable[[Decision], object] | None = None,
+    order: int = 50,
 ) -> None:
     """Register the subject of the effect ``name``. Called in ``AppConfig.ready()``.
 
     ``describe(decision)`` yields the items of a proposal that is not adopted yet. ``move(old, new, by)`` links them to
     the proposal that continues it, and ``move_item(old, new, by)`` does so for what is linked to its agenda item. An
-    effect that has no linked items of its own passes None.
+    effect that has no linked items of its own passes None. ``hold(decision)`` locks the rows that ``describe`` reads,
+    so that no edit gets in between comparing them and adopting.
     """
-    _subjects[name] = Subject(describe, move, move_item, order)
+    _subjects[name] = Subject(describe, move, move_item, hold, order)
 
 
 def registered() -> dict[str, Subject]:
@@ -54,6 +63,39 @@ def snapshot(decision: Decision) -> Snapshot:
         if subject.describe
         for item in subject.describe(decision)
     ]
+
+
+def hold(decision: Decision) -> None:
+    for subject in registered().values():
+        if subject.hold:
+            subject.hold(decision)
+
+
+def has_links() -> Q:
+    """The condition on decisions that have linked items. It spares describing those that have none."""
+    condition = Q(pk__in=[])
+    for kind in effects.kinds().values():
+        if not kind.is_way:
+            condition |= Q(Exists(Decision.objects.filter(kind.which, pk=OuterRef("pk"))))
+    return condition
+
+
+def for_minutes(items: Snapshot) -> Snapshot:
+    """What the public minutes say of a snapshot: no parts, no database keys, and only the facts meant for them."""
+    return [
+        {
+            "action": item["action"],
+            "title": item["title"],
+            "facts": [fact_for_minutes(fact) for fact in item["facts"] if fact.get("in_minutes")],
+        }
+        for item in items
+    ]
+
+
+def fact_for_minutes(fact: Stored) -> Stored:
+    if fact["type"] == "choice":
+        return {"label": fact["label"], "type": "text", "value": fact["wording"]}
+    return {name: fact[name] for name in ("label", "type", "value")}
 
 
 def comparable(items: Snapshot) -> dict[str, Any]:
