@@ -9,15 +9,25 @@ class CouncilConfig(AppConfig):
 
     def ready(self):
         from accounts import personal_data, waiting
-        from council import correcting, effects, erasing, reminders, subjects, tomorrow
+        from council import (
+            correcting,
+            effects,
+            erasing,
+            meeting_checks,
+            reminders,
+            seats_and_ballots,
+            subjects,
+            tomorrow,
+        )
         from council.by_mail import mail_kind, nothing
+        from council.calling.new_addresses import resend_invitations
         from council.elections import elected_seats, election_kind, proposed_seats
         from council.models import Agreement, MeetingFile
         from council.panels import decision_panels, proposal_panels
         from council.queues import desks, landing, waiting_items
         from council.services.elections import run_elections, undo_elections
         from council.services.words import keep_missing
-        from filing import access, book_words, corrections
+        from filing import access, book_words, corrections, data_checks
         from persian import trigrams
         from post import clock
 
@@ -27,6 +37,9 @@ class CouncilConfig(AppConfig):
         effects.register("elections", run_elections, kinds=[election_kind()], undo=undo_elections)
         effects.register("by mail", nothing, kinds=[mail_kind()], undo=nothing)
         subjects.register("by mail", describe=None, move=None)
+        seats_and_ballots.register()
+        for check in meeting_checks.CHECKS:
+            data_checks.register(check)
         decision_panels.register(20, elected_seats)
         proposal_panels.register(20, proposed_seats)
         access.register("agreements", lambda user: Agreement.objects.with_file_for(user).values("file_id"))
@@ -35,6 +48,7 @@ class CouncilConfig(AppConfig):
         personal_data.register_addresses("council", erasing.addresses_on_seats)
         clock.register(gettext_noop("action items"), reminders.remind)
         clock.register(gettext_noop("reminders of meetings"), tomorrow.remind_of_meetings)
+        clock.register(gettext_noop("invitations to new addresses"), resend_invitations)
         clock.register(gettext_noop("words of decisions"), keep_missing)
         trigrams.register("council_decisionwords", "key", "decision_id")
         waiting.register(10, waiting_items)

@@ -109,6 +109,8 @@ class MeetingForm(MeetingPartForm):
             meeting.year, meeting.number = year, next_number(year)
         if cleaned["number"] is None or "number" not in self.changed_data:
             cleaned["number"] = meeting.number
+        if meeting.state == Meeting.State.CALLED and cleaned["number"] != meeting.number:
+            raise ValidationError({"number": _("The invitation and its calendar entry name this number, so it stays.")})
         same = Meeting.objects.filter(year=meeting.year, number=cleaned["number"]).exclude(pk=meeting.pk)
         if same.exists():
             raise ValidationError({"number": _("The year has a meeting with this number already.")})

@@ -6,9 +6,9 @@ from django.utils.translation import ngettext
 from council.calling.agenda import read_agenda
 from council.calling.changes import changed_names, said_by
 from council.models import AgendaItem, Meeting, Seat
+from council.models.invitation import NOT_DELIVERED
 from persian.jalali import today
 from persian.numbers import number
-from post.models import Message
 
 State = Meeting.State
 
@@ -63,7 +63,7 @@ def invitations_lack(meeting, rows, changed):
     newest = [row for row in rows if row.round == rows[0].round]
     asked = {row.seat_id for row in newest}
     seats = sum(pk not in asked for pk in Seat.objects.in_force(meeting.held_on).values_list("pk", flat=True))
-    failed = sum(bool(row.message) and row.message.state == Message.State.FAILED for row in newest)
+    failed = sum(bool(row.message) and row.message.state in NOT_DELIVERED for row in newest)
     words = []
     if changed:
         words.append(_("Changed since the last invitation: %(what)s.") % {"what": _(", ").join(map(str, changed))})

@@ -64,7 +64,13 @@ class DecisionAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, admin.ModelAdmin
         return ["agenda_item", *decided] if obj else decided
 
     def has_delete_permission(self, request, obj=None):
-        return (obj is None or obj.is_open) and super().has_delete_permission(request, obj)
+        """A confidential proposal is withdrawn instead: deleting it would open what was said and filed under it."""
+        is_free = obj is None or (obj.is_open and not obj.is_confidential)
+        return is_free and super().has_delete_permission(request, obj)
+
+    def render_change_form(self, request, context, *args, obj=None, **kwargs):
+        context["can_move"] = obj is not None and pages.can_move(obj)
+        return super().render_change_form(request, context, *args, obj=obj, **kwargs)
 
     def delete_model(self, request, obj):
         """Under the meeting's lock: what was adopted since the question was shown is not deleted."""

@@ -1,12 +1,14 @@
 """Meetings with agenda and attendance, the remarks under an agenda item, and the meeting's board."""
 
-from django.contrib import admin
+from django.contrib import admin, messages
+from django.core.exceptions import ValidationError
 from django.db.models import OuterRef
 from django.shortcuts import redirect
 from django.urls import path
 from django.utils.translation import gettext_lazy as _
 
-from council.admin import files, papers, revoking, second_call
+from council import services
+from council.admin import files, meeting_dates, moving, papers, revoking, second_call
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin, TypedAdmin
 from council.editor import lines, views
 from council.editor.drafts import stash_unsent
@@ -17,6 +19,8 @@ from persian.admin import WorkingDaysAdmin, column, jalali_year_filter
 from persian.counting import how_many
 from persian.digits import localised
 from persian.jalali import today
+
+WHEN_AND_WHERE = {"held_on", "starts_at", "ends_at", "place"}
 
 
 class GuestInline(TypedAdmin, admin.TabularInline):
@@ -93,6 +97,16 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
         known = {"held_on": agreed["next_on"], "place": agreed["next_place"]} if agreed else {}
         return known | super().get_changeform_initial_data(request)
 
+    def save_model(self, request, obj, form, change):
+        """Whoever was invited is told at once that the meeting has moved, with a new calendar entry."""
+        super().save_model(request, obj, form, change)
+        if obj.state == Meeting.State.CALLED and WHEN_AND_WHERE.intersection(form.changed_data):
+            try:
+                services.call_again(meeting=obj, by=request.user).outcome.report(request)
+            except ValidationError as refusal:
+                text = _("The members were not told of this change. %(reason)s")
+                messages.warning(request, text % {"reason": " ".join(refusal.messages)})
+
     def get_inlines(self, request, obj):
         return [GuestInline] if obj else []
 
@@ -118,6 +132,7 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
                 view(second_call.meeting_second_call),
                 name="council_meeting_second_call",
             ),
+            path("<int:object_id>/date/", view(meeting_dates.meeting_date), name="council_meeting_date"),
             path("<int:object_id>/files/", view(files.meeting_files), name="council_meeting_files"),
             path(
                 "<int:object_id>/files/<int:pk>/drop/",
@@ -151,13 +166,15 @@ class AgendaItemAdmin(ClosingAdmin, RowsShownAdmin, CouncilAdmin, VersionedAdmin
     inlines = [RemarkInline]
     actions = None
     never = ("add",)
+    own_pages = [path("<int:object_id>/move/", moving.item_move, name="council_agendaitem_move")]
 
     def get_queryset(self, request):
         return super().get_queryset(request).select_related("meeting__year")
 
     def has_delete_permission(self, request, obj=None):
         """As long as the minutes are open."""
-        return (obj is None or obj.is_open) and super().has_delete_permission(request, obj)
+        is_free = obj is None or (obj.is_open and not obj.has_confidential_files)
+        return is_free and super().has_delete_permission(request, obj)
 
     shown_meeting = column(_("meeting"), "meeting", views.meeting_name)
     shown_order = column(_("order"), "order", localised)

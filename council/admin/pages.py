@@ -9,9 +9,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from council import services
+from council.calling.proposals import last_sent, review_of
 from council.electorate import quorum_of
 from council.forms import DecideForm
 from council.models import Decision, Meeting
+from council.services.decisions import as_shown
 from council.templatetags.council import meeting_name
 from filing.rehearsing import rehearse
 from persian.desk import for_who_may
@@ -44,7 +46,7 @@ def show(request, refusal):
 def decision_decide(request, object_id):
     """Record what the council decided; what was typed stays in the form when the act is refused."""
     decisions = Decision.objects.visible_to(request.user).select_related("agenda_item__meeting__year")
-    decision = get_object_or_404(decisions, pk=object_id)
+    decision = get_object_or_404(decisions.annotate(sent=last_sent("agenda_item__meeting")), pk=object_id)
     meeting = decision.agenda_item.meeting
     if meeting.is_between:
         return redirect("admin:council_decision_ballot", decision.pk)
@@ -54,6 +56,8 @@ def decision_decide(request, object_id):
     )
     if typed is not None and form.is_valid() and take(request, decision, form):
         return redirect("admin:council_meeting_board", meeting.pk)
+    is_waiting = decision.state == Decision.State.PROPOSED
+    review = review_of(decision, decision.sent) if is_waiting else None
     context = frame(
         request,
         Decision,
@@ -64,9 +68,28 @@ def decision_decide(request, object_id):
         quorum=quorum_of(meeting),
         form=form,
         found=foreseen(decision, request.user),
-        acts=[(state, words) for state, words in ACTS.items() if state in Decision.TRANSITIONS[decision.state]],
+        acts=[(state, words) for state, words in ACTS.items() if state in steps_from(decision)],
+        review=review,
+        shown=as_shown(decision, review.fingerprint) if review else "",
+        can_move=can_move(decision),
     )
     return render(request, "admin/council/decide.html", context)
+
+
+def steps_from(decision):
+    """The states that the proposal can take now."""
+    meeting, steps = decision.agenda_item.meeting, Decision.TRANSITIONS[decision.state]
+    if meeting.state in services.SETTLED or decision.is_continued:
+        return set()
+    if meeting.state == Meeting.State.CANCELLED:
+        return steps & {Decision.State.WITHDRAWN, Decision.State.PROPOSED}
+    return steps - {Decision.State.PROPOSED} if decision.agenda_item.continuation else steps
+
+
+def can_move(decision):
+    """Whether the proposal needs another meeting: it was deferred, or its own was cancelled."""
+    is_stranded = decision.state == Decision.State.PROPOSED and not decision.agenda_item.meeting.is_open
+    return is_stranded or decision.state == Decision.State.DEFERRED
 
 
 def foreseen(decision, by):
@@ -83,7 +106,8 @@ def take(request, decision, form):
     act, why = request.POST.get("act"), form.cleaned_data["why"]
     try:
         if act == ADOPT:
-            decision = services.adopt_decision(decision=decision, by=request.user, why=why, votes=form.votes)
+            told = {"why": why, "votes": form.votes, "shown": request.POST.get("shown")}
+            decision = services.adopt_decision(decision=decision, by=request.user, **told)
         elif act in ACTS:
             decision = services.settle_decision(
                 decision=decision, state=act, by=request.user, why=why, votes=form.votes

@@ -61,11 +61,11 @@ def meeting_call_again(request, object_id):
     meeting, form = find_meeting(object_id), CallAgainForm(request.POST)
     try:
         seen = form.cleaned_data["round"] if form.is_valid() else None
-        services.call_again(meeting=meeting, by=request.user, seen=seen)
+        outcome = services.call_again(meeting=meeting, by=request.user, seen=seen).outcome
     except ValidationError as refusal:
         show(request, refusal)
     else:
-        messages.success(request, _("The invitation was sent again to everybody who holds a seat on that day."))
+        outcome.report(request)
     return redirect("admin:council_meeting_papers", meeting.pk)
 
 

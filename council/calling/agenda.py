@@ -5,14 +5,17 @@ from typing import Any
 from django.db.models import Prefetch, prefetch_related_objects
 from django.db.models.query import QuerySet
 
+from council import subjects
+from council.calling.proposals import shown_proposals
 from council.models import AgendaItem, Decision, Meeting
-from council.models.cluster import in_language
-from council.models.decision import closed_words
+from council.models.meeting import confidential_until_of
 
 
 def with_proposals(items: QuerySet[AgendaItem]) -> QuerySet[AgendaItem]:
-    """In order, each with ``proposals``. One query more."""
-    proposed = Decision.objects.filter(state=Decision.State.PROPOSED).order_by("pk")
+    """In order, each with ``proposals`` and ``confidential_until``. One query more."""
+    proposed = Decision.objects.filter(state=Decision.State.PROPOSED).select_related("supersedes").order_by("pk")
+    proposed = proposed.annotate(has_links=subjects.has_links())
+    items = items.annotate(confidential_until=confidential_until_of())
     return items.order_by("order", "pk").prefetch_related(Prefetch("decisions", proposed, to_attr="proposals"))
 
 
@@ -28,10 +31,4 @@ def proposed_texts(item: Any, user: Any = None) -> list[str]:
     None for an item that was read without its proposals. A confidential text is for who signed in and reads drafts;
     letters, links and paper say until when it is closed.
     """
-    is_reader = user is not None and user.has_perm("council.view_decision")
-    return [
-        in_language(one.text, one.text_en)
-        if is_reader or not one.is_confidential
-        else closed_words(one.confidential_until)
-        for one in getattr(item, "proposals", [])
-    ]
+    return [one.text for one in shown_proposals(item, user)]

@@ -7,6 +7,8 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from council import subjects
+from council.calling.proposals import subject_of
 from council.models import Invitation, Meeting
 from council.models.cluster import in_language
 from filing.book_words import column_in_words
@@ -24,6 +26,7 @@ class Former:
     place: str
     agenda: list[list[Any]] | None
     was_cancelled: bool  # since that invitation
+    proposals: dict[str, Any] | None = None
 
 
 def kept(agenda: list[Any]) -> list[list[Any]]:
@@ -37,12 +40,14 @@ def print_of(proposals: list[Any]) -> str:
 
 
 def said_by(invitation: Invitation, meeting: Meeting) -> Former | None:
-    """The meeting as it stood when this invitation went out; None where that is not known. Two queries."""
+    """The meeting as it stood when this invitation, the first of its round, went out; None if unknown. Two queries."""
     then = meeting.history.filter(history_date__lte=invitation.invited_at).order_by("-history_date").first()
     if then is None:
         return None
     later = meeting.history.filter(history_date__gt=invitation.invited_at, state=Meeting.State.CANCELLED)
-    return Former(then.held_on, then.starts_at, then.ends_at, then.place, invitation.agenda, later.exists())
+    return Former(
+        then.held_on, then.starts_at, then.ends_at, then.place, invitation.agenda, later.exists(), invitation.proposals
+    )
 
 
 def is_same_time(former: Former, meeting: Meeting) -> bool:
@@ -69,7 +74,14 @@ def changed_lines(former: Former, meeting: Meeting, agenda: list[Any]) -> list[s
     ):
         if was != now:
             lines.append(words % {"former": was or "—"})
-    return lines + agenda_lines(former, agenda)
+    open_ones = [one for item in agenda for one in getattr(item, "proposals", []) if not one.is_confidential]
+    return lines + agenda_lines(former, agenda) + [str(line) for one in open_ones for line in link_changes(former, one)]
+
+
+def link_changes(former: Former, proposal: Any) -> list[subjects.Change]:
+    """How the linked items of a proposal differ from those in the invitation."""
+    sent = (former.proposals or {}).get(str(proposal.pk))
+    return subjects.changes(sent["subject"], subject_of(proposal)) if sent else []
 
 
 def hours(meeting: Meeting | Former) -> str:
@@ -84,9 +96,11 @@ def agenda_lines(former: Former, agenda: list[Any]) -> list[str]:
         return []
     now = kept(agenda)
     before, after = {row[0]: row for row in former.agenda}, {row[0]: row for row in now}
+    relinked = {item.pk for item in agenda if any(link_changes(former, one) for one in item.proposals)}
+    changed = [row for row in now if row[0] in before and (row != before[row[0]] or row[0] in relinked)]
     named = [
         (_("New on the agenda: %(item)s"), [row for row in now if row[0] not in before]),
-        (_("Changed on the agenda: %(item)s"), [row for row in now if row != before.get(row[0], row)]),
+        (_("Changed on the agenda: %(item)s"), changed),
         (_("No longer on the agenda: %(item)s"), [row for row in former.agenda if row[0] not in after]),
     ]
     lines = [words % {"item": in_language(row[1], row[2])} for words, rows in named for row in rows]

@@ -80,4 +80,17 @@
     v(1fr)
     foot
   })
+  if data.annex.len() > 0 {
+    pagebreak()
+    set text(size: 9.5pt)
+    for proposal in data.annex {
+      heading(level: 2, name(proposal.title))
+      block[#text(fill: muted)[#labels.proposal:] #lines(proposal.text)]
+      block(sticky: true, text(fill: muted, labels.annex))
+      for item in proposal.items {
+        block(sticky: true, strong(item.heading))
+        if item.lines.len() > 0 { list(..item.lines) }
+      }
+    }
+  }
 }

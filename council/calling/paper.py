@@ -1,4 +1,4 @@
-"""Invitations for those whom no letter reaches: one page each, in one file to print."""
+"""Invitations for those whom no letter reaches: one page each and the linked items, in one file to print."""
 
 from pathlib import Path
 from typing import Any
@@ -10,12 +10,13 @@ from council.calling.agenda import proposed_texts, read_agenda
 from council.calling.changes import hours
 from council.calling.guests import Guest, people_on
 from council.calling.links import newest_rows
+from council.calling.proposals import shown_proposals
 from council.documents.calendar import titles
 from council.documents.typesetting import set_pdf
 from council.models import Cluster, Invitation, Meeting
+from council.models.invitation import NOT_DELIVERED
 from persian.digits import localised
 from persian.jalali import format_day
-from post.models import Message
 
 TEMPLATE = Path(__file__).with_name("invitation.typ")
 
@@ -28,7 +29,7 @@ def unreached(meeting: Meeting, rows: list[Invitation] | None = None) -> list[Gu
     if meeting.state != Meeting.State.CALLED:
         return []
     newest = newest_rows(meeting, rows)
-    return people_on(row.seat for row in newest if row.message is None or row.message.state == Message.State.FAILED)
+    return people_on(row.seat for row in newest if row.message is None or row.message.state in NOT_DELIVERED)
 
 
 def invitations_pdf(meeting: Meeting, guests: list[Guest]) -> bytes:
@@ -59,11 +60,13 @@ def paper_data(meeting: Meeting, guests: list[Guest]) -> dict[str, Any]:
             }
             for item in read_agenda(meeting)
         ],
+        "annex": annex_of(meeting),
         "guests": [guest_words(guest) for guest in guests],
         "labels": {
             "heading": _("Invitation to the steering council"),
             "agenda": _("Agenda"),
             "proposal": _("Proposal"),
+            "annex": _("Linked items:"),
             "shortened": _("The texts of the proposals do not fit on this page. The secretariat hands them out."),
             "answer": _("Please mark your answer and give it to the secretariat before the meeting:"),
             "answers": [_("I will attend"), _("I am sending an alternate; name:"), _("I cannot attend")],
@@ -71,6 +74,23 @@ def paper_data(meeting: Meeting, guests: list[Guest]) -> dict[str, Any]:
             "secretariat": _("Secretariat of the council"),
         },
     }
+
+
+def annex_of(meeting: Meeting) -> list[dict[str, Any]]:
+    """The linked items of each proposal, on the pages that follow an invitation."""
+    return [
+        {
+            "title": f"{localised(item.order)}. {item.shown_title}",
+            "text": proposal.text,
+            "items": [
+                {"heading": one.heading, "lines": [*map(str, one.facts), *map(str, one.parts)]}
+                for one in proposal.subject
+            ],
+        }
+        for item in read_agenda(meeting)
+        for proposal in shown_proposals(item)
+        if proposal.subject
+    ]
 
 
 def guest_words(guest: Guest) -> dict[str, str]:

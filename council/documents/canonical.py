@@ -14,7 +14,7 @@ from django.utils import timezone
 from council.electorate import quorum_of
 from council.models import ActionItem, Attendance, Decision, MeetingFile
 
-FORMAT = 1
+FORMAT = 2  # 2: the snapshot of an adopted decision lists what it approved
 
 
 def minutes_document(meeting):

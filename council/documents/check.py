@@ -35,7 +35,9 @@ def faults_of(minutes):
     if minutes.meeting.state not in SETTLED:
         yield f"the meeting is «{minutes.meeting.state}», although its minutes were confirmed"
     document = in_nfc(with_corrections(minutes.document, slips_of(minutes.meeting, minutes.document)))
-    yield from differences(document, minutes_document(minutes.meeting))
+    # Decisions that were adopted before format 2 list nothing, so their rows still give the document of format 1.
+    as_confirmed = {"format": 1} if document.get("format") == 1 else {}
+    yield from differences(document, minutes_document(minutes.meeting) | as_confirmed)
 
 
 def hashes_in_the_book(minutes):

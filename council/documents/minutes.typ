@@ -124,6 +124,11 @@
 
       #if decision.is_persian { persian(lines(decision.text)) } else { lines(decision.text) }
 
+      #if decision.approved.len() > 0 [
+        #block(sticky: true, text(size: 9pt, fill: muted, labels.approved))
+        #list(..decision.approved.map(line => text(size: 9.5pt, line)))
+      ]
+
       #if decision.vote != "" [#text(size: 9pt, fill: muted, decision.vote)]
       #if decision.at("reason", default: "") != "" [#text(size: 9pt, fill: muted, labels.reason) #persian(lines(decision.reason))]
       #for group in decision.by_name [

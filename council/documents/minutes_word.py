@@ -115,6 +115,10 @@ def write_decision(file: WordFile, decision: Words, labels: Words) -> None:
     )
     file.words(beside(named, ["k", labels["sample_mark"]] if decision["is_sample"] else ""), "Decision", with_next=True)
     file.words(decision["text"], "Decision")
+    if decision["approved"]:
+        file.words(quiet(labels["approved"]), "Decision", with_next=True)
+    for line in decision["approved"]:
+        file.words(line, "ListBullet")
     file.words(quiet(decision["vote"]), "Decision")
     reason = decision.get("reason")
     file.words(beside(quiet(labels["reason"]), reason) if reason else "", "Decision")

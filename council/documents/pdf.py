@@ -83,6 +83,7 @@ def labels():
         "no_text": _("gave its view; the text is not reported"),
         "decision": _("Decision"),
         "proposal": _("Proposal"),
+        "approved": _("Approved by this decision:"),
         "statements": _("Statements"),
         "reason": _("The reason:"),
         "files": _("Files:"),

@@ -3,6 +3,7 @@
 import datetime as dt
 from dataclasses import dataclass, field
 
+from council import names
 from council.documents.canonical import minutes_document
 from council.documents.corrected import slips_of, with_corrections
 from council.models import Correction, Decision, Meeting, Minutes
@@ -34,26 +35,48 @@ def read_minutes(meeting, user):
     document = frozen.document if frozen else minutes_document(meeting)
     slips = slips_of(meeting, document) if frozen else []
     document = with_corrections(document, slips)
+    if meeting.source_id and not frozen:
+        document = names.institutions_as_of(document, meeting.held_on)
     if not user.has_perm("council.view_decision"):
-        document = public_part(document)
+        document = public_part(document, confidential_places(meeting))
     return Reading(meeting, document, frozen, list(Correction.objects.filter(meeting=meeting)), slips)
 
 
-def public_part(document):
+def confidential_places(meeting):
+    """Until when each confidential item is so, by its place on the agenda. One query.
+
+    The frozen document cannot know it: the proposal may have moved on, and may stay confidential for longer there.
+    No query for a meeting that is annotated with ``has_threads=False``: its document says it all.
+    """
+    if not getattr(meeting, "has_threads", True):
+        return {}
+    days = meeting.agenda.with_confidentiality().order_by("order", "pk").values_list("confidential_until", flat=True)
+    return {place: until for place, until in enumerate(days, 1) if until}
+
+
+def public_part(document, confidential=None):
     """The document without proposals, confidential words and what hangs on them."""
-    agenda = [public_item(item) for item in document["agenda"]]
-    open_items = [row for row in document["action_items"] if not is_closed(row)]
+    confidential = confidential or {}
+    agenda = [public_item(item, confidential.get(place)) for place, item in enumerate(document["agenda"], 1)]
+    closed = {place for place, item in enumerate(agenda, 1) if item.get("is_closed")}
+    open_items = [row for row in document["action_items"] if not (is_closed(row) or row["agenda_item"] in closed)]
     return document | {"agenda": agenda, "action_items": open_items}
 
 
 PROPOSED = Decision.State.PROPOSED
 
 
-def public_item(item):
-    """What was said before a confidential decision would tell what it is about: the item's title stands alone."""
-    decisions = [public_decision(one) for one in item["decisions"] if one["state"] != PROPOSED]
+def public_item(item, until=None):
+    """What was said under a confidential proposal would tell what it is about: the item's title stands alone.
+
+    ``until``: how long the item is confidential. A deferred proposal is so too, because it goes on with the same words.
+    """
+    longer = {"confidential_until": until.isoformat()} if until else {}
+    known = [one | longer if one["state"] == Decision.State.DEFERRED else one for one in item["decisions"]]
+    decisions = [public_decision(one) for one in known if one["state"] != PROPOSED]
     kept_back = {"text": "", "remarks": [], "statements": [], "interests": [], "why": "", "files": []}
-    return item | {"decisions": decisions} | (kept_back if any(one.get("is_closed") for one in decisions) else {})
+    is_confidential_item = until or any(one.get("is_closed") for one in decisions)
+    return item | {"decisions": decisions} | (kept_back | {"is_closed": True} if is_confidential_item else {})
 
 
 def public_decision(decision):

@@ -3,6 +3,7 @@
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from council import subjects
 from council.documents.reading import day_of
 from council.models import ActionItem, AgendaItem, Attendance, Decision, Seat, Vote
 from council.models.cluster import in_language
@@ -168,7 +169,7 @@ def decision_words(decision):
     }
     if words["is_closed"]:
         words["vote"] = revoked_words(decision)
-        return words | {"text": closed_words(until), "is_persian": False, "by_name": []}
+        return words | {"text": closed_words(until), "is_persian": False, "by_name": [], "approved": []}
     text = in_language(decision["text"], decision["text_en"])
     return words | {
         "text": text,
@@ -176,6 +177,7 @@ def decision_words(decision):
         "vote": _("; ").join(part for part in (vote_words(decision), revoked_words(decision)) if part),
         "reason": decision.get("reason", ""),
         "by_name": named_votes(decision),
+        "approved": [str(item) for item in subjects.display((decision["snapshot"] or {}).get("approved"))],
         "confidential": closed_words(until) if is_confidential(until) else "",
     }
 

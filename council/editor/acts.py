@@ -5,8 +5,10 @@ from django.utils.translation import gettext as _
 
 from council import services
 from council.editor import capture
+from council.editor.cells import BASE, is_outdated, read_base
 from council.models import AgendaItem, Decision, Meeting, Remark
 from council.services.agendas import next_order
+from council.services.decisions import as_shown, changed_meanwhile
 from council.table_words import report_words
 from persian.text import normalise
 
@@ -61,9 +63,8 @@ def move(board, state, posted, by):
     if state not in MAY_MOVE:
         raise ValidationError(_("Choose one of the steps below."))
     require(by, MAY_MOVE[state])
-    services.move_meeting(
-        meeting=board.meeting, state=state, by=by, why=normalise(posted.get("why", ""), one_line=True)
-    )
+    why = normalise(posted.get("why", ""), one_line=True)
+    board.outcome = services.move_meeting(meeting=board.meeting, state=state, by=by, why=why).outcome
     return "desk"
 
 
@@ -82,7 +83,7 @@ def rest_present(board, posted, by):
 
 def carry_over(board, posted, by):
     require(by, "council.add_agendaitem")
-    services.carry_over(meeting=board.meeting, by=by)
+    board.carried = services.carry_over(meeting=board.meeting, by=by)
     return "agenda"
 
 
@@ -148,13 +149,26 @@ def decide(verb, line, posted, by):
     decision = line.decision
     try:
         if verb == "adopt":
-            services.adopt_decision(decision=decision, by=by)
+            services.adopt_decision(decision=decision, by=by, shown=shown_at_vote(line, posted))
         else:
             why = normalise(posted.get(f"dec-{decision.pk}-why", ""), one_line=True)
             services.settle_decision(decision=decision, state=SETTLE[verb], by=by, why=why)
     except ValidationError as refusal:
         line.errors += refusal.messages
     return f"dec-{decision.pk}"
+
+
+def shown_at_vote(line, posted):
+    """What this page showed of a proposal, with what was typed into it. Refuses wording that somebody else changed.
+
+    None for a page from before linked items were shown.
+    """
+    base = read_base(posted.get(BASE, ""))
+    wording = [line.cells[name] for name in ("text", "text_en", "supersedes") if name in line.cells]
+    if any(is_outdated(cell, posted, base) for cell in wording):
+        raise changed_meanwhile()
+    subject = posted.get(f"shown-{line.decision.pk}")
+    return None if subject is None else as_shown(line.decision, subject)
 
 
 # The capture line ------------------------------------------------------------

@@ -1,10 +1,12 @@
 """What the editor of one meeting shows: the shapes that ``reading`` fills and the template draws."""
 
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from council.calling.proposals import review_of
 from council.editor.cells import Cell
 from council.editor.kinds import Choice
 from council.electorate import Quorum
@@ -72,6 +74,22 @@ class DecisionLine:
     is_current: bool = False
     why: str = ""  # the reason that was typed and not used yet
     quorum: Quorum | None = None
+    sent: dict | None = None  # what the latest invitation said of the meeting's proposals
+
+    @cached_property
+    def review(self):
+        """Its linked items and what changed since the invitation; read only when a page shows them."""
+        return review_of(self.decision, self.sent)
+
+    @property
+    def can_take_back(self):
+        """An adoption can be revoked; anything else can be proposed again unless its item has moved on."""
+        decision = self.decision
+        return not decision.is_revoked if decision.number else decision.agenda_item.continuation is None
+
+    @property
+    def is_undecided(self):
+        return self.decision.state in (Decision.State.PROPOSED, Decision.State.DEFERRED)
 
     @property
     def auto_id(self):
@@ -135,6 +153,15 @@ class ItemLine:
         """Whether the minutes have anything to say of it."""
         said = any(self.cells[name].value for name in ("text", "said", "interest", "why"))
         return bool(said or self.opinions or self.decisions or self.actions)
+
+    @property
+    def can_move(self):
+        """Whether it needs another meeting: it was postponed or deferred, or its meeting ended without it."""
+        item, undecided = self.item, [one.decision for one in self.decisions if one.is_undecided]
+        if item.state == AgendaItem.State.POSTPONED or any(one.state == Decision.State.DEFERRED for one in undecided):
+            return True
+        is_untouched = item.state == AgendaItem.State.OPEN and not self.decisions
+        return not item.meeting.is_open and (bool(undecided) or is_untouched)
 
     @property
     def is_put_off(self):
@@ -210,6 +237,8 @@ class Board:
     loose: dict = field(default_factory=dict)  # typed beside a button that was not pressed
     is_pending: bool = False  # an earlier draft waits to be put back
     written: list = field(default_factory=list)  # the rows that the last save wrote
+    outcome: object = None  # the messages that the last step queued
+    carried: int | None = None  # how many items were just taken over
     added_to: int | None = None  # the item in which the quick line wrote
 
     def __iter__(self):

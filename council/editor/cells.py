@@ -111,6 +111,13 @@ def is_touched(cell, posted, base):
     return typed != cell.value and fingerprint(typed) != base.get(cell.name)
 
 
+def is_outdated(cell, posted, base):
+    """Whether the page showed another value than the saved one, and its writer has not seen that one either."""
+    if cell.typed is not None or cell.name not in base or posted.get(MINE + cell.name) == THEIRS:
+        return False
+    return base[cell.name] != cell.base and cell.kind.canonical(posted.get(cell.name, "")) != cell.value
+
+
 def write(cell, posted, base):
     """Write one box into its row; says whether that could be done. ``mine-…`` names the text that it may replace."""
     cell.typed = cell.kind.canonical(posted[cell.name])

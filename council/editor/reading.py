@@ -1,7 +1,7 @@
 """Reading one meeting for its editor, in a fixed number of queries whatever the meeting's year holds.
 
 Six queries: seats, attendance, action items, agenda with the comments of members, remarks, decisions with the votes by
-name. The rule and the draft come with the meeting. Besides, what the proposals of the item in work are tied to.
+name. The rule and the draft come with the meeting. Besides, the linked items of proposals, and where items were moved.
 """
 
 from functools import cache
@@ -53,6 +53,15 @@ def group(found, key="agenda_item_id"):
     for row in found:
         lists.setdefault(getattr(row, key), []).append(row)
     return lists
+
+
+def read_continuations(items):
+    """Note on each item, given by its key, where it was moved to. One query, and only if one of them is in a thread."""
+    if any(item.thread for item in items.values()):
+        later = AgendaItem.objects.filter(carried_from__in=items).select_related("meeting__year").order_by("-pk")
+        found = {item.carried_from_id: item for item in later}
+        for key, item in items.items():
+            item.continuation = found.get(key)
 
 
 RULE_FIELDS = [field.name for field in CouncilRule._meta.concrete_fields]
@@ -163,10 +172,13 @@ class Reader:
         return board
 
     def add_panels(self, board):
-        """What the proposals of the item in work would do: each asks for itself, so the others are a link."""
+        """Every proposal that can be adopted shows its linked items. Previews are only for the item in work."""
+        sent = getattr(self.meeting, "sent", None)
         for item in board.items:
             for line in item.decisions:
                 line.is_current = item.is_current
+                line.decision.has_links = bool(line.kinds)
+                line.sent = sent if line.decision.state == Decision.State.PROPOSED else None
                 if item.is_current and line.is_open and line.kinds:
                     line.panels = proposal_panels.of(line.decision, self.user)
 
@@ -256,7 +268,7 @@ class Reader:
                 | seldom.item_cells(self, item, there, spoken.get(item.pk, []), declared.get(item.pk, [])),
                 remarks=self.remark_cells(item, institutions, remarks.get(item.pk, [])),
                 decisions=[
-                    self.decision_line(one, board, votes, declared.get(item.pk, []))
+                    self.decision_line(one, item, board, votes, declared.get(item.pk, []))
                     for one in decisions.get(item.pk, [])
                 ],
                 actions=[self.action_line(row, board) for row in own if row.agenda_item_id == item.pk],
@@ -297,7 +309,7 @@ class Reader:
         """Decisions with ``kind_…`` for each kind that a room registered, and the votes by name of each. One query."""
         named = {"vote_seat": F("votes__seat"), "vote_choice": F("votes__choice")}
         found = Decision.objects.visible_to(self.user).filter(agenda_item__meeting=self.meeting)
-        found = found.select_related("supersedes", "agenda_item", "revocation")
+        found = found.select_related("supersedes", "revocation")
         decisions, votes = {}, {}
         for row in found.annotate(**named, **kind_marks()).order_by("number", "pk", "votes__seat"):
             one = decisions.setdefault(row.pk, row)
@@ -314,19 +326,20 @@ class Reader:
         columns["files_kept"] = Subquery(kept.annotate(count=Count("pk")).values("count"))
         items, said = {}, {}
         agenda = self.meeting.agenda.all() if self.only is None else self.meeting.agenda.filter(pk__in=self.only)
-        for row in agenda.annotate(**columns).order_by("order", "pk", "comments__pk"):
+        for row in agenda.with_confidentiality().annotate(**columns).order_by("order", "pk", "comments__pk"):
             items.setdefault(row.pk, row)
             if row.said_pk:
                 seat = Seat(person=row.said_by_person, person_en=row.said_by_person_en)
                 facts = {"text": row.said_text, "written_at": row.said_written_at, "remark_id": row.said_remark}
                 said.setdefault(row.pk, []).append(Comment(pk=row.said_pk, agenda_item=row, seat=seat, **facts))
+        read_continuations(items)
         return items.values(), said
 
-    def decision_line(self, decision, board, votes, declared):
+    def decision_line(self, decision, item, board, votes, declared):
         """``declared``: who is there and does not vote on the item."""
         found = [kind for kind in effects.kinds().values() if getattr(decision, f"kind_{kind.name}")]
         line = DecisionLine(decision, found, quorum=board.quorum)
-        decision.agenda_item.meeting = self.meeting  # read once, not once a decision
+        decision.agenda_item = item  # with its meeting and its continuation, which are read once
         if not decision.is_open:
             return line
         row, name = rows.DecisionRow(decision, votes.get(decision.pk, [])), f"dec-{decision.pk}"

@@ -12,10 +12,11 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_POST
 
 from council.calling.paper import unreached
+from council.calling.proposals import last_sent
 from council.editor import capture, drafts
 from council.editor.acts import MAY_MOVE, SETTLE, number, perform
 from council.editor.cells import BASE, base_of, conflicts, fill, unsaved
@@ -25,6 +26,7 @@ from council.editor.saving import save_form
 from council.models import AgendaItem, Decision, EditorDraft, Meeting
 from council.templatetags.council import meeting_name
 from persian.desk import for_who_may
+from persian.digits import localised
 from persian.direction import reference
 from persian.jalali import today
 from persian.refusals import refusal_told
@@ -59,10 +61,10 @@ RECEIPT = re.compile(r"[a-z0-9]{1,20}")  # what the script names a form that it 
 
 
 def find_meeting(pk, user):
-    """The meeting with its rule and this person's draft of it. One query."""
+    """The meeting with its rule, its latest invitation and this person's draft of it. One query."""
     drafts_of = EditorDraft.objects.filter(meeting=OuterRef("pk"), user=user)
     meetings = Meeting.objects.select_related("year", "source").annotate(
-        draft=Subquery(drafts_of.values("fields")), drafted_at=Subquery(drafts_of.values("saved_at"))
+        draft=Subquery(drafts_of.values("fields")), drafted_at=Subquery(drafts_of.values("saved_at")), sent=last_sent()
     )
     return get_object_or_404(with_rule(meetings), pk=pk)
 
@@ -150,9 +152,21 @@ def tell(request, act, board):
     verb, _dash, key = act.partition("-")
     if verb == "move":
         messages.success(request, _("The meeting is now «%(state)s».") % {"state": State(key).label})
+        if board.outcome:
+            board.outcome.report(request)
+    elif act == "carry":
+        tell_carried(request, board.carried)
     elif verb == "adopt":
         adopted = Decision.objects.get(pk=number(key))
         messages.success(request, _("Decision %(number)s was adopted.") % {"number": reference(adopted.number)})
+
+
+def tell_carried(request, count):
+    if not count:
+        messages.info(request, _("Earlier meetings left nothing unfinished."))
+        return
+    text = ngettext("%(count)s item was taken over.", "%(count)s items were taken over.", count)
+    messages.success(request, text % {"count": localised(count)})
 
 
 def sent_back(request, board, refusals=()):
@@ -240,7 +254,8 @@ def offer_draft(board, fields, *, puts_back):
 def may_call_second(board, user):
     """Whether the meeting was held without its quorum, for the first time."""
     is_missed = board.meeting.state == State.HELD and board.meeting.call == 1 and not board.quorum.is_met
-    return is_missed and board.rule is not None and user.has_perm("council.call_meeting")
+    is_done = any(line.item.continuation and line.item.continuation.meeting.call > 1 for line in board.items)
+    return is_missed and not is_done and board.rule is not None and user.has_perm("council.call_meeting")
 
 
 def context_of(board, user):

@@ -3,7 +3,7 @@
 from textwrap import wrap
 
 from django.core.paginator import Paginator
-from django.db.models import Count
+from django.db.models import Count, Exists, OuterRef
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils.module_loading import import_string
@@ -15,7 +15,7 @@ from council.documents.pdf import minutes_pdf
 from council.documents.reading import read_minutes
 from council.documents.responses import word_response
 from council.documents.shown import minutes_words
-from council.models import ActionItem, Decision, Meeting, MeetingFile
+from council.models import ActionItem, AgendaItem, Decision, Meeting, MeetingFile
 from persian.digits import to_latin
 
 PER_PAGE = 25
@@ -72,7 +72,8 @@ def find_meeting(user, slug):
     """The meeting at ``1403-01``, or 404 in the reader's language."""
     year, number = to_latin(slug).split("-")
     meetings = Meeting.objects.visible_to(user).select_related("year", "source", "presider__institution")
-    return get_object_or_404(meetings, year__year=int(year), number=int(number))
+    moved = AgendaItem.objects.filter(meeting=OuterRef("pk"), thread__isnull=False)
+    return get_object_or_404(meetings.annotate(has_threads=Exists(moved)), year__year=int(year), number=int(number))
 
 
 def shows_minutes(meeting, user):

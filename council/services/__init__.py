@@ -22,6 +22,7 @@ from council.services.invitations import call_again
 from council.services.locks import SETTLED, hold_meeting, lock, raise_version, require_open
 from council.services.meetings import move_meeting, prefill_attendance, record_rest_present
 from council.services.minutes import add_correction, freeze_missing
+from council.services.moving import move_to_meeting
 from council.services.owners import report_done
 from council.services.revoking import REVOKED, revoke_decision
 from council.services.second_call import call_second_time

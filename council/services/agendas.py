@@ -2,57 +2,34 @@
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Exists, Max, OuterRef
 from django.utils.translation import gettext as _
 
+from council import subjects
 from council.models import AgendaItem, Decision, Meeting
 from council.services.locks import hold_meeting, raise_version, require_open
+from council.services.moving import copy_proposal, hold_meetings, left_for, move_to_meeting
 
-State = AgendaItem.State
-LEFT = (Decision.State.PROPOSED, Decision.State.DEFERRED)  # proposals that the council may still decide on
+LEFT = (Decision.State.PROPOSED, Decision.State.DEFERRED)  # released name; see Decision.objects.undecided()
 
 
 @transaction.atomic
 def carry_over(*, meeting, by):
-    """Copy what the meeting before this one did not deal with, each item once, with the proposals that it left.
-
-    An item on which everything was decided is dealt with, whatever its state. Gives the number of new items.
-    """
-    meeting = hold_meeting(meeting)
-    require_open(meeting)
-    earlier = meeting_before(meeting)
-    if earlier is None:
-        return 0
-    decisions = Decision.objects.filter(agenda_item=OuterRef("pk"))
-    is_decided = Exists(decisions) & ~Exists(decisions.filter(state__in=LEFT))
-    left = earlier.agenda.filter(state__in=AgendaItem.UNFINISHED).exclude(carried_to__meeting=meeting)
-    left = left.exclude(is_decided, state=State.OPEN)
-    order = next_order(meeting)
-    copies = [
-        AgendaItem(
-            meeting=meeting,
-            order=order + place,
-            kind=item.kind,
-            title=item.title,
-            title_en=item.title_en,
-            presenter=item.presenter,
-            carried_from=item,
-        )
-        for place, item in enumerate(left.order_by("order", "pk"))
-    ]
-    AgendaItem.objects.bulk_create(copies)
-    propose_again(copies)
-    if copies:
-        raise_version(meeting)
-    return len(copies)
+    """Take over what earlier and cancelled meetings left unfinished, each item once. Returns how many there were."""
+    left = left_for(meeting, meeting_before(meeting))
+    sources = set(left.values_list("meeting", flat=True))
+    hold_meetings({meeting.pk, *sources})
+    require_open(hold_meeting(meeting))
+    items = list(left.filter(meeting__in=sources))
+    for item in items:
+        move_to_meeting(item=item, meeting=meeting, by=by)
+    return len(items)
 
 
 def propose_again(copies):
-    """The words of what was put off or never voted on; in the earlier minutes they stay as they are."""
-    items = {item.carried_from_id: item for item in copies}
-    for old in Decision.objects.filter(agenda_item__in=items, state__in=LEFT).order_by("pk"):
-        words = {name: getattr(old, name) for name in ("text", "text_en", "confidential_until", "is_sample")}
-        Decision.objects.create(agenda_item=items[old.agenda_item_id], **words)
+    """Give items that the caller copied itself the proposals of their originals. Prefer ``move_to_meeting``."""
+    for item in copies:
+        for old in item.carried_from.decisions.undecided().order_by("pk"):
+            subjects.move(old, copy_proposal(old, item), None)
 
 
 def meeting_before(meeting):
@@ -63,7 +40,7 @@ def meeting_before(meeting):
 
 
 def next_order(meeting):
-    return (meeting.agenda.aggregate(last=Max("order"))["last"] or 0) + 1
+    return meeting.next_order()
 
 
 @transaction.atomic
@@ -96,6 +73,8 @@ def drop_item(*, item):
             _("«%(item)s» has decisions or action items. Withdraw or move them before you drop the item.")
             % {"item": item}
         )
+    if item.has_confidential_files:
+        raise ValidationError(_("This item has confidential files. Remove them before you drop the item."))
     item.delete()
     renumber(meeting.agenda.order_by("order", "pk"))
     raise_version(meeting)

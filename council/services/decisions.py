@@ -1,11 +1,13 @@
 """Adopting decisions, or not: the quorum, the majority, the snapshot that is frozen, the number."""
 
+import hashlib
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from council import effects
+from council import effects, subjects
 from council.electorate import quorum_of
 from council.models import Decision, Meeting, Vote
 from council.services.locks import SETTLED, lock, raise_version
@@ -20,16 +22,18 @@ FOR = Decision.ChairVote.FOR
 
 
 @transaction.atomic
-def adopt_decision(*, decision, by, why="", votes=None):
+def adopt_decision(*, decision, by, why="", votes=None, shown=None):
     """The council adopted it: number given, electorate and count frozen, every effect run, or nothing at all.
 
     ``votes`` (the fields of ``VOTES``, and of ``TOLD`` those that are known) are counted in place of those in the row.
     The meeting's row is locked, so that numbers are given once and attendance is what it is at this moment. Raises
     ValidationError with the reason when the meeting was not held, the quorum or the majority is missing, or an effect
-    refuses.
+    refuses. ``shown``: what the page that recorded the vote displayed, from ``as_shown``; anything else is refused.
     """
     meeting, decision = lock(decision)
     require_proposed(decision)
+    if shown is not None:
+        require_as_shown(decision, shown)
     write_votes(decision, votes)
     if meeting.is_between:
         raise ValidationError(_("This proposal is decided by mail: send it to the members, and record their answers."))
@@ -48,6 +52,26 @@ def adopt_decision(*, decision, by, why="", votes=None):
     freeze(decision, meeting, by=by, why=why)
     effects.run_all(decision, by)
     return decision
+
+
+def as_shown(decision, subject):
+    """A fingerprint of a proposal's wording and of ``subject``, the fingerprint of its linked items."""
+    wording = repr((decision.text, decision.text_en, decision.supersedes_id))
+    return f"{hashlib.sha256(wording.encode()).hexdigest()[:16]}.{subject}"
+
+
+def require_as_shown(decision, shown):
+    subjects.hold(decision)
+    if shown != as_shown(decision, subjects.fingerprint(subjects.snapshot(decision))):
+        raise changed_meanwhile()
+
+
+def changed_meanwhile():
+    text = _(
+        "Nothing was adopted: the proposal or its linked items changed after this page was opened. Check what is shown"
+        " now, and record the adoption again only if the council voted on that."
+    )
+    return ValidationError(text, code="subject changed")
 
 
 @transaction.atomic
@@ -242,8 +266,11 @@ def snapshot_of(decision, quorum, by_name):
 def freeze(decision, meeting, *, by, why="", day=None):
     """Give the number and make the decision adopted; from here the database refuses every change of the row.
 
-    ``day``: of the adoption, where it is not that of the meeting.
+    ``day``: of the adoption, where it is not that of the meeting. What it approves is frozen with the count, before
+    the effects change it.
     """
+    if decision.snapshot and (approved := subjects.for_minutes(subjects.snapshot(decision))):
+        decision.snapshot |= {"approved": approved}
     decision.number = next_number(meeting)
     decision.state, decision.reason = Decision.State.ADOPTED, None
     decision.adopted_on = day or meeting.held_on
@@ -273,8 +300,7 @@ def settle_decision(*, decision, state, by, why="", votes=None):
 
     ``votes`` as for ``adopt_decision``: the minutes say how a proposal was rejected, too.
 
-    Once the minutes are confirmed nothing of this is possible: a deferred matter comes back as a new decision on the
-    agenda of a later meeting.
+    Once the minutes are confirmed nothing of this is possible: a deferred proposal goes on through ``move_to_meeting``.
     """
     meeting, decision = lock(decision, while_asked=True)
     if meeting.is_between and state in (Decision.State.REJECTED, Decision.State.DEFERRED):
@@ -287,6 +313,8 @@ def settle_decision(*, decision, state, by, why="", votes=None):
         raise ValidationError(
             _("This decision is «%(state)s» already.") % {"state": decision.get_state_display()}, code="decided"
         )
+    if state == Decision.State.PROPOSED or decision.is_continued:
+        decision.require_not_moved()
     ended = {Decision.State.REJECTED, Decision.State.WITHDRAWN}
     if state == Decision.State.PROPOSED and decision.state in ended and not why.strip():
         raise ValidationError(_("Say why this is taken back."), code="why")

@@ -10,19 +10,25 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from council.calling.agenda import proposed_texts, read_agenda
+from council import message_kinds
+from council.calling.agenda import read_agenda
 from council.calling.answers import said
-from council.calling.changes import changed_lines, changed_names, hours, is_same_time, kept, said_by
+from council.calling.changes import changed_lines, changed_names, hours, kept
+from council.calling.earlier import Earlier
 from council.calling.guests import Guest, guests_of, people_on  # noqa: F401  (earlier callers find Guest here)
-from council.calling.links import answer_links
+from council.calling.links import answer_links, newest_rows
+from council.calling.proposals import records_of, shown_proposals
 from council.documents import calendar
 from council.documents.addresses import absolute
 from council.models import Cluster, Invitation, Meeting
-from council.services.locks import raise_version
+from council.services.locks import hold_meeting, raise_version
 from filing.services import record_change
 from persian.digits import localised
 from persian.jalali import format_day, today
-from post.services import Attachment, send_letter
+from post.models import Message
+from post.outcome import Outcome, can_reach, queue
+from post.services import Attachment, put
+from post.services import letter as make_message
 
 SUBJECT_LENGTH = 200  # callers of an earlier release find it here
 CALENDAR = "text/calendar; method={}"
@@ -44,37 +50,38 @@ INVITATION = Letter(
 )
 REMINDER = Letter("reminder", gettext_lazy("Tomorrow: %(meeting)s"), "", calendar.REQUEST)
 CANCELLATION = Letter("cancellation", gettext_lazy("Cancelled: %(meeting)s"), "", calendar.CANCEL)
+KINDS = {
+    INVITATION.name: message_kinds.INVITATION,
+    REMINDER.name: message_kinds.REMINDER,
+    CANCELLATION.name: message_kinds.CANCELLATION,
+}
 
 
 def invite(meeting):
     """Write to everybody who holds a seat on that day, and record that they were invited. Gives how many people.
 
     Called inside the transaction that calls the meeting, under its lock. Who has no address is invited on paper: the
-    row has no message. The messages are in the outbox of the same transaction. Whoever was invited before reads what
-    has changed; as long as day and hours have not, what they answered stands.
+    row has no message. The messages are in the outbox of the same transaction, and ``meeting.outcome`` counts them.
+    Whoever was invited before reads what has changed since the invitation that reached them; as long as day and hours
+    have not, what they answered stands. Whoever has no seat on the new day is told so.
     """
-    last = last_round(meeting)
-    before = {row.seat_id: row for row in meeting.invitations.filter(round=last).order_by("pk")}
-    former = said_by(next(iter(before.values())), meeting) if before else None
-    stands = former is not None and is_same_time(former, meeting)
-    guests, agenda, now = guests_of(meeting), read_agenda(meeting), timezone.now()
+    earlier = Earlier(meeting)
+    called, guests, agenda, now = earlier.last + 1, guests_of(meeting), read_agenda(meeting), timezone.now()
+    outcome, proposals = (
+        call_off(meeting, earlier, earlier.people(without=guests), is_uninvited=True),
+        records_of(agenda),
+    )
     for guest in guests:
-        known = [before[seat.pk] for seat in guest.seats if seat.pk in before]
-        answered = next((row for row in known if row.answer), None) if stands else None
-        facts = {"former": former if known else None, "answered": said(answered) if answered else ""}
-        message = write_to(guest, meeting, INVITATION, called=last + 1, now=now, agenda=agenda, **facts)
+        answered = earlier.standing_answer(guest)
+        facts = {"former": earlier.known_to(guest), "answered": said(answered) if answered else ""}
+        message = write_to(guest, meeting, INVITATION, called=called, now=now, agenda=agenda, **facts)
+        outcome += Outcome(queued=1) if message else Outcome(unreachable=(guest.seats[0].shown_person,))
         same = {name: getattr(answered, name) for name in ANSWERED} if answered else {}
         for seat in guest.seats:
-            Invitation.objects.create(
-                meeting=meeting,
-                seat=seat,
-                round=last + 1,
-                person=seat.person,
-                message=message,
-                invited_at=now,
-                agenda=kept(agenda),
-                **same,
-            )
+            sent = {"message": message, "invited_at": now, "agenda": kept(agenda), "proposals": proposals}
+            Invitation.objects.create(meeting=meeting, seat=seat, round=called, person=seat.person, **sent, **same)
+            proposals = None
+    meeting.outcome = outcome
     return len(guests)
 
 
@@ -84,14 +91,26 @@ def last_round(meeting):
 
 
 def withdraw(meeting, why):
-    """Tell everybody who was invited last, if anybody was, that the meeting is cancelled.
+    """Tell everybody who was invited, if anybody was, that the meeting is cancelled; ``meeting.outcome`` counts them.
 
     Called by the step that cancels it, under its lock.
     """
-    rows = list(meeting.invitations.select_related("seat__user").order_by("pk"))
-    last, now = max((row.round for row in rows), default=0), timezone.now()
-    for guest in people_on(row.seat for row in rows if row.round == last):
-        write_to(guest, meeting, CANCELLATION, called=last, now=now, why=why)
+    earlier = Earlier(meeting)
+    if earlier.last:
+        meeting.outcome = call_off(meeting, earlier, earlier.people(), why=why)
+
+
+def call_off(meeting, earlier, guests, **more):
+    """Take the meeting out of these people's calendars, once for each invitation.
+
+    Unsent invitations of release 0.2.0 have no kind that would check them, so they are dropped here.
+    """
+    unchecked = Message.objects.filter(pk__in=[row.message_id for row in earlier.rows], kind_name="")
+    unchecked.drop(Message.DropReason.SUPERSEDED)
+    now, rounds = timezone.now(), {guest: earlier.rows_of(guest)[-1].round for guest in guests}
+    made = {guest: compose(guest, meeting, CANCELLATION, called=rounds[guest], now=now, **more) for guest in guests}
+    missed = [guest for guest in guests if made[guest] is None and rounds[guest] == earlier.last]
+    return queue(made.values(), unreachable=[guest.seats[0].shown_person for guest in missed])
 
 
 def key_of(letter, meeting, called, guest):
@@ -99,24 +118,33 @@ def key_of(letter, meeting, called, guest):
 
 
 def write_to(guest, meeting, letter, *, called, now, agenda=(), former=None, **more):
-    """Put a mail with the calendar entry into the outbox, or a short message; None when neither can reach them.
+    """Put what ``compose`` makes into the outbox and return it; None when no message can reach them."""
+    made = compose(guest, meeting, letter, called=called, now=now, agenda=agenda, former=former, **more)
+    return put(made) if made else None
+
+
+def compose(guest, meeting, letter, *, called, now, agenda=(), former=None, **more):
+    """An email with the calendar entry, or an SMS; None when neither can reach them.
 
     The language is the person's own. ``agenda``: with its proposals. ``former``: what an earlier invitation told them.
-    ``more``: what this letter says besides.
+    ``more``: what this message says besides.
     """
+    if not can_reach(guest.address):
+        return None
     with translation.override(guest.language):
         title = calendar.titles()(meeting)
         lines = [f"{localised(item.order)}. {item.shown_title}" for item in agenda]
         changes = changed_lines(former, meeting, agenda) if former else []
         context = letter_context(meeting, guest, title) | {
             "agenda": lines,
-            "points": list(zip(lines, map(proposed_texts, agenda), strict=True)),
+            "points": list(zip(lines, map(shown_proposals, agenda), strict=True)),
             "is_repeated": former is not None,
             "changes": changes,
             "changed": _(", ").join(changed_names(former, meeting, agenda)) if former else "",
         }
         context |= more
         words = letter.changed if changes and letter.changed else letter.subject
+        words = _("Invitation withdrawn: %(meeting)s") if more.get("is_uninvited") else words
         content = {"subject": words % {"meeting": title}, "key": key_of(letter, meeting, called, guest)}
         if guest.email:
             entry = calendar.letter_calendar(
@@ -131,8 +159,30 @@ def write_to(guest, meeting, letter, *, called, now, agenda=(), former=None, **m
             )
             content["attachment"] = Attachment(f"meeting-{meeting.key}.ics", CALENDAR.format(letter.method), entry)
         content["at_once"] = meeting.held_on <= today() + dt.timedelta(days=1)  # the next morning may be too late
-        to = guest.address
-        return send_letter(to, f"council/email/{letter.name}", context, **content) if to else None
+        content |= {"about": meeting, "owner": guest.account}
+        content["facts"] = {"round": called, "seats": [seat.pk for seat in guest.seats]}
+        return make_message(guest.address, f"council/email/{letter.name}", context, kind=KINDS[letter.name], **content)
+
+
+@transaction.atomic
+def invite_at_new_address(*, meeting, seat):
+    """Send the current invitation to somebody whose address has changed since: the links in the old one are void."""
+    meeting = hold_meeting(meeting)
+    rows = newest_rows(meeting) if meeting.state == Meeting.State.CALLED else []
+    for guest in at_new_addresses(rows):
+        if seat in guest.seats:
+            own = [row for row in rows if row.seat in guest.seats]
+            facts = {"agenda": read_agenda(meeting), "answered": said(own[0]) if own[0].answer else ""}
+            made = compose(guest, meeting, INVITATION, called=own[0].round, now=timezone.now(), **facts)
+            made.key += f"/after-{own[0].message_id or 0}"
+            Invitation.objects.filter(pk__in=[row.pk for row in own]).update(message=put(made))
+
+
+def at_new_addresses(rows):
+    """Of these invitations, the people who can be reached today but not where their invitation went."""
+    sent_to = {row.seat_id: row.message.to if row.message else "" for row in rows}
+    guests = people_on(row.seat for row in rows)
+    return [guest for guest in guests if can_reach(guest.address) and guest.address != sent_to[guest.seats[0].pk]]
 
 
 def letter_context(meeting, guest, title):
@@ -145,6 +195,7 @@ def letter_context(meeting, guest, title):
         "time": hours(meeting),
         "place": meeting.shown_place,
         "url": absolute("council:meeting_detail", meeting.key),
+        "own_page": absolute("council:desk"),
         "answer": answer_links(meeting, guest),
         "cluster": Cluster.objects.first(),
     }

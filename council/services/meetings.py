@@ -117,7 +117,14 @@ def drop_stale(meeting):
 
 
 def name_presider(meeting):
-    """Unless somebody said otherwise, the chair presided who was there in person."""
+    """Unless somebody said otherwise, the chair presided who was there in person.
+
+    Somebody who is recorded as away did not preside, though an earlier confirmation may have named them.
+    """
+    away = meeting.attendances.filter(status__in=[Status.ABSENT, Status.APOLOGY])
+    if meeting.presider_id and away.filter(seat=meeting.presider_id).exists():
+        meeting.presider = None
+        meeting.save(update_fields=["presider"])
     if meeting.presider_id is None:
         there = meeting.attendances.filter(seat__role=Seat.Role.CHAIR, seat__alternate_for=None, by_alternate="")
         chair = there.filter(status=Status.PRESENT).select_related("seat").first()

@@ -8,9 +8,12 @@ from django.utils.translation import gettext as _
 from council.calling.guests import Guest, people_on
 from council.documents import calendar
 from council.documents.addresses import absolute
+from council.message_kinds import MINUTES
 from council.models import ActionItem, Cluster, Decision, Meeting, Seat
 from persian.jalali import format_day, today
-from post.services import send_letter
+from post.models import Message
+from post.outcome import can_reach, queue
+from post.services import letter, put
 
 NEWS_FOR = dt.timedelta(days=180)  # minutes of an older meeting are entered for the record
 
@@ -25,9 +28,10 @@ def tell_minutes(meeting: Meeting) -> None:
     seats = Seat.objects.in_force(meeting.held_on) | Seat.objects.in_force(today())
     decisions = list(Decision.objects.adopted().filter(agenda_item__meeting=meeting).order_by("number"))
     tasks = list(ActionItem.objects.open().filter(meeting=meeting).order_by("due_on", "pk"))
-    for guest in people_on(seats.select_related("user").order_by("pk")):
-        if guest.address:
-            tell(guest, meeting, decisions, [task for task in tasks if is_theirs(task, guest)])
+    guests = people_on(seats.select_related("user").order_by("pk"))
+    reached = [guest for guest in guests if can_reach(guest.address)]
+    made = [compose(guest, meeting, decisions, [task for task in tasks if is_theirs(task, guest)]) for guest in reached]
+    meeting.outcome = queue(made, unreachable=[one.seats[0].shown_person for one in guests if one not in reached])
 
 
 def is_theirs(task: ActionItem, guest: Guest) -> bool:
@@ -38,6 +42,11 @@ def is_theirs(task: ActionItem, guest: Guest) -> bool:
 
 
 def tell(guest: Guest, meeting: Meeting, decisions: list[Decision], tasks: list[ActionItem]) -> None:
+    """Send the minutes to one member."""
+    put(compose(guest, meeting, decisions, tasks))
+
+
+def compose(guest: Guest, meeting: Meeting, decisions: list[Decision], tasks: list[ActionItem]) -> Message:
     with translation.override(guest.language):
         title = calendar.titles()(meeting)
         context = {
@@ -51,10 +60,15 @@ def tell(guest: Guest, meeting: Meeting, decisions: list[Decision], tasks: list[
             "desk": absolute("council:desk") if guest.account else "",
             "cluster": Cluster.objects.first(),
         }
-        send_letter(
+        made: Message = letter(
             guest.address,
             "council/email/minutes",
             context,
             subject=_("Minutes: %(meeting)s") % {"meeting": title},
             key=f"minutes/{meeting.pk}/{guest.seats[0].pk}",
+            kind=MINUTES,
+            about=meeting,
+            facts={"seats": [seat.pk for seat in guest.seats]},
+            owner=guest.account,
         )
+        return made

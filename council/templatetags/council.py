@@ -5,6 +5,8 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from council import subjects
+from council.calling.proposals import shown_proposals
 from council.models import Cluster
 from persian.digits import localised
 from persian.direction import reference
@@ -57,6 +59,18 @@ def signature():
 def file_of(papers, sha256):
     """The id of the stored file with this content, or nothing."""
     return papers.get(sha256, "")
+
+
+@register.simple_tag
+def proposals_of(item, user):
+    """What is proposed under an agenda item, as far as this reader may know it."""
+    return shown_proposals(item, user)
+
+
+@register.filter
+def approved_items(decision):
+    """What an adopted decision approved; nothing while it is confidential to this reader."""
+    return subjects.display((decision.shown_snapshot or {}).get("approved"))
 
 
 @register.filter

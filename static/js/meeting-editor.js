@@ -257,6 +257,7 @@
       for (const box of fresh.querySelectorAll("[name]")) {
         const {name} = box, typed = now.getAll(name), isTyped = !same(now, sent, name);
         if (name in base && (!isTyped || same(stands, sent, name))) known[name] = base[name];
+        if ("asShown" in box.dataset && typed.length) box.value = typed[0]; /* an adoption may be waiting in the queue */
         if (!isTyped) continue;
         if (box.matches("[type=radio], [type=checkbox]")) box.checked = typed.includes(box.value);
         else if (box.type !== "hidden") box.value = typed[0];

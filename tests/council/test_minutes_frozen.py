@@ -191,14 +191,14 @@ def test_a_document_that_was_changed_is_named_with_both_hashes():
     rich_meeting()
     minutes = Minutes.objects.get()
     unlocked("council_minutes")
-    document = minutes.document | {"format": 2}
+    document = minutes.document | {"format": 3}
 
     sql("UPDATE council_minutes SET document = %s", json.dumps(document))
 
     assert check() == (
         [
             f"1403-02: the document was changed: its hash is {digest(document)}, recorded is {minutes.sha256}",
-            "1403-02: format: confirmed was 2, now it is 1",
+            "1403-02: format: confirmed was 3, now it is 2",
         ],
         1,
     )

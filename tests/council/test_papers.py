@@ -8,6 +8,7 @@ from council import services
 from council.models import Correction, Invitation, Meeting
 from persian.jalali import today
 from post.models import Message
+from post.outcome import Outcome
 from tests import build
 from tests.council.build_minutes import rich_meeting
 
@@ -54,7 +55,8 @@ def test_a_changed_place_is_pointed_out_and_sent_again_once(desk, called):
     twice = desk.post(at(called, "call-again"), {"round": "1"}, follow=True)
 
     assert "تغییر کرده پس از واپسین دعوت: مکان. دعوت‌نامه را دوباره بفرستید." in page
-    assert told(first) == ["دعوت‌نامه برای همه کسانی که در آن روز کرسی دارند دوباره فرستاده شد."]
+    outcome = Outcome(queued=1, unreachable=("بی‌نشانی",))
+    assert told(first) == [outcome.queued_text, outcome.unreachable_text]
     assert told(twice) == ["دعوت‌نامه پیش از این دوباره فرستاده شده است."]
     assert list(Invitation.objects.values_list("round", flat=True)) == [1, 1, 2, 2]
     assert "فرمانداری" in Message.objects.order_by("-pk").first().body

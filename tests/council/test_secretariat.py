@@ -32,12 +32,12 @@ def test_telephone_and_address_stand_on_every_page_and_below_letters(client, clu
 
 
 def test_every_letter_ends_with_it(settings):
-    """But the one to the secretariat itself."""
+    """But the one to the secretariat itself, and the list of linked items that other messages include."""
     letters = [path for path in (settings.BASE_DIR / "templates").glob("*/email/*.txt") if "_sms" not in path.name]
     without = [path.name for path in letters if not SIGNATURE.search(path.read_text(encoding="utf-8"))]
 
     assert len(letters) > 30
-    assert without == ["written.txt"]
+    assert without == ["subject.txt", "written.txt"]
 
 
 def test_what_is_written_reaches_the_secretariat_once(client):

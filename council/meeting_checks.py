@@ -1,0 +1,76 @@
+"""Council records that an earlier release may have damaged, and that only staff can put right."""
+
+from collections.abc import Iterator
+
+from django.db.models import Exists, F, OuterRef
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from council.models import AgendaItem, Decision, Meeting
+from council.services.moving import left_behind
+from filing.data_checks import DataCheck, Finding
+from persian.jalali import today
+
+
+def links_left_behind() -> Iterator[Finding]:
+    """The item was carried to another meeting, but the plans, money or people of its proposal were not."""
+    items = AgendaItem.objects.filter(pk__in=left_behind().values("agenda_item")).select_related("meeting__year")
+    problem = _(
+        "“%(item)s” (%(meeting)s) went to another meeting without its linked items. They are not approved, even if the"
+        " proposal was adopted there."
+    )
+    for item in items.order_by("pk"):
+        url = reverse("admin:council_agendaitem_move", args=[item.pk])
+        text = problem % {"item": item, "meeting": item.meeting}
+        yield Finding(str(item.pk), text, url, _("Move to another meeting"))
+
+
+def proposals_without_a_meeting() -> Iterator[Finding]:
+    """Proposals that wait in a cancelled meeting."""
+    items = AgendaItem.objects.unfinished().filter(has_undecided=True, meeting__state=Meeting.State.CANCELLED)
+    problem = _("The proposal under “%(item)s” is on no agenda, because its meeting was cancelled (%(meeting)s).")
+    for item in items.select_related("meeting__year").order_by("pk"):
+        url = reverse("admin:council_agendaitem_move", args=[item.pk])
+        text = problem % {"item": item, "meeting": item.meeting}
+        yield Finding(str(item.pk), text, url, _("Move to another meeting"))
+
+
+def published_while_confidential() -> Iterator[Finding]:
+    """Minutes of the first format showed an item as soon as its confidential proposal had gone to a second call."""
+    own = Decision.objects.filter(agenda_item=OuterRef("pk"), confidential_until__gte=today())
+    items = AgendaItem.objects.confidential().filter(
+        ~Exists(own),
+        meeting__state=Meeting.State.PUBLISHED,
+        meeting__minutes__document__format=1,
+        carried_to__thread=F("thread"),
+    )
+    problem = _(
+        "The discussion and files of the confidential item “%(item)s” (%(meeting)s) may have been public before the"
+        " upgrade. They are closed again. Decide whether the council must be told."
+    )
+    for item in items.select_related("meeting__year").order_by("pk").distinct():
+        url = reverse("admin:council_meeting_board", args=[item.meeting_id])
+        yield Finding(str(item.pk), problem % {"item": item, "meeting": item.meeting}, url, _("Open the meeting"))
+
+
+CHECKS = [
+    DataCheck(
+        "council.links_left_behind",
+        gettext_lazy("Proposals that lost their linked items"),
+        "council.add_agendaitem",
+        links_left_behind,
+    ),
+    DataCheck(
+        "council.without_a_meeting",
+        gettext_lazy("Proposals of cancelled meetings"),
+        "council.add_agendaitem",
+        proposals_without_a_meeting,
+    ),
+    DataCheck(
+        "council.published_while_confidential",
+        gettext_lazy("Confidential items that were public"),
+        "council.publish_meeting",
+        published_while_confidential,
+    ),
+]

@@ -1,0 +1,52 @@
+"""The kinds of message about a meeting, and whether a queued one is still to be sent.
+
+Invitations and reminders carry links that answer in a member's name, and the minutes may name confidential action
+items, so staff read none of them in the outbox.
+"""
+
+from django.utils.translation import gettext_lazy as _
+
+from council.calling.guests import people_on
+from council.calling.links import newest_rows
+from council.models import Invitation, Meeting, Seat
+from persian.jalali import today
+from post import kinds
+from post.models import Message
+
+
+def rows_invited_by(message: Message) -> list[Invitation]:
+    """The recipient's rows, if the meeting still stands as the message says and this is their address."""
+    meeting = Meeting.objects.filter(pk=message.about_id, state=Meeting.State.CALLED, held_on__gte=today()).first()
+    rows = [row for row in newest_rows(meeting) if row.round == message.facts["round"]] if meeting else []
+    for guest in people_on(row.seat for row in rows):
+        if guest.address == message.to and any(seat.pk in message.facts["seats"] for seat in guest.seats):
+            return [row for row in rows if row.seat in guest.seats]
+    return []
+
+
+def is_still_invited(message: Message) -> bool:
+    return bool(rows_invited_by(message))
+
+
+def is_still_expected(message: Message) -> bool:
+    """A reminder says “tomorrow”, and is not for somebody who has sent apologies."""
+    rows = rows_invited_by(message)
+    return any(row.answer != Invitation.Answer.APOLOGY and row.meeting.held_on > today() for row in rows)
+
+
+def is_not_invited_again(message: Message) -> bool:
+    later = Invitation.objects.filter(meeting=message.about_id, round__gt=message.facts["round"])
+    return not later.filter(seat__in=message.facts["seats"]).exists()
+
+
+def is_still_their_address(message: Message) -> bool:
+    seats = Seat.objects.filter(pk__in=message.facts["seats"]).select_related("user").order_by("pk")
+    return any(guest.address == message.to for guest in people_on(seats))
+
+
+INVITATION = kinds.register("council.invitation", _("Invitation to a council meeting"), check=is_still_invited)
+REMINDER = kinds.register("council.reminder", _("Reminder of a council meeting"), check=is_still_expected)
+CANCELLATION = kinds.register(
+    "council.cancellation", _("Cancellation of a council meeting"), staff_readable=True, check=is_not_invited_again
+)
+MINUTES = kinds.register("council.minutes", _("Minutes of a council meeting"), check=is_still_their_address)
