@@ -11,13 +11,13 @@ import uuid
 from collections.abc import Callable
 from typing import Any
 
-from django.core import signing
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts import link_tokens
 from accounts.models import ContactDraft
 from filing.made import remove_made
 from filing.models import StoredFile
@@ -39,27 +39,28 @@ class AlreadySent(ValidationError):  # noqa: N818  (what happened, not a fault)
 def draft_token(draft: ContactDraft, *, proves_contact: bool = False) -> str:
     """``proves_contact`` only for what is sent to the contact itself."""
     text = base64.urlsafe_b64encode(draft.pk.bytes).decode()[:ID_LENGTH]
-    return signer(type(draft)).sign(text + (mark_of(draft.contact) if proves_contact else ""))
+    return link_of(type(draft)).token(text + (mark_of(draft.contact) if proves_contact else ""))
 
 
 def find_draft(rows: QuerySet[Any], token: str) -> tuple[Any, bool]:
     """(the draft, whether the link proves its contact), or (None, False) for what is forged, expired or gone."""
+    text = link_of(rows.model).key(token) or ""
     try:
-        text = signer(rows.model).unsign(token, max_age=KEPT_FOR)
         pk = uuid.UUID(bytes=base64.urlsafe_b64decode(text[:ID_LENGTH] + "=="))
-    except (signing.BadSignature, ValueError):
+    except ValueError:
         return None, False
     draft = rows.filter(pk=pk).first()
     return draft, draft is not None and text[ID_LENGTH:] == mark_of(draft.contact)
 
 
-def signer(model: type[ContactDraft]) -> signing.TimestampSigner:
-    return signing.TimestampSigner(salt=model.LINK_SALT, sep=".")
+def link_of(model: type[ContactDraft]) -> link_tokens.PlainLink:
+    """It acts for nobody by itself: ``accounts.door.may_open`` decides who sees the draft."""
+    return link_tokens.PlainLink(model.LINK_SALT, KEPT_FOR)
 
 
 def mark_of(contact: str) -> str:
     """Keyed: nobody can look for an address of their own that has the mark of somebody else's."""
-    return signing.Signer(salt="accounts.drafts").signature(contact)[:8]
+    return link_tokens.mark_of(contact, "accounts.drafts")
 
 
 def hold_draft(draft: Any) -> Any:
