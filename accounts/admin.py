@@ -23,6 +23,7 @@ from filing.versions import VersionedAdmin
 from persian.admin import column
 from persian.desk import for_who_may
 from persian.refusals import refusal_in
+from post.outcome import Outcome, can_reach
 
 # Addresses, second factors and sessions belong to their owners: the desk sees the user's row only.
 for model in (EmailAddress, Authenticator, UserSession):
@@ -153,9 +154,8 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     @admin.action(description=_("Invite the chosen again, who have not opened their account"), permissions=["change"])
     def invite_again(self, request, queryset):
         people = [user for user in queryset.filter(is_active=True) if not proved_addresses(user)]
-        count = sum(tell_appointed(user, account_words) is not None for user in people)
-        done = ngettext("%(count)d invitation is on its way.", "%(count)d invitations are on their way.", count)
-        messages.success(request, done % {"count": count})
+        sent = [user for user in people if can_reach(user.get_username()) and tell_appointed(user, account_words)]
+        Outcome(len(sent), unreachable=tuple(str(user) for user in people if user not in sent)).report(request)
 
     @admin.action(description=_("Remove the second factors of the chosen, who lost them"), permissions=["change"])
     def remove_second_factors(self, request, queryset):

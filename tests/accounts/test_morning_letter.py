@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from accounts import morning, waiting
 from accounts.waiting import WaitingItem
+from post.delivery import deliver_due
 from post.models import Message
 
 pytestmark = pytest.mark.django_db
@@ -73,3 +74,11 @@ def test_so_does_who_has_work_here_without_a_desk_of_staff(firm_a, queue, monkey
 
     assert letters_of(firm_a, FIRST, queue, 1) == 1
     assert "https://portal.example/accounts/\n" in Message.objects.get().body
+
+
+def test_a_summary_that_could_not_leave_on_its_day_is_dropped(staff, queue):
+    letters_of(staff, FIRST, queue, 1)
+
+    with time_machine.travel(FIRST + dt.timedelta(days=1)):
+        assert deliver_due() == 0
+    assert Message.objects.get().state == "dropped"

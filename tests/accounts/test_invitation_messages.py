@@ -1,0 +1,64 @@
+"""The invitation to open an account is a personal link, and is sent only while it is needed."""
+
+import pytest
+from django.core import signing
+from django.urls import reverse
+
+from accounts.editing import account_words
+from accounts.invitations import tell_appointed, token_of
+from post.delivery import deliver_due
+from post.models import Message
+from tests import build
+from tests.accounts.codes import code_sent_to
+from tests.accounts.test_proof import edit
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def invited():
+    return build.user(email="invited@example.org", is_proved=False)
+
+
+def test_a_link_of_the_previous_release_opens_the_account(client, invited):
+    token = signing.dumps([invited.pk, invited.email], salt="accounts.invitation")
+
+    client.post(reverse("accounts:invitation", args=[token]))
+
+    assert client.session["_auth_user_id"] == str(invited.pk)
+
+
+@pytest.mark.parametrize("change", [{"is_active": None}, {"email": "other@example.org"}])
+def test_the_link_opens_nothing_once_the_account_is_closed_or_has_another_address(
+    client, invited, administrator, change
+):
+    url = reverse("accounts:invitation", args=[token_of(invited, invited.email)])
+    edit(administrator, invited, **change)
+
+    assert client.post(url).status_code == 410
+    assert "_auth_user_id" not in client.session
+
+
+def test_a_waiting_invitation_is_dropped_once_the_person_has_signed_in_by_a_code(client, invited):
+    invitation = tell_appointed(invited, account_words)
+    asked = client.post(reverse("account_request_login_code"), {"login": invited.email})
+    client.post(asked.url, {"code": code_sent_to(invited.email)})
+
+    deliver_due()
+
+    assert Message.objects.values_list("state", "body").get(pk=invitation.pk) == ("dropped", "")
+
+
+def test_inviting_again_reports_who_cannot_be_reached(client, invited, administrator, settings):
+    settings.SMS_GATEWAY = ""
+    by_mobile = build.user("Nader", email=None, mobile="09120000001", is_proved=False)
+    client.force_login(administrator)
+
+    chosen = {"action": "invite_again", "_selected_action": [invited.pk, by_mobile.pk]}
+    page = client.post("/en/admin/accounts/user/", chosen, follow=True)
+
+    assert [str(one) for one in page.context["messages"]] == [
+        "1 message was queued.",
+        "Cannot be reached by email or SMS: Nader.",
+    ]
+    assert Message.objects.get().to == invited.email
