@@ -56,13 +56,25 @@ def key_is_secret(app_configs, **kwargs):
 
 
 @register(TAG)
+def secrets_have_no_comments(app_configs, **kwargs):
+    """Nothing is cut off a secret, so a comment typed after it becomes part of it."""
+    names = ["SECRET_KEY", "BACKUP_KEY", "SMS_KEY", "METRICS_TOKEN"]
+    suspect = [name for name in names if re.search(r"^\s|\s#|\s$", getattr(settings, name))]
+    hint = (
+        "They are part of the value. Remove them if the value is new; never change a SECRET_KEY or BACKUP_KEY that is "
+        "in use."
+    )
+    return [Advice(f"{name} has a comment or spaces around it.", hint=hint, id="portal.W006") for name in suspect]
+
+
+@register(TAG)
 def debug_and_demo_stay_at_home(app_configs, **kwargs):
     """DEBUG shows its insides and DEMO drops HTTPS and prints passwords: both are for one's own machine."""
     strangers = sorted(set(settings.ALLOWED_HOSTS) - LOCAL_HOSTS)
-    if not strangers or not (settings.DEBUG or settings.DEMO):
+    if not strangers or not (settings.DEBUG or settings.DEMO or settings.PLAIN_HTTP):
         return []
-    message = f"DEBUG or DEMO is on while the site answers to {', '.join(strangers)}."
-    hint = "Take DEBUG and DEMO out of the environment, or leave only localhost in ALLOWED_HOSTS."
+    message = f"DEBUG, DEMO or PLAIN_HTTP is on while the site answers to {', '.join(strangers)}."
+    hint = "Take them out of the environment, or leave only localhost in ALLOWED_HOSTS."
     return [Error(message, hint=hint, id="portal.E003")]
 
 

@@ -11,17 +11,20 @@ import sys
 from argparse import ArgumentParser
 from collections.abc import Callable
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from django.core.exceptions import ImproperlyConfigured
 
 from cluster_portal.version import portal_version
+from filing.env_file import read_text, values_in, with_values
 from filing.places import PROGRAM, data_folder, settings_path
 from persian.terminal import terminal_language
 
 SERVERS = {
     "demo": "The portal with its sample year on this machine, until Ctrl-C.",
-    "serve": "The pages of the portal; `cluster-portal worker` sends its letters.",
+    "serve": "The pages of the portal; `cluster-portal worker` sends its messages.",
 }
+HELP = (["help"], ["--help"], ["-h"])
 
 
 class FolderError(Exception):
@@ -36,6 +39,8 @@ def main() -> None:
         go_to(chosen.folder or data_folder())
         if not words:
             print(what_next())  # noqa: T201  (this is what was asked for)
+        elif words in HELP:
+            show_help(words)
         elif words[0] in SERVERS:
             serve(words)
         else:
@@ -81,6 +86,18 @@ def what_next() -> str:
     return "\n".join(lines)
 
 
+def show_help(words: list[str]) -> None:
+    """The commands that work without settings, and then all others once there are settings."""
+    commands = SERVERS | {"setup": "Ask for the first settings, try them, and create the administrator."}
+    commands |= {"restore": "Restore a backup, also on a machine without settings."}
+    lines = [f"    {name:8} {commands[name]}" for name in ("demo", "setup", "serve", "restore")]
+    sys.stdout.write("\n".join(["Usage: cluster-portal [--folder FOLDER] COMMAND", "", *lines, ""]))
+    if has_settings():
+        manage(words)
+    else:
+        sys.stdout.write("\nAfter `cluster-portal setup` this list also shows backup, upgrade, worker and the rest.\n")
+
+
 def has_settings() -> bool:
     return settings_path().exists() or "SECRET_KEY" in os.environ
 
@@ -105,7 +122,33 @@ def serve(words: list[str]) -> None:
         sys.argv = ["cluster-portal"]
         runpy.run_path(str(PROGRAM / "deploy" / "demo.py"), run_name="__main__")
     else:
+        use_real_port(port)
         serve_pages()
+
+
+def use_real_port(port: str | None) -> None:
+    """Keep SITE_URL and the port of a portal on this machine in step, and print where it answers.
+
+    Links in messages are made from SITE_URL, by the worker too, so a port given by --port is stored in the file.
+    """
+    path = settings_path()
+    text = read_text(path)
+    values = values_in(text) | dict(os.environ)
+    site = urlsplit(values.get("SITE_URL", "http://localhost:8000"))
+    is_local = site.scheme == "http" and site.hostname in {"localhost", "127.0.0.1", "::1"}
+    port = port or values.get("PORT") or str((is_local and site.port) or 8000)
+    bind = os.environ.setdefault("BIND", f"127.0.0.1:{port}")
+    port = bind.rpartition(":")[2]
+    if not has_settings():
+        raise FolderError(no_settings())
+    if is_local and port.isdecimal() and int(port) != (site.port or 80):
+        site = site._replace(netloc=f"{site.netloc.removesuffix(f':{site.port}')}:{port}")
+        if "SITE_URL" not in os.environ and path.is_file():
+            path.write_text(with_values(text, {"SITE_URL": site.geturl()}), encoding="utf-8")
+            sys.stdout.write(f"SITE_URL in {path} now has this port. Restart the worker if it is running.\n")
+        os.environ["SITE_URL"] = site.geturl()
+    sys.stdout.write(f"The portal is at {site.geturl()}" + ("" if is_local else f" (listening on {bind})") + "\n")
+    sys.stdout.flush()
 
 
 def serve_pages() -> None:

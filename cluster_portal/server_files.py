@@ -63,7 +63,7 @@ def refuse_what_cannot_serve() -> None:
         raise ServerFilesError("nginx and systemd are set up from a checkout of the portal: docs/operations.md.")
     host = urlsplit(settings.SITE_URL).hostname or ""
     if settings.INSECURE:
-        raise ServerFilesError("DEBUG and DEMO are for one's own machine: take them out of .env.")
+        raise ServerFilesError("DEBUG, DEMO and PLAIN_HTTP are for one's own machine: take them out of .env.")
     if not settings.SITE_URL.startswith("https://"):
         raise ServerFilesError("Set SITE_URL to the address of the portal, such as https://portal.example.org.")
     if not validate_host(host, settings.ALLOWED_HOSTS):

@@ -1,20 +1,20 @@
 """Every setting of the portal, read top to bottom in Django's own order.
 
 Values come from the environment (or ``.env``); ``.env.example`` lists every variable that is read here.
-``DEBUG`` is off unless asked for. ``DEMO=1`` is what ``make run`` sets: still no debug pages, but no HTTPS redirect and
-no secure cookies, because a demo is served over plain HTTP on localhost.
+``DEBUG`` is off unless asked for. ``PLAIN_HTTP=1`` serves a portal on this machine alone, without HTTPS redirect and
+secure cookies. ``DEMO=1``, which ``make run`` sets, implies it and marks every page as a demonstration.
 """
 
 import sys
 from urllib.parse import quote
 
-import environ
 from csp.constants import NONE, SELF
 from django.core.exceptions import ImproperlyConfigured
 from django.utils.translation import gettext_lazy as _
 
 from cluster_portal.media_storage import media_storage
 from cluster_portal.version import portal_version
+from filing.env_file import Environment
 from filing.places import PROGRAM, data_folder, settings_path
 
 BASE_DIR = PROGRAM
@@ -22,14 +22,14 @@ DATA_DIR = data_folder()  # the same folder in a checkout; the installed package
 if str(DATA_DIR) not in sys.path:
     sys.path.append(str(DATA_DIR))  # for classes of one's own, such as SMS_GATEWAY
 
-env = environ.Env()
-environ.Env.read_env(env.str("ENV_FILE", default=str(settings_path())))
+env = Environment(settings_path())
 
 # Who we are ------------------------------------------------------------------
 PORTAL_VERSION = portal_version()
-DEBUG = env.bool("DEBUG", default=False)
-DEMO = env.bool("DEMO", default=False)
-TESTING = env.bool("TESTING", default=False)  # set by tests/settings.py only
+DEBUG = env.flag("DEBUG", default=False)
+DEMO = env.flag("DEMO", default=False)
+PLAIN_HTTP = env.flag("PLAIN_HTTP", default=False) or DEMO
+TESTING = env.flag("TESTING", default=False)  # set by tests/settings.py only
 THROW_AWAY_KEY = "only-for-tests-and-development-never-for-a-real-site-0123456789abcdef"
 SECRET_KEY = env.str("SECRET_KEY", default=THROW_AWAY_KEY if DEBUG else "")
 if not SECRET_KEY or (SECRET_KEY == THROW_AWAY_KEY and not DEBUG and not TESTING):
@@ -39,10 +39,10 @@ if not SECRET_KEY or (SECRET_KEY == THROW_AWAY_KEY and not DEBUG and not TESTING
     )
 SECRET_KEY_FALLBACKS = env.list("SECRET_KEY_FALLBACKS", default=[])  # earlier keys: what they signed stays valid
 # How many proxies stand in front, each of which adds the address that it saw to X-Forwarded-For. BEHIND_PROXY=1 is one.
-TRUSTED_PROXIES = env.int("TRUSTED_PROXIES", default=int(env.bool("BEHIND_PROXY", default=False)))
+TRUSTED_PROXIES = env.number("TRUSTED_PROXIES", default=int(env.flag("BEHIND_PROXY", default=False)))
 BEHIND_PROXY = TRUSTED_PROXIES > 0
-ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", default=["localhost", "127.0.0.1", "[::1]"])
-CSRF_TRUSTED_ORIGINS = env.list("CSRF_TRUSTED_ORIGINS", default=[])
+ALLOWED_HOSTS = env.words("ALLOWED_HOSTS", default=["localhost", "127.0.0.1", "[::1]"])
+CSRF_TRUSTED_ORIGINS = env.words("CSRF_TRUSTED_ORIGINS", default=[])
 SITE_URL = env.str("SITE_URL", default="http://localhost:8000")
 SECURITY_CONTACT = env.str("SECURITY_CONTACT", default="mailto:security@localhost")  # stands in security.txt
 
@@ -156,7 +156,7 @@ else:
     # One pool per process: reconnecting at each request halves the throughput. The address's own options stay.
     DATABASES["default"].setdefault("OPTIONS", {})["pool"] = {
         "min_size": 1,
-        "max_size": env.int("DATABASE_POOL", default=4),
+        "max_size": env.number("DATABASE_POOL", default=4),
         "timeout": 3,  # seconds a page waits for a connection; after them it says that the database is away
         "reconnect_timeout": 1,  # or the pool waits ever longer, and minutes after the database is back
     }
@@ -200,7 +200,7 @@ AUTH_PASSWORD_VALIDATORS = [
 LOGIN_URL = "accounts:login"
 LOGIN_REDIRECT_URL = "accounts:home"
 LOGOUT_REDIRECT_URL = "reports:home"
-STAFF_SECOND_FACTOR = env.bool("STAFF_SECOND_FACTOR", default=not DEMO)
+STAFF_SECOND_FACTOR = env.flag("STAFF_SECOND_FACTOR", default=not PLAIN_HTTP)
 
 # Who may enter: django-allauth. ``accounts`` says why each of these.
 ACCOUNT_ADAPTER = "accounts.adapters.AccountAdapter"
@@ -261,7 +261,7 @@ MFA_ADAPTER = "accounts.adapters.SecondFactorAdapter"
 MFA_SUPPORTED_TYPES = ["totp", "webauthn", "recovery_codes"]
 MFA_PASSKEY_LOGIN_ENABLED = True
 MFA_TOTP_TOLERANCE = 1  # a telephone's clock may be half a minute off
-MFA_WEBAUTHN_ALLOW_INSECURE_ORIGIN = DEMO  # passkeys over plain HTTP on localhost
+MFA_WEBAUTHN_ALLOW_INSECURE_ORIGIN = PLAIN_HTTP  # passkeys over plain HTTP on localhost
 MFA_FORMS = {
     "authenticate": "accounts.sign_in_forms.SecondFactorForm",
     "reauthenticate": "accounts.sign_in_forms.SecondFactorAgainForm",
@@ -296,7 +296,7 @@ STORAGES = {
     },
 }
 WHITENOISE_KEEP_ONLY_HASHED_FILES = True
-UPLOAD_MAX_BYTES = env.int("UPLOAD_MAX_BYTES", default=20 * 1024 * 1024)
+UPLOAD_MAX_BYTES = env.number("UPLOAD_MAX_BYTES", default=20 * 1024 * 1024)
 DATA_UPLOAD_MAX_MEMORY_SIZE = 8 * 1024 * 1024  # a list of 5,000 people goes along with the page of its questions
 DATA_UPLOAD_MAX_NUMBER_FILES = 1000  # without script a browser also sends the boxes in which no file was chosen
 DATA_UPLOAD_MAX_NUMBER_FIELDS = 4000  # the progress desk of 90 plans with 400 activities is one form
@@ -305,14 +305,14 @@ DATA_UPLOAD_MAX_NUMBER_FIELDS = 4000  # the progress desk of 90 plans with 400 a
 BACKUP_ROOT = env.path("BACKUP_ROOT", default=str(DATA_DIR / "backups"))
 BACKUP_COPY = env.str("BACKUP_COPY", default="")  # a folder on another disk or machine
 BACKUP_KEY = env.str("BACKUP_KEY", default="")
-BACKUP_KEEP = env.list("BACKUP_KEEP", cast=int, default=[7, 4, 12])  # days, weeks, months
+BACKUP_KEEP = env.numbers("BACKUP_KEEP", default=[7, 4, 12])  # days, weeks, months
 
 # Forms -----------------------------------------------------------------------
 CRISPY_ALLOWED_TEMPLATE_PACKS = CRISPY_TEMPLATE_PACK = "portal"  # templates/portal/
 
 # Mail and SMS: the outbox in post/ sends through these ----------------------------
-SEND_TIMEOUT = EMAIL_TIMEOUT = env.int("SEND_TIMEOUT", default=20)  # seconds for one answer of a mail server or gateway
-MAIL_PER_HOUR = env.int("MAIL_PER_HOUR", default=0)  # letters that the provider takes within an hour; 0: no limit
+SEND_TIMEOUT = EMAIL_TIMEOUT = env.number("SEND_TIMEOUT", default=20)  # seconds for a mail server or gateway
+MAIL_PER_HOUR = env.number("MAIL_PER_HOUR", default=0)  # letters that the provider takes within an hour; 0: no limit
 vars().update(env.email_url("EMAIL_URL", default="consolemail://"))
 DEFAULT_FROM_EMAIL = env.str("DEFAULT_FROM_EMAIL", default="portal@localhost")
 SMS_GATEWAY = env.str("SMS_GATEWAY", default="post.channels.PrintedSms" if DEMO else "post.channels.ConsoleSms")
@@ -324,7 +324,7 @@ RETURNS_URL = env.str("RETURNS_URL", default="")  # the mailbox to which letters
 
 # Who notices: cluster_portal/watch ----------------------------------------------
 METRICS_TOKEN = env.str("METRICS_TOKEN", default="")  # without one there is no /metrics
-WATCH_EMAILS = env.list("WATCH_EMAILS", default=[])  # told beside the administrators
+WATCH_EMAILS = env.words("WATCH_EMAILS", default=[])  # told beside the administrators
 WATCH_EMAIL = env.email_url("WATCH_EMAIL_URL") if env.str("WATCH_EMAIL_URL", default="") else {}
 WATCH_URL = env.str("WATCH_URL", default="")  # gets the same words by POST
 WATCH_PING_URL = env.str(
@@ -332,14 +332,14 @@ WATCH_PING_URL = env.str(
 )  # called after each look; whoever expects that notices its absence
 
 # Headers ---------------------------------------------------------------------
-INSECURE = DEBUG or DEMO  # plain HTTP on localhost
+INSECURE = DEBUG or PLAIN_HTTP  # plain HTTP on localhost
 SECURE_SSL_REDIRECT = not INSECURE
 SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https") if BEHIND_PROXY else None
 SECURE_REDIRECT_EXEMPT = [r"^healthz$", r"^readyz$", r"^metrics$"]
 SECURE_HSTS_SECONDS = 0 if INSECURE else 63072000
 # Both bind hosts that are not ours, and browsers hold to them for two years: only who owns the domain can choose them.
-SECURE_HSTS_INCLUDE_SUBDOMAINS = env.bool("HSTS_SUBDOMAINS", default=False) and not INSECURE
-SECURE_HSTS_PRELOAD = env.bool("HSTS_PRELOAD", default=False) and not INSECURE
+SECURE_HSTS_INCLUDE_SUBDOMAINS = env.flag("HSTS_SUBDOMAINS", default=False) and not INSECURE
+SECURE_HSTS_PRELOAD = env.flag("HSTS_PRELOAD", default=False) and not INSECURE
 SILENCED_SYSTEM_CHECKS = ["security.W005", "security.W021"]  # they ask for these two on every site
 SECURE_REFERRER_POLICY = "same-origin"
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = LANGUAGE_COOKIE_SECURE = not INSECURE

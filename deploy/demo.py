@@ -22,6 +22,7 @@ ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))  # this file is called by its path
 
 from cluster_portal.call_stack import call_with_room  # noqa: E402  (found by the line above)
+from filing.env_file import read_text, values_in  # noqa: E402  (found by the line above)
 from filing.places import IS_INSTALLED, data_folder, settings_path  # noqa: E402  (found by the line above)
 
 FOLDER, ENV_FILE = data_folder(), settings_path()
@@ -137,16 +138,12 @@ def chosen_port():
 
 def remembered_secrets():
     """The key and the sample password: from the environment, else from ``.env``, where missing ones are written."""
-    known = {}
-    for line in ENV_FILE.read_text(encoding="utf-8").splitlines() if ENV_FILE.exists() else []:
-        name, separator, value = line.partition("=")
-        if separator and not name.lstrip().startswith("#"):
-            known[name.removeprefix("export ").strip()] = value.strip().strip("'\"")
+    before = read_text(ENV_FILE)
+    known = values_in(before)
     wanted = {"SECRET_KEY": secrets.token_urlsafe(50), "SAMPLE_PASSWORD": secrets.token_urlsafe(12)}
     values = {name: os.environ.get(name) or known.get(name) or made for name, made in wanted.items()}
     missing = [f"{name}={values[name]}\n" for name in wanted if not known.get(name) and not os.environ.get(name)]
     if missing:
-        before = ENV_FILE.read_text(encoding="utf-8") if ENV_FILE.exists() else ""
         if before and not before.endswith("\n"):
             before += "\n"
         ENV_FILE.touch(mode=0o600)

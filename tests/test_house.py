@@ -34,7 +34,7 @@ def variables_read_by_settings():
 def test_the_example_environment_lists_every_variable_that_settings_read():
     listed = set(re.findall(r"^(?:# )?([A-Z_]+)=", read(".env.example"), re.MULTILINE))
 
-    assert listed == variables_read_by_settings()
+    assert listed == variables_read_by_settings() | {"ENV_FILE"}
 
 
 @pytest.mark.parametrize("name", ["requirements.txt", "requirements-dev.txt"])

@@ -13,17 +13,13 @@ from environ import Env
 from cluster_portal.first_run.mail import SCHEMES
 from cluster_portal.first_run.readers import GATEWAYS
 from filing.backups.folders import private_file
-from filing.backups.settings_file import quoted, values_in, write_settings
+from filing.backups.settings_file import write_settings
+from filing.env_file import read_text, values_in, with_values
 
 SECRET = re.compile(r"KEY|PASSWORD|TOKEN|SECRET|FALLBACKS")
 LOGIN = re.compile(r"(?<=://)([^:/@]*):[^@]*@")
 HIDDEN = "••••"
-PLAIN = re.compile(r"[\w@%+=:,./~\[\]?&<-]*")
 FIRST_LINE = "# What each line means, and every other one that may stand here: .env.example\n"
-
-
-def read(path: Path) -> str:
-    return path.read_text(encoding="utf-8") if path.is_file() else ""
 
 
 def shown(text: str) -> list[str]:
@@ -39,18 +35,12 @@ def without_password(address: str) -> str:
 
 
 def changed(text: str, values: dict[str, str]) -> str:
-    """The same file with these values in place of their old lines; remarks and all other settings stay.
-
-    What is empty has no line: the portal then takes what it takes by itself.
-    """
-    kept = [line for line in text.splitlines() if not set(values_in(line)) & set(values)]
-    lines = [f"{name}={value if PLAIN.fullmatch(value) else quoted(value)}" for name, value in values.items() if value]
-    return (FIRST_LINE if not text else "") + "".join(f"{line}\n" for line in [*kept, *lines])
+    return with_values(text or FIRST_LINE, values)
 
 
 def write(path: Path, values: dict[str, str]) -> Path | None:
     """Write them, readable by their owner only. Gives the copy of what stood there, if anything did."""
-    before, copy = read(path), None
+    before, copy = read_text(path), None
     if "SECRET_KEY" not in values_in(before) or not values_in(before)["SECRET_KEY"]:
         values = {"SECRET_KEY": secrets.token_urlsafe(50)} | values
     text = changed(before, values)

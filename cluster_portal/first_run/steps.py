@@ -17,13 +17,15 @@ DEMO_PORT = "8000"
 
 
 def ask_site(talk: Talk) -> Settings:
-    """On this machine alone the portal is served without HTTPS, which is what DEMO stands for."""
+    """On this machine alone the portal is served without HTTPS."""
     site = talk.ask("site", "localhost")
     host, _colon, port = site.partition(":")
     if host in LOCAL:
         address = f"http://{host}:{port or DEMO_PORT}"
-        return {"SITE_URL": address, "ALLOWED_HOSTS": ",".join(LOCAL), "DEMO": "1", "BEHIND_PROXY": "0"}
-    return {"SITE_URL": f"https://{site}", "ALLOWED_HOSTS": site, "DEMO": "0", "DEBUG": "", "BEHIND_PROXY": "1"}
+        values = {"SITE_URL": address, "ALLOWED_HOSTS": ",".join(LOCAL), "PLAIN_HTTP": "1", "BEHIND_PROXY": "0"}
+        return values | {"DEMO": "0"}
+    values = {"SITE_URL": f"https://{site}", "ALLOWED_HOSTS": site, "PLAIN_HTTP": "", "BEHIND_PROXY": "1"}
+    return values | {"DEMO": "0", "DEBUG": ""}
 
 
 def ask_database(talk: Talk) -> tuple[Settings, Found]:
@@ -58,7 +60,7 @@ def database_url(talk: Talk) -> str:
 
 
 def ask_mail(talk: Talk, site: Settings) -> Settings:
-    if talk.ask("mail", "server" if site["DEMO"] == "0" else "none") == "none":
+    if talk.ask("mail", "none" if site["PLAIN_HTTP"] else "server") == "none":
         return {"EMAIL_URL": "consolemail://"}
     values: Settings = {}
 

@@ -12,8 +12,8 @@ from cluster_portal.first_run import INTERRUPTED, NOT_FINISHED, WRONG_ANSWER, St
 from cluster_portal.first_run.database import Found, try_database
 from cluster_portal.first_run.finish import finish_elsewhere
 from cluster_portal.first_run.talk import Draft, Talk
-from filing.backups.settings_file import values_in
 from filing.calling import COMMAND
+from filing.env_file import read_text, values_in
 from filing.places import IS_INSTALLED, settings_path
 
 Say = Callable[[str], Any]
@@ -24,7 +24,7 @@ def go_through(given: dict[str, str], *, is_asking: bool, say: Say) -> None:
     path = start.place[0] if start.place else settings_path()
     if path.exists() and not path.is_file():
         raise Stop(_("%(file)s is no file that settings can be written into.") % {"file": path}, WRONG_ANSWER)
-    text = settings_file.read(path)
+    text = read_text(path)
     known = values_in(text) | start.given  # as the portal reads them
     draft = Draft(path.with_name(f"{path.name}.answers"))
     earlier = settings_file.answers_in(known)
@@ -100,7 +100,7 @@ def what_next(values: dict[str, str], administrator: dict[str, str] | None, to_f
     site = values.get("SITE_URL", "http://localhost:8000")
     who = administrator["address"] if administrator else _("administrator")
     sign_in = _("2. Sign in at %(address)s as %(person)s.")
-    if values.get("DEMO") != "1":
+    if site.startswith("https://"):
         sign_in = _("2. Sign in at %(address)s as %(person)s, and set up the second factor that staff need.")
     last = _("3. Enter the council, its seats and its rule there; the help of the desk says how.")
     if to_fill_in:

@@ -1,38 +1,24 @@
 """The portal's ``.env``: into the backup, and back. Nothing here reads Django's settings, which may be missing yet."""
 
-import io
 import os
 import re
 import sys
 from pathlib import Path
-
-import environ
 
 from filing.backups import BackupError
 from filing.backups.archive import settings_in
 from filing.backups.folders import give_name, private_file
 from filing.backups.sealed import key_for
 from filing.calling import COMMAND
+from filing.env_file import quoted, read_text, values_in
 from filing.places import PROGRAM, settings_path
 
 KNOWN = re.compile(r"^(?:# )?([A-Z_]+)=", re.MULTILINE)
 
 
-def values_in(text: str) -> dict[str, str]:
-    """As the settings read them."""
-
-    class Reader(environ.Env):
-        ENVIRON: dict[str, str] = {}
-
-    Reader.ENVIRON = {}
-    Reader.read_env(io.StringIO(text))
-    return Reader.ENVIRON
-
-
 def settings_in_use() -> str:
     """The file, with what the environment says otherwise, such as a service's own variables."""
-    path = settings_path()
-    return with_environment(path.read_text(encoding="utf-8") if path.is_file() else "")
+    return with_environment(read_text(settings_path()))
 
 
 def with_environment(text: str) -> str:
@@ -42,11 +28,6 @@ def with_environment(text: str) -> str:
     others = [name for name in sorted(known & set(os.environ)) if os.environ[name] != written.get(name)]
     lines = [line for line in text.splitlines() if not set(values_in(line)) & set(others)]
     return "".join(f"{line}\n" for line in [*lines, *(f"{name}={quoted(os.environ[name])}" for name in others)])
-
-
-def quoted(value: str) -> str:
-    escaped = value.replace("\\", "\\\\").replace('"', '\\"')
-    return f'"{escaped}"'
 
 
 def write_settings(text: str, path: Path) -> None:

@@ -75,7 +75,7 @@ def test_the_throw_away_key_is_refused_outside_tests(settings):
     assert found() == ["portal.E002"]
 
 
-@pytest.mark.parametrize("name", ["DEBUG", "DEMO"])
+@pytest.mark.parametrize("name", ["DEBUG", "DEMO", "PLAIN_HTTP"])
 def test_debug_and_demo_are_refused_before_strangers(settings, name):
     setattr(settings, name, True)
     settings.ALLOWED_HOSTS = ["portal.example", "localhost"]

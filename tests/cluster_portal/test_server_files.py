@@ -84,7 +84,7 @@ def test_nobody_waits_until_another_has_the_same_form(production):
         ("SITE_URL", "http://portal.example", "Set SITE_URL"),
         ("SITE_URL", "https://other.example", "ALLOWED_HOSTS lacks other.example"),
         ("BEHIND_PROXY", False, "Set BEHIND_PROXY=1"),
-        ("INSECURE", True, "DEBUG and DEMO"),
+        ("INSECURE", True, "DEBUG, DEMO and PLAIN_HTTP"),
         ("MEDIA_ROOT", "/srv/my portal", "Choose another name"),
         ("MEDIA_ROOT", "/srv/portal;", "Choose another name"),
     ],

@@ -1,0 +1,118 @@
+"""The ``.env`` file as people type it: with comments after values, stray spaces and a byte-order mark.
+
+django-environ parses the lines once they are tidied. Nothing here needs Django's settings.
+"""
+
+import codecs
+import io
+import os
+import re
+from pathlib import Path
+
+import environ
+from django.core.exceptions import ImproperlyConfigured
+
+ASSIGNMENT = re.compile(r"\s*(?:export\s+)?(?P<name>[A-Za-z_0-9]+)\s*=(?P<value>.*)")
+QUOTED = re.compile(r"""\s*(?P<value>'[^']*'|"(?:[^"\\]|\\.)*")\s*(?:#.*)?""")
+COMMENT = re.compile(r"(?:^|\s)#.*")
+# Sessions, second factors and backups depend on every character of these, so nothing is ever cut off them.
+SECRET = re.compile(r"KEY|PASSWORD|TOKEN|SECRET")
+PLAIN = re.compile(r"[\w@%+=:,./~\[\]?&<-]*")
+TRUE, FALSE = {"true", "on", "ok", "y", "yes"}, {"", "false", "off", "n", "no"}
+
+
+def read_text(path: Path) -> str:
+    """The file's text as any usual editor saves it; empty if there is no file."""
+    content = path.read_bytes() if path.is_file() else b""
+    is_utf16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    try:
+        return content.decode("utf-16" if is_utf16 else "utf-8-sig")
+    except UnicodeDecodeError as error:
+        line = content[: error.start].count(b"\n") + 1
+        raise ImproperlyConfigured(f"{path}, line {line}: the text is not UTF-8. Save the file as UTF-8.") from None
+
+
+def tidy(line: str) -> str:
+    """``NAME=value`` without spaces and comment. A line that is no assignment is returned for the parser to report."""
+    found = ASSIGNMENT.fullmatch(line)
+    if found is None:
+        return line.strip()
+    name, value = found["name"], found["value"]
+    was_readable = line.removeprefix("export ").startswith(f"{name}=")
+    if SECRET.search(name) and was_readable:
+        return line
+    if quoted := QUOTED.fullmatch(value):
+        return f"{name}={quoted['value']}"
+    return f"{name}={(value if SECRET.search(name) else COMMENT.sub('', value)).strip()}"
+
+
+def values_in(text: str) -> dict[str, str]:
+    """The variables that the text sets."""
+
+    class Reader(environ.Env):
+        ENVIRON: dict[str, str] = {}
+
+    Reader.read_env(io.StringIO("\n".join(map(tidy, text.removeprefix("\ufeff").splitlines()))))
+    return Reader.ENVIRON
+
+
+def with_values(text: str, values: dict[str, str]) -> str:
+    """The text with these values in place of their old lines. An empty value gets no line, so its default applies."""
+    others = [line for line in text.splitlines() if not set(values_in(line)) & set(values)]
+    lines = [f"{name}={value if PLAIN.fullmatch(value) else quoted(value)}" for name, value in values.items() if value]
+    return "".join(f"{line}\n" for line in [*others, *lines])
+
+
+def quoted(value: str) -> str:
+    escaped = value.replace("\\", "\\\\").replace('"', '\\"')
+    return f'"{escaped}"'
+
+
+class Environment(environ.Env):
+    """Loads a ``.env`` file under the process environment, and refuses a value that it would have to guess."""
+
+    def __init__(self, path: Path) -> None:
+        super().__init__()
+        self.file, text = path, read_text(path)
+        self.lines: dict[str, int] = {}
+        values = values_in(text)
+        for number, line in enumerate(text.splitlines(), 1):
+            found = ASSIGNMENT.fullmatch(line)
+            if found and os.environ.get(found["name"], values[found["name"]]) == values[found["name"]]:
+                self.lines[found["name"]] = number
+        for name, value in values.items():
+            os.environ.setdefault(name, value)
+
+    def flag(self, name: str, *, default: bool) -> bool:
+        """An empty value is false."""
+        if name not in os.environ:
+            return default
+        word = COMMENT.sub("", os.environ[name]).strip().lower()
+        if word.isdecimal():
+            return int(word) != 0
+        if word not in TRUE | FALSE:
+            raise self.refusal(name, "is neither true nor false. Write 1 or 0.")
+        return word in TRUE
+
+    def number(self, name: str, *, default: int) -> int:
+        """An empty value is the default."""
+        return self.numbers(name, default=[default], at_most=1)[0]
+
+    def numbers(self, name: str, *, default: list[int], at_most: int | None = None) -> list[int]:
+        try:
+            found = [int(word) for word in self.words(name, default=[])]
+        except ValueError:
+            raise self.refusal(name, "is not a whole number.") from None
+        if at_most and len(found) > at_most:
+            raise self.refusal(name, "is not a whole number. Write it without commas.")
+        return found or default
+
+    def words(self, name: str, *, default: list[str]) -> list[str]:
+        """A list with commas between its items."""
+        if name not in os.environ:
+            return default
+        return [word for word in map(str.strip, COMMENT.sub("", os.environ[name]).split(",")) if word]
+
+    def refusal(self, name: str, problem: str) -> ImproperlyConfigured:
+        place = f"{self.file}, line {self.lines[name]}" if name in self.lines else "In the environment"
+        return ImproperlyConfigured(f"{place}: {name}={os.environ[name]} {problem}")
