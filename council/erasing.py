@@ -3,10 +3,13 @@
 Names on seats and in minutes stay: who sat on a public council is a public record. The address for invitations is not.
 """
 
+from django.db.models import Q
 from django.utils import timezone
 
-from accounts.personal_data import addresses_of
+from accounts.personal_data import addresses_of, blank_letters
 from council.models import EditorDraft, InstitutionAgent, Seat
+from persian.text import search_key
+from post.models import Message
 
 
 def erase_person(user):
@@ -19,10 +22,23 @@ def erase_person(user):
     EditorDraft.objects.filter(user=user).delete()
     addresses = addresses_of(user)
     for rows in (Seat.objects, Seat.history):
-        rows.filter(user=user).update(email="")
-        rows.filter(email__in=addresses).update(email="")
+        rows.filter(Q(user=user) | Q(user=None, email__in=addresses)).update(email="")
+    for address in addresses:  # release 0.2.0 named the writer only in the last line of a message to the secretariat
+        blank_letters(Message.objects.filter(key__startswith="office/", kind_name="", body__endswith=f": {address}"))
 
 
 def addresses_on_seats(user):
-    """Where the person was invited to meetings, now and in every kept version of their seats."""
-    return {seat.email for seat in [*Seat.objects.filter(user=user), *Seat.history.filter(user=user)]}
+    """Where the person was invited to meetings, now and in every stored version of their seats.
+
+    Not an address that another member's seat has too: that is an office's, not the person's own.
+    """
+    own = [*Seat.objects.filter(user=user), *Seat.history.filter(user=user)]
+    names, addresses = {search_key(seat.person) for seat in own}, {seat.email for seat in own}
+    others = Seat.objects.filter(email__in=addresses).exclude(user=user)
+    return addresses - {seat.email for seat in others if seat.user_id or search_key(seat.person) not in names}
+
+
+def follow_address(change):
+    """A seat that was invited at the person's old email address is invited at the new one."""
+    if change.is_email:
+        change.move(Seat.objects.filter(Q(user=change.user) | Q(user=None)), "email")

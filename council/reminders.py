@@ -9,6 +9,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from council.documents.addresses import absolute
+from council.member_messages import ACTION_ITEM
 from council.models import ActionItem, Cluster, Seat
 from persian.jalali import format_day, today
 from post.services import letter, written
@@ -65,9 +66,7 @@ def owners_of(item, seats):
 
     One for each address: who holds two seats of an institution gets one letter.
     """
-    if item.seat_id:
-        return [seat for seat in seats if seat.pk == item.seat_id]
-    theirs = [seat for seat in seats if seat.institution_id == item.institution_id and seat.alternate_for_id is None]
+    theirs = [seat for seat in seats if item.is_owned_by(seat)]
     return list({address_of(seat): seat for seat in reversed(theirs)}.values())[::-1]
 
 
@@ -93,8 +92,9 @@ def letter_of(key, item, seat, day, cluster):
             "person": seat.shown_person,
             "day": format_day(item.due_on),
             "is_late": item.due_on < day,
-            "link": absolute("council:desk"),
+            "link": absolute("council:desk") if user else "",
             "cluster": cluster,
         }
         subject = _("Action item: %(text)s") % {"text": item.shown_text[:120]}
-        return letter(to, "council/email/action_item", context, subject=subject, key=key)
+        cause = {"kind": ACTION_ITEM, "about": item, "facts": {"seat": seat.pk, "due_on": item.due_on.isoformat()}}
+        return letter(to, "council/email/action_item", context, subject=subject, key=key, owner=user, **cause)

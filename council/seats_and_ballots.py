@@ -1,14 +1,31 @@
 """What elections and ballots register with the rest of the portal."""
 
-from council import data_checks, redating, subjects
+from typing import Any
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from accounts import address_changes, waiting
+from council import data_checks, erasing, redating, subjects
+from council.desk.reading import seats_of
 from council.elections import describe_elections
 from council.services.elections import follow_date, move_elections
+from council.voters import open_papers
 from filing.data_checks import register as register_check
+
+
+def ballots_to_vote_in(user: Any) -> list[waiting.WaitingItem]:
+    """For the dashboard of a member who also works in the admin. One query, two for a member with a vote."""
+    count = sum(not paper.choice for paper in open_papers(user, seats_of(user)))
+    url = f"{reverse('council:desk')}#h-ballots"
+    return [waiting.WaitingItem(count, _("Ballots awaiting your vote"), url, kind=waiting.Kind.PERSON)] if count else []
 
 
 def register() -> None:
     """Called in ``AppConfig.ready()``."""
     subjects.register("elections", describe=describe_elections, move=move_elections, order=90)
+    waiting.register(11, ballots_to_vote_in)
+    address_changes.register("seats", erasing.follow_address)
     redating.register("seats", follow_date)
     for check in data_checks.CHECKS:
         register_check(check)

@@ -64,6 +64,8 @@ WORDS: dict[str, Any] = {
     "taken back": _("taken back"),
     "corrected": _("corrected"),
     "reviewed": _("reviewed"),
+    "sent again": _("sent again"),
+    "extended": _("extended"),
     "asked": _("asked"),
     "answered": _("answered"),
     "elected": _("elected"),

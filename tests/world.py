@@ -119,6 +119,7 @@ def make_world(cast):
         "admin:council_decision_ballot_record pk": BallotPaper.objects.latest("pk").pk,
         "admin:council_meeting_file_drop pk": MeetingFile.objects.get().pk,
         "council:answer token": answer_token(invitation.meeting, Guest((invitation.seat,))),
+        "council:desk_vote pk": BallotPaper.objects.latest("pk").pk,
         "council:desk_answer pk": invitation.pk,
         "council:desk_comment pk": Comment.objects.get().agenda_item_id,
         "council:desk_report pk": ActionItem.objects.get().pk,

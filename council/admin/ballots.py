@@ -1,10 +1,12 @@
 """The desk of decisions by mail: what is prepared, what runs, what came of it."""
 
+import datetime as dt
 from typing import Any
 
 from django import forms
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
+from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path
@@ -12,16 +14,22 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
-from council import effects, services
+from council import effects, services, subjects
 from council.admin.pages import frame
+from council.ballot_messages import shown_subject
 from council.models import Ballot, BallotPaper, Decision, MailRule, Meeting, Vote
+from council.services import ballots
+from council.voters import backdated_changes, voters_of
 from filing.rehearsing import rehearse
+from persian.desk import REFUSED
 from persian.direction import reference
 from persian.forms import JalaliDateField, NormalisedCharField
 from persian.jalali import today
 from persian.refusals import refusal_in, refusal_told
+from post.outcome import Outcome, can_reach
 
 SHOWN = 50
+DAY = dt.timedelta(days=1)
 
 
 class ProposalForm(forms.Form):
@@ -33,6 +41,23 @@ class ProposalForm(forms.Form):
 
 class SendForm(forms.Form):
     last_day = JalaliDateField(label=gettext_lazy("last day for answers"))
+
+
+class ExtendForm(forms.Form):
+    last_day = JalaliDateField(label=gettext_lazy("New last day"))
+
+
+class WithdrawForm(forms.Form):
+    why = NormalisedCharField(label=gettext_lazy("Reason"), max_length=1000, widget=forms.Textarea({"rows": 2}))
+
+
+FORMS: dict[str, type[forms.Form]] = {
+    "send": SendForm,
+    "resend": forms.Form,
+    "extend": ExtendForm,
+    "withdraw": WithdrawForm,
+    "again": forms.Form,
+}
 
 
 def pages() -> list[Any]:
@@ -73,34 +98,84 @@ def ballot_list(request: HttpRequest) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 @permission_required("council.adopt_decision", raise_exception=True)
 def ballot_detail(request: HttpRequest, object_id: int) -> HttpResponse:
-    """One proposal: what it acts on and its last day before it is sent, the answers afterwards."""
+    """One proposal: what it acts on and its last day before it is sent, the answers afterwards.
+
+    The button that was pressed names the step; without one, the proposal is sent.
+    """
     decision = get_object_or_404(proposals(request.user), pk=object_id)
-    ballot: Ballot | None = getattr(decision, "ballot", None)
-    form = SendForm(request.POST or None)
-    if form.is_valid():
+    step = request.POST.get("step", "send") if request.method == "POST" else None
+    bound = {name: form(request.POST if step == name else None) for name, form in FORMS.items()}
+    form = bound.get(step or "")
+    if form is not None and form.is_valid():
         with refusal_in(form, at_fields=True):
-            services.send_ballot(decision=decision, last_day=form.cleaned_data["last_day"], by=request.user)
-            messages.success(request, _("The proposal was sent to every member with a vote."))
-            return redirect("admin:council_decision_ballot", object_id)
-    papers = list(ballot.papers.select_related("seat", "message", "recorded_by")) if ballot else []
-    waits = [paper for paper in papers if not paper.choice]
-    may_close = ballot is not None and ballot.is_running and (not waits or not ballot.takes_answers)
+            return redirect("admin:council_decision_ballot", take_step(request, decision, step, form).pk)
+    ballot: Ballot | None = getattr(decision, "ballot", None)
     context = frame(
         request,
         Decision,
         title=_("Decide by mail"),
         decision=decision,
         ballot=ballot,
-        papers=papers,
-        waits=len(waits),
-        form=form,
+        form=bound["send"],
+        forms=bound,
+        refused=form,
         votes=Vote.Choice.choices,
-        may_close=may_close,
-        found=rehearse(lambda: services.close_ballot(decision=decision, by=request.user)) if may_close else None,
-        kinds=[kind for kind in effects.kinds().values() if kind.add_url],
         ties=[(kind.label, kind.add_url(decision)) for kind in effects.kinds().values() if kind.add_url],
+        successor=ballots.successor_of(decision) if decision.state == Decision.State.WITHDRAWN else None,
     )
-    return render(request, "admin/council/ballot.html", context)
+    if ballot:
+        context |= progress_of(ballot, request.user)
+    elif decision.state == Decision.State.PROPOSED:
+        linked = subjects.snapshot(decision)
+        context |= {"linked": subjects.display(linked), "fingerprint": subjects.fingerprint(linked)}
+    return render(request, "admin/council/ballot.html", context, status=REFUSED if form else 200)
+
+
+def take_step(request: HttpRequest, decision: Decision, step: str | None, form: forms.Form) -> Decision:
+    """Returns the proposal whose page comes next. Raises ValidationError."""
+    arguments = {"decision": decision, "by": request.user} | form.cleaned_data
+    if step == "send":
+        if request.POST.get("seen") not in (None, subjects.fingerprint(subjects.snapshot(decision))):
+            raise ValidationError(_("The linked items were changed after this page was opened. Check them first."))
+        voters = voters_of(services.send_ballot(**arguments))
+        missed = tuple(voter.paper.person for voter in voters if not can_reach(voter.address))
+        Outcome(queued=len(voters) - len(missed), unreachable=missed).report(request)
+    elif step == "resend":
+        ballots.resend_ballot(**arguments).report(request)
+    elif step == "extend":
+        outcome = ballots.extend_ballot(**arguments)
+        messages.success(request, _("The ballot was extended."))
+        outcome.report(request)
+    elif step == "withdraw":
+        outcome = ballots.withdraw_ballot(**arguments)
+        messages.success(request, _("The proposal was withdrawn."))
+        if hasattr(decision, "ballot"):
+            outcome.report(request)
+    else:
+        decision = ballots.propose_again_by_mail(**arguments)
+        messages.success(request, _("The new proposal is ready. Change what is needed, then send it."))
+    return decision
+
+
+def progress_of(ballot: Ballot, user: Any) -> dict[str, Any]:
+    """Who has voted, and what staff can do next."""
+    decision, voters = ballot.decision, voters_of(ballot)
+    papers = [voter.paper for voter in voters]
+    awaited = [voter for voter in voters if voter.is_awaited]
+    may_close = ballot.is_running and (not awaited or not ballot.takes_answers)
+    year_end = decision.agenda_item.meeting.year.end
+    is_comparable = ballot.is_running and ballot.subject is not None
+    return {
+        "linked": shown_subject(ballot),
+        "changes": subjects.changes(ballot.subject or [], subjects.snapshot(decision)) if is_comparable else [],
+        "voters": voters,
+        "papers": papers,
+        "backdated": backdated_changes(ballot, papers) if ballot.is_running else None,
+        "may_resend": ballot.takes_answers and any(can_reach(voter.address) for voter in awaited),
+        "may_extend": ballot.is_running and max(ballot.last_day + DAY, today()) <= year_end,
+        "may_close": may_close,
+        "found": rehearse(lambda: services.close_ballot(decision=decision, by=user)) if may_close else None,
+    }
 
 
 @require_POST
@@ -121,7 +196,8 @@ def ballot_close(request: HttpRequest, object_id: int) -> HttpResponse:
     """Record the result."""
     decision = get_object_or_404(proposals(request.user), pk=object_id)
     with refusal_told(request):
-        decision = services.close_ballot(decision=decision, by=request.user)
+        seen = request.POST.get("seen", "")
+        decision = services.close_ballot(decision=decision, by=request.user, seen_changes=seen)
         if decision.number:
             text = _("Decision %(number)s was adopted.") % {"number": reference(decision.number)}
         else:

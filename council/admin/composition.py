@@ -180,6 +180,8 @@ class SeatElectionAdmin(CouncilAdmin, admin.ModelAdmin):
     def response_add(self, request, obj, post_url_continue=None):
         """Back to the proposal in the meeting's editor."""
         item = obj.decision.agenda_item
+        if item.meeting.is_between:
+            return redirect("admin:council_decision_ballot", obj.decision_id)
         board = reverse("admin:council_meeting_board", args=[item.meeting_id])
         return redirect(f"{board}?item={item.pk}#dec-{obj.decision_id}")
 

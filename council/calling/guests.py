@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from accounts.links import Holder
 from council.electorate import people_of
 from council.models import Meeting, Seat
 
@@ -38,6 +39,14 @@ class Guest:
     def address(self) -> str:
         """Where a letter goes: a mail, else a short message; empty where neither reaches them."""
         return self.email or self.mobile
+
+    @property
+    def holder(self) -> Holder:
+        """Whom a personal link names. Messages are also rendered for members on paper; their link is never sent."""
+        return Holder(self.account, self.address or f"seat/{self.seats[0].pk}")
+
+    def is_reached_at(self, address: str) -> bool:
+        return bool(address) and address in (self.email, self.mobile)
 
     @property
     def language(self) -> str:

@@ -1,30 +1,36 @@
 """The signed links by which a member answers an invitation without signing in.
 
-A link names the meeting, the seat and the address that it was sent to, so it answers for nobody else: not for who took
-the seat over, nor from a mailbox that was a slip. It ends with the beginning of the meeting.
+A link names the meeting, the seat and the person that it was sent to, so it answers for nobody else: not for who took
+the seat over, nor from a mailbox that was a mistake. It takes answers until the meeting begins.
 """
 
+import datetime as dt
 from dataclasses import dataclass
-from typing import Any
 
-from django.core import signing
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as _
 
+from accounts.links import Claim, Holder, LinkRefusedError, PersonalLink, read_legacy
 from council.calling.guests import Guest, people_on
 from council.documents.addresses import absolute
 from council.documents.calendar import has_begun
 from council.models import Invitation, Meeting
 
-SALT = "council.answer"
+SALT = "council.answer"  # of the links of release 0.2.0
 OPEN = ""  # a link that names no answer lets choose
 
 
 @dataclass(frozen=True)
 class Invited:
-    """Whom a link speaks for: the newest invitation of each seat that they hold."""
+    """Whom a link speaks for: the newest invitation of each seat that they hold; none if they have left."""
 
     meeting: Meeting
     rows: list[Invitation]
     answer: str  # the one that the link proposes
+
+    @property
+    def guest(self) -> Guest:
+        return Guest(tuple(row.seat for row in self.rows))
 
     @property
     def is_over(self) -> bool:
@@ -42,24 +48,53 @@ def answer_links(meeting: Meeting, guest: Guest) -> dict[str, str]:
 
 
 def answer_token(meeting: Meeting, guest: Guest, answer: str = OPEN) -> str:
-    return signer().sign(f"{answer}-{meeting.pk}-{guest.seats[0].pk}-{mark_of(guest)}")
+    day, holder = dt.datetime.combine(meeting.held_on, dt.time(), timezone.get_default_timezone()), guest.holder
+    key = f"{answer}-{meeting.pk}-{guest.seats[0].pk}"
+    return ANSWER_LINK.token(key, user=holder.user, address=holder.address, expires=day + ANSWER_LINK.lifetime)
 
 
 def find_invited(token: str) -> Invited | None:
-    """None for what is forged, or was sent where the holder of the seat is not reached today. Two queries."""
+    """None if the link does not open today."""
     try:
-        answer, meeting_key, seat_key, mark = signer().unsign(token).split("-", 3)
-    except signing.BadSignature:
+        return ANSWER_LINK.open(token).subject
+    except LinkRefusedError:
         return None
+
+
+def invited_by_key(key: str) -> Invited | None:
+    """Two queries."""
+    answer, meeting_key, seat_key = key.split("-")
     meeting = Meeting.objects.select_related("year").filter(pk=meeting_key).first()
     if meeting is None:
         return None
-    rows: list[Any] = newest_rows(meeting)
+    rows = newest_rows(meeting)
     for guest in people_on(row.seat for row in rows):
         keys = {seat.pk for seat in guest.seats}
-        if int(seat_key) in keys and mark_of(guest) == mark:
+        if int(seat_key) in keys:
             return Invited(meeting, [row for row in rows if row.seat_id in keys], answer)
-    return None
+    return Invited(meeting, [], answer)
+
+
+def holders_of(invited: Invited) -> list[Holder]:
+    return [invited.guest.holder] if invited.rows else []
+
+
+def legacy_claim(token: str) -> Claim | None:
+    value = read_legacy(token, SALT)
+    if not value:
+        return None
+    *key, mark = value.split("-", 3)
+    return Claim("-".join(key), mark=mark, mark_salt=SALT)
+
+
+ANSWER_LINK = PersonalLink(
+    purpose="meeting",
+    lifetime=dt.timedelta(days=365),  # from the day of the meeting, which can be postponed
+    find=invited_by_key,
+    holders=holders_of,
+    refusal=_("The person this invitation was sent to no longer holds the seat, or has another address now."),
+    legacy=legacy_claim,
+)
 
 
 def newest_rows(meeting: Meeting, rows: list[Invitation] | None = None) -> list[Invitation]:
@@ -71,11 +106,3 @@ def newest_rows(meeting: Meeting, rows: list[Invitation] | None = None) -> list[
         related = ["seat__user", "seat__institution", "seat__alternate_for", "message"]
         rows = list(meeting.invitations.select_related(*related).order_by("-round", "pk"))
     return [row for row in rows if row.round == rows[0].round and row.seat.is_in_force(meeting.held_on)]
-
-
-def mark_of(guest: Guest) -> str:
-    return signing.Signer(salt=SALT).signature(guest.address)[:8]
-
-
-def signer() -> signing.Signer:
-    return signing.Signer(salt=SALT, sep=".")

@@ -4,34 +4,34 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import never_cache
 
+from accounts.links import OpenedLink, link_view
 from council import services
 from council.calling.agenda import proposed_texts, read_agenda
 from council.calling.answers import said
-from council.calling.guests import Guest
-from council.calling.links import Invited, answer_token, find_invited
+from council.calling.links import ANSWER_LINK, answer_token
 from council.desk.forms import AnswerForm
 from persian.desk import read_or_write
 from persian.refusals import refusal_in
 
 
-@never_cache
 @read_or_write
-def answer(request: HttpRequest, token: str) -> HttpResponse:
+@link_view(ANSWER_LINK)
+def answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """Looking answers nothing: mail programs open links by themselves. The button does, as often as one likes."""
-    invited = find_invited(token)
-    if invited is None or invited.is_over:
-        status = 410 if invited else 404
-        return render(request, "council/answer_refused.html", {"room": "council", "invited": invited}, status=status)
+    invited = link.subject
+    if invited.is_over:
+        context = {"room": "council", "invited": invited, "form": AnswerForm(invited.rows[0])}
+        return render(request, "council/answer_refused.html", context, status=410)
     row = invited.rows[0]
+    token = answer_token(invited.meeting, invited.guest)  # proposes no answer, so its page shows the one that was given
     if request.method == "POST":
         form = AnswerForm(row, request.POST)
         if form.is_valid():
             with refusal_in(form, at_fields=True):
                 services.answer_by_link(token=token, **form.cleaned_data)
                 messages.success(request, _("Thank you, your answer is noted."))
-                return redirect("council:answer", open_token(invited))
+                return redirect("council:answer", token)
     else:
         form = AnswerForm(row, initial={"answer": invited.answer or row.answer, "alternate": row.alternate})
     context = {
@@ -43,8 +43,3 @@ def answer(request: HttpRequest, token: str) -> HttpResponse:
         "agenda": [(item, proposed_texts(item)) for item in read_agenda(invited.meeting)],
     }
     return render(request, "council/answer.html", context, status=422 if form.is_bound else 200)
-
-
-def open_token(invited: Invited) -> str:
-    """The page that shows the answer as it was given, whatever the link proposed."""
-    return answer_token(invited.meeting, Guest(tuple(row.seat for row in invited.rows)))

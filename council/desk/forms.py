@@ -5,6 +5,7 @@ from django.db.models import Model
 from django.utils.translation import gettext_lazy as _
 
 from council.calling.answers import ANSWERS
+from council.models import Vote
 from persian.forms import NormalisedCharField
 
 
@@ -19,6 +20,10 @@ class RowForm(forms.Form):
 class AnswerForm(RowForm):
     answer = forms.ChoiceField(label=_("Will you attend?"), choices=ANSWERS, widget=forms.RadioSelect)
     alternate = NormalisedCharField(label=_("Name of your alternate"), max_length=120, required=False)
+
+
+class VoteForm(RowForm):
+    choice = forms.ChoiceField(label=_("Your vote"), choices=Vote.Choice.choices, widget=forms.RadioSelect)
 
 
 class CommentForm(RowForm):

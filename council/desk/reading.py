@@ -6,6 +6,7 @@ from django.db.models import OuterRef, Prefetch, Subquery
 
 from council.calling.agenda import with_proposals
 from council.models import ActionItem, AgendaItem, Attendance, Comment, Decision, Invitation, Meeting, Seat, Vote
+from council.voters import open_papers
 from persian.jalali import today
 
 PAST_SHOWN = 20
@@ -20,12 +21,13 @@ class MemberRows:
     actions: list
     attendances: list
     votes: list
+    papers: list
 
     @property
     def is_sample(self):
         """Whether sample content is among them."""
         meetings = [row.meeting for row in (*self.actions, *self.attendances)]
-        decisions = [vote.decision for vote in self.votes]
+        decisions = [vote.decision for vote in self.votes] + [paper.ballot.decision for paper in self.papers]
         return any(row.is_sample for row in (*self.seats, *self.coming, *meetings, *decisions))
 
 
@@ -35,12 +37,13 @@ def seats_of(user):
 
 
 def read_desk(user):
-    """Nine queries at the most, whatever the council did before."""
+    """Ten queries at the most, whatever the council did before."""
     day = today()
     seats = list(seats_of(user).select_related("institution"))
     own = [seat.pk for seat in seats]
     return MemberRows(
         seats=seats,
+        papers=open_papers(user, seats),
         coming=read_coming(user, own, day),
         actions=list(
             ActionItem.objects.open()

@@ -13,11 +13,14 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.closed_forms import closed_form
 from council import services
+from council.ballot_messages import shown_subject
 from council.calling.agenda import proposed_texts
-from council.desk.forms import AnswerForm, CommentForm, ReportForm
+from council.desk.forms import AnswerForm, CommentForm, ReportForm, VoteForm
 from council.desk.reading import read_desk, seats_of
-from council.models import ActionItem, AgendaItem, Comment, Invitation, Seat
+from council.models import ActionItem, AgendaItem, BallotPaper, Comment, Invitation, Seat
+from council.voters import own_seats
 from persian.jalali import today
 from persian.refusals import refusal_in, refusal_told
 
@@ -30,22 +33,33 @@ def member_desk(request):
 
 
 def show(request, refused=None):
-    """The desk; ``refused`` is a form that was sent, and stands at its row again with what was typed."""
+    """The desk; ``refused`` is a form that was sent, and stands at its row again with what was typed.
+
+    If that row has left the page meanwhile, the reason and the typed text are shown by themselves.
+    """
     rows = read_desk(request.user)
     if not rows.seats:
         raise PermissionDenied(_("This desk belongs to who holds a seat in the council, and you hold none today."))
-    add_forms(rows, refused, request.user)
+    forms = add_forms(rows, refused, request.user)
+    if refused and refused not in forms:
+        reason = " ".join(refused.non_field_errors()) or _("This is no longer open.")
+        return closed_form(request, reason, back=reverse("council:desk"), form=refused, status=422)
     context = {"room": "council", "rows": rows, "refused": refused, "sample": rows.is_sample}
     return render(request, "council/desk.html", context, status=422 if refused else 200)
 
 
 def add_forms(rows, refused, user):
-    """Each invitation, agenda item and action item gets its ``form``, an agenda item also the texts ``proposed``."""
+    """Give each ballot paper, invitation, agenda item and action item its ``form``, and return them all."""
+    forms = []
 
     def add(kind, row, **initial):
         is_refused = isinstance(refused, kind) and refused.row == row
         row.form = refused if is_refused else kind(row, initial=initial)
+        forms.append(row.form)
 
+    for paper in rows.papers:
+        paper.decision, paper.linked = paper.ballot.decision.open_to_members(), shown_subject(paper.ballot)
+        add(VoteForm, paper, choice=paper.choice)
     key = uuid.uuid4().hex
     for meeting in rows.coming:
         for invitation in meeting.own_invitations:
@@ -55,6 +69,26 @@ def add_forms(rows, refused, user):
             add(CommentForm, item, key=key)
     for item in rows.actions:
         add(ReportForm, item, text=item.report)
+    return forms
+
+
+@require_POST
+@login_required
+@never_cache
+def desk_vote(request, pk):
+    """One's own vote in a ballot."""
+    paper = get_object_or_404(BallotPaper.objects.select_related("ballot__decision", "seat"), pk=pk)
+    if not own_seats(paper, seats_of(request.user).voting()):
+        raise Http404
+    form = VoteForm(paper, request.POST)
+    if form.is_valid() and paper.ballot.is_withdrawn:
+        form.add_error(None, _("This ballot was withdrawn. Nothing was decided."))
+    if form.is_valid():
+        with refusal_in(form, at_fields=True):
+            services.answer_ballot(paper=paper, choice=form.cleaned_data["choice"])
+            messages.success(request, _("Thank you, your vote is noted. Until the last day you can change it here."))
+            return back(f"ballot-{paper.ballot_id}")
+    return show(request, form)
 
 
 @require_POST
@@ -94,7 +128,7 @@ def desk_comment(request, pk):
 
 def speaking_seat(user, day):
     """The seat that a person speaks from on a day; first one of an institution, whose remark it may become."""
-    seats = Seat.objects.in_force(day).filter(user=user)
+    seats = Seat.objects.in_force(day).overlapping(today()).filter(user=user)
     return seats.order_by(F("institution").asc(nulls_last=True), "pk").first()
 
 
@@ -103,7 +137,8 @@ def speaking_seat(user, day):
 @never_cache
 def desk_comment_drop(request, pk):
     """Take one's own comment back."""
-    comment = Comment.objects.filter(pk=pk, seat__user=request.user).select_related("agenda_item__meeting").first()
+    own = Comment.objects.filter(pk=pk, seat__in=Seat.objects.overlapping(today()).filter(user=request.user))
+    comment = own.select_related("agenda_item__meeting").first()
     if comment is None:
         raise Http404
     with refusal_told(request):

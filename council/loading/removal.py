@@ -9,6 +9,8 @@ from council.models import (
     AgendaItem,
     Agreement,
     Attendance,
+    Ballot,
+    BallotPaper,
     Cluster,
     Comment,
     Correction,
@@ -29,7 +31,7 @@ from council.models import (
 )
 from council.services.invitations import CANCELLATION
 from filing.services import record_change
-from post.models import Message
+from post.models import Message, reference_to
 
 WHY = "the sample was removed"
 
@@ -101,6 +103,10 @@ def remove_letters(meetings, seats, items):
     users = get_user_model().objects.filter(is_sample=True)
     addresses = set(users.values_list("email", "mobile")) | set(seats.values_list("email", "email"))
     of_these |= Q(to__in={one for pair in addresses for one in pair if one})
+    papers = BallotPaper.objects.filter(Q(seat__in=seats) | Q(ballot__decision__agenda_item__meeting__in=meetings))
+    for pk, ballot in papers.values_list("pk", "ballot"):
+        of_these |= Q(key=f"ballot/{pk}") | Q(about=reference_to(Ballot(pk=ballot)))
+    papers.update(message=None)
     invitations.delete()
     named = Invitation.objects.exclude(message=None).values("message")
     Message.objects.filter(of_these).exclude(pk__in=named).delete()

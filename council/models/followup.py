@@ -137,6 +137,12 @@ class ActionItem(models.Model):
     def owner(self):
         return self.seat or self.institution
 
+    def is_owned_by(self, seat):
+        """Whether it is the seat's own, or that of the institution for which the seat stands."""
+        if self.seat_id:
+            return seat.pk == self.seat_id
+        return seat.institution_id == self.institution_id and seat.alternate_for_id is None
+
 
 class AgreementQuerySet(models.QuerySet):
     def visible_to(self, user):

@@ -66,6 +66,8 @@ class SeatElection(models.Model):
             raise ValidationError({"replaces": _("The seat that is replaced has another role.")})
         if not self.decision_id:
             return
+        if self.decision.state == Decision.State.PROPOSED and self.decision.is_sent_round:
+            raise ValidationError(_("The members are deciding on this by mail: it stays as it was sent."), code="asked")
         day = self.first_day(self.decision.decided_on)
         if self.replaces_id and self.replaces.has_ended(day):
             raise ValidationError({"replaces": _("This seat has ended already.")})

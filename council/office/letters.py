@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 
 from accounts import roles
 from accounts.models import User
+from council.member_messages import CONTACT
 from council.models import Cluster
 from post.services import send_letter
 
@@ -24,11 +25,12 @@ def readers() -> list[tuple[str, str]]:
     return [(email, language) for email, language in staff.values_list("email", "language") if email]
 
 
-def tell_office(*, name: str, contact: str, text: str, key: str) -> None:
-    """The same page sent again writes nothing new."""
+def tell_office(*, name: str, contact: str, text: str, key: str, author: User | None = None) -> None:
+    """The same page sent again writes nothing new. A reply goes to the writer."""
     for place, (address, language) in enumerate(readers()):
         digest = hashlib.sha256(f"{key}/{contact}/{text}".encode()).hexdigest()[:40]
         with translation.override(language):
             subject = _("A message from %(name)s") % {"name": name}
             context = {"name": name, "contact": contact, "text": text}
-            send_letter(address, "council/email/written", context, subject=subject, key=f"office/{digest}/{place}")
+            content = {"subject": subject, "key": f"office/{digest}/{place}", "reply_to": contact}
+            send_letter(address, "council/email/written", context, kind=CONTACT, author=author or contact, **content)

@@ -10,6 +10,8 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts import door
+from accounts.closed_forms import closed_form
+from accounts.models import User
 from accounts.throttle import STRANGERS, Throttle
 from council.caching import public_page
 from council.models import Cluster, SitePage
@@ -34,9 +36,12 @@ def site_page(request: HttpRequest, name: str) -> HttpResponse:
 def contact(request: HttpRequest) -> HttpResponse:
     """What is written goes to the office's address, else to the facilitators, and can be answered from there."""
     form, can_write = WriteForm(request.POST or None, initial=door.known(request)), bool(readers())
-    if request.method == "POST" and can_write and form.is_valid():
+    if request.method == "POST" and not can_write:
+        return closed_form(request, _("The secretariat cannot be written to here at the moment."), form=form)
+    if form.is_valid():
         if throttle.may(request, "begin", key=form.cleaned_data["contact"]):
-            tell_office(**form.cleaned_data, key=request.POST.get("key") or uuid.uuid4().hex)
+            author = request.user if isinstance(request.user, User) else None
+            tell_office(**form.cleaned_data, key=request.POST.get("key") or uuid.uuid4().hex, author=author)
             messages.success(request, _("Thank you. Your words are on their way to the secretariat."))
             return redirect("council:contact")
         form.add_error(None, _("You have written often in a short time. Wait some minutes, then send it again."))

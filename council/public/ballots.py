@@ -1,25 +1,19 @@
 """Decisions by mail: what a year decided between its meetings, and the page on which a member answers a ballot."""
 
-from django import forms
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
-from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from accounts.links import OpenedLink, link_view
 from council import services
+from council.ballot_messages import shown_subject
 from council.caching import public_page
-from council.models import BallotPaper, Decision, Meeting, Vote
-from council.signing import paper_of
+from council.desk.forms import VoteForm
+from council.models import Decision, Meeting
+from council.signing import BALLOT_LINK
 from persian.refusals import refusal_in
-
-
-class AnswerForm(forms.Form):
-    choice = forms.ChoiceField(
-        label=gettext_lazy("Your vote"), choices=Vote.Choice.choices, widget=forms.RadioSelect, required=True
-    )
 
 
 @require_safe
@@ -36,22 +30,24 @@ def decisions_between(request: HttpRequest, year: int) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@never_cache
-def ballot_answer(request: HttpRequest, token: str) -> HttpResponse:
+@link_view(BALLOT_LINK)
+def ballot_answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """The proposal and the three answers, for who got the link. The vote may be changed until the last day is over."""
-    papers = BallotPaper.objects.select_related("ballot__decision__agenda_item", "ballot__rule", "seat")
-    paper = get_object_or_404(papers, pk=paper_of(token))
-    form = AnswerForm(request.POST if request.method == "POST" else None, initial={"choice": paper.choice})
+    paper = link.subject
+    form = VoteForm(paper, request.POST if request.method == "POST" else None, initial={"choice": paper.choice})
+    if form.is_valid() and paper.ballot.is_withdrawn:
+        form.add_error(None, _("This ballot was withdrawn. Nothing was decided."))
     if form.is_valid():
         with refusal_in(form, at_fields=True):
             services.answer_ballot(paper=paper, choice=form.cleaned_data["choice"])
             messages.success(request, _("Thank you, your vote is noted. Until the last day you can change it here."))
-            return redirect("council:ballot_answer", token)
+            return redirect("council:ballot_answer", link.token)
     context = {
         "room": "council",
         "paper": paper,
         "ballot": paper.ballot,
         "decision": paper.ballot.decision.open_to_members(),
+        "linked": shown_subject(paper.ballot),
         "form": form,
     }
     return render(request, "council/ballot.html", context, status=422 if form.errors else 200)

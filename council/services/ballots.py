@@ -9,11 +9,10 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils import timezone, translation
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from council import effects
-from council.documents.addresses import absolute
+from council import ballot_messages, effects, subjects
 from council.electorate import people_of
 from council.models import (
     AgendaItem,
@@ -23,18 +22,17 @@ from council.models import (
     MailRule,
     Meeting,
     ProgramYear,
-    Seat,
     Vote,
 )
 from council.services.agendas import next_order
-from council.services.decisions import freeze, require_proposed
-from council.services.invitations import Guest
+from council.services.decisions import freeze, require_proposed, settle_decision
 from council.services.locks import hold_meeting, lock, raise_version
-from council.signing import token_of
+from council.voters import Voter, backdated_changes, describe_elector, elector_of, voter_of, voters_of, voting_seats
 from filing.services import record_change
 from persian.jalali import format_day, today
 from persian.numbers import number
-from post.services import send_letter
+from persian.text import normalise
+from post.outcome import Outcome
 
 Choice = Vote.Choice
 
@@ -64,9 +62,10 @@ def propose_by_mail(*, title: str, text: str, text_en: str = "") -> Decision:
 
 @transaction.atomic
 def send_ballot(*, decision: Decision, last_day: dt.date, by: Any) -> Ballot:
-    """Send the proposal to every member with a vote, with a link to answer by; from now on its words stay as they are.
+    """Send the proposal to every member with a vote, with a link to answer by.
 
-    The rule in force today counts, also if another begins before the last day. Raises ValidationError.
+    Its text, its linked items and the electorate are fixed from now on. The rule in force today counts, also if another
+    begins before the last day. Raises ValidationError.
     """
     meeting, decision = lock(decision, while_asked=True)
     require_proposed(decision)
@@ -77,54 +76,126 @@ def send_ballot(*, decision: Decision, last_day: dt.date, by: Any) -> Ballot:
     rule, day = MailRule.objects.in_force(today()), today()
     if rule is None:
         raise ValidationError(_("No rule for decisions by mail is in force. Enter the rule first."), code="rule")
-    if last_day > meeting.year.end:
-        text = _(
-            "The last day lies in the next year, whose decisions have numbers of their own: at the latest %(day)s."
-        )
-        raise ValidationError({"last_day": text % {"day": format_day(meeting.year.end)}})
+    if meeting.year.end < day:
+        meeting = move_to_this_year(decision.agenda_item)
+    require_in_year(last_day, meeting)
     ballot = Ballot(decision=decision, rule=rule, sent_on=day, last_day=last_day, sent_by=by)
+    ballot.subject = subjects.snapshot(decision)
     ballot.full_clean(exclude=["sent_by"])
     ballot.save(force_insert=True)
-    voters = Seat.objects.in_force(day).voting().select_related("user", "institution").order_by("pk")
-    people = [Guest(tuple(held)) for held in people_of(voters)]
+    people = people_of(voting_seats(day))
     if not people:
         raise ValidationError(_("Nobody holds a seat with a vote today. Staff enter the seats of the council first."))
-    for guest in people:
-        paper = BallotPaper.objects.create(ballot=ballot, seat=guest.seats[0], person=guest.person)
-        paper.message = write_to(guest, paper)
-        paper.save(update_fields=["message"])
+    voters = []
+    for seats in people:
+        values = {"seat": seats[0], "person": seats[0].person, "elector": describe_elector(seats)}
+        voters.append(Voter(BallotPaper.objects.create(ballot=ballot, **values), tuple(seats)))
+    ballot_messages.ask(voters, ballot_messages.FIRST)
     raise_version(meeting)
     record_change(decision, by=by, old=decision.state, new="sent by mail", why=last_day.isoformat())
     return ballot
 
 
-def write_to(guest: Guest, paper: BallotPaper) -> Any:
-    """The letter with the proposal and the link, in the language of its reader; None for who has no address.
+def move_to_this_year(item: AgendaItem) -> Meeting:
+    """A proposal that was prepared last year gets its number in the year in which it is sent."""
+    meeting = hold_meeting(row_between(today()))
+    item.meeting, item.order = meeting, next_order(meeting)
+    item.save(update_fields=["meeting", "order"])
+    return meeting
 
-    Nobody reads it at the desk: whoever has the link votes in the member's name.
+
+def require_in_year(last_day: dt.date, meeting: Meeting) -> None:
+    if last_day > meeting.year.end:
+        text = _(
+            "The last day lies in the next year, whose decisions have numbers of their own: at the latest %(day)s."
+        )
+        raise ValidationError({"last_day": text % {"day": format_day(meeting.year.end)}})
+
+
+def lock_running(decision: Decision) -> tuple[Meeting, Ballot]:
+    """The ballot of a proposal that has no result yet, under its meeting's lock. Raises ValidationError."""
+    meeting, decision = lock(decision, while_asked=True)
+    require_proposed(decision)
+    ballot = Ballot.objects.select_related("rule").filter(decision=decision).first()
+    if ballot is None:
+        raise ValidationError(_("This proposal was not sent yet."))
+    ballot.decision = decision
+    return meeting, ballot
+
+
+@transaction.atomic
+def resend_ballot(*, decision: Decision, by: Any) -> Outcome:
+    """Send the ballot again, to the present address of each member who has not voted. Raises ValidationError."""
+    _meeting, ballot = lock_running(decision)
+    if not ballot.takes_answers:
+        raise ValidationError(_("The last day for answers is over."), code="over")
+    outcome = ballot_messages.ask([voter for voter in voters_of(ballot) if voter.is_awaited], ballot_messages.AGAIN)
+    if outcome.queued:
+        record_change(ballot.decision, by=by, old="sent by mail", new="sent again")
+    return outcome
+
+
+@transaction.atomic
+def extend_ballot(*, decision: Decision, last_day: dt.date, by: Any) -> Outcome:
+    """Move the last day later, also once it has passed, and tell the voters. Raises ValidationError."""
+    meeting, ballot = lock_running(decision)
+    if last_day <= ballot.last_day or last_day < today():
+        text = _("Choose a date after the present last day, %(day)s, and not in the past.")
+        raise ValidationError({"last_day": text % {"day": format_day(ballot.last_day)}})
+    require_in_year(last_day, meeting)
+    ballot.last_day = last_day
+    ballot.save(update_fields=["last_day"])
+    raise_version(meeting)
+    record_change(ballot.decision, by=by, old="sent by mail", new="extended", why=last_day.isoformat())
+    return ballot_messages.ask([voter for voter in voters_of(ballot) if voter.seats], ballot_messages.EXTENDED)
+
+
+@transaction.atomic
+def withdraw_ballot(*, decision: Decision, why: str, by: Any) -> Outcome:
+    """Withdraw a proposal by mail, sent or not. Voters are told, and its linked items are free again."""
+    meeting, decision = lock(decision, while_asked=True)
+    if not meeting.is_between:
+        raise ValidationError(_("This proposal is on the agenda of a meeting: the council decides on it there."))
+    if not normalise(why):
+        raise ValidationError({"why": _("Say why it is withdrawn.")})
+    decision = settle_decision(decision=decision, state=Decision.State.WITHDRAWN, by=by, why=why)
+    ballot = Ballot.objects.filter(decision=decision).first()
+    return ballot_messages.tell_withdrawn(ballot, voters_of(ballot), normalise(why)) if ballot else Outcome()
+
+
+def successor_of(decision: Decision) -> Decision | None:
+    """The proposal that was prepared from a withdrawn one."""
+    return Decision.objects.filter(agenda_item__carried_from=decision.agenda_item_id).order_by("pk").first()
+
+
+@transaction.atomic
+def propose_again_by_mail(*, decision: Decision, by: Any) -> Decision:
+    """A new, unsent proposal from a withdrawn one, with its text, confidentiality and linked items.
+
+    Idempotent: a repeated call returns the same proposal. Raises ValidationError.
     """
-    to, ballot = guest.email or guest.mobile, paper.ballot
-    if not to:
-        return None
-    with translation.override(guest.language):
-        context = {
-            "person": guest.seats[0].shown_person,
-            "decision": ballot.decision,
-            "day": format_day(ballot.last_day),
-            "link": absolute("council:ballot_answer", token_of(paper)),
-        }
-        subject = _("To decide by %(day)s: %(title)s")
-        subject %= {"day": context["day"], "title": ballot.decision.agenda_item.shown_title}
-        over = dt.datetime.combine(ballot.last_day + dt.timedelta(days=1), dt.time(), timezone.get_default_timezone())
-        content = {"subject": subject, "key": f"ballot/{paper.pk}", "secret_until": over}
-        return send_letter(to, "council/email/ballot", context, **content)
+    meeting, old = lock(decision, while_asked=True)
+    if not meeting.is_between or old.state != Decision.State.WITHDRAWN:
+        raise ValidationError(_("Only a withdrawn ballot can be prepared again."))
+    if existing := successor_of(old):
+        return existing
+    new = propose_by_mail(title=old.agenda_item.title, text=old.text, text_en=old.text_en)
+    item = new.agenda_item
+    item.title_en, item.carried_from = old.agenda_item.title_en, old.agenda_item
+    item.save(update_fields=["title_en", "carried_from"])
+    new.confidential_until, new.supersedes = old.confidential_until, old.supersedes
+    new.save(update_fields=["confidential_until", "supersedes"])
+    subjects.move(old, new, by)
+    subjects.move_item(old.agenda_item, item, by)
+    record_change(new, by=by, old="", new=new.state, why=f"copy of {old.key}")
+    return new
 
 
 @transaction.atomic
 def answer_ballot(*, paper: BallotPaper, choice: str, by: Any = None) -> BallotPaper:
-    """A member's vote, by their own link; ``by``: who records what came another way. It may be changed until the end.
+    """A member's own vote; ``by``: who records one that came another way. It may be changed until the end.
 
-    Raises ValidationError.
+    Once a member has left, their vote stays as it is. Raises ValidationError.
     """
     lock(paper.ballot.decision, while_asked=True)
     paper = (
@@ -134,6 +205,11 @@ def answer_ballot(*, paper: BallotPaper, choice: str, by: Any = None) -> BallotP
         raise ValidationError(_("The result is recorded already: no more votes are taken."), code="over")
     if by is None and not paper.ballot.takes_answers:
         raise ValidationError(_("The last day for answers is over."), code="over")
+    voter = voter_of(paper)
+    if not (voter.seats if by else voter.guest):
+        raise ValidationError(_("%(person)s can no longer vote.") % {"person": paper.person}, code="left")
+    if choice and choice == paper.choice:
+        return paper
     old = paper.choice
     paper.note(choice, by)
     paper.save(update_fields=["choice", "answered_at", "recorded_by"])
@@ -142,30 +218,31 @@ def answer_ballot(*, paper: BallotPaper, choice: str, by: Any = None) -> BallotP
 
 
 @transaction.atomic
-def close_ballot(*, decision: Decision, by: Any) -> Decision:
-    """Record the result: adopted with all its effects, or rejected. Raises ValidationError while answers are awaited,
-    or when an effect refuses."""
-    meeting, decision = lock(decision, while_asked=True)
-    require_proposed(decision)
-    ballot = Ballot.objects.select_related("rule").filter(decision=decision).first()
-    if ballot is None:
-        raise ValidationError(_("This proposal was not sent yet."))
-    papers = list(ballot.papers.select_related("seat__institution").order_by("pk"))
+def close_ballot(*, decision: Decision, by: Any, seen_changes: str | None = None) -> Decision:
+    """Record the result: adopted with exactly what voters were shown, or rejected.
+
+    ``seen_changes`` is the key of the backdated changes that the page warned of. Raises ValidationError while answers
+    are awaited, if there are other such changes, if the linked items have changed, or when an effect refuses.
+    """
+    meeting, ballot = lock_running(decision)
+    decision, voters = ballot.decision, voters_of(ballot)
+    papers = [voter.paper for voter in voters]
     answered = [paper for paper in papers if paper.choice]
-    if len(answered) < len(papers) and today() <= ballot.last_day:
+    awaited = sum(voter.is_awaited for voter in voters)
+    if awaited and ballot.takes_answers:
         text = _("Answers are still missing: %(count)s. The result is recorded after the last day, %(day)s.")
-        missing = {"count": number(len(papers) - len(answered)), "day": format_day(ballot.last_day)}
-        raise ValidationError(text % missing, code="early")
+        raise ValidationError(text % {"count": number(awaited), "day": format_day(ballot.last_day)}, code="early")
+    if seen_changes is not None and seen_changes != backdated_changes(ballot, papers).key:
+        text = _("The seats were changed after this page was opened. Check the page, then record the result.")
+        raise ValidationError(text, code="electorate")
     decision.snapshot = counts = count(decision, ballot, papers)
     Vote.objects.bulk_create(Vote(decision=decision, seat=paper.seat, choice=paper.choice) for paper in answered)
     if passes(decision, ballot.rule, counts):
-        newest = max(timezone.localdate(paper.answered_at) for paper in answered)
-        freeze(
-            decision,
-            meeting,
-            by=by,
-            day=min(newest, ballot.last_day) if len(answered) == len(papers) else ballot.last_day,
-        )
+        if ballot.subject is not None:
+            subjects.require_unchanged(decision, ballot.subject)
+        is_complete = len(answered) == len(papers)
+        day = max(timezone.localdate(paper.answered_at) for paper in answered) if is_complete else today()
+        freeze(decision, meeting, by=by, day=min(day, ballot.last_day))
         effects.run_all(decision, by)
         return decision
     decision.state = Decision.State.REJECTED
@@ -190,15 +267,8 @@ def count(decision: Decision, ballot: Ballot, papers: list[BallotPaper]) -> dict
             "majority_of": rule.majority_of,
         },
         "electors": [
-            {
-                "seats": [paper.seat_id],
-                "user": paper.seat.user_id,
-                "person": paper.person,
-                "roles": [paper.seat.role],
-                "institutions": [paper.seat.institution.key] if paper.seat.institution else [],
-                "present": bool(paper.choice),
-                "by_alternate": "",
-            }
+            elector_of(paper)
+            | {"present": bool(paper.choice), "by_alternate": ""}
             | ({"vote": paper.choice} if paper.choice else {})
             for paper in papers
         ],

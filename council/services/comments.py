@@ -119,6 +119,8 @@ def drop_comment(*, comment, by):
 
 
 def require_before(meeting):
+    if meeting.state == Meeting.State.CANCELLED:
+        raise ValidationError(_("This meeting is cancelled"))
     if meeting.state not in BEFORE:
         raise ValidationError(_("Comments are written before the meeting. In the meeting, ask for the floor."))
 

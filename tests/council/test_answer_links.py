@@ -5,7 +5,9 @@ import re
 
 import pytest
 import time_machine
+from django.core import signing
 
+from accounts.models import User
 from council import services
 from council.models import Invitation, Meeting
 from filing.models import StateChange
@@ -97,8 +99,29 @@ def test_who_left_the_seat_answers_for_nobody(client, meeting, change):
     seat = meeting.invitations.get(person="زهرا کریمی").seat
     type(seat).objects.filter(pk=seat.pk).update(**change)
 
-    assert client.post(comes, {"answer": "coming"}).status_code == 404
+    page = client.post(comes, {"answer": "alternate", "alternate": "مینا رستمی"})
+
+    assert (page.status_code, answers()) == (403, [("", "")] * 3)
+    assert all(words in page.text for words in ("دیگر این کرسی را ندارد", "مینا رستمی", "/login/"))
+
+
+def test_the_link_of_a_closed_account_answers_for_nobody(client, meeting):
+    [link] = links("+989121234567")
+    User.objects.filter(mobile="+989121234567").update(is_active=False)
+
+    assert client.post(link, {"answer": "coming"}).status_code == 403
     assert answers() == [("", "")] * 3
+
+
+def test_a_link_of_the_previous_release_answers_until_its_holder_leaves(client, meeting):
+    seat = meeting.invitations.get(person="زهرا کریمی").seat
+    mark = signing.Signer(salt="council.answer").signature("zahra@example.org")[:8]
+    token = signing.Signer(salt="council.answer", sep=".").sign(f"coming-{meeting.pk}-{seat.pk}-{mark}")
+
+    assert client.post(f"/council/answer/{token}/", {"answer": "coming"}).status_code == 302
+    type(seat).objects.filter(pk=seat.pk).update(valid_to=today())
+    assert client.post(f"/council/answer/{token}/", {"answer": "apology"}).status_code == 403
+    assert answers()[0] == ("coming", "")
 
 
 def test_links_end_with_the_beginning_of_the_meeting(client, meeting, council_member):

@@ -1,0 +1,144 @@
+"""A held meeting's wrong date is corrected after a preview, and what was copied from it follows."""
+
+import datetime as dt
+
+import pytest
+from django.urls import reverse
+
+from council import services
+from council.documents.check import faults
+from council.models import Decision, Meeting, Seat, SeatElection
+from filing.models import ValueCorrection
+from persian.jalali import format_day
+from tests import build
+from tests.council.build_council import council, held_meeting, proposal
+
+pytestmark = pytest.mark.django_db
+DAY = dt.timedelta(days=1)
+WRONG = build.APPROVAL_DAY
+RIGHT = WRONG + 7 * DAY
+
+
+@pytest.fixture
+def meeting():
+    """Five were there and elected a new chair."""
+    build.rule()
+    seats = council(5)
+    meeting = held_meeting(seats)
+    decision = proposal(meeting)
+    SeatElection.objects.create(decision=decision, person="رئیس تازه", role="chair", replaces=seats[0])
+    services.adopt_decision(decision=decision, by=None)
+    build.attendance(meeting, Seat.objects.get(person="رئیس تازه"), status="absent")
+    return meeting
+
+
+def page(meeting):
+    return reverse("admin:council_meeting_date", args=[meeting.pk])
+
+
+def preview(desk, meeting, day=RIGHT, **more):
+    return desk.post(page(meeting), {"held_on": format_day(day), "reason": "روز نادرست بود"} | more)
+
+
+def correct(desk, meeting, day=RIGHT):
+    return preview(desk, meeting, day, confirm=day.isoformat())
+
+
+def days():
+    old, new = Seat.objects.filter(role="chair").order_by("pk")
+    return Meeting.objects.get().held_on, Decision.objects.get().adopted_on, old.valid_to + DAY, new.valid_from
+
+
+def publish(meeting):
+    for state in ("confirmed", "published"):
+        services.move_meeting(meeting=meeting, state=state, by=None)
+
+
+def test_the_preview_says_what_follows_and_saves_nothing(desk, meeting):
+    build.seat("عضو دیررس", valid_from=RIGHT)
+    build.rule(valid_from=RIGHT - DAY, quorum_numerator=1, quorum_denominator=2)
+    assert page(meeting) in desk.get(reverse("admin:council_meeting_change", args=[meeting.pk])).text
+
+    lines = preview(desk, meeting).context["preview"]
+
+    assert lines[1:] == [
+        "کرسی رئیس تازه از ۲ خرداد ۱۴۰۳ آغاز می‌شود.",
+        "کرسی عضو شماره 1 در ۱ خرداد ۱۴۰۳ پایان می‌یابد.",
+        "عضو دیررس در تاریخ تازه کرسی داشته است، ولی در تاریخ پیشین نه.",
+        "در تاریخ تازه، قاعدهٔ شورا مورخ ۱ خرداد ۱۴۰۳ برقرار است.",
+        "در تاریخ تازه، ۴ نفر از ۶ عضو دارای رأی حاضر به شمار می‌آیند؛ حد نصاب ۳ نفر است.",
+        "قاعده و فهرست رأی‌دهندگانی که با هر مصوبه ثبت شده است تغییر نمی‌کند.",
+    ]
+    assert (days(), ValueCorrection.objects.count()) == ((WRONG,) * 4, 0)
+
+
+@pytest.mark.parametrize("day", [RIGHT, WRONG - 7 * DAY])
+def test_decisions_and_elected_seats_follow_and_the_minutes_still_pass_their_check(desk, meeting, day):
+    assert correct(desk, meeting, day).status_code == 302
+    assert correct(desk, meeting, day).status_code == 422
+    publish(meeting)
+
+    assert (days(), ValueCorrection.objects.count(), faults()) == ((day,) * 4, 1, [])
+
+
+def test_another_date_than_the_previewed_one_is_previewed_again(desk, meeting):
+    answer = preview(desk, meeting, RIGHT + DAY, confirm=RIGHT.isoformat())
+
+    assert (answer.context["previewed"], days()) == ((RIGHT + DAY).isoformat(), (WRONG,) * 4)
+
+
+def test_seats_follow_on_both_pages_that_correct_a_published_meeting(desk, meeting):
+    publish(meeting)
+
+    correct(desk, meeting)
+    assert days() == (RIGHT,) * 4
+    values = {"held_on": format_day(RIGHT + DAY), "place": meeting.place, "reason": "باز هم نادرست بود"}
+    desk.post(reverse("admin:filing_correct", args=["council.meeting", meeting.pk]), values)
+    assert (days(), faults()) == ((RIGHT + DAY,) * 4, [])
+
+
+def test_a_first_day_that_the_council_named_itself_stays(desk, meeting):
+    SeatElection.objects.update(valid_from=WRONG)
+
+    correct(desk, meeting)
+
+    assert days() == (RIGHT, RIGHT, WRONG, WRONG)
+
+
+def test_a_date_on_which_a_decision_had_no_quorum_needs_its_revocation_first(desk, meeting):
+    for name in ("یک", "دو", "سه"):
+        build.seat(name, valid_from=RIGHT)
+
+    refused = correct(desk, meeting)
+    assert (refused.status_code, "حد نصاب نداشته‌اند" in refused.text, days()) == (422, True, (WRONG,) * 4)
+
+    meeting.attendances.filter(status="absent").delete()
+    services.revoke_decision(decision=Decision.objects.get(), by=None, why="حد نصاب نبود")
+    assert correct(desk, meeting).status_code == 302
+
+
+def test_dates_that_cannot_be_right_are_refused_with_what_was_typed(desk, meeting):
+    Seat.objects.filter(person="رئیس تازه").update(valid_to=RIGHT - DAY)
+    build.year(1402)
+
+    for day in (dt.date(2090, 1, 1), dt.date(2024, 1, 10), RIGHT):  # future, another year, after the seat's end
+        answer = correct(desk, meeting, day)
+        assert (answer.status_code, "روز نادرست بود" in answer.text, days()) == (422, True, (WRONG,) * 4)
+
+
+def test_confirmed_minutes_are_reopened_first(desk, meeting, facilitator):
+    services.move_meeting(meeting=meeting, state="confirmed", by=None)
+
+    assert "روز نادرست بود" in correct(desk, meeting).text
+    assert days() == (WRONG,) * 4
+    services.take_back_step(meeting=meeting, by=facilitator, why="روز")
+    assert correct(desk, meeting).status_code == 302
+
+
+def test_a_meeting_without_decisions_moves_to_the_year_of_its_date(desk):
+    meeting = held_meeting()
+    build.year(1402)
+
+    correct(desk, meeting, dt.date(2024, 1, 10))
+
+    assert Meeting.objects.get().key == "1402-01"
