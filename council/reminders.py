@@ -96,5 +96,5 @@ def letter_of(key, item, seat, day, cluster):
             "cluster": cluster,
         }
         subject = _("Action item: %(text)s") % {"text": item.shown_text[:120]}
-        cause = {"kind": ACTION_ITEM, "about": item, "facts": {"seat": seat.pk, "due_on": item.due_on.isoformat()}}
-        return letter(to, "council/email/action_item", context, subject=subject, key=key, owner=user, **cause)
+        cause = {"about": item, "facts": {"seat": seat.pk, "due_on": item.due_on.isoformat()}, "owner": user}
+        return letter(to, "council/email/action_item", context, subject=subject, key=key, kind=ACTION_ITEM, **cause)
