@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from council import subjects
 from council.calling.guests import Guest
 from council.documents.addresses import absolute
-from council.member_messages import BALLOT, BALLOT_WITHDRAWN
+from council.message_kinds import BALLOT, BALLOT_WITHDRAWN
 from council.models import Ballot, BallotPaper
 from council.signing import token_of
 from council.voters import Voter

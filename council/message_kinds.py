@@ -1,14 +1,15 @@
-"""The kinds of message about a meeting, and whether a queued one is still to be sent.
+"""The kinds of message that the council sends, and whether a queued one is still to be sent.
 
-Invitations and reminders carry links that answer in a member's name, and the minutes may name confidential action
+Invitations, reminders and ballots carry links that act in a member's name, and the minutes may name confidential action
 items, so staff read none of them in the outbox.
 """
 
 from django.utils.translation import gettext_lazy as _
 
-from council.calling.guests import people_on
+from council.calling.guests import Guest, people_on
 from council.calling.links import newest_rows
-from council.models import Invitation, Meeting, Seat
+from council.models import ActionItem, BallotPaper, Invitation, Meeting, Seat
+from council.voters import voter_of
 from persian.jalali import today
 from post import kinds
 from post.models import Message
@@ -44,9 +45,29 @@ def is_still_their_address(message: Message) -> bool:
     return any(guest.address == message.to for guest in people_on(seats))
 
 
+def can_still_vote(message: Message) -> bool:
+    papers = BallotPaper.objects.select_related("ballot__decision", "seat__institution")
+    paper = papers.filter(pk=(message.facts or {}).get("paper")).first()
+    guest = voter_of(paper).guest if paper and paper.ballot.takes_answers else None
+    return guest is not None and guest.is_reached_at(message.to)
+
+
+def is_still_to_do(message: Message) -> bool:
+    """The item is open and due on the day that the message names, and its reader still owns it."""
+    facts = message.facts or {}
+    items = ActionItem.objects.open().filter(pk=message.about_id, due_on=facts.get("due_on"), reported_at=None)
+    item = items.first()
+    seat = Seat.objects.in_force(today()).select_related("user").filter(pk=facts.get("seat")).first()
+    return item is not None and seat is not None and item.is_owned_by(seat) and Guest((seat,)).is_reached_at(message.to)
+
+
 INVITATION = kinds.register("council.invitation", _("Invitation to a council meeting"), check=is_still_invited)
 REMINDER = kinds.register("council.reminder", _("Reminder of a council meeting"), check=is_still_expected)
 CANCELLATION = kinds.register(
     "council.cancellation", _("Cancellation of a council meeting"), staff_readable=True, check=is_not_invited_again
 )
 MINUTES = kinds.register("council.minutes", _("Minutes of a council meeting"), check=is_still_their_address)
+BALLOT = kinds.register("council.ballot", _("Ballot by mail"), check=can_still_vote)
+BALLOT_WITHDRAWN = kinds.register("council.ballot_withdrawn", _("Withdrawal of a ballot"))
+ACTION_ITEM = kinds.register("council.action_item", _("Reminder of an action item"), check=is_still_to_do)
+CONTACT = kinds.register("council.contact", _("Message to the secretariat"))

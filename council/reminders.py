@@ -9,7 +9,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from council.documents.addresses import absolute
-from council.member_messages import ACTION_ITEM
+from council.message_kinds import ACTION_ITEM
 from council.models import ActionItem, Cluster, Seat
 from persian.jalali import format_day, today
 from post.services import letter, written

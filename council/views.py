@@ -7,9 +7,9 @@ from django.views.decorators.http import require_safe
 
 from council.caching import public_page
 from council.models import (
+    AgendaItem,
     Attendance,
     CouncilRule,
-    Decision,
     Institution,
     MailRule,
     Meeting,
@@ -79,8 +79,7 @@ def public_remarks(institution, user):
     remarks = institution.remarks.filter(agenda_item__meeting__state=Meeting.State.PUBLISHED)
     if user.has_perm("council.view_decision"):
         return remarks
-    secret = Decision.objects.filter(confidential_until__gte=today()).values("agenda_item")
-    return remarks.exclude(agenda_item__in=secret)
+    return remarks.exclude(agenda_item__in=AgendaItem.objects.confidential())
 
 
 @require_safe

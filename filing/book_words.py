@@ -63,6 +63,7 @@ WORDS: dict[str, Any] = {
     "revoked": _("revoked"),
     "taken back": _("taken back"),
     "corrected": _("corrected"),
+    "moved to another meeting": _("moved to another meeting"),
     "reviewed": _("reviewed"),
     "sent again": _("sent again"),
     "extended": _("extended"),

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from accounts.links import OpenedLink, link_view
 from council import services
-from council.calling.agenda import proposed_texts, read_agenda
+from council.calling.agenda import read_agenda
 from council.calling.answers import said
 from council.calling.links import ANSWER_LINK, answer_token
 from council.desk.forms import AnswerForm
@@ -40,6 +40,6 @@ def answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
         "row": row,
         "answered": said(row),
         "form": form,
-        "agenda": [(item, proposed_texts(item)) for item in read_agenda(invited.meeting)],
+        "agenda": read_agenda(invited.meeting),
     }
     return render(request, "council/answer.html", context, status=422 if form.is_bound else 200)

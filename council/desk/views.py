@@ -16,7 +16,6 @@ from django.views.decorators.http import require_POST, require_safe
 from accounts.closed_forms import closed_form
 from council import services
 from council.ballot_messages import shown_subject
-from council.calling.agenda import proposed_texts
 from council.desk.forms import AnswerForm, CommentForm, ReportForm, VoteForm
 from council.desk.reading import read_desk, seats_of
 from council.models import ActionItem, AgendaItem, BallotPaper, Comment, Invitation, Seat
@@ -40,7 +39,7 @@ def show(request, refused=None):
     rows = read_desk(request.user)
     if not rows.seats:
         raise PermissionDenied(_("This desk belongs to who holds a seat in the council, and you hold none today."))
-    forms = add_forms(rows, refused, request.user)
+    forms = add_forms(rows, refused)
     if refused and refused not in forms:
         reason = " ".join(refused.non_field_errors()) or _("This is no longer open.")
         return closed_form(request, reason, back=reverse("council:desk"), form=refused, status=422)
@@ -48,7 +47,7 @@ def show(request, refused=None):
     return render(request, "council/desk.html", context, status=422 if refused else 200)
 
 
-def add_forms(rows, refused, user):
+def add_forms(rows, refused):
     """Give each ballot paper, invitation, agenda item and action item its ``form``, and return them all."""
     forms = []
 
@@ -65,7 +64,6 @@ def add_forms(rows, refused, user):
         for invitation in meeting.own_invitations:
             add(AnswerForm, invitation, answer=invitation.answer, alternate=invitation.alternate)
         for item in meeting.agenda.all():
-            item.proposed = proposed_texts(item, user)
             add(CommentForm, item, key=key)
     for item in rows.actions:
         add(ReportForm, item, text=item.report)

@@ -46,7 +46,8 @@ class ActionItemQuerySet(models.QuerySet):
         if user.has_perm("council.view_actionitem"):
             return self
         is_open = Q(decision__isnull=True) | is_open_on(today(), "decision__")
-        return self.filter(is_open, meeting__state=Meeting.State.PUBLISHED)
+        published = self.filter(is_open, meeting__state=Meeting.State.PUBLISHED)
+        return published.exclude(agenda_item__in=AgendaItem.objects.confidential())
 
     def without_owner(self, day):
         """Open ones of a seat that has ended: nobody is reminded of them, and nobody can report on them."""

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from accounts import roles
 from accounts.models import User
-from council.member_messages import CONTACT
+from council.message_kinds import CONTACT
 from council.models import Cluster
 from post.services import send_letter
 

@@ -5,6 +5,7 @@ from importlib import import_module
 
 import pytest
 from django.apps import apps
+from django.contrib.auth.models import AnonymousUser
 from django.core import mail
 from django.urls import reverse
 
@@ -229,3 +230,19 @@ def test_a_message_to_the_secretariat_is_answered_to_its_writer_and_erased_with_
     pseudonymise_user(user=council_member, by=administrator)
 
     assert [bool(row.body) for row in Message.objects.order_by("pk")] == [False, True, False]
+
+
+def test_what_was_said_and_assigned_under_a_confidential_item_is_not_public(client):
+    meeting, institution = held_meeting(), build.institution("دانشگاه", "university")
+    item = proposal(meeting, confidential_until=today()).agenda_item
+    item.remarks.create(institution=institution, text="سخن محرمانه")
+    services.add_action_item(meeting=meeting, agenda_item=item, text="کار محرمانه", institution=institution, by=None)
+    Meeting.objects.update(state="published")
+
+    def public():
+        said = "سخن محرمانه" in client.get("/council/institutions/university/").text
+        return said, ActionItem.objects.visible_to(AnonymousUser()).count()
+
+    assert public() == (False, 0)
+    Decision.objects.update(confidential_until=today() - DAY)
+    assert public() == (True, 1)
