@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from council import subjects
 from council.calling.guests import Guest
+from council.calling.proposals import superseding
 from council.documents.addresses import absolute
 from council.message_kinds import BALLOT, BALLOT_WITHDRAWN
 from council.models import Ballot, BallotPaper
@@ -53,6 +54,7 @@ def write_to(guest: Guest, paper: BallotPaper, occasion: str = FIRST) -> Message
             "person": guest.seats[0].shown_person,
             "decision": decision,
             "linked": [] if decision.is_confidential else shown_subject(ballot),
+            "supersedes": superseding(decision),
             "occasion": occasion,
             "vote": paper.get_choice_display(),
             "day": format_day(ballot.last_day),

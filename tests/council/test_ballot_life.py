@@ -13,10 +13,13 @@ from accounts.models import User
 from council import services
 from council.models import Ballot, BallotPaper, Decision, Seat, SeatElection
 from filing import data_checks
+from persian.direction import reference
 from post.delivery import deliver_due
 from post.models import Message
 from tests import build
 from tests.accounts.links import confirm_by_code
+from tests.council.build_council import held_meeting
+from tests.council.build_council import proposal as at_meeting
 from tests.council.editing import told
 from tests.council.voting_by_mail import NOON, choices, close, link, members, newest, page, proposal, send
 
@@ -64,6 +67,17 @@ def test_voters_and_staff_see_what_the_proposal_acts_on(desk, voter, decision):
     assert "نادر نامزد" in newest("m1@example.org").body
     assert "نادر نامزد" in voter.get(link("m1@example.org")).text
     assert "نادر نامزد" in desk.get(page(decision)).text
+
+
+def test_voters_are_told_which_decision_it_supersedes(desk, voter, seats):
+    build.rule()
+    older = services.adopt_decision(decision=at_meeting(held_meeting(seats)), by=None)
+    decision = proposal()
+    Decision.objects.filter(pk=decision.pk).update(supersedes=older)
+    send(desk, decision)
+
+    assert reference(older.number) in newest("m1@example.org").body
+    assert reference(older.number) in voter.get(link("m1@example.org")).text
 
 
 def test_a_confidential_subject_is_only_behind_the_link(desk, voter, seats):
@@ -149,12 +163,13 @@ def test_a_vote_from_a_page_that_was_left_open_is_told_that_the_ballot_is_over(v
 
 
 # People come and go ------------------------------------------------------------
-def test_after_the_seat_ends_the_link_does_not_open_and_the_vote_stands(desk, voter, seats, decision, noon):
+def test_after_the_seat_ends_the_link_does_not_open_and_the_vote_stands(desk, voter, seats, decision, noon, staff):
     vote("for", "for")
     end(seats[0], NOON.date())
     end(seats[2], NOON.date())
     assert voter.get(link("m1@example.org")).status_code == 200  # the last day counts
     noon.shift(dt.timedelta(days=1))
+    desk.force_login(staff)
 
     refused = voter.post(link("m1@example.org"), {"choice": "against"})
     paper = BallotPaper.objects.first()
@@ -247,10 +262,11 @@ def test_it_is_resent_to_the_present_address_of_those_who_have_not_voted(desk, v
     assert voter.get(first_link).status_code == 403
 
 
-def test_an_extension_reopens_the_links_and_tells_the_voters_once(desk, voter, decision, noon):
+def test_an_extension_reopens_the_links_and_tells_the_voters_once(desk, voter, decision, noon, staff):
     vote("for")
     first_link = link("m2@example.org")
     noon.shift(dt.timedelta(days=8))
+    desk.force_login(staff)
 
     days = ["1403/03/19", "1404/01/05", "1403/03/25", "1403/03/25"]
     answers = [desk.post(page(decision), {"step": "extend", "last_day": day}).status_code for day in days]

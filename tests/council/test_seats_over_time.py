@@ -87,7 +87,7 @@ def test_a_revocation_that_would_leave_two_chairs_is_refused(desk, chair):
 
 # Names -------------------------------------------------------------------------
 def test_the_list_of_voters_keeps_the_names_of_its_day(client, chair):
-    institution = build.institution("نام نخست", "first")
+    institution = build.institution("first", "نام نخست")
     change(chair, institution=institution)
     meeting = held_meeting(Seat.objects.all())
     before = services.adopt_decision(decision=proposal(meeting), by=None)
@@ -103,7 +103,7 @@ def test_the_list_of_voters_keeps_the_names_of_its_day(client, chair):
 
 
 def test_the_migration_recovers_a_former_name_from_confirmed_minutes(client, chair):
-    change(chair, institution=build.institution("نام نخست", "first"))
+    change(chair, institution=build.institution("first", "نام نخست"))
     meeting = held_meeting(Seat.objects.all())
     before = services.adopt_decision(decision=proposal(meeting), by=None)
     services.move_meeting(meeting=meeting, state="confirmed", by=None)
@@ -233,7 +233,7 @@ def test_a_message_to_the_secretariat_is_answered_to_its_writer_and_erased_with_
 
 
 def test_what_was_said_and_assigned_under_a_confidential_item_is_not_public(client):
-    meeting, institution = held_meeting(), build.institution("دانشگاه", "university")
+    meeting, institution = held_meeting(), build.institution("university", "دانشگاه")
     item = proposal(meeting, confidential_until=today()).agenda_item
     item.remarks.create(institution=institution, text="سخن محرمانه")
     services.add_action_item(meeting=meeting, agenda_item=item, text="کار محرمانه", institution=institution, by=None)
