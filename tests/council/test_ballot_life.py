@@ -13,7 +13,7 @@ from accounts.models import User
 from council import services
 from council.models import Ballot, BallotPaper, Decision, Seat, SeatElection
 from filing import data_checks
-from persian.direction import reference
+from persian.digits import localised
 from post.delivery import deliver_due
 from post.models import Message
 from tests import build
@@ -76,8 +76,8 @@ def test_voters_are_told_which_decision_it_supersedes(desk, voter, seats):
     Decision.objects.filter(pk=decision.pk).update(supersedes=older)
     send(desk, decision)
 
-    assert reference(older.number) in newest("m1@example.org").body
-    assert reference(older.number) in voter.get(link("m1@example.org")).text
+    assert localised(older.number) in newest("m1@example.org").body
+    assert localised(older.number) in voter.get(link("m1@example.org")).text
 
 
 def test_a_confidential_subject_is_only_behind_the_link(desk, voter, seats):
