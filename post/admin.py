@@ -44,7 +44,7 @@ def when(message, moment):
 class MessageAdmin(ListedAdmin):
     """No column is sorted, filtered or searched by what it hides."""
 
-    list_display = ["shown_created", "shown_kind", "channel", "shown_to", "shown_subject", "state", "attempts"]
+    list_display = ["shown_created", "shown_kind", "state", "channel", "shown_to", "shown_subject", "attempts"]
     list_filter = ["state", "channel", KindFilter]
     search_fields = ["to", "subject", "key"]
     search_help_text = _("Private messages are not searched.")
