@@ -154,7 +154,7 @@ class DecisionForm(MeetingPartForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         if "agenda_item" in self.fields:
-            items = AgendaItem.objects.filter(meeting__state__in=Meeting.OPEN)
+            items = AgendaItem.objects.filter(meeting__state__in=Meeting.OPEN, carried_to=None)
             self.fields["agenda_item"].queryset = items.select_related("meeting__year").order_by(
                 "-meeting__held_on", "order", "pk"
             )

@@ -106,8 +106,9 @@ def test_the_quick_entry_does_not_slip_a_changed_amount_into_an_adoption(visit, 
     page.goto(board(meeting))
     Funding.objects.update(pledged=9 * PLEDGE)
 
+    page.focus("#c-text")
     Keyboard(page).line("متن: رأی گرفته شد.")
-    browser.expected.append("422")
+    browser.forgive("422")
     press(page, f"adopt-{decision.pk}")
 
     assert approvals() == NOTHING_APPROVED

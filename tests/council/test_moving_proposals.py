@@ -14,7 +14,7 @@ from council.documents.check import faults
 from council.models import AgendaItem, Comment, Decision, Meeting, MeetingFile, Minutes, Remark, Seat
 from filing import data_checks
 from persian.jalali import format_day
-from search import sources
+from search.indexing import refresh_entries
 from tests import build
 from tests.council.build_minutes import FAR
 from tests.council.build_proposals import (
@@ -38,7 +38,7 @@ from tests.papers import PDF
 from tests.word_text import Word
 
 pytestmark = pytest.mark.django_db
-DISCUSSION, VIEW, TASK = "گفتگوی پنهان", "دیدگاه پنهان", "استعلام پنهان"
+DISCUSSION, VIEW, TASK = "گفتگوی رازگو", "دیدگاه رازگو", "استعلام رازگو"
 
 
 @pytest.fixture
@@ -72,10 +72,12 @@ def public_leaks(meeting, paper):
         "pdf": pdf_text(public.get(reverse("council:minutes_file", args=[meeting.key])).content),
         "word": Word(public.get(reverse("council:minutes_word", args=[meeting.key])).content).text(),
         "institution": public.get(reverse("council:institution_detail", args=["office"])).text,
-        "search": str(list(sources.meetings())),
     }
     secrets = (DISCUSSION, VIEW, TASK, TEXT, paper.caption)
     found = {name for name, text in places.items() if any(secret in text for secret in secrets)}
+    refresh_entries()
+    if public.get("/search/", {"q": "رازگو"}).context["groups"]:
+        found.add("search")
     download = public.get(reverse("filing:file", args=[paper.file_id]))
     return found | ({"file"} if download.status_code == 200 and download.getvalue() else set())
 
