@@ -158,13 +158,13 @@ def cell(sums):
 def gap_facts(year, upto, records):
     """The gaps that the year's plans remedy, as they stood on the day; a closed one names its proof. Five queries."""
     gaps = Finding.objects.filter(pk__in=gaps_addressed_in(year, day=upto).values("pk")).order_by("number")
-    rows = [gap_row(row, upto, records) for row in gaps.prefetch_related("links__plan__year")]
+    rows = [gap_row(row, upto, records) for row in gaps.with_proof().prefetch_related("links__plan__year")]
     return {"addressed": len(rows), "closed": gaps_closed_in(year, day=upto).count(), "gaps": rows}
 
 
 def gap_row(row, upto, records):
     proof = records.entry_keys.get(row.closing_entry_id) or records.reading_keys.get(row.closing_reading_id)
-    is_closed = row.state == Finding.State.CLOSED and row.closed_on <= upto
+    is_closed = row.state == Finding.State.CLOSED and row.closed_on <= upto and not row.is_in_doubt
     plans = sorted((link.plan.year.year, link.plan.number) for link in row.links.all() if link.plan.approved_by_id)
     return {
         "number": row.number,

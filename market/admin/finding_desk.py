@@ -32,6 +32,7 @@ from persian.forms import NormalisedCharField
 from persian.jalali import format_day, today
 from persian.numbers import number
 from persian.offering import NewestOrFound
+from persian.periods import in_force
 
 MOST_SIGNS = 500
 
@@ -65,7 +66,7 @@ class LinkForm(forms.Form):
 
     def __init__(self, *args, finding, **kwargs):
         super().__init__(*args, **kwargs)
-        plans = ActionPlan.objects.exclude(state=ActionPlan.State.STOPPED)
+        plans = ActionPlan.objects.filter(in_force(today(), start=None, end="stopped_on", end_included=False))
         plans = plans.exclude(pk__in=finding.links.values("plan")).select_related("year")
         self.fields["plan"].queryset = plans.order_by("-year__year", "number")
 

@@ -12,8 +12,10 @@ from council.loading.files import noon
 from council.loading.removal import delete_with_history
 from council.models import AgendaItem, Section
 from filing.services import record_change, require_step
+from market.findings.coverage import addressed_since
 from market.models import Finding, FindingPlan
 from market.services.findings import CLOSED_ON, add_finding, require_proof
+from persian.jalali import today
 
 State = Finding.State
 BEFORE = "kind severity title title_en? text? text_en? identified_on origin source_text? source_text_en?"
@@ -62,9 +64,7 @@ def steps(place, row, finding, links):
         return
     if "accepted_on" in row:
         yield State.ACCEPTED, row["accepted_on"], {"accepted_on": row["accepted_on"]}
-        live = [link.linked_on for link in links if link.is_live]
-        if live:
-            day = max(row["accepted_on"], min(live))
+        if day := addressed_since(links, accepted_on=row["accepted_on"], day=row.get("closed_on") or today()):
             yield State.ADDRESSED, day, {"addressed_on": day}
     if "closed_on" in row:
         proof = proof_of(place, row, finding)

@@ -19,9 +19,8 @@ from persian.fields import NormalisedCharField, NormalisedTextField, optional_li
 from persian.history import History
 from persian.jalali import today
 from persian.pairs import shown
+from persian.periods import has_ended, in_force
 from persian.rules import always, once
-
-LIVE = (ActionPlan.State.APPROVED, ActionPlan.State.RUNNING, ActionPlan.State.COMPLETED)
 
 
 class FindingQuerySet(models.QuerySet):
@@ -52,8 +51,9 @@ class FindingQuerySet(models.QuerySet):
         return self.with_proof().filter(state=Finding.State.CLOSED).exclude(proof=Verification.Verdict.VERIFIED)
 
     def with_live_plan(self):
-        """Those that a plan remedies which the council approved and did not stop."""
-        links = FindingPlan.objects.filter(finding=OuterRef("pk"), plan__state__in=LIVE)
+        """Those that an approved plan remedies which is in force today."""
+        running = in_force(today(), start=None, end="plan__stopped_on", end_included=False)
+        links = FindingPlan.objects.filter(running, finding=OuterRef("pk"), plan__approved_by__isnull=False)
         return self.filter(Exists(links))
 
 
@@ -259,5 +259,5 @@ class FindingPlan(models.Model):
 
     @property
     def is_live(self):
-        """Whether the council approved the plan and did not stop it."""
-        return self.plan.state in LIVE
+        """Whether the council approved the plan and its stop date, if any, has not come."""
+        return bool(self.plan.approved_by_id) and not has_ended(today(), self.plan.stopped_on, end_included=False)

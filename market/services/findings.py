@@ -10,12 +10,15 @@ from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan, Evidence, IndicatorReading, ProgressEntry, Verification
 from filing.services import move_row, record_change, require_step
+from market.findings.coverage import addressed_since
 from market.models import Finding, FindingPlan
 from persian.jalali import format_day, today
+from persian.periods import has_ended
 from persian.text import normalise
 
 State = Finding.State
 TRIES = 3
+FOLLOWING_PLANS = (State.ACCEPTED, State.ADDRESSED, State.CLOSED)
 
 
 def add_finding(*, finding, by, at=None):
@@ -69,7 +72,7 @@ def link_plan(*, finding, plan, by, note=""):
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=plan.pk)
     finding = lock_finding(finding)
     require_open(finding)
-    if plan.state == ActionPlan.State.STOPPED:
+    if has_ended(today(), plan.stopped_on, end_included=False):
         raise ValidationError(_("%(plan)s was stopped: it addresses nothing. Choose another plan.") % {"plan": plan})
     link = FindingPlan(finding=finding, plan=plan, note=note)
     link.full_clean()
@@ -123,7 +126,7 @@ def reopen_finding(*, finding, by, why):
         raise ValidationError(_("Only a closed finding is opened again."), code="wrong_state")
     no_proof = {"closed_on": None, "closing_entry": None, "closing_reading": None, "closing_note": ""}
     if has_live_plan(finding):
-        return move(finding, State.ADDRESSED, by=by, why=why, **no_proof)
+        return settle(move(finding, State.ADDRESSED, by=by, why=why, **no_proof), by=by)
     return move(finding, State.ACCEPTED, by=by, why=why, addressed_on=None, **no_proof)
 
 
@@ -146,13 +149,27 @@ def lock_finding(finding):
     return Finding.objects.select_for_update(of=("self",)).get(pk=finding.pk)
 
 
-def settle(finding, *, by, why=""):
-    """Addressed while an approved plan remedies it, accepted otherwise; what is neither stays. One or two queries."""
-    if finding.state == State.ACCEPTED and has_live_plan(finding):
-        return move(finding, State.ADDRESSED, by=by, why=why, addressed_on=today())
-    if finding.state == State.ADDRESSED and not has_live_plan(finding):
+def settle(finding, *, by, why="", without=None):
+    """Bring a locked finding in step with its plans: addressed while one is in force, otherwise accepted.
+
+    A closed finding stays closed; only its date follows. ``without`` is a decision that is being revoked.
+    """
+    if finding.state not in FOLLOWING_PLANS:
+        return finding
+    since = expected_since(finding, finding.links.select_related("plan__approved_by"), without)
+    if since == finding.addressed_on:
+        return finding
+    if since is None:
         return move(finding, State.ACCEPTED, by=by, why=why, addressed_on=None)
-    return finding
+    if finding.state == State.ACCEPTED:
+        return move(finding, State.ADDRESSED, by=by, why=why, addressed_on=since)
+    return move_row(finding, finding.state, by=by, why=f"{finding.addressed_on} → {since}", addressed_on=since)
+
+
+def expected_since(finding, links, without=None):
+    """What ``addressed_on`` should be. For a closed finding, as of the day it was closed."""
+    since = addressed_since(links, accepted_on=finding.accepted_on, day=finding.closed_on or today(), without=without)
+    return since or (finding.addressed_on if finding.state == State.CLOSED else None)
 
 
 def has_live_plan(finding):
