@@ -18,6 +18,7 @@ from filing.book_words import (
 from filing.correcting import correct_row
 from filing.kinds import ending_of
 from filing.models import Seal, StateChange, StoredFile, ValueCorrection
+from filing.sealed import exclude_sealed
 from persian.admin import ListedAdmin, column
 from persian.direction import left_to_right
 from persian.numbers import number
@@ -87,6 +88,9 @@ class StateChangeAdmin(AboutObjectsAdmin):
     fields = ["at", "by", "shown_role", "kind", "shown_key", "shown_old", "shown_new", "shown_why", "sha256"]
     show_full_result_count = False
 
+    def get_queryset(self, request):
+        return exclude_sealed(super().get_queryset(request))
+
     @admin.display(description=_("role"))
     def shown_role(self, change):
         """The groups' own names are English; their words stand in the catalogue."""
@@ -142,6 +146,9 @@ class StoredFileAdmin(ReadOnlyAdmin):
     list_display = ["name", "shown_type", "shown_size", "shown_uploader", "uploaded_at", "sha256"]
     search_fields = ["name", "sha256"]
     list_select_related = ["uploaded_by"]
+
+    def get_queryset(self, request):
+        return exclude_sealed(super().get_queryset(request))
 
     @admin.display(description=_("type"), ordering="content_type")
     def shown_type(self, file):

@@ -14,6 +14,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from filing.content import pieces
+from filing.sealed import exclude_sealed
 from persian.jalali import format_day
 
 # Counters of guesses, keys of forms, short addresses: worth nothing to whoever takes over, and near to secrets.
@@ -61,7 +62,7 @@ def is_secret(name):
 
 def rows_of(model):
     """The rows by key, as no manager of the model hides any; what is sealed is left out whole, with its files."""
-    rows = QuerySet(model).order_by("pk")
+    rows = exclude_sealed(QuerySet(model).order_by("pk"))
     if model._meta.label in OPEN_ROWS:
         rows = rows.filter(OPEN_ROWS[model._meta.label])
     if model._meta.label == "filing.StoredFile":
@@ -72,7 +73,9 @@ def rows_of(model):
 def sealed_files():
     """The files of offers that are left out."""
     answers = QuerySet(apps.get_model("market.NeedAnswer")).exclude(file=None)
-    return answers.exclude(OPEN_ROWS["market.NeedAnswer"]).values("file_id")
+    files = QuerySet(apps.get_model("filing.StoredFile"))
+    attached = Q(pk__in=answers.exclude(OPEN_ROWS["market.NeedAnswer"]).values("file_id"))
+    return files.filter(attached | ~Q(pk__in=exclude_sealed(files).values("pk"))).values("pk")
 
 
 AT_A_TIME = 2000  # rows
