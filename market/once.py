@@ -3,8 +3,6 @@ what was typed is dropped in silence."""
 
 import hashlib
 
-from django.utils.translation import gettext as _
-
 from filing.services import claim_key
 
 NOT_CONTENT = {"csrfmiddlewaretoken"}
@@ -50,9 +48,3 @@ def content_digest(data, files, *parts):
             digest.update(piece)
         files[name].seek(0)
     return digest.hexdigest()
-
-
-def choose_again(form, files, name="upload"):
-    """Of a form that is shown again: a browser does not keep the chosen file, and the page says so at its field."""
-    if files.get(name) and name not in form.errors:
-        form.add_error(name, _("Nothing is kept of the file while something else is wrong: choose it again."))

@@ -36,6 +36,7 @@ urlpatterns = [
     path("needs/mine/<int:number>/", mine.need_desk, name="need_desk"),
     path("needs/mine/<int:number>/edit/", mine.need_edit, name="need_edit"),
     path("needs/mine/<int:number>/case/", mine.need_case, name="need_case"),
+    path("needs/mine/<int:number>/correct/", purchases.purchase_correct, name="purchase_correct"),
     path("needs/mine/<int:number>/won/", purchases.purchase_won, name="purchase_won"),
     path("needs/mine/<int:number>/answers/<int:pk>/write/", writing.need_write, name="need_write"),
     path("needs/mine/<int:number>/<slug:act>/", mine.need_act, name="need_act"),

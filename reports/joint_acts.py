@@ -24,6 +24,8 @@ def active(first: Any, last: Any) -> Any:
     """Networks that did something together. A joint answer counts on the day on which its request was decided."""
     answered = {
         "joint_answers__confirmed_at__isnull": False,
+        "joint_answers__former_member": False,
+        "joint_answers__answer__former_member": False,
         "joint_answers__answer__state__in": [CHOSEN, "not_chosen"],
     }
     return Network.objects.filter(
@@ -34,8 +36,9 @@ def active(first: Any, last: Any) -> Any:
 
 
 def won(first: Any, last: Any) -> Any:
-    """Joint answers that a buyer chose."""
-    joint = {"partners__confirmed_at__isnull": False, "state": CHOSEN}
+    """Joint answers that a buyer chose, of at least two firms that were members then."""
+    members = {"former_member": False, "partners__former_member": False}
+    joint = {"partners__confirmed_at__isnull": False, "state": CHOSEN, **members}
     return NeedAnswer.objects.filter(within("need__decided_on", first, last, **joint))
 
 

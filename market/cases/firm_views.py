@@ -14,11 +14,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from accounts.closed_forms import closed_form
 from accounts.waiting import Desk
 from council.models import Institution, InstitutionAgent
 from filing.uploads import store_file
 from market.cases import reading
 from market.cases.forms import CaseForm, CorrectionForm, PaperForm
+from market.closed import closed_page
 from market.models import ProcurementCase
 from market.once import claim_page, result_of, set_result
 from market.services.case_corrections import correct_case, require_unseen
@@ -136,6 +138,11 @@ def correction(request, case):
     return form
 
 
+def is_too_late(form, case):
+    """Whether staff checked the case while its correction was being typed."""
+    return form.is_bound and not ProcurementCase.objects.in_state(case.State.SUBMITTED).filter(pk=case.pk).exists()
+
+
 ON_A_PAGE = 20
 
 
@@ -168,7 +175,10 @@ def firm_cases(request, firm):
 def firm_case_new(request, firm):
     """404 while the firm is no active member."""
     if firm.state != Firm.State.ACTIVE:
-        raise Http404
+        if request.method != "POST":
+            raise Http404
+        back, form = reverse("market:firm_cases", args=[firm.tracking_code]), CaseForm(by=request.user, is_firm=True)
+        return closed_form(request, _("Only active firms file cases."), back=back, form=form, status=404)
     form = CaseForm(posted(request), request.FILES or None, by=request.user, is_firm=True, initial={"key": new_key()})
     if request.method == "POST" and form.is_valid():
         case = send(request, form, firm=firm)
@@ -199,6 +209,8 @@ def firm_case_edit(request, firm, code):
     form = correction(request, case)
     if form is None:
         return redirect("market:firm_case", firm.tracking_code, case.code)
+    if is_too_late(form, case):
+        return closed_page(request, form, reverse("market:firm_case", args=[firm.tracking_code, case.code]))
     return show(request, firm, "firm_new", status=REFUSED if form.errors else 200, form=form, case=case)
 
 
@@ -296,4 +308,6 @@ def own_case_edit(request, code):
     form = correction(request, case)
     if form is None:
         return redirect("market:own_case", case.code)
+    if is_too_late(form, case):
+        return closed_page(request, form, reverse("market:own_case", args=[case.code]))
     return show_own(request, "own_new", institutions, status=REFUSED if form.errors else 200, form=form, case=case)

@@ -5,8 +5,12 @@ from django.utils.translation import gettext_lazy as _
 
 from council.documents.addresses import absolute
 from council.models import Cluster
+from market.message_kinds import CASE_DECISION
 from market.models import ProcurementCase
-from post.services import send_letter
+from market.needs.people import agents_of, as_recipients
+from members.recipients import Topic, recipients_of
+from post.outcome import queue
+from post.services import letter
 
 State = ProcurementCase.State
 SUBJECTS = {
@@ -20,28 +24,22 @@ def tell_filer(case):
 
     Called in the transaction that decided; code and state make the key, so that no cause is told twice. Gives how many.
     """
-    language = case.firm.language if case.firm_id else None
-    return sum(write_to(user, case, language or user.language) for user in people(case))
+    return queue(write_to(recipient, case) for recipient in recipients(case)).reached
 
 
-def people(case):
-    if not case.firm_id and not case.institution_id:
-        return [case.filed_by] if case.filed_by.is_active else []
-    rows = case.firm.representatives if case.firm_id else case.institution.agents
-    return [row.user for row in rows.current().filter(user__is_active=True).select_related("user")]
+def recipients(case):
+    if case.firm_id:
+        return recipients_of(case.firm, Topic.MARKET, acted=[case.filed_by_id], members_only=False)
+    return as_recipients(agents_of(case.institution_id) if case.institution_id else [case.filed_by])
 
 
-def write_to(user, case, language):
-    """A mail, or a short message to who has no e-mail address; True when one of them was written."""
-    address = user.get_username()
-    if not address:
-        return False
-    with translation.override(language):
+def write_to(to, case):
+    with translation.override(case.firm.language if case.firm_id else to.language):
         url = absolute(*place_of(case))
-        context = {"person": user, "case": case, "url": url, "cluster": Cluster.objects.first()}
-        subject, key = SUBJECTS[case.state] % {"code": case.code}, f"case/{case.code}/{case.state}/{user.pk}"
-        send_letter(address, "market/email/case", context, subject=subject, key=key)
-    return True
+        context = {"person": to.name, "case": case, "url": url, "cluster": Cluster.objects.first()}
+        subject, key = SUBJECTS[case.state] % {"code": case.code}, f"case/{case.code}/{case.state}/{to.key}"
+        options = {"subject": subject, "key": key, "about": case, "owner": to.user}
+        return letter(to.address, "market/email/case", context, kind=CASE_DECISION, **options)
 
 
 def place_of(case):

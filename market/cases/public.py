@@ -82,7 +82,7 @@ def told_by_unions():
         "presenter__contains": F("meeting__attendances__person"),
     }
     items = AgendaItem.objects.filter(meeting__state=Meeting.State.PUBLISHED, meeting__is_sample=False, **spoke)
-    items = items.filter(decisions__isnull=True).exclude(text="")
+    items = items.filter(decisions__isnull=True).exclude(text="").exclude(pk__in=AgendaItem.objects.confidential())
     return list(items.select_related("meeting__year").order_by("-meeting__held_on", "order").distinct())
 
 
@@ -213,7 +213,7 @@ def released_row(case):
         "firm": str(case.firm) if case.names_firm else "",
         "category": case.category,
         "decided_on": case.decided_on,
-        "amount": case.amount,
+        "amount": None if case.amount_withheld else case.amount,
         "winner": case.get_winner_display(),
         "reasons": list(case.reasons.all()),
         "is_sample": case.is_sample,

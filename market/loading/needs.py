@@ -13,7 +13,7 @@ from filing.services import record_change
 from market.models import AnswerPartner, Need, NeedAddendum, NeedAnswer, NeedLetters, NeedQuestion
 from members.models import Capability, Firm
 from members.neighbours import shared_network
-from post.models import Message
+from post.models import Message, reference_to
 
 State, Offer = Need.State, NeedAnswer.State
 LETTERS = ("need", "need-closed", "need-outcome", "need-withdrawn", "need-question", "need-answer", "need-addendum")
@@ -194,6 +194,7 @@ def remove():
     ids += answers.exclude(file=None).values_list("file_id", flat=True)
     written = Q(pk__in=[])
     for pk in needs.values_list("pk", flat=True):
+        written |= Q(about=reference_to(Need(pk=pk)))
         for kind in LETTERS:
             written |= Q(key__startswith=f"{kind}/{pk}/")
     for pk in AnswerPartner.objects.filter(answer__in=answers).values_list("pk", flat=True):

@@ -175,6 +175,7 @@ class ProcurementCase(models.Model):
     rejected_because = NormalisedTextField(_("why it was rejected"), max_length=1000, blank=True, editable=False)
     names_buyer = models.BooleanField(_("the public may know the buyer"), default=False, editable=False)
     names_firm = models.BooleanField(_("the public may know the firm"), default=False, editable=False)
+    amount_withheld = models.BooleanField(_("amount withheld"), default=False, db_default=False, editable=False)
     released_at = models.DateTimeField(_("released at"), null=True, editable=False)
     released_by = user_link(null=True, editable=False)
     batch = models.PositiveIntegerField(_("first published with"), null=True, editable=False)

@@ -44,6 +44,7 @@ class NeedQuestion(models.Model):
     answered_at = models.DateTimeField(_("answered at"), null=True, editable=False)
 
     objects = NeedQuestionQuerySet.as_manager()
+    delivery: Any = None  # what the service that returned this row queued; not stored
 
     class Meta:
         verbose_name = _("question about a request")
@@ -67,11 +68,12 @@ class NeedQuestion(models.Model):
 
 
 class NeedAddendum(models.Model):
-    """Further words of the buyer, a later last moment for answers, or both."""
+    """Further words of the buyer, a new deadline, or a tender's ``corrections``: ``{field: [old, new]}``."""
 
     need = part_of(Need, _("request of a buyer"), related_name="addenda")
     text = NormalisedTextField(_("addendum"), max_length=2000, blank=True)
     deadline = models.DateTimeField(_("answers until"), null=True, blank=True)
+    corrections = models.JSONField(_("corrections"), null=True, blank=True, editable=False)
     written_by = user_link(_("written by"), editable=False)
     written_at = models.DateTimeField(_("written at"), default=timezone.now, editable=False)
 
@@ -79,7 +81,15 @@ class NeedAddendum(models.Model):
         verbose_name = _("addendum to a request")
         verbose_name_plural = _("addenda to requests")
         ordering = ["pk"]
-        constraints = [always(~Q(text="") | Q(deadline__isnull=False), "needaddendum_says_something")]
+        constraints = [
+            always(~Q(text="") | Q(deadline__isnull=False) | Q(corrections__isnull=False), "needaddendum_not_empty")
+        ]
 
     def __str__(self) -> str:
         return self.text[:80]
+
+    @property
+    def corrected(self) -> list[tuple[Any, str, str]]:
+        """(label, old value, new value) of each corrected field."""
+        changes = self.corrections or {}
+        return [(field.verbose_name, *changes[field.name]) for field in Need._meta.fields if field.name in changes]

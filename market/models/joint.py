@@ -50,8 +50,12 @@ class AnswerPartner(models.Model):
     task = NormalisedCharField(_("what it does"), max_length=300)
     asked_at = models.DateTimeField(_("asked at"), default=timezone.now, editable=False)
     confirmed_at = models.DateTimeField(_("confirmed at"), null=True, blank=True, editable=False)
+    former_member = models.BooleanField(
+        _("not a member when the outcome was recorded"), default=False, db_default=False, editable=False
+    )
 
     objects = AnswerPartnerQuerySet.as_manager()
+    delivery: Any = None  # what the service that returned this row queued; not stored
 
     class Meta:
         verbose_name = _("partner in an answer")
@@ -69,6 +73,12 @@ class AnswerPartner(models.Model):
     def key(self) -> str:
         """How the book names it: without the firm, as the answer."""
         return f"{self.answer.key}/{self.pk}"
+
+    @property
+    def is_from_non_member(self) -> bool:
+        """As for the bid itself."""
+        is_undecided = self.answer.state == NeedAnswer.State.SUBMITTED
+        return self.firm.state != Firm.State.ACTIVE if is_undecided else self.former_member
 
     @property
     def stamp(self) -> str:

@@ -147,6 +147,7 @@ class Need(models.Model):
     changed_at = models.DateTimeField(_("changed at"), default=timezone.now, editable=False)
 
     objects = NeedQuerySet.as_manager()
+    delivery = None  # what the service that returned this row queued; not stored
 
     class Meta:
         verbose_name = _("request of a buyer")
@@ -213,6 +214,11 @@ class Need(models.Model):
         return self.is_open and not self.is_state_purchase and not is_over
 
     @property
+    def is_correctable(self):
+        """A tender follows its notice in Setad until its outcome is recorded."""
+        return self.is_state_purchase and self.state in (self.State.OPEN, self.State.CLOSED)
+
+    @property
     def is_unsealed(self):
         """Whether answers may be read now: the same question as ``unsealed`` of the queryset."""
         reached = self.state == self.State.OPEN and self.deadline <= timezone.now()
@@ -234,7 +240,8 @@ class NeedAnswerQuerySet(models.QuerySet):
         rival_in = answers.behind(firms).values("need")
         bought = Need.objects.run_by(user)
         needs = bought.unsealed(now).exclude(pk__in=rival_in)
-        asked = answers.filter(partners__firm__in=firms, need__in=Need.objects.open_at(now).values("pk"))
+        members = Firm.objects.of(user).active().values("pk")
+        asked = answers.filter(partners__firm__in=members, need__in=Need.objects.open_at(now).values("pk"))
         asked = asked.exclude(need__in=rival_in).exclude(need__in=bought.values("pk"))
         return self.filter(
             Q(pk__in=NeedAnswer.objects.behind(firms).values("pk"))
@@ -280,6 +287,9 @@ class NeedAnswer(models.Model):
     filed_at = models.DateTimeField(_("filed at"), default=timezone.now, editable=False)
     changed_at = models.DateTimeField(_("changed at"), default=timezone.now, editable=False)  # by the firm itself
     state = models.CharField(_("state"), max_length=10, choices=State.choices, default=State.SUBMITTED, editable=False)
+    former_member = models.BooleanField(
+        _("not a member when the outcome was recorded"), default=False, db_default=False, editable=False
+    )
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = NeedAnswerQuerySet.as_manager()
@@ -306,6 +316,11 @@ class NeedAnswer(models.Model):
     def was_changed(self):
         """Whether the firm changed it, or took it back, after it came."""
         return self.row_version > 1
+
+    @property
+    def is_from_non_member(self):
+        """Whether the firm has left or is suspended; once the request is decided, whether it was so then."""
+        return self.firm.state != Firm.State.ACTIVE if self.state == self.State.SUBMITTED else self.former_member
 
     @property
     def own_share(self):

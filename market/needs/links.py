@@ -1,37 +1,66 @@
-"""The signed links in letters about needs: stopping them for a firm, and its word as a partner, without signing in."""
+"""The links in messages about requests: answering as a partner, subscribing a firm, and unsubscribing it."""
 
-from django.core import signing
+import datetime as dt
 
+from django.utils.translation import gettext_lazy as _
+
+from accounts.links import Claim, PersonalLink, PlainLink, read_legacy
 from market.models import AnswerPartner
 from members.models import Firm
+from members.recipients import Topic, recipients_of
 
 SALT, PARTNER = "market.need-letters", "market.answer-partner"
+LIFETIME = dt.timedelta(days=365)
+NO_LONGER = _("You no longer represent this firm.")
+UNSUBSCRIBE = PlainLink(SALT)
 
 
 def stop_token(firm):
     """Works for good: nobody should have to sign in to be left alone."""
-    return signing.Signer(salt=SALT, sep=".").sign(str(firm.pk))
+    return UNSUBSCRIBE.token(firm.pk)
 
 
 def find_firm(token):
-    """The firm behind a link; None for a forged one."""
-    try:
-        pk = signing.Signer(salt=SALT, sep=".").unsign(token)
-    except signing.BadSignature:
-        return None
-    return Firm.objects.filter(pk=pk).first()
+    """The firm behind an unsubscribe link; None for a forged one."""
+    key = UNSUBSCRIBE.key(token)
+    return Firm.objects.filter(pk=key).first() if key else None
 
 
-def partner_token(partner):
-    """Of the firm's word about one answer; the page itself says when the time for it is over."""
-    return signing.Signer(salt=PARTNER, sep=".").sign(str(partner.pk))
+def legacy_claim(token, salt):
+    """Links of release 0.2.0 name a row and nobody."""
+    key = read_legacy(token, salt)
+    return Claim(key) if key else None
 
 
-def find_partner(token):
-    """The row behind a link; None for a forged one, and once the firm was taken out or the answer withdrawn."""
-    try:
-        pk = signing.Signer(salt=PARTNER, sep=".").unsign(token)
-    except signing.BadSignature:
-        return None
+def standing_partner(key):
+    """None once the firm was taken out or the bid withdrawn."""
     rows = AnswerPartner.objects.select_related("firm", "answer__firm", "answer__file", "answer__need__institution")
-    return rows.exclude(answer__state="withdrawn").filter(pk=pk).first()
+    return rows.exclude(answer__state="withdrawn").filter(pk=key).first()
+
+
+SUBSCRIBE = PersonalLink(
+    purpose="requests",
+    lifetime=LIFETIME,
+    find=lambda key: Firm.objects.filter(pk=key).first(),
+    holders=lambda firm: recipients_of(firm, Topic.MEMBERSHIP),
+    refusal=NO_LONGER,
+    legacy=lambda token: legacy_claim(token, SALT),
+)
+JOINT_BID = PersonalLink(
+    purpose="partner",
+    lifetime=LIFETIME,
+    find=standing_partner,
+    holders=lambda partner: recipients_of(partner.firm, Topic.MEMBERSHIP),
+    refusal=NO_LONGER,
+    legacy=lambda token: legacy_claim(token, PARTNER),
+)
+
+
+def start_token(firm, recipient):
+    return SUBSCRIBE.token(firm.pk, user=recipient.user, address=recipient.address)
+
+
+def partner_token(partner, recipient=None):
+    """For one person of the partner firm; by default the first."""
+    recipient = recipient or recipients_of(partner.firm, Topic.MEMBERSHIP)[0]
+    return JOINT_BID.token(partner.pk, user=recipient.user, address=recipient.address)

@@ -1,69 +1,60 @@
-"""Letters about joint answers: to a firm that is asked, to one whose part is over, to the leader whom a partner left.
-
-An answer is sealed, and so is who thinks of one: staff read neither these texts nor a need in their subjects or keys.
-"""
+"""Messages about joint bids: to a firm that is asked, to one whose part has ended, and to the leader a partner left."""
 
 from collections.abc import Iterable
-from typing import Any
 
-from django.utils import translation
-from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as _
 
 from council.documents.addresses import absolute
-from council.models import Cluster
+from market import message_kinds as kinds
 from market.models import AnswerPartner
 from market.needs.links import partner_token
-from market.notices.needs import reader_of, with_people
+from market.needs.people import audience_for
+from market.notices.composing import Composer, keyed
 from members.models import Firm
-from persian.jalali import format_moment
-from post.services import letter, send_missing
+from members.recipients import Recipient
+from post.models import Message
+from post.outcome import Outcome, queue
 
 ASKED, ENDED, LEFT = "asked", "ended", "left"
+SUBJECTS = {
+    ASKED: _("A firm of your network asks you to make an offer together"),
+    ENDED: _("The joint offer goes on without your firm"),
+    LEFT: _("A partner of your joint offer has left"),
+}
 
 
-def tell_partners(kind: str, partners: Iterable[AnswerPartner]) -> None:
-    """One letter to each; the rows have their answer with its need and firm. Three queries."""
-    tell(kind, [(partner, partner.firm_id) for partner in partners])
+def tell_partners(kind: str, partners: Iterable[AnswerPartner]) -> Outcome:
+    """The rows belong to one bid, which has its request and firm loaded."""
+    return tell(kind, [(partner, partner.firm) for partner in partners])
 
 
-def tell_leader(partner: AnswerPartner) -> None:
-    """To the firm that wrote the answer. Three queries."""
-    tell(LEFT, [(partner, partner.answer.firm_id)])
+def tell_leader(partner: AnswerPartner) -> Outcome:
+    return tell(LEFT, [(partner, partner.answer.firm)])
 
 
-def tell(kind: str, told: list[tuple[AnswerPartner, int]]) -> None:
-    firms = {firm.pk: firm for firm in with_people(Firm.objects.filter(pk__in=[pk for _partner, pk in told]))}
-    cluster = Cluster.objects.first()
-    pairs = [(partner, firms[pk], reader_of(firms[pk])) for partner, pk in told]
-    send_missing([joint_letter(kind, partner, firm, reader, cluster) for partner, firm, reader in pairs if reader])
+def tell(kind: str, told: list[tuple[AnswerPartner, Firm]]) -> Outcome:
+    composer = Composer(told[0][0].answer.need)
+    people = audience_for(composer.need, [firm for _partner, firm in told])
+    made = [
+        compose(composer, kind, partner, firm, to, key)
+        for partner, firm in told
+        for key, to in keyed(f"joint-{kind}/{partner.pk}/{partner.stamp}", people.of(firm))
+    ]
+    return queue(made, unreachable=people.unreachable)
 
 
-def joint_letter(kind: str, partner: AnswerPartner, firm: Firm, reader: Any, cluster: Any) -> Any:
-    """The message, not yet written, in the reader's language."""
-    need = partner.answer.need
-    with translation.override(reader.language):
-        subjects = {
-            ASKED: _("A firm of your network asks you to make an offer together"),
-            ENDED: _("The joint offer goes on without your firm"),
-            LEFT: _("A partner of your joint offer has left"),
-        }
-        context = {
-            "kind": kind,
-            "person": reader.name,
-            "need": need,
-            "leader": partner.answer.firm,
-            "partner": partner.firm,
-            "deadline": format_moment(need.deadline),
-            "url": absolute("market:need_together", partner_token(partner))
-            if kind == ASKED
-            else absolute("market:firm_need", firm.tracking_code, need.number),
-            "cluster": cluster,
-        }
-        return letter(
-            reader.address,
-            "market/email/joint",
-            context,
-            subject=subjects[kind],
-            key=f"joint-{kind}/{partner.pk}/{partner.stamp}",
-            secret_until=need.deadline,
-        )
+def compose(composer: Composer, kind: str, partner: AnswerPartner, firm: Firm, to: Recipient, key: str) -> Message:
+    is_withdrawn = partner.answer.state == partner.answer.State.WITHDRAWN
+    context = {"kind": kind, "leader": partner.answer.firm, "partner": partner.firm, "is_withdrawn": is_withdrawn}
+    if kind == ASKED:
+        context["url"] = lambda: absolute("market:need_together", partner_token(partner, to))
+    return composer.write(
+        kinds.PARTNER_REQUEST if kind == ASKED else kinds.PARTNER_CHANGE,
+        "joint",
+        _("The joint bid was withdrawn") if is_withdrawn else SUBJECTS[kind],
+        to,
+        key=key,
+        firm=firm,
+        context=context,
+        facts={"partner": partner.pk, "stamp": int(partner.stamp)},
+    )

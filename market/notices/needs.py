@@ -1,125 +1,147 @@
-"""The letters about needs: a new one to firms that can supply it, its closing to the buyer, its end to who answered.
+"""Messages about a request or tender: its announcement, changes, cancellation, deadline and outcome.
 
-What a firm offers stands in none of them; who won is told to the winner alone.
+None of them contains a bid, and only the winner learns who won.
 """
 
-from dataclasses import dataclass
-
-from django.db.models import Prefetch
 from django.utils import translation
-from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as _
 
 from council.documents.addresses import absolute
-from council.models import Cluster
-from market.needs.links import stop_token
-from members.models import Representative
-from persian.jalali import format_moment
+from market import message_kinds as kinds
+from market.needs.links import start_token, stop_token
+from market.needs.people import as_recipients, audience_for, buyer_people, involved_firms
+from market.notices.composing import Composer, keyed
+from members.models import Firm
+from members.recipients import Topic, audience_of
 from persian.numbers import number
-from post.services import letter, send_missing
-
-NEW, CLOSED, OUTCOME, WITHDRAWN = "new", "closed", "outcome", "withdrawn"
-
-
-@dataclass(frozen=True)
-class Reader:
-    name: str
-    address: str
-    language: str
-
-
-def with_people(firms):
-    """The firms with ``people``: those who act for them now, the first come first. One query more."""
-    people = Representative.objects.current().filter(user__is_active=True).select_related("user").order_by("pk")
-    return firms.prefetch_related(Prefetch("representatives", people, to_attr="people"))
-
-
-def reader_of(firm):
-    """Whom a firm's one letter goes to: its first representative with a mail address, else one with a mobile number;
-    else its contact line, but for a sample firm, whose contact is invented. None for who cannot be reached."""
-    users = [row.user for row in firm.people]
-    for kind in ("email", "mobile"):
-        for user in users:
-            if address := getattr(user, kind):
-                return Reader(user.full_name, address, user.language)
-    if address := not firm.is_sample and (firm.contact_email or firm.contact_mobile):
-        return Reader(firm.contact_person or firm.name, address, firm.language)
-    return None
+from post.audience import announce, audience
+from post.outcome import queue
+from post.services import send_missing, written
 
 
 def tell_of_need(need, firms):
-    """One letter to each firm about a need that is open now; gives how many were written. Three queries."""
-    cluster = Cluster.objects.first()
-    letters = [(firm, reader_of(firm)) for firm in firms]
-    made = [
-        need_letter(NEW, need, reader, f"need/{need.pk}/{firm.pk}", cluster, firm=firm)
-        for firm, reader in letters
-        if reader
-    ]
-    send_missing(made)
-    return len(made)
-
-
-def tell_answerers(kind, need, answers):
-    """What came of the need, to each firm that stands behind an answer: ``answers`` with ``joined`` and the firms'
-    ``people``. Two queries.
-    """
-    cluster = Cluster.objects.first()
-    told = [(answer, answer.firm, "") for answer in answers]
-    told += [(answer, partner.firm, partner.firm_id) for answer in answers for partner in answer.joined]
-    made = []
-    for answer, firm, part in told:
-        if reader := reader_of(firm):
-            key = f"need-{kind}/{need.pk}/{answer.pk}/{part}"
-            made.append(need_letter(kind, need, reader, key, cluster, firm=firm, answer=answer))
-    send_missing(made)
-
-
-def tell_buyer(need, count):
-    """The deadline is over: to everybody who acts for the buyer. Two queries."""
-    cluster = Cluster.objects.first()
-    agents = need.institution.agents.current().filter(user__is_active=True).select_related("user")
-    readers = [
-        (row.user, Reader(row.user.full_name, row.user.email or row.user.mobile, row.user.language)) for row in agents
-    ]
+    """Announce an open request to the firms that have not had it. Returns those that could be reached."""
+    composer, people = Composer(need), audience_of(firms, Topic.MARKET)
+    keys = {firm.pk: f"need/{need.pk}/{firm.pk}" for firm in people.reached}
+    known = written(keys.values())
     send_missing(
         [
-            need_letter(CLOSED, need, reader, f"need-closed/{need.pk}/{user.pk}", cluster, count=count)
-            for user, reader in readers
+            announcement(composer, firm, to, key, asks=getattr(firm, "is_asked", False))
+            for firm in people.reached
+            if keys[firm.pk] not in known
+            for key, to in keyed(keys[firm.pk], people.of(firm))
         ]
+    )
+    return people.reached
+
+
+def announcement(composer, firm, to, key, *, asks):
+    """``asks``: the firm has never said whether it wants these messages."""
+    with translation.override(to.language):
+        start_url = absolute("market:need_letters_start", start_token(firm, to)) if asks else ""
+        stop_url = absolute("market:need_letters_stop", stop_token(firm))
+    subject = _("New tender: %(need)s") if composer.need.is_state_purchase else _("A buyer's request: %(need)s")
+    context = {"kind": "new", "start_url": start_url, "stop_url": stop_url}
+    facts = {"asks": int(asks)}
+    return composer.write(
+        kinds.ANNOUNCEMENT, "need", subject, to, key=key, firm=firm, context=context, facts=facts, stop_url=stop_url
     )
 
 
-def need_letter(kind, need, reader, key, cluster, *, firm=None, answer=None, count=0):
-    """The message, not yet written, in the reader's language."""
-    stop_url = absolute("market:need_letters_stop", stop_token(firm)) if kind == NEW else ""
-    is_asked = kind == NEW and getattr(firm, "is_asked", False)
-    with translation.override(reader.language):
-        subjects = {
-            NEW: _("A buyer's request: %(need)s"),
-            CLOSED: _("The deadline is over: %(need)s"),
-            OUTCOME: _("Outcome of the request: %(need)s"),
-            WITHDRAWN: _("The request was withdrawn: %(need)s"),
-        }
-        context = {
-            "kind": kind,
-            "person": reader.name,
-            "need": need,
-            "deadline": format_moment(need.deadline),
-            "firm": firm,
-            "is_chosen": bool(answer) and answer.state == answer.State.CHOSEN,
-            "count": count,
-            "shown_count": number(count),
-            "url": address_of(kind, need, firm),
-            "stop_url": "" if is_asked else stop_url,
-            "start_url": absolute("market:need_letters_start", stop_token(firm)) if is_asked else "",
-            "cluster": cluster,
-        }
-        subject = subjects[kind] % {"need": need}
-        return letter(reader.address, "market/email/need", context, subject=subject, key=key, stop_url=stop_url)
+def tell_everybody(composer, version, prefix, write, *, is_cancelled=False):
+    """One message to each person of a firm that is involved, and to each who got the announcement.
+
+    ``write(firm, recipient, key)`` makes it. An announcement that has not left yet is replaced, or dropped. The outcome
+    leaves out the involved firms, because even their number would help to guess who bid.
+    """
+    need = composer.need
+    told = audience(need, [kinds.ANNOUNCEMENT], per="firm")
+    firms = Firm.objects.active().in_bulk({person.facts["firm"] for person in told})
+    entitled = audience_of(firms.values(), Topic.MEMBERSHIP)
+    involved = audience_for(need, involved_firms(need), members_only=not is_cancelled)
+    direct = {}
+
+    def make(person, key):
+        firm = firms.get(person.facts["firm"])
+        to = next((one for one in entitled.of(firm) if person.address in one.addresses), None) if firm else None
+        if to is None or (is_cancelled and not person.was_told):
+            return None
+        if not person.was_told and all(one.key != to.key for one in involved.of(firm)):
+            return announcement(composer, firm, to, key, asks=bool(person.facts.get("asks")))
+        direct[firm.pk, to.key] = key
+        return write(firm, to, key)
+
+    outcome = announce(need, [kinds.ANNOUNCEMENT], version=version, make=make, per="firm")
+    send_missing(
+        [
+            write(firm, to, key)
+            for firm in involved.reached
+            for key, to in keyed(f"{prefix}/{firm.pk}", involved.of(firm))
+            if (firm.pk, to.key) not in direct
+        ]
+    )
+    return outcome
 
 
-def address_of(kind, need, firm):
-    """Where the reader goes on: a firm at its own desk, a buyer at its page."""
-    if kind == CLOSED:
-        return absolute("market:need_desk", need.number)
-    return absolute("market:firm_need", firm.tracking_code, need.number)
+def tell_of_addendum(added, *, is_earlier=False):
+    """New words, a new deadline or a correction."""
+    composer = Composer(added.need)
+    if added.corrections:
+        subject = _("Tender corrected: %(need)s")
+    elif is_earlier:
+        subject = _("Earlier deadline: %(need)s")
+    else:
+        subject = _("Addendum to the request: %(need)s") if added.text else _("More time to answer: %(need)s")
+    context, facts = {"added": added, "is_earlier": is_earlier}, {"addendum": added.pk}
+
+    def write(firm, to, key):
+        return composer.write(kinds.CHANGE, "change", subject, to, key=key, firm=firm, context=context, facts=facts)
+
+    return tell_everybody(composer, added.pk, f"need-addendum/{added.need_id}/{added.pk}", write)
+
+
+def tell_cancelled(need, answers=()):
+    """Only the firms behind ``answers`` read the buyer's reason."""
+    composer, bidders = Composer(need), {firm.pk for _answer, firm in firms_behind(answers)}
+    subject = _("Tender cancelled: %(need)s") if need.is_state_purchase else _("The request was withdrawn: %(need)s")
+
+    def write(firm, to, key):
+        context = {"kind": "withdrawn", "has_bid": firm.pk in bidders}
+        return composer.write(kinds.CANCELLATION, "need", subject, to, key=key, firm=firm, context=context)
+
+    return tell_everybody(composer, "cancelled", f"need-withdrawn/{need.pk}", write, is_cancelled=True)
+
+
+def firms_behind(answers):
+    """(bid, firm) for each bidder and each partner that confirmed."""
+    return [(answer, firm) for answer in answers for firm in (answer.firm, *(row.firm for row in answer.joined))]
+
+
+def tell_outcome(need, answers):
+    """To every firm behind a bid, also one that has left since."""
+    composer, pairs, made = Composer(need), firms_behind(answers), []
+    people = audience_for(need, [firm for _answer, firm in pairs], members_only=False)
+    for answer, firm in pairs:
+        is_chosen = answer.state == answer.State.CHOSEN
+        subject = _("Your bid won: %(need)s") if is_chosen else _("Your bid was not chosen: %(need)s")
+        context = {"kind": "outcome", "is_chosen": is_chosen}
+        made += [
+            composer.write(kinds.OUTCOME, "need", subject, to, key=key, firm=firm, context=context)
+            for key, to in keyed(f"need-outcome/{need.pk}/{answer.pk}/{firm.pk}", people.of(firm))
+        ]
+    return queue(made, unreachable=people.unreachable)
+
+
+def tell_buyer(need, count):
+    """The deadline is over. A tender that reopened can reach it again."""
+    composer, subject = Composer(need), _("The deadline is over: %(need)s")
+    context = {"kind": "closed", "count": count, "shown_count": lambda: number(count)}
+    again = f"/{need.row_version}" if need.is_state_purchase else ""
+    send_missing(
+        [
+            composer.write(
+                kinds.DEADLINE, "need", subject, to, key=f"need-closed/{need.pk}/{to.key}{again}", context=context
+            )
+            for to in as_recipients(buyer_people(need))
+        ]
+    )

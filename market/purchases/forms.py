@@ -7,10 +7,13 @@ from django.forms.utils import ErrorDict
 from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
+from council.models import Institution
+from filing.versions import RowVersionField
 from market.cases.forms import CaseForm
 from market.models import Need
 from market.needs.mine.forms import DeadlineForm
 from market.purchases.notice import LAST_MINUTE, capabilities_in, read_notice
+from market.services.purchases import CORRECTABLE
 from members.models import Capability
 from persian.forms import NormalisedCharField
 from persian.layout import Drawn, Folded, Group, laid_out
@@ -75,6 +78,42 @@ class PurchaseForm(DeadlineForm, forms.ModelForm):
     def hold_back(self) -> None:
         """Show what is in the boxes without a word about those that are empty: nobody has sent it yet."""
         self._errors, self.cleaned_data = ErrorDict(), {}
+
+
+class TenderCorrectionForm(PurchaseForm):
+    """The tender as it is now. It validates on a blank instance, and ``correct_tender`` applies the difference."""
+
+    seen = RowVersionField()
+    helper = laid_out(
+        Group("setad_number", "title", "buyer_name", "city", "deadline", title=_("The purchase")),
+        Drawn("capabilities", template="portal/branches.html"),
+        Folded("text", "notice_url", "title_en", title=_("More")),
+    )
+
+    def __init__(self, data: QueryDict | None, *, need: Need) -> None:
+        initial = {name: getattr(need, name) for name in (*CORRECTABLE, "deadline")}
+        initial |= {"capabilities": [row.pk for row in need.capabilities.all()], "seen": need.row_version}
+        initial |= {"buyer_name": need.buyer, "text": "" if need.text == need.title else need.text}
+        super().__init__(data, initial=initial, institutions=Institution.objects.none())
+        del self.fields["institution"], self.fields["notice"]
+        self.fields["deadline"].help_text = _("Tehran time. It can move earlier or later.")
+        self.deadline = need.deadline
+
+    def clean_deadline(self) -> Any:
+        """It may be in the past. The form shows no seconds, so the same minute is no change."""
+        deadline = self.cleaned_data["deadline"]
+        return self.deadline if deadline == self.deadline.replace(second=0, microsecond=0) else deadline
+
+    def facts(self) -> dict[str, Any]:
+        """A missing version counts as an outdated one."""
+        seen = self.cleaned_data["seen"]
+        return self.cleaned_data | {"seen": -1 if seen is None else seen}
+
+    def accept_version(self, need: Need) -> None:
+        """After the warning, saving again overwrites the other change knowingly."""
+        data: Any = self.data
+        self.data = data.copy()
+        self.data["seen"] = str(need.row_version)
 
 
 def filled(data: QueryDict) -> QueryDict:

@@ -4,28 +4,29 @@ import uuid
 from typing import Any
 
 from django.contrib import messages
+from django.core.exceptions import NON_FIELD_ERRORS
 from django.db import transaction
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.closed_forms import closed_form
 from council.models import Cluster, Institution
 from filing.importing.blank import blank_file, sent_file
 from filing.importing.steps import import_steps
 from market.models import Need
 from market.models.need import POST
-from market.needs.matching import matching_firms
-from market.needs.mine.views import buyers_of, filer_of, for_buyers, need_page, own_need, show
+from market.needs.explaining import is_too_often
+from market.needs.mine.views import buyers_of, filer_of, for_buyers, own_need, refused_page, show
+from market.needs.reporting import report_announcement, report_change
 from market.once import claim_page, result_of, set_result
-from market.purchases.forms import PurchaseForm, WonForm, filled
+from market.purchases.forms import PurchaseForm, TenderCorrectionForm, WonForm, filled
 from market.purchases.importing import ABOUT, blank_purchases, purchases_importer
-from market.services.purchases import conclude_purchase, tell_purchase
+from market.services.purchases import ENDED, conclude_purchase, correct_tender, tell_purchase
 from members.desk.views import branches
 from persian.desk import REFUSED, read_or_write
-from persian.digits import localised
 from persian.refusals import refusal_in
 
 
@@ -44,7 +45,8 @@ def purchase_new(request: HttpRequest) -> HttpResponse:
     elif data is not None and form.is_valid():
         with refusal_in(form, at_fields=True):
             need = tell_once(request, form)
-            say_who_is_told(request, need)
+            messages.success(request, _("The tender is announced."))
+            report_announcement(request, need)
             return redirect("market:need_desk", need.number)
     context = {"form": form, "branches": branches(form), "key": uuid.uuid4().hex, "is_read": is_read_only}
     return show(request, "purchase", status=REFUSED if data is not None and not is_read_only else 200, **context)
@@ -78,14 +80,30 @@ def tell_once(request: HttpRequest, form: PurchaseForm) -> Need:
     return need
 
 
-def say_who_is_told(request: HttpRequest, need: Need) -> None:
-    count = matching_firms(need).count()
-    text = ngettext(
-        "The purchase is announced. %(count)s firm can supply it; it is written to if it wants such messages.",
-        "The purchase is announced. %(count)s firms can supply it; those that want such messages are written to.",
-        count,
+@read_or_write
+@for_buyers
+def purchase_correct(request: HttpRequest, number: int) -> HttpResponse:
+    """A tender follows its notice in Setad."""
+    need, page = own_need(request, number), reverse("market:need_desk", args=[number])
+    if not need.is_state_purchase:
+        raise Http404
+    form = TenderCorrectionForm(request.POST if request.method == "POST" else None, need=need)
+    if not need.is_correctable:
+        if form.is_bound:
+            return closed_form(request, ENDED, back=page, form=form, status=REFUSED)
+        messages.info(request, ENDED)
+        return redirect(page)
+    if form.is_bound and form.is_valid() and not is_too_often(request, form, "add", f"need-{need.pk}"):
+        with refusal_in(form, at_fields=True):
+            corrected = correct_tender(need=need, by=request.user, **form.facts())
+            messages.success(request, _("Saved."))
+            report_change(request, corrected)
+            return redirect(page)
+        if form.has_error(NON_FIELD_ERRORS, "changed"):
+            form.accept_version(own_need(request, number))
+    return show(
+        request, "correct", status=REFUSED if form.is_bound else 200, need=need, form=form, branches=branches(form)
     )
-    messages.success(request, text % {"count": localised(count)})
 
 
 @read_or_write
@@ -136,4 +154,4 @@ def purchase_won(request: HttpRequest, number: int) -> HttpResponse:
             case = conclude_purchase(need=need, by=request.user, institution=filer_of(need, request.user), **facts)
             messages.success(request, _("The case %(case)s is filed and waits for staff.") % {"case": case})
             return redirect("market:need_desk", need.number)
-    return need_page(request, own_need(request, number), status=REFUSED, won=form)
+    return refused_page(request, own_need(request, number), "won", form)

@@ -10,8 +10,10 @@ from django.utils.translation import gettext as _
 from filing.book_words import column_in_words
 from filing.corrections import CORRECTED
 from filing.services import record_change
-from market.models import CaseEvidence, ProcurementCase
+from market.models import CaseEvidence, Need, ProcurementCase
 from market.services.cases import MOST_EVIDENCE, CaseChanged, keep_keys, lock_case, require_facts
+from market.services.need_cases import follow_case
+from market.services.needs import lock_need
 from persian.jalali import format_day
 from persian.numbers import rial
 
@@ -50,6 +52,8 @@ def correct_case(
     case.full_clean()
     case.save()
     case.reasons.set(reasons)
+    if need := Need.objects.filter(case=case).first():
+        follow_case(lock_need(need), case, by=by)
     for file in new:
         CaseEvidence.objects.create(case=case, file=file, added_by=by)
     record_change(case, by=by, old=case.state, new=CORRECTED, why="\n".join(differs))

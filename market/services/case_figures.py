@@ -6,11 +6,15 @@ from django.utils.translation import gettext as _
 
 from filing.services import claim_key, record_change
 from market.cases.sums import figures_of
-from market.cases.suppression import LEAST_ADDED, NewCase, entering
-from market.models import CaseFigures, CaseReason, ProcurementCase
+from market.cases.suppression import LEAST_ADDED, entering
+from market.models import CaseFigures, ProcurementCase
+from market.services.case_cells import cells_of, new_cases
+from market.services.disclosure import review_withheld_amounts
 from members.suppression import LEAST_FIRMS, LEAST_TOTAL
 from persian.digits import localised
 from persian.jalali import today
+
+__all__ = ["cells_of", "new_cases", "publish_figures", "publish_nightly"]
 
 PUBLISHED = "published"
 MOST_KEYS = 500  # in one statement
@@ -44,6 +48,7 @@ def publish_figures(*, by):
     is_sample = published.filter(is_sample=True).exists()
     figures = CaseFigures.objects.create(number=number, made_by=by, added=added, document=document, is_sample=is_sample)
     record_change(figures, by=by, old="", new=PUBLISHED)
+    review_withheld_amounts(number)
     return figures
 
 
@@ -66,29 +71,6 @@ def held_back_words():
 def too_few_words():
     text = _("Fewer than %(least)s filers stand behind the counted cases: figures are published from then on.")
     return text % {"least": localised(LEAST_TOTAL)}
-
-
-def new_cases(pending):
-    """What the new cases would move. Three queries."""
-    reasons = dict.fromkeys(CaseReason.objects.values_list("pk", flat=True))
-    chosen = {}
-    links = ProcurementCase.reasons.through.objects.filter(procurementcase__in=pending)
-    for case, reason in links.values_list("procurementcase_id", "casereason_id"):
-        chosen.setdefault(case, set()).add(reason)
-    rows = pending.values_list("pk", "filer_key", "buyer_key", "winner", "branch", "quarter", "checked_supply")
-    return [
-        NewCase(pk, filer, buyer, cells_of(winner, branch, quarter, supply, chosen.get(pk, set()), reasons))
-        for pk, filer, buyer, winner, branch, quarter, supply in rows
-    ]
-
-
-def cells_of(winner, branch, quarter, supply, chosen, reasons):
-    """Every figure that a case moves. Of a reason there are two sides: the total shows both who has it and who not."""
-    if winner not in ProcurementCase.OUTSIDE:
-        return frozenset([("winner", winner), ("outside", False)])
-    sides = [("reason", reason, reason in chosen) for reason in reasons]
-    own = [("winner", winner), ("outside", True), ("branch", branch), ("quarter", quarter), ("supply", supply)]
-    return frozenset([*own, *sides])
 
 
 def publish_nightly():

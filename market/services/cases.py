@@ -10,6 +10,7 @@ from council.models import Seat
 from filing.services import record_change, require_step
 from market.cases.letters import tell_filer
 from market.models import CaseEvidence, ProcurementCase
+from market.services.disclosure import lock_batch, may_show_amount
 from members.matching import match_key
 from members.models import Firm
 from persian.codes import random_code
@@ -238,6 +239,7 @@ def release_case(*, case, by, seen, names_buyer, names_firm, why):
 
     Raises ValidationError: before it counts, without a reason, or when the firm did not agree to be named.
     """
+    lock_batch(case)
     case = hold(case, by=by, seen=seen)
     if case.state != State.COUNTED:
         raise ValidationError(_("Names are released only of a case that was checked and counts."), code="not_counted")
@@ -246,10 +248,13 @@ def release_case(*, case, by, seen, names_buyer, names_firm, why):
     if not why.strip():
         raise ValidationError({"why": _("Give the reason; it stands in the book of changes.")}, code="reason")
     old = release_words(case)
+    if case.released_at is None or case.amount_withheld:
+        case.amount_withheld = not ((names_buyer or names_firm) and may_show_amount(case))
     case.names_buyer, case.names_firm = names_buyer, names_firm
     case.released_by, case.released_at = by, timezone.now()
     case.row_version += 1
-    case.save(update_fields=["names_buyer", "names_firm", "released_by", "released_at", "row_version"])
+    names = ["names_buyer", "names_firm", "amount_withheld"]
+    case.save(update_fields=[*names, "released_by", "released_at", "row_version"])
     record_change(case, by=by, old=old, new=release_words(case), why=why.strip())
     return case
 

@@ -35,7 +35,7 @@ def ask_question(*, need: Need, firm: Firm, text: str, by: Any) -> NeedQuestion:
     question.full_clean()
     question.save()
     record_change(question, by=by, old="", new=ASKED, why=text)
-    tell_of_question(question)
+    question.delivery = tell_of_question(question)
     return question
 
 
@@ -67,5 +67,5 @@ def answer_question(*, need: Need, question: int, text: str, by: Any) -> NeedQue
     asked.full_clean()
     asked.save(update_fields=["answer", "answered_by", "answered_at"])
     record_change(asked, by=by, old=ASKED, new=ANSWERED, why=text)
-    tell_asker(asked)
+    asked.delivery = tell_asker(asked)
     return asked

@@ -23,6 +23,7 @@ from members.neighbours import shared_network
 from members.services.states import lock_firm
 from persian.numbers import number, percent
 from persian.text import normalise
+from post.outcome import Outcome
 
 MOST = 9  # partners of one answer
 ASKED, CONFIRMED, GONE = "asked", "confirmed", "gone"
@@ -55,7 +56,7 @@ def ask_partner(*, answer: NeedAnswer, firm: Firm, share: Decimal, task: str, by
     partner.full_clean()
     partner.save()
     record_change(partner, by=by, old=old, new=ASKED)
-    notices.tell_partners(notices.ASKED, [partner])
+    partner.delivery = notices.tell_partners(notices.ASKED, [partner])
     return partner
 
 
@@ -77,8 +78,8 @@ def state_of(partner: AnswerPartner) -> str:
 
 @transaction.atomic
 def confirm_partner(*, partner: AnswerPartner, seen: str, by: Any = None) -> AnswerPartner:
-    """The firm stands behind the answer as it read it. ``seen``: the ``stamp`` of that; ``by`` None: who holds the
-    link of the letter. Raises ValidationError.
+    """The firm stands behind the answer as it read it. ``seen``: the ``stamp`` of that; ``by`` None: the firm's
+    contact person, who has no account. Raises ValidationError.
     """
     need = lock_need(partner.answer.need)
     require_open(need)
@@ -114,10 +115,10 @@ def require_free(need: Any, firm: Firm) -> None:
 
 
 @transaction.atomic
-def leave_answer(*, partner: AnswerPartner, by: Any = None) -> None:
+def leave_answer(*, partner: AnswerPartner, by: Any = None) -> Outcome:
     """The partner says no, or takes its word back: it is taken out, and the leader is told. Raises ValidationError."""
-    if found := taken_out(partner, by):
-        notices.tell_leader(found)
+    found = taken_out(partner, by)
+    return notices.tell_leader(found) if found else Outcome()
 
 
 @transaction.atomic

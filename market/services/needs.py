@@ -13,8 +13,8 @@ from filing.services import record_change, record_changes
 from market.models import AnswerPartner, Need, NeedAddendum, NeedAnswer, NeedLetters
 from market.models.joint import with_partners
 from market.needs.matching import matching_firms
+from market.needs.people import involved_firms
 from market.notices import needs as notices
-from market.notices.explaining import tell_of_addendum
 from members.models import Firm
 from persian.jalali import format_moment, today
 from persian.text import normalise
@@ -93,13 +93,13 @@ def open_need(*, need, by, seen=None):
 
 
 def extend_deadline(*, need, deadline, by):
-    """More time for everybody: an addendum without words. Never less time. Raises ValidationError."""
+    """An addendum without words. Only a tender's deadline can move earlier. Raises ValidationError."""
     return add_to_need(need=need, deadline=deadline, by=by)
 
 
 @transaction.atomic
 def add_to_need(*, need, by, text="", deadline=None):
-    """Say more about an open need, give more time, or both; its first words stay. Who answered or asked is told.
+    """Say more about an open need, give more time, or both; its first words stay. Everybody involved is told.
 
     The same once more is taken for the same. Raises ValidationError.
     """
@@ -111,28 +111,37 @@ def add_to_need(*, need, by, text="", deadline=None):
     last = need.addenda.last()
     if last and (last.text, last.deadline) == (text, deadline):
         return need
-    if deadline and deadline <= need.deadline:
+    if deadline and (deadline == need.deadline or (deadline < need.deadline and not need.is_state_purchase)):
         words = _("The new deadline is later than %(deadline)s: firms rely on the time that they were given.")
         raise ValidationError({"deadline": words % {"deadline": format_moment(need.deadline)}})
-    added = NeedAddendum(need=need, text=text, deadline=deadline, written_by=by)
-    added.full_clean()
-    added.save()
-    said = [f"{need.deadline.isoformat()} → {deadline.isoformat()}"] if deadline else []
-    need.deadline = deadline or need.deadline
-    need.row_version += 1
-    need.changed_at = timezone.now()
-    need.save(update_fields=["deadline", "row_version", "changed_at"])
-    record_change(need, by=by, old=need.state, new=need.state, why="\n".join([*said, text]))
-    tell_of_addendum(added, firms_in(need))
+    publish_addendum(need, NeedAddendum(text=text, deadline=deadline, written_by=by))
     return need
 
 
+def publish_addendum(need, added):
+    """Save the addendum and its locked request, and tell everybody. Raises ValidationError."""
+    if added.deadline and added.deadline <= need.opened_at:
+        text = _("The deadline must be after %(moment)s, when it was announced here. Otherwise withdraw it.")
+        raise ValidationError({"deadline": text % {"moment": format_moment(need.opened_at)}})
+    added.need = need
+    added.full_clean()
+    added.save()
+    said = [f"{need.deadline.isoformat()} → {added.deadline.isoformat()}"] if added.deadline else []
+    said += [f"{old or '—'} → {new or '—'}" for _label, old, new in added.corrected]
+    is_earlier, old = bool(added.deadline) and added.deadline < need.deadline, need.state
+    need.deadline = added.deadline or need.deadline
+    need.row_version += 1
+    need.changed_at = timezone.now()
+    if need.is_state_purchase and need.deadline > need.changed_at:
+        need.state = State.OPEN
+    need.save()
+    record_change(need, by=added.written_by, old=old, new=need.state, why="\n".join([*said, added.text]))
+    need.delivery = notices.tell_of_addendum(added, is_earlier=is_earlier)
+
+
 def firms_in(need):
-    """The firms that answered the need, with their partners, or asked about it; with ``people``. Two queries."""
-    answered, asked = need.answers.standing(), need.questions.values("firm")
-    partners = AnswerPartner.objects.filter(answer__in=answered.values("pk")).values("firm")
-    found = Q(pk__in=answered.values("firm")) | Q(pk__in=partners) | Q(pk__in=asked)
-    return notices.with_people(Firm.objects.filter(found).order_by("pk"))
+    """The firms that answered the need, with their partners, or asked about it."""
+    return involved_firms(need)
 
 
 @transaction.atomic
@@ -163,7 +172,7 @@ def close_past_need(need):
 
 @transaction.atomic
 def withdraw_need(*, need, by, why=""):
-    """The buyer does not ask any more, before the deadline: who answered is told why. What they offered stays sealed.
+    """The buyer does not ask any more, before the deadline: everybody is told, bidders why. Bids stay sealed.
 
     A draft needs no reason. Raises ValidationError; after the deadline the outcome «not bought» is the way.
     """
@@ -174,27 +183,22 @@ def withdraw_need(*, need, by, why=""):
     if need.state == State.OPEN and not need.why:
         raise ValidationError({"why": _("Say why: the firms that answered read it.")})
     move_need(need, State.WITHDRAWN, by=by, why=need.why)
-    notices.tell_answerers(notices.WITHDRAWN, need, standing_answers(need))
+    if need.opened_at:
+        need.delivery = notices.tell_cancelled(need, standing_answers(need))
     return need
 
 
 def standing_answers(need):
-    """The answers that count, each with its firm and ``joined``, the partners; firms have ``people``. Four queries."""
-    answers = list(with_partners(need.answers.standing().order_by("pk")))
-    rows = [*answers, *(partner for answer in answers for partner in answer.joined)]
-    by_key = {firm.pk: firm for firm in notices.with_people(Firm.objects.filter(pk__in=[row.firm_id for row in rows]))}
-    for row in rows:
-        row.firm = by_key[row.firm_id]
-    for answer in answers:
-        answer.need = need
-    return answers
+    """The answers that count, each with its firm and ``joined``, the partners. Two queries."""
+    return list(with_partners(need.answers.standing().select_related("firm").order_by("pk")))
 
 
 @transaction.atomic
 def decide_need(*, need, outcome, why, by, winner=None, amount=None, supplier_place="", decided_on=None):
     """What came of a need after its deadline: bought from the firm of ``winner`` (an answer's key), elsewhere, or not.
 
-    Every answer gets its state, every firm that answered a letter. Raises ValidationError, by field where one is.
+    Every answer gets its state, every firm that answered a letter. A bid of a firm that has left or is suspended can
+    win, but the purchase is then recorded as made outside the cluster. Raises ValidationError, by field where one is.
     """
     need = lock_need(need)
     if need.state == State.OPEN:
@@ -203,13 +207,15 @@ def decide_need(*, need, outcome, why, by, winner=None, amount=None, supplier_pl
     answers = standing_answers(need)
     refuse_interested(by, answers)
     chosen = check_outcome(outcome, winner, answers)
+    if chosen and chosen.is_from_non_member:
+        outcome = Outcome.OUTSIDE
     need.outcome, need.why = outcome, required_reason(why)
     need.decided_on = check_day(need, decided_on or today())
     need.amount = None if outcome == Outcome.CANCELLED else amount or (chosen.price if chosen else None)
     need.supplier_place = chosen.firm.city if chosen else supplier_place if outcome == Outcome.OUTSIDE else ""
     move_need(need, State.DECIDED, by=by, why=need.why)
     settle(answers, chosen, by=by)
-    notices.tell_answerers(notices.OUTCOME, need, answers)
+    need.delivery = notices.tell_outcome(need, answers)
     return need
 
 
@@ -222,15 +228,15 @@ def refuse_interested(by, answers):
 
 
 def check_outcome(outcome, winner, answers):
-    """The chosen answer; None unless it was bought in the cluster. Raises ValidationError."""
+    """The chosen answer; None unless one of the bids won. Raises ValidationError."""
     if outcome not in Outcome.values or outcome == Outcome.UNKNOWN:  # a buyer knows it of its own need
         raise ValidationError({"outcome": _("Choose the outcome of the request.")})
+    chosen = next((answer for answer in answers if answer.pk == winner), None)
     if outcome != Outcome.LOCAL:
-        if winner is not None:
+        if winner is not None and not (outcome == Outcome.OUTSIDE and chosen and chosen.is_from_non_member):
             text = _("An answer is chosen only when it was bought from a firm of the cluster.")
             raise ValidationError({"winner": text})
-        return None
-    chosen = next((answer for answer in answers if answer.pk == winner), None)
+        return chosen
     if chosen is None:
         raise ValidationError({"winner": _("Choose which answer won.")})
     return chosen
@@ -257,6 +263,9 @@ def settle(answers, chosen, *, by):
 
     When each offer came is proof that it came in time: its times stay as they are.
     """
+    partners = [partner for answer in answers for partner in answer.joined]
+    for model, rows in ((NeedAnswer, answers), (AnswerPartner, partners)):
+        model.objects.filter(pk__in=[row.pk for row in rows if row.is_from_non_member]).update(former_member=True)
     for state in (Offer.CHOSEN, Offer.NOT_CHOSEN):
         rows = [answer for answer in answers if (answer is chosen) == (state == Offer.CHOSEN)]
         for answer in rows:
@@ -287,15 +296,13 @@ def write_next_letters(need):
     if need is None:
         return 0
     firms = matching_firms(need).filter(WANTS | UNASKED, pk__gt=need.told_up_to).order_by("pk")
-    firms = list(
-        notices.with_people(firms.annotate(is_asked=Case(When(UNASKED, then=True), default=False)))[:AT_A_TIME]
-    )
-    written = notices.tell_of_need(need, firms)
-    asked = [NeedLetters(firm=firm) for firm in firms if firm.is_asked]
+    firms = list(firms.annotate(is_asked=Case(When(UNASKED, then=True), default=False))[:AT_A_TIME])
+    reached = notices.tell_of_need(need, firms)
+    asked = [NeedLetters(firm=firm) for firm in reached if firm.is_asked]
     NeedLetters.objects.bulk_create(asked, ignore_conflicts=True)  # off until they say yes, and never asked again
     if firms:
         need.told_up_to = firms[-1].pk
     if len(firms) < AT_A_TIME:
         need.told_at = timezone.now()
     need.save(update_fields=["told_up_to", "told_at"])
-    return written
+    return len(reached)

@@ -5,20 +5,28 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
-from market.models import Need, ProcurementCase
-from market.services.need_cases import report_need
-from market.services.needs import check_day, close_locked, draft_need, lock_need, move_need, open_need, require_step
+from filing.corrections import CORRECTED
+from filing.services import record_change
+from market.models import Need, NeedAddendum, ProcurementCase
+from market.notices.needs import tell_cancelled
+from market.services.need_cases import OUTCOMES, report_need
+from market.services.needs import (
+    check_day,
+    close_locked,
+    draft_need,
+    lock_need,
+    move_need,
+    open_need,
+    publish_addendum,
+    require_step,
+)
 from persian.digits import localised
 
 Winner, Outcome = ProcurementCase.Winner, Need.Outcome
-OUTCOMES = {
-    Winner.LOCAL: Outcome.LOCAL,
-    Winner.OTHER_PROVINCE: Outcome.OUTSIDE,
-    Winner.ABROAD: Outcome.OUTSIDE,
-    Winner.CANCELLED: Outcome.CANCELLED,
-    Winner.UNKNOWN: Outcome.UNKNOWN,
-}
+ENDED = gettext_lazy("The tender has ended and can no longer be corrected.")
+CORRECTABLE = ("setad_number", "title", "title_en", "text", "buyer_name", "city", "notice_url")
 
 
 @transaction.atomic
@@ -26,13 +34,57 @@ def tell_purchase(*, need: Need, capabilities: Any, by: Any) -> Need:
     """Write it down and open it at once: the worker writes to the firms that fit. Raises ValidationError."""
     if not need.setad_number:
         raise ValidationError({"setad_number": _("Write the number that the purchase has in Setad.")})
-    there = Need.objects.exclude(state=Need.State.WITHDRAWN).filter(setad_number=need.setad_number).first()
-    if there:
-        text = _("This purchase has already been announced here, as number %(number)s.")
-        raise ValidationError({"setad_number": text % {"number": localised(there.number)}}, code="twice")
+    require_new_number(need)
     need.text = need.text or need.title
     need.full_clean(exclude=["number", "posted_by"], validate_constraints=False)
     return open_need(need=draft_need(need=need, capabilities=capabilities, by=by), by=by)
+
+
+def require_new_number(need: Need) -> None:
+    others = Need.objects.exclude(state=Need.State.WITHDRAWN).exclude(pk=need.pk or 0)
+    if there := others.filter(setad_number=need.setad_number).first():
+        text = _("This purchase has already been announced here, as number %(number)s.")
+        raise ValidationError({"setad_number": text % {"number": localised(there.number)}}, code="twice")
+
+
+@transaction.atomic
+def correct_tender(*, need: Need, by: Any, seen: int | None = None, capabilities: Any = None, **facts: Any) -> Need:
+    """Bring a tender in line with its notice: ``deadline``, earlier or later, and the ``CORRECTABLE`` fields.
+
+    The former values stay on its page as an addendum. Whoever was told of it is told once, and so are firms that match
+    only now. A closed tender reopens if its new deadline is in the future. A repeat changes nothing. ``seen`` is the
+    version that the form showed. Raises ValidationError.
+    """
+    need = lock_need(need)
+    if not need.is_correctable:
+        raise ValidationError(ENDED, code="over")
+    deadline = facts["deadline"] if facts.get("deadline", need.deadline) != need.deadline else None
+    if not facts.get("text", need.text != need.title):
+        facts["text"] = facts.get("title", need.title)
+    changes = {name: [getattr(need, name), facts[name]] for name in CORRECTABLE if name in facts}
+    changes = {name: pair for name, pair in changes.items() if pair[0] != pair[1]}
+    is_retargeted = capabilities is not None and set(capabilities) != set(need.capabilities.all())
+    if not (deadline or changes or is_retargeted):
+        return need
+    if seen is not None and seen != need.row_version:
+        text = _("Somebody changed this tender after you opened the form. Check its page, then save again.")
+        raise ValidationError(text, code="changed")
+    for name, (_old, new) in changes.items():
+        setattr(need, name, new)
+    require_new_number(need)
+    need.clean_fields(exclude=[field.name for field in Need._meta.fields if field.name not in changes])
+    if is_retargeted:
+        need.capabilities.set(capabilities)
+    need.told_up_to, need.told_at = 0, None
+    if changes.get("text") == changes.get("title"):  # a tender without a description repeats its title
+        changes.pop("text", None)
+    if deadline or changes:
+        publish_addendum(need, NeedAddendum(deadline=deadline, corrections=changes or None, written_by=by))
+    else:
+        need.row_version += 1
+        need.save()
+        record_change(need, by=by, old=need.state, new=CORRECTED, why=", ".join(row.key for row in capabilities))
+    return need
 
 
 @transaction.atomic
@@ -50,4 +102,6 @@ def conclude_purchase(*, need: Need, by: Any, institution: Any = None, **facts: 
     need.amount = None if need.outcome == Outcome.CANCELLED else facts["amount"]
     need.why = facts.get("text") or str(Winner(facts["winner"]).label)
     move_need(need, Need.State.DECIDED, by=by, why=need.why)
+    if need.outcome == Outcome.CANCELLED:
+        tell_cancelled(need)
     return report_need(need=need, by=by, institution=institution, **facts)

@@ -6,6 +6,9 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from filing.uploads import store_file
+from market.services.answers import file_answer
+from market.services.explaining import ask_question
+from market.uploads import retain_bid_file
 from tests import build
 from tests.handover.test_export import exported
 from tests.ideas import build_ideas
@@ -39,6 +42,21 @@ def test_offers_under_seal_or_taken_back_are_not_in_it_and_their_files_neither(a
     assert [row["id"] for row in lines(pack, "market.needanswer")] == [read.pk]
     assert paper.path not in pack.namelist()
     assert paper.pk not in {row["id"] for row in lines(pack, "filing.storedfile")}
+
+
+def test_it_does_not_tell_who_bid_on_or_asked_about_a_sealed_request(administrator):
+    build.cluster()
+    need, person = build_needs.need(), build.user()
+    firm = build_needs.firm_of(person)
+    file_answer(need=need, firm=firm, text="bid", by=person)
+    ask_question(need=need, firm=firm, text="question", by=person)
+    draft = retain_bid_file(SimpleUploadedFile("bid.pdf", PDF), person)
+
+    _job, pack = exported(administrator)
+
+    assert [row for row in lines(pack, "filing.statechange") if row["by_id"] == person.pk] == []
+    assert (lines(pack, "market.needquestion"), lines(pack, "filing.storedfile")) == ([], [])
+    assert draft.path not in pack.namelist()
 
 
 def test_grades_before_all_are_in_and_codes_of_ideas_are_not_in_it(administrator):

@@ -69,7 +69,11 @@ def test_once_staff_have_looked_the_page_says_whom_to_ask(client, case, staff):
     check_case(case=case, by=staff, seen=case.row_version, supply="no")
 
     refused = client.post(path("firm_case_edit", case), data)
-    assert (refused.status_code, refused.context["form"]["amount"].value()) == (422, "9")
+    assert (refused.status_code, case.code in refused.context["reason"], ">9</bdi>" in refused.text) == (
+        422,
+        True,
+        True,
+    )
     assert client.get(path("firm_case_edit", case)).url == path("firm_case", case)
     page = client.get(path("firm_case", case)).content.decode()
     assert (reverse("council:contact") in page, path("firm_case_edit", case) in page) == (True, False)

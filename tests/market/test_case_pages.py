@@ -1,6 +1,7 @@
 """What the public reads: one stored row, hidden cells without a figure anywhere, and no name that was not released."""
 
 import csv
+import datetime as dt
 import io
 
 import pytest
@@ -122,6 +123,8 @@ def test_what_a_union_told_the_council_stands_there_with_its_meeting(client):
     build.agenda_item(**facts, presenter="دیگری", text="سخن دیگری")
     secret = build.agenda_item(**facts, presenter="محمود نایل", text="متن محرمانه")
     build.decision(secret)
+    build.agenda_item(**facts, presenter="محمود نایل", text="متن محرمانه", thread=1)
+    build.decision(build.agenda_item(thread=1), confidential_until=dt.date(2099, 1, 1))
 
     text = page(client)
 

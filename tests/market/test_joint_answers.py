@@ -1,5 +1,6 @@
 """Firms of a network answer a buyer together: who may be asked, who reads what, and that nobody is named unasked."""
 
+import datetime as dt
 from decimal import Decimal
 
 import pytest
@@ -84,7 +85,8 @@ def test_all_shares_leave_something_to_the_leader(answer, firms):
 def test_only_active_firms_of_an_own_network_are_asked(answer, firms):
     stranger, gone, suspended = build_needs.firm_of(), *firms[1:]
     build_joint.network(stranger, key="two")
-    NetworkMember.objects.filter(firm=gone).update(left_on=today())
+    yesterday = today() - dt.timedelta(days=1)
+    NetworkMember.objects.filter(firm=gone).update(joined_on=yesterday, left_on=yesterday)
     suspended.state = "suspended"
     suspended.save()
     for firm in (stranger, gone, suspended, firms[0]):

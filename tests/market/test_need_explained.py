@@ -83,7 +83,7 @@ def test_a_question_is_public_with_its_answer_and_names_no_firm(client, need, fi
     assert [words in public for words in (ASKED, SAID, firm.name)] == [True, True, False]
 
     refused = act(client, agent, need, "reply", question=question.pk, text="نه")
-    assert (refused.status_code, "نه</textarea>" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "نه</bdi>" in refused.text, "<textarea" in refused.text) == (422, True, False)
     question.refresh_from_db()
     assert question.answer == SAID
 

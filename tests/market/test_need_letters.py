@@ -112,9 +112,8 @@ def test_the_steps_cost_the_same_for_one_firm_and_for_three(tree, django_assert_
         for _n in range(count):
             build_needs.firm_of(build.user(), letters=True, capabilities=[tree["web"]])
         build_needs.need(capabilities=[tree["web"]])
-        with django_assert_num_queries(
-            11
-        ):  # needs, what rests, savepoint 2, need, tree, firms, people 2, cluster, letters
+        # needs, what rests, savepoint 2, need, tree, firms, cluster, people, keys, letters, the place in the list
+        with django_assert_num_queries(12):
             write_letters()
 
 

@@ -6,8 +6,12 @@ import pytest
 import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
+from django.utils import timezone
 
+from filing.models import StoredFile
+from filing.uploads import store_file
 from market.models import Need, NeedAnswer
+from market.uploads import as_upload, remove_unsent_bid_files
 from tests import build
 from tests.market import build_needs
 from tests.market.test_need_pages import MEHR_1, draft_data
@@ -60,7 +64,7 @@ def test_another_file_under_the_same_name_is_another_answer(client, firm):
     for content, status in ((PDF, 302), (PDF, 302), (PDF + b"%", 422)):
         page = send(client, firm, need, upload=SimpleUploadedFile("a.pdf", content))
         assert page.status_code == status
-    assert "دوباره" in page.context["form"].errors["upload"][0]
+    assert page.context["form"].retained.size == len(PDF) + 1
 
 
 def test_a_repetition_of_what_was_withdrawn_meanwhile_is_not_called_kept(client, firm):
@@ -82,14 +86,42 @@ def test_what_was_typed_too_late_stands_on_the_page_with_what_to_do(client, firm
     page = send(client, firm, need, text="نوشته بلند من")
 
     assert page.status_code == 422
-    typed = shown(page).one("div", id="typed").text
+    typed = shown(page).one("section", id="typed").text
     assert ("نوشته بلند من" in typed, "کپی" in typed or "رونوشت" in typed) == (True, True)
 
 
-def test_a_refused_answer_says_that_its_file_must_be_chosen_again(client, firm):
-    page = send(client, firm, build_needs.need(), price="-5", upload=SimpleUploadedFile("a.pdf", PDF))
+def kept_on(page):
+    return shown(page).one("input", name="kept").attributes["value"]
 
-    assert list(page.context["form"].errors) == ["price", "upload"]
+
+def test_a_bid_s_file_survives_two_refusals(client, firm):
+    need = build_needs.need()
+    first = send(client, firm, need, price="-5", upload=SimpleUploadedFile("a.pdf", PDF))
+    assert list(first.context["form"].errors) == ["price"]
+    second = send(client, firm, need, price="-6", kept=kept_on(first))
+    assert send(client, firm, need, kept=kept_on(second)).status_code == 302
+
+    with time_machine.travel(timezone.now() + dt.timedelta(hours=25)):
+        remove_unsent_bid_files()
+    file = StoredFile.objects.get()
+    assert (file, file.name, as_upload(file).read()) == (NeedAnswer.objects.get().file, "answer.pdf", PDF)
+
+
+@pytest.mark.parametrize("kept", ["somebody else's", "rubbish"])
+def test_only_one_s_own_file_is_attached_again(client, firm, kept):
+    other = store_file(SimpleUploadedFile("a.pdf", PDF), by=build.user())
+    page = send(client, firm, build_needs.need(), kept=kept if kept == "rubbish" else other.pk)
+
+    assert (list(page.context["form"].errors), NeedAnswer.objects.exists()) == (["upload"], False)
+
+
+def test_a_request_s_attachment_survives_a_refusal(client, agent):
+    with time_machine.travel(MEHR_1, tick=False):
+        client.force_login(agent)
+        refused = client.post("/market/needs/mine/new/", draft_data(title="", upload=SimpleUploadedFile("a.pdf", PDF)))
+        client.post("/market/needs/mine/new/", draft_data(kept=kept_on(refused)))
+
+    assert Need.objects.get().file.name == "a.pdf"
 
 
 def test_a_draft_that_is_changed_on_the_same_page_becomes_an_edit_that_shows_both(client, agent):

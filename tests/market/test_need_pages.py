@@ -312,8 +312,20 @@ def test_staff_see_how_many_needs_wait_for_their_outcome_and_are_led_to_exactly_
 
 def test_who_is_forgotten_stands_in_no_line_of_whom_to_ask(staff):
     agent = build.user("مینا راد", email="mina@example.org")
-    named, other = build_needs.need(contact="مینا راد، داخلی ۱۲۳"), build_needs.need(contact="واحد خرید")
-    mailed = build_needs.need(contact="نشانی: mina@example.org")
+    agent.mobile, agent.is_mobile_verified = "+989161112233", True
+    agent.save()
+    own = build_needs.buyer(agent, "own")
+    blanked = [
+        build_needs.need(contact="مینا راد، داخلی ۱۲۳", institution=own),
+        build_needs.need(contact="نشانی: Mina@example.org."),
+        build_needs.need(contact="همراه ۰۹۱۶ ۱۱۱ ۲۲۳۳"),
+    ]
+    others = [
+        build_needs.need(contact="مینا رادمنش", institution=own),
+        build_needs.need(contact="مینا راد"),
+        build_needs.need(contact="amina@example.org"),
+    ]
     pseudonymise_user(user=agent, by=staff)
 
-    assert dict(Need.objects.values_list("pk", "contact")) == {named.pk: "", mailed.pk: "", other.pk: "واحد خرید"}
+    expected = {need.pk: "" for need in blanked} | {need.pk: need.contact for need in others}
+    assert dict(Need.objects.values_list("pk", "contact")) == expected

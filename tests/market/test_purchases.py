@@ -1,6 +1,7 @@
 """State purchases: read out of a notice, told to the firms that fit, and ended by one word of who won."""
 
 import datetime as dt
+import re
 
 import pytest
 import time_machine
@@ -262,8 +263,7 @@ def test_a_firm_that_was_never_asked_gets_one_letter_with_the_question(client, u
 
     told = list(Message.objects.filter(key__startswith="need/").order_by("to", "pk").values_list("to", flat=True))
     assert told == ["old@example.org", "yes@example.org", "yes@example.org"]
-    start = reverse("market:need_letters_start", args=[stop_token(asked)])
-    assert start in Message.objects.get(to="old@example.org").body
+    [start] = re.findall(r"/market/needs/letters/start/\S+", Message.objects.get(to="old@example.org").body)
 
     client.get(start)
     assert not NeedLetters.objects.get(firm=asked).is_on

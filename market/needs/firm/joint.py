@@ -5,14 +5,17 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
+from accounts.links import OpenedLink, link_view
+from market.closed import closed_page
 from market.models import AnswerPartner, NeedAnswer
 from market.needs.firm.partners import PartnerForm, readable
 from market.needs.firm.views import need_page, public_needs
-from market.needs.links import find_partner
+from market.needs.links import JOINT_BID
+from market.needs.people import buyer_contact
 from market.services import joint as services
 from members.desk.views import own_firm
 from members.models import Firm
@@ -37,9 +40,14 @@ def firm_need_partners(request: HttpRequest, firm: Firm, number: int) -> HttpRes
     form = PartnerForm(request.POST, leader=firm)
     if form.is_valid():
         with refusal_in(form, at_fields=True):
-            services.ask_partner(answer=answer, by=request.user, **form.cleaned_data)
+            asked = services.ask_partner(answer=answer, by=request.user, **form.cleaned_data)
             messages.success(request, _("The firm is asked. Once it confirms, the buyer will see it as your partner."))
+            if asked.delivery and asked.delivery.unreachable:
+                messages.warning(request, asked.delivery.unreachable_text)
             return back(firm, number)
+    answer = answers.select_related("firm").get(pk=answer.pk)
+    if not (answer.need.is_open and answer.state == answer.State.SUBMITTED and answer.firm.state == Firm.State.ACTIVE):
+        return closed_page(request, form, reverse("market:firm_need", args=[firm.tracking_code, number]))
     return need_page(request, firm, number, partner=form)
 
 
@@ -61,27 +69,26 @@ def answer_leader(request: HttpRequest, partner: AnswerPartner | None, *, by: An
     """Yes or no, as the button said; a refusal is told on the next page."""
     with refusal_told(request):
         if "no" in request.POST:
-            if partner:
-                services.leave_answer(partner=partner, by=by)
-            messages.success(request, _("Your firm is not part of this offer. The firm that asked is told."))
+            outcome = services.leave_answer(partner=partner, by=by) if partner else None
+            messages.success(request, _("Your firm is not part of this bid."))
+            if outcome and (outcome.queued or outcome.unreachable):
+                outcome.report(request)
         elif partner:
             services.confirm_partner(partner=partner, seen=request.POST.get("seen", ""), by=by)
             messages.success(request, _("Your firm stands behind this offer. Until the deadline you can withdraw."))
 
 
-@never_cache
 @read_or_write
-def need_together(request: HttpRequest, token: str) -> HttpResponse:
+@link_view(JOINT_BID)
+def need_together(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """The same behind the link of the letter. Looking answers nothing: mail programs open links by themselves."""
-    partner = find_partner(token)
-    if partner and request.method == "POST":
-        answer_leader(request, partner)
-        if "no" not in request.POST:
-            return redirect("market:need_together", token)
-        partner = find_partner(token)
-    context: dict[str, Any] = {"room": "market", "partner": None}
-    if partner:
-        need = partner.answer.need
-        context |= {"partner": readable([partner], need)[0], "need": need, "token": token}
-    is_lost = partner is None and request.method != "POST"
-    return render(request, "market/needs/firm/together.html", context, status=404 if is_lost else 200)
+    partner, need = link.subject, link.subject.answer.need
+    if request.method == "POST":
+        answer_leader(request, partner, by=link.user)
+        if AnswerPartner.objects.filter(pk=partner.pk).exists():
+            return redirect("market:need_together", link.token)
+        return redirect("market:need_detail", need.number)
+    context = {"room": "market", "partner": readable([partner], need, link.user)[0], "need": need, "token": link.token}
+    if partner.answer.state == NeedAnswer.State.CHOSEN:
+        context["buyer_contact"] = buyer_contact(need)
+    return render(request, "market/needs/firm/together.html", context)

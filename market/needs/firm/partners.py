@@ -11,6 +11,7 @@ from actionplans.desks.forms import PercentField
 from actionplans.forms import FigureInput
 from market.models import AnswerPartner, Need, NeedAnswer
 from market.models.need import WHOLE
+from market.services.answers import stands_with_buyer
 from members.models import Firm
 from members.neighbours import neighbours_of
 from persian.forms import NormalisedCharField
@@ -58,15 +59,18 @@ def asked_in(need: Need, firm: Firm) -> list[AnswerPartner]:
     return list(rows.select_related("firm", "answer__firm", "answer__file", "answer__need"))
 
 
-def readable(rows: Iterable[AnswerPartner], need: Need) -> list[AnswerPartner]:
+def readable(rows: Iterable[AnswerPartner], need: Need, user: Any = None) -> list[AnswerPartner]:
     """Give each row ``may_read``: its text and price are for who confirmed, and for who may still say yes.
 
-    A firm that stands behind another answer reads no rival's. At most one query.
+    A firm that stands behind another answer reads no rival's; nor does one that is no active member, nor a
+    ``user`` who acts for the buyer. At most two queries.
     """
-    found = list(rows)
+    found: list[Any] = list(rows)
     is_free = need.is_open and any(row.confirmed_at is None for row in found)
+    is_with_buyer = bool(is_free and user and stands_with_buyer(need, user))
+    is_free = is_free and not is_with_buyer and found[0].firm.state == Firm.State.ACTIVE
     if is_free:
         is_free = not NeedAnswer.objects.standing().behind([found[0].firm_id]).filter(need=need).exists()
     for row in found:
-        row.may_read = bool(row.confirmed_at or is_free)  # type: ignore[attr-defined]
+        row.may_read, row.is_with_buyer = bool(row.confirmed_at or is_free), is_with_buyer
     return found

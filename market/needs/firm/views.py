@@ -18,16 +18,20 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.links import link_view
 from filing.kinds import ACCEPTED
 from filing.services import claim_key
+from market.closed import closed_page
 from market.models import AnswerPartner, Need, NeedAnswer
 from market.needs.explaining import QuestionForm, is_too_often, said_of
 from market.needs.firm.partners import asked_in, may_join, partners_of, readable
-from market.needs.links import find_firm
+from market.needs.links import SUBSCRIBE, find_firm
 from market.needs.matching import matching_needs
-from market.once import choose_again, content_digest
+from market.needs.people import buyer_contact
+from market.once import content_digest
 from market.services import answers as services
 from market.services.explaining import ask_question
+from market.uploads import as_upload, retain_bid_file, retained_file
 from members.desk.views import own_firm
 from members.models import Firm
 from persian.desk import REFUSED, read_or_write
@@ -51,12 +55,28 @@ class AnswerForm(forms.Form):
     drop_file = forms.BooleanField(label=gettext_lazy("take the file away"), required=False)
     seen = forms.IntegerField(required=False, min_value=0, widget=forms.HiddenInput)
 
-    def __init__(self, *args, answer=None, **kwargs):
+    def __init__(self, *args, answer=None, by=None, **kwargs):
+        self.by, self.retained = by, None
         if answer:
             kwargs["initial"] = {"text": answer.text, "price": answer.price, "seen": answer.row_version}
         super().__init__(*args, **kwargs)
         if not (answer and answer.file_id):
             del self.fields["drop_file"]
+
+    def clean_upload(self):
+        if self.cleaned_data["upload"]:
+            return self.cleaned_data["upload"]
+        self.retained = retained_file(self.data, self.by)
+        return as_upload(self.retained) if self.retained else None
+
+    def retain_upload(self):
+        """Before the form is shown again: a browser does not resend the chosen file."""
+        if self.files.get("upload") and "upload" not in self.errors:
+            try:
+                self.retained = retain_bid_file(self.files["upload"], self.by)
+            except ValidationError as refusal:
+                if not set(refusal.messages) & set(self.non_field_errors()):
+                    self.add_error("upload", refusal)
 
 
 IN_THE_PANEL, ON_THE_DESK = 5, 50
@@ -117,7 +137,7 @@ def firm_need(request, firm, number):
     if request.method != "POST":
         return need_page(request, firm, number)
     need = get_object_or_404(public_needs(), number=number)
-    form = AnswerForm(request.POST, request.FILES, answer=own_answer(need, firm))
+    form = AnswerForm(request.POST, request.FILES, answer=own_answer(need, firm), by=request.user)
     if form.is_valid() and file_once(request, firm, need, form):
         return redirect("market:firm_need", firm.tracking_code, need.number)
     firm.refresh_from_db(fields=["state"])
@@ -130,11 +150,17 @@ def firm_need_ask(request, firm, number):
     """A question to the buyer."""
     need = get_object_or_404(public_needs(), number=number)
     form = QuestionForm(request.POST, auto_id="id_question_%s")
+    page = reverse("market:firm_need", args=[firm.tracking_code, number])
     if form.is_valid() and not is_too_often(request, form, "ask", f"firm-{firm.pk}"):
         with refusal_in(form):
-            ask_question(need=need, firm=firm, by=request.user, text=form.cleaned_data["text"])
-            messages.success(request, _("The buyer is told. The answer stands here, and you are told of it."))
-            return redirect(reverse("market:firm_need", args=[firm.tracking_code, number]) + "#questions")
+            asked = ask_question(need=need, firm=firm, by=request.user, text=form.cleaned_data["text"])
+            if asked.delivery is None or asked.delivery.reached:
+                messages.success(request, _("The buyer is told. The answer stands here, and you are told of it."))
+            else:
+                messages.warning(request, _("Your question is saved, but nobody at the buyer can be notified."))
+            return redirect(page + "#questions")
+    if not (public_needs().get(pk=need.pk).takes_questions and firm.state == Firm.State.ACTIVE):
+        return closed_page(request, form, page)
     return need_page(request, firm, number, question=form)
 
 
@@ -153,9 +179,11 @@ def need_page(request, firm, number, *, form=None, question=None, partner=None):
         or (QuestionForm(auto_id="id_question_%s") if is_active and need.takes_questions else None),
     }
     if form and context["may_answer"]:
-        choose_again(form, request.FILES)
+        form.retain_upload()
     context |= said_of(need, need.questions.filter(Q(answered_at__isnull=False) | Q(firm=firm)))
-    context["joined"] = readable(asked_in(need, firm), need)
+    context["joined"] = readable(asked_in(need, firm), need, request.user)
+    if any(bid.state == bid.State.CHOSEN for bid in filter(None, [answer, *(row.answer for row in context["joined"])])):
+        context["buyer_contact"] = buyer_contact(need)
     context["may_join"] = may_join(firm, answer, is_open=context["may_answer"])
     if answer:
         context |= partners_of(answer, firm, partner)
@@ -231,20 +259,19 @@ def show(request, firm, name, *, status=200, **context):
 @read_or_write
 def need_letters_stop(request, token):
     """One button that stops the letters of a firm. Looking changes nothing: mail programs open links by themselves."""
-    return choose_letters(request, token, is_on=False)
+    return choose_letters(request, find_firm(token), is_on=False)
 
 
-@never_cache
 @read_or_write
-def need_letters_start(request, token):
+@link_view(SUBSCRIBE)
+def need_letters_start(request, link):
     """The answer to the question of the first letter."""
-    return choose_letters(request, token, is_on=True)
+    return choose_letters(request, link.subject, is_on=True, by=link.user)
 
 
-def choose_letters(request, token, *, is_on):
-    firm = find_firm(token)
+def choose_letters(request, firm, *, is_on, by=None):
     if firm and request.method == "POST":
-        services.set_letters(firm=firm, is_on=is_on)
+        services.set_letters(firm=firm, is_on=is_on, by=by)
         return redirect(request.path)
     context = {"firm": firm, "wants_letters": bool(firm) and wants_letters(firm), "is_on": is_on}
     return render(request, "market/needs/firm/stop.html", context | {"room": "market"}, status=200 if firm else 404)

@@ -11,6 +11,7 @@ from filing.uploads import store_file
 from filing.versions import VersionedModelForm
 from market.models import Need
 from market.services.needs import require_future
+from market.uploads import retained_file
 from members.models import Capability
 from persian.forms import JalaliDateField, JalaliDateTimeField, NormalisedCharField, RialField
 from persian.layout import Drawn, English, Group, laid_out
@@ -116,7 +117,8 @@ class NeedForm(DeadlineForm, VersionedModelForm):
         """Checked here, so that a refusal stands at the box."""
         upload = self.cleaned_data["upload"]
         if upload:
-            self.stored = store_file(upload, by=self.by)
+            upload.seek(0)
+        self.stored = store_file(upload, by=self.by) if upload else retained_file(self.data, self.by)
         return upload
 
     def put_file(self):
@@ -139,9 +141,13 @@ class AddendumForm(DeadlineForm):
     )
     field_order = ["text", "deadline"]
 
-    def __init__(self, *args, **kwargs):
+    def __init__(self, *args, is_tender=False, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["deadline"].required = False
+        if is_tender:
+            self.fields["deadline"].label = _("new deadline")
+            self.fields["deadline"].help_text = _("Earlier or later, as Setad has it. Leave it empty if it stays.")
+            return
         self.fields["deadline"].label = _("later deadline for answers")
         self.fields["deadline"].help_text = _("Leave it empty if the deadline stays. It never becomes earlier.")
 
@@ -186,12 +192,21 @@ class OutcomeForm(WhyForm):
 
     def __init__(self, *args, answers, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["winner"].choices = [(answer.pk, str(answer.firm)) for answer in answers]
+        self.non_members = {answer.pk for answer in answers if answer.is_from_non_member}
+        marked = _("%(firm)s (not an active member)")
+        self.fields["winner"].choices = [
+            (answer.pk, marked % {"firm": answer.firm} if answer.is_from_non_member else str(answer.firm))
+            for answer in answers
+        ]
+        if self.non_members:
+            text = _("If you choose a firm that is not an active member, the purchase is recorded as bought elsewhere.")
+            self.fields["winner"].help_text = text
 
     def clean(self):
         data = super().clean()
         if data.get("outcome") == Outcome.LOCAL and data.get("winner") is None and "winner" not in self.errors:
             self.add_error("winner", _("Choose which answer won."))
-        if data.get("outcome") != Outcome.LOCAL and "winner" not in self.errors:
+        is_non_member = data.get("outcome") == Outcome.OUTSIDE and data.get("winner") in self.non_members
+        if data.get("outcome") != Outcome.LOCAL and not is_non_member and "winner" not in self.errors:
             data["winner"] = None
         return data

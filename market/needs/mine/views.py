@@ -10,26 +10,30 @@ from django.core.paginator import Paginator
 from django.db import transaction
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.closed_forms import closed_form
 from council.models import Institution, InstitutionAgent
 from filing.versions import TRIES, RowChanged
 from market.cases.firm_views import take
 from market.cases.forms import CaseForm
+from market.closed import closed_page
 from market.models import Need, NeedAnswer, ProcurementCase
 from market.models.need import POST
 from market.needs.explaining import ReplyForm, is_too_often, replies, said_of
 from market.needs.mine import reading
 from market.needs.mine.forms import AddendumForm, NeedForm, OutcomeForm, WhyForm
-from market.once import choose_again, claim_page, result_of, set_result
+from market.needs.reporting import report_announcement, report_change
+from market.once import claim_page, result_of, set_result
 from market.purchases.forms import WonForm
 from market.services import needs as services
 from market.services.explaining import answer_question
-from market.services.need_cases import report_need
+from market.services.need_cases import has_case, report_need
 from market.services.needs import draft_need, lock_need
 from members.desk.views import branches
 from persian.desk import REFUSED, read_or_write
@@ -98,7 +102,7 @@ WINNERS = {Need.Outcome.LOCAL: Winner.LOCAL, Need.Outcome.CANCELLED: Winner.CANC
 
 def known(need):
     """The values of the boxes, as they would be typed. Two queries."""
-    offered = need.answers.exclude(state=NeedAnswer.State.WITHDRAWN).exists()
+    offered = need.answers.exclude(state=NeedAnswer.State.WITHDRAWN).filter(former_member=False).exists()
     leaf = need.capabilities.filter(children=None).first()
     facts = {"number": localised(need.number), "title": need.title}
     return {
@@ -142,11 +146,11 @@ def filer_of(need, user):
 ON_A_PAGE = 20
 State = Need.State
 DONE = {
-    "open": gettext_lazy("The request is open. Firms that match and want messages are written to."),
-    "extend": gettext_lazy("It stands on the page of the request. Firms that answered or asked are told."),
-    "reply": gettext_lazy("The answer stands on the page of the request. The firm that asked is told."),
+    "open": gettext_lazy("The request is open."),
+    "extend": gettext_lazy("The addendum is published."),
+    "reply": gettext_lazy("Your reply is published."),
     "withdraw": gettext_lazy("The request was withdrawn."),
-    "outcome": gettext_lazy("The outcome is recorded. Firms that answered are told."),
+    "outcome": gettext_lazy("The outcome is recorded."),
 }
 
 
@@ -214,8 +218,6 @@ def form_page(request, form, need=None):
     context = {"form": form, "need": need, "branches": branches(form), "key": uuid.uuid4().hex}
     if need and need.state != State.DRAFT:
         context["too_late"] = NO_DRAFT
-    elif form.is_bound:
-        choose_again(form, form.files)
     return show(request, "form", status=status, **context)
 
 
@@ -237,7 +239,7 @@ def need_page(request, need, status=200, **forms):
     waits, is_rival = reading.waits(need), need.is_unsealed and reading.is_rival(need, request.user)
     is_told = need.is_state_purchase  # its offers are made elsewhere
     offered = {
-        "extend": AddendumForm() if need.is_open else None,
+        "extend": AddendumForm(is_tender=is_told) if need.is_open else None,
         "withdraw": WhyForm(prefix="withdraw") if need.is_open else None,
         "outcome": OutcomeForm(answers=answers, initial={"decided_on": today()})
         if waits and not is_rival and not is_told
@@ -247,8 +249,8 @@ def need_page(request, need, status=200, **forms):
     context = offered | forms | {"refused": list(forms.values()), "is_rival": is_rival, "waits": waits}
     if need.opened_at:
         context |= said_of(need, need.questions.answered()) | {"replies": replies(need, forms.get("reply"))}
-    if need.state == State.DECIDED and not need.case_id:
-        context |= {"is_whole": is_whole(need), "key": uuid.uuid4().hex}
+    if need.state == State.DECIDED and not has_case(need):
+        context |= {"may_report": True, "is_whole": is_whole(need), "key": uuid.uuid4().hex}
     return show(request, "need", status=status, need=need, answers=answers, **context)
 
 
@@ -266,7 +268,18 @@ def need_act(request, number, act):
     form = ACTS[act](request, need)
     if form is None:
         return redirect("market:need_desk", need.number)
-    return need_page(request, own_need(request, number), status=REFUSED, **{act: form})
+    return refused_page(request, own_need(request, number), act, form)
+
+
+def refused_page(request, need, act, form):
+    """The form again, or only what was typed if the step is no longer possible."""
+    if act == "reply":
+        is_possible = need.is_open and need.questions.waiting().filter(pk=form.asked).exists()
+    else:
+        is_possible = reading.waits(need) or need.is_open if act in ("outcome", "won") else need.is_open
+    if not is_possible:
+        return closed_page(request, form, reverse("market:need_desk", args=[need.number]))
+    return need_page(request, need, status=REFUSED, **{act: form})
 
 
 def do_open(request, need):
@@ -275,7 +288,7 @@ def do_open(request, need):
 
 
 def do_extend(request, need):
-    form = AddendumForm(request.POST)
+    form = AddendumForm(request.POST, is_tender=need.is_state_purchase)
     if is_too_often(request, form, "add", f"need-{need.pk}"):
         return form
     return act_of(request, "extend", form, services.add_to_need, need=need)
@@ -307,10 +320,10 @@ def act_of(request, act, form, service, *, need):
     if not form.is_valid():
         return form
     with refusal_in(form, at_fields=True):
-        service(need=need, by=request.user, **form.cleaned_data)
+        done = service(need=need, by=request.user, **form.cleaned_data)
         if form.cleaned_data.get("deadline"):
             warn_of_holidays(request, [form.cleaned_data["deadline"]])
-        messages.success(request, DONE[act])
+        confirm(request, act, done)
         return None
     return form
 
@@ -318,8 +331,21 @@ def act_of(request, act, form, service, *, need):
 def run(request, act, service, **facts):
     """A step without anything to type; its refusal is said on the page."""
     with refusal_told(request):
-        service(by=request.user, **facts)
-        messages.success(request, DONE[act])
+        confirm(request, act, service(by=request.user, **facts))
+
+
+def confirm(request, act, done):
+    """Say what was done and which messages it queued."""
+    messages.success(request, DONE[act])
+    if act == "open":
+        report_announcement(request, done)
+    elif act in ("extend", "withdraw"):
+        report_change(request, done)
+    elif act == "reply" and done.delivery:
+        told, untold = _("The firm that asked is notified."), _("The firm that asked could not be notified.")
+        messages.info(request, told if done.delivery.reached else untold)
+    elif act == "outcome" and (done.delivery.queued or done.delivery.unreachable):
+        done.delivery.report(request)
 
 
 @read_or_write
@@ -329,8 +355,12 @@ def need_case(request, number):
     need = own_need(request, number)
     if need.state != State.DECIDED:
         raise Http404
-    if need.case_id:
-        messages.info(request, _("This request is the case %(case)s already.") % {"case": need.case})
+    if has_case(need):
+        reason = _("This request is the case %(case)s already.") % {"case": need.case}
+        if request.method == "POST" and not request.POST.get("as_it_is"):
+            back = reverse("market:need_desk", args=[need.number])
+            return closed_form(request, reason, back=back, form=CaseForm(by=request.user), status=REFUSED)
+        messages.info(request, reason)
         return redirect("market:need_desk", need.number)
     form = case_form(request, need, key=uuid.uuid4().hex)
     if request.method == "POST" and form.is_valid() and report(request, need, form):

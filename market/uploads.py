@@ -1,0 +1,59 @@
+"""A file survives a form that comes back with an error. The page offers it again as the checkbox ``kept``."""
+
+import datetime as dt
+from contextlib import suppress
+from pathlib import PurePath
+from typing import Any
+
+from django import forms
+from django.core.exceptions import ValidationError
+from django.core.files.base import ContentFile
+from django.core.files.storage import default_storage
+from django.db.models import ProtectedError, Q
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from filing.kinds import TYPES
+from filing.made import remove_made
+from filing.models import StoredFile
+from filing.uploads import store_file
+
+RETAINED_FOR = dt.timedelta(days=1)
+UNSENT_BID = "unsent-sealed-bid"
+
+
+def retained_file(data: Any, by: Any) -> StoredFile | None:
+    """The person's own recent upload that the posted form refers to. Raises ValidationError if it has expired."""
+    if not data.get("kept"):
+        return None
+    own = StoredFile.objects.filter(uploaded_by=by, uploaded_at__gte=timezone.now() - RETAINED_FOR)
+    with suppress(ValidationError):
+        found: StoredFile | None = own.filter(pk=forms.UUIDField().clean(data["kept"])).first()
+        if found:
+            return found
+    raise ValidationError(_("The file you chose earlier is no longer stored. Choose it again."), code="expired")
+
+
+def as_upload(file: StoredFile) -> "ContentFile[bytes]":
+    with default_storage.open(file.path) as content:
+        return ContentFile(content.read(), name=file.name)
+
+
+def retain_bid_file(upload: Any, by: Any) -> StoredFile:
+    """Store the file of a bid that was not accepted, under a name that hides it from staff. Raises ValidationError."""
+    suffix = PurePath(upload.name).suffix
+    upload.seek(0)
+    upload.name = UNSENT_BID + (suffix if suffix.lower() in TYPES else "")
+    file: StoredFile = store_file(upload, by=by)
+    return file
+
+
+def unsent_bid_files() -> Q:
+    return Q(name__startswith=f"{UNSENT_BID}.")
+
+
+def remove_unsent_bid_files() -> None:
+    """Scheduled job. A bid that is sent gets its own copy."""
+    for file in StoredFile.objects.filter(unsent_bid_files(), uploaded_at__lt=timezone.now() - RETAINED_FOR):
+        with suppress(ProtectedError):  # somebody attached a file of this name elsewhere
+            remove_made([file])
