@@ -8,10 +8,11 @@ class MembersConfig(AppConfig):
     verbose_name = _("Member firms")
 
     def ready(self):
-        from accounts import personal_data, waiting
+        from accounts import address_changes, personal_data, waiting
         from accounts.start import on_start
         from filing import access
         from members import erasing
+        from members.addresses import follow_address
         from members.desk.returns import desk_panel
         from members.directory import confirming
         from members.exchange import firms, lists
@@ -41,6 +42,7 @@ class MembersConfig(AppConfig):
         lists.register(firms.FIRMS, lists.Kind("members.export_firm", _("Firms"), firms.open_firms))
         personal_data.register("firms", erasing.erase_person)
         personal_data.register_addresses("firms", erasing.addresses_written_to)
+        address_changes.register("firms", follow_address)
         waiting.register(15, waiting_items)
         waiting.register(27, return_items)
         waiting.register_desks(30, desks)

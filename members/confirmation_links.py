@@ -1,58 +1,55 @@
-"""The signed link by which a representative confirms a firm's profile without signing in.
+"""The link by which a representative confirms a firm's profile without signing in.
 
-It names the firm, the day until which the profile was confirmed when the link went out, and whom it was sent to. So a
-link is used up as soon as the profile is confirmed, by whichever way, and no row has to remember it.
+Its key names the firm and the day until which the profile was confirmed when it was sent. So the link is used up as
+soon as the profile is confirmed, by whichever way, and no row has to remember it.
 """
 
 import datetime as dt
 from dataclasses import dataclass
 
-from django.core import signing
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as _
 
-from members.models import Firm, Representative
+from accounts.links import Claim, PersonalLink, read_legacy
+from accounts.models import User
+from members.models import Firm
+from members.recipients import Topic, recipients_of
 
 KEPT_FOR = dt.timedelta(days=30)
 SALT = "members.confirmation"
 
 
-class LinkRefused(Exception):  # noqa: N818  (an event, not a fault)
-    """``reason``: ``forged``, ``expired`` or ``left`` (who holds it does not act for the firm any more)."""
-
-    def __init__(self, reason):
-        super().__init__(reason)
-        self.reason = reason
-
-
 @dataclass(frozen=True)
-class Link:
-    """An open link: its firm, who holds it, and whether the profile was confirmed since it was sent."""
-
+class Confirmation:
     firm: Firm
-    user: object
     is_used: bool
 
 
-def confirmation_token(firm, user):
+def find_confirmation(key: str) -> Confirmation | None:
+    pk, until = map(int, key.split("-"))
+    firm = Firm.objects.filter(pk=pk).first()
+    return Confirmation(firm, firm.confirmed_until != dt.date.fromordinal(until)) if firm else None
+
+
+def legacy_claim(token: str) -> Claim | None:
+    value = read_legacy(token, SALT, max_age=dt.timedelta.max)
+    if value is None:
+        return None
+    key, _dash, user = value.rpartition("-")
+    is_fresh = read_legacy(token, SALT, max_age=KEPT_FOR) is not None
+    return Claim(key, user_id=int(user), expires=None if is_fresh else timezone.now())
+
+
+CONFIRMATION_LINK = PersonalLink(
+    purpose="confirm",
+    lifetime=KEPT_FOR,
+    find=find_confirmation,
+    holders=lambda subject: [one for one in recipients_of(subject.firm, Topic.MEMBERSHIP) if one.user],
+    refusal=_("You no longer represent this firm."),
+    legacy=legacy_claim,
+)
+
+
+def confirmation_token(firm: Firm, user: User) -> str:
     """Works for thirty days, for this person, until the profile is confirmed."""
-    return _signer().sign(f"{firm.pk}-{firm.confirmed_until.toordinal()}-{user.pk}")
-
-
-def open_link(token):
-    """The link behind a token. Raises LinkRefused. One query."""
-    try:
-        text = _signer().unsign(token, max_age=KEPT_FOR)
-    except signing.SignatureExpired:
-        raise LinkRefused("expired") from None
-    except signing.BadSignature:
-        raise LinkRefused("forged") from None
-    firm, until, user = map(int, text.split("-"))
-    row = Representative.objects.current().filter(firm=firm, user=user, user__is_active=True)
-    representative = row.select_related("firm", "user").first()
-    if representative is None:
-        raise LinkRefused("left")
-    firm = representative.firm
-    return Link(firm, representative.user, firm.confirmed_until != dt.date.fromordinal(until))
-
-
-def _signer():
-    return signing.TimestampSigner(salt=SALT, sep=".")
+    return CONFIRMATION_LINK.token(f"{firm.pk}-{firm.confirmed_until.toordinal()}", user=user)

@@ -6,8 +6,9 @@ What a firm did and reported stays: it is the firm's. Its contact lines go where
 from django.db.models import Q
 from django.utils import timezone
 
+from accounts.drafts import delete_drafts
 from accounts.models import pseudonym_address
-from accounts.personal_data import addresses_of
+from accounts.personal_data import addresses_of, blank_letters
 from members.exchange.firms import FIRMS
 from members.models import Enquiry, ExportJob, Firm, RegistrationDraft, Representative, RepresentativeInvitation
 from members.services.exports import take_back
@@ -24,16 +25,25 @@ def erase_person(user):
     """
     addresses = addresses_of(user)
     tombstone = pseudonym_address(user.pk)
-    RegistrationDraft.objects.filter(contact__in=addresses, sent_at__isnull=True).delete()
+    delete_drafts(RegistrationDraft.objects.filter(contact__in=addresses, sent_at__isnull=True), "documents")
     RegistrationDraft.objects.filter(contact__in=addresses).update(contact=tombstone, payload={})
     RepresentativeInvitation.objects.filter(contact__in=addresses).update(contact=tombstone)
-    Enquiry.objects.filter(contact__in=addresses).delete()
+    erase_enquiries(Enquiry.objects.filter(contact__in=addresses))
+    for pk in RepresentativeInvitation.objects.filter(invited_by=user).values_list("pk", flat=True):
+        blank_letters(Message.objects.filter(key=f"firm-invitation/{pk}"))
     representations = Representative.objects.filter(user=user)
     if representations.exists():
         erase_contacts(user, addresses, Firm.objects.filter(pk__in=representations.values("firm_id")))
         take_back(ExportJob.objects.filter(kind=FIRMS))
-    representations.update(position="")
+    representations.update(position="", removal_reason="")
     representations.current().update(left_at=timezone.now())
+
+
+def erase_enquiries(enquiries):
+    """With the messages that carried them to the firm; those of release 0.2.0 are known only by their keys."""
+    for pk in enquiries.values_list("pk", flat=True):
+        blank_letters(Message.objects.filter(key__startswith=f"enquiry/{pk}/"))
+    enquiries.delete()
 
 
 def as_written(addresses):

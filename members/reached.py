@@ -21,6 +21,7 @@ def asked_in_vain(firms: Iterable[Firm]) -> set[int]:
         return set()
     earliest = dt.date.fromisoformat(min(terms.values())) - FIRST_LETTER
     letters = Message.objects.filter(key__startswith="firm-confirmation/", created_at__date__gte=earliest)
+    letters = letters.exclude(state=Message.State.DROPPED)
     newest: dict[str, tuple[int, bool]] = {}
     for key, state in letters.values_list("key", "state"):
         _kind, firm, _person, term, occasion = key.split("/")

@@ -9,14 +9,23 @@ from members.models import Firm, Representative
 from members.topics import Topic
 from post.channels import can_send_sms
 
-__all__ = ["Audience", "Recipient", "Topic", "audience_of", "is_recipient", "recipients_of", "represents"]
+__all__ = [
+    "Audience",
+    "Recipient",
+    "Topic",
+    "audience_of",
+    "is_recipient",
+    "recipient_for",
+    "recipients_of",
+    "represents",
+]
 
 UserOrId = User | int | None
 
 
 @dataclass(frozen=True)
 class Recipient:
-    """A representative, or the firm's contact person (``user`` is None). At least one address is usable."""
+    """A representative, or the firm's contact person (``user`` is None). ``mobile`` needs an SMS gateway."""
 
     user: User | None
     name: str
@@ -111,22 +120,23 @@ def is_recipient(address: str, firm: Firm | int, *, members_only: bool = False) 
     return any(address in recipient.addresses for recipient in recipients_of(current, Topic.MEMBERSHIP))
 
 
+def recipient_for(user: User) -> Recipient:
+    """One person with their usable addresses; ``address`` is empty if they have none."""
+    return Recipient(user, user.full_name, user.email or "", _usable(user.mobile), user.language)
+
+
 def _id(user: UserOrId) -> int | None:
     return user if user is None or isinstance(user, int) else user.pk
 
 
 def _recipients(firm: Firm, rows: list[Representative], topic: Topic, acted: Collection[int | None]) -> list[Recipient]:
     """If none of the chosen people can be reached, everybody is told rather than nobody."""
-    current = [(row, _person(row.user)) for row in rows if row.is_current and row.user.is_active]
+    current = [(row, recipient_for(row.user)) for row in rows if row.is_current and row.user.is_active]
     reachable = [(row, person) for row, person in current if person.address]
     if not reachable:
         return _contact_person(firm, [row.user for row in rows])
-    chosen = {row.pk for row, _person_of_row in reachable if topic not in row.muted_topics}
+    chosen = {row.pk for row, _person in reachable if topic not in row.muted_topics}
     return [person for row, person in reachable if not chosen or row.pk in chosen or row.user_id in acted]
-
-
-def _person(user: User) -> Recipient:
-    return Recipient(user, user.full_name, user.email or "", _usable(user.mobile), user.language)
 
 
 def _contact_person(firm: Firm, people: list[User]) -> list[Recipient]:

@@ -5,7 +5,7 @@ A tracking code names the firm of a desk. A firm's slug comes last: it matches w
 
 from django.urls import path
 
-from members.desk import people, returns
+from members.desk import colleagues, people, returns
 from members.desk import views as desk
 from members.directory import confirming, views, writing
 from members.registration import tracking
@@ -33,6 +33,8 @@ urlpatterns = [
     path(f"{DESK}people/", people.desk_people, name="desk_people"),
     path(f"{DESK}people/leave/", people.desk_people_leave, name="desk_people_leave"),
     path(f"{DESK}people/<int:pk>/withdraw/", people.desk_invitation_withdraw, name="desk_invitation_withdraw"),
+    path(f"{DESK}people/<int:pk>/remove/", colleagues.desk_people_remove, name="desk_people_remove"),
+    path(f"{DESK}notifications/", colleagues.desk_notifications, name="desk_notifications"),
     path(f"{DESK}documents/", people.desk_documents, name="desk_documents"),
     path(f"{DESK}documents/<int:pk>/take-back/", people.desk_document_take_back, name="desk_document_take_back"),
     path(f"{DESK}enquiries/", writing.desk_enquiries, name="desk_enquiries"),

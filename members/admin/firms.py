@@ -1,7 +1,7 @@
 """Firms as staff read them: everything in one form. What changes a firm goes through the review desk."""
 
 from django.contrib import admin
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
@@ -11,7 +11,8 @@ from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from members.exchange.admin import ExportFirmsMixin
 from members.matching import match_key
 from members.models import Firm, FirmChange, FirmDocument, FirmReview, Representative
-from members.reviewing import views
+from members.reviewing import colleagues, views
+from members.services.colleagues import STAFF_PERMISSION
 from persian.admin import column
 from persian.identifiers import canonical_code
 from persian.jalali import format_day, format_moment
@@ -20,10 +21,25 @@ from persian.text import normalise
 
 class RepresentativeInline(ReadOnlyInline):
     model = Representative
-    fields = readonly_fields = ["user", "position", "shown_since", "shown_until"]
+    fields = readonly_fields = ["user", "position", "shown_since", "shown_until", "removal_reason", "shown_action"]
 
     shown_since = column(_("since"), "joined_at", format_moment, order=None)
     shown_until = column(_("until"), "left_at", format_moment, order=None)
+
+    def get_queryset(self, request):
+        restorable = Representative.objects.restorable().filter(pk=OuterRef("pk"))
+        return super().get_queryset(request).select_related("user").annotate(is_restorable=Exists(restorable))
+
+    def get_fields(self, request, obj=None):
+        return self.fields if request.user.has_perm(STAFF_PERMISSION) else self.fields[:-1]
+
+    @admin.display(description=_("action"))
+    def shown_action(self, row):
+        if row.pk is None or not (row.is_current or row.is_restorable):
+            return ""
+        act = "remove" if row.is_current else "restore"
+        url = reverse("admin:members_representative", args=[row.pk, act])
+        return format_html('<a href="{}">{}</a>', url, colleagues.ACTIONS[act][1])
 
 
 class DocumentInline(ReadOnlyInline):
@@ -88,6 +104,7 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
         path("review/", views.review_queue, name="members_review_queue"),
         path("<int:pk>/review/", views.firm_review, name="members_review"),
         path("<int:pk>/standing/<slug:act>/", views.firm_standing, name="members_firm_standing"),
+        path("people/<int:pk>/<slug:act>/", colleagues.change_representative, name="members_representative"),
         path("changes/<int:pk>/", views.change_review, name="members_change_review"),
     ]
 

@@ -14,7 +14,7 @@ from django.core.files.storage import default_storage
 from django.core.serializers.json import DjangoJSONEncoder
 
 from filing.content import pieces
-from members.models import Firm
+from members.models import EnquiryReply, Firm
 
 PIECE = 256 * 1024
 PARTS = {}
@@ -94,6 +94,7 @@ def facts(firm, documents):
         },
         "representatives": rows(firm.representatives, "user__full_name", "position", "joined_at", "left_at"),
         "messages": rows(firm.enquiries, "name", "contact", "text", "written_at"),
+        "replies": rows(EnquiryReply.objects.filter(enquiry__firm=firm), "enquiry__name", "text", "written_at"),
         "invitations": rows(firm.invitations, "contact", "invited_at", "expires_at", "used_at"),
         "documents": [
             {

@@ -6,12 +6,12 @@ import uuid
 from django.contrib import messages
 from django.contrib.auth import get_user_model
 from django.db import transaction
-from django.http import Http404, StreamingHttpResponse
+from django.http import StreamingHttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.links import link_view
 from accounts.proof import opens
 from accounts.sessions import begin_session
 from filing.services import claim_key
@@ -40,6 +40,8 @@ def desk_people(request, firm):
         status=REFUSED if form.errors else 200,
         form=form,
         rows=list(firm.representatives.current().select_related("user")),
+        removed=list(firm.representatives.restorable().select_related("user", "removed_by")),
+        is_closed=firm.state in people.CLOSED,
         invitations=list(people.open_invitations(firm).select_related("invited_by")),
     )
 
@@ -64,7 +66,7 @@ def desk_invitation_withdraw(request, firm, pk):
 @require_POST
 @own_firm
 def desk_people_leave(request, firm):
-    """One stops acting for the firm oneself; nobody is put out by a colleague."""
+    """A person stops representing the firm at their own wish."""
     with refusal_told(request):
         people.stop_representing(firm=firm, user=request.user)
         messages.success(request, _("You do not act for %(firm)s any more.") % {"firm": firm})
@@ -73,15 +75,13 @@ def desk_people_leave(request, firm):
 
 
 @read_or_write
-@never_cache
-def desk_join(request, token):
+@link_view(people.INVITATION_LINK)
+def desk_join(request, link):
     """The invited person's page: accept with the account one is signed in to, or with a new one.
 
     A link that came to the address of an account signs nobody in: its owner signs in first.
     """
-    invitation = people.find_invitation(token)
-    if invitation is None:
-        raise Http404
+    invitation = link.subject
     context = {"room": "members", "invitation": invitation, "firm": invitation.firm}
     if not people.is_open(invitation):
         return render(request, "members/desk/join_closed.html", context, status=GONE)
@@ -126,6 +126,7 @@ def desk_documents(request, firm):
         rows=list(papers_of(firm)),
         key=uuid.uuid4().hex,
         may_add=firm.state != Firm.State.LEFT,
+        is_closed=firm.state == Firm.State.LEFT,
         may_take_back=firm.state not in (Firm.State.APPLIED, Firm.State.LEFT),
     )
 

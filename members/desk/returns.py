@@ -4,15 +4,14 @@ from dataclasses import dataclass
 
 from django import forms
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.core.exceptions import ValidationError
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.cache import never_cache
 
 from council.forms import WholeNumberField, WholeNumberInput
+from members.desk.views import own_firm
 from members.models import Firm, FirmReturn, ReturnRound
 from members.services.returns import FIGURES, ReturnChangedError, file_return
 from persian.desk import read_or_write
@@ -107,11 +106,9 @@ def return_url(firm, return_round):
 
 
 @read_or_write
-@login_required
-@never_cache
-def firm_return(request, tracking, year):
+@own_firm
+def firm_return(request, firm, year):
     """Only the firm's own representatives find it. What was typed stays, whatever the refusal."""
-    firm = get_object_or_404(Firm.objects.of(request.user), tracking_code=tracking)
     return_round = get_object_or_404(ReturnRound.objects.select_related("year"), year__year=year)
     filed = FirmReturn.objects.filter(firm=firm, year=return_round.year_id).first()
     form = ReturnForm(request.POST) if request.method == "POST" else ReturnForm(initial=shown(filed))

@@ -28,10 +28,17 @@ def own_firm(view):
     @login_required
     @wraps(view)
     def guarded(request, tracking, *args, **kwargs):
-        firm = get_object_or_404(Firm.objects.of(request.user), tracking_code=tracking)
-        return view(request, firm, *args, **kwargs)
+        firm = Firm.objects.of(request.user).filter(tracking_code=tracking).first()
+        return view(request, firm, *args, **kwargs) if firm else no_access(request, tracking)
 
     return guarded
+
+
+def no_access(request, tracking):
+    """A former colleague is told why; for anybody else the firm does not exist."""
+    if not request.user.representations.filter(firm__tracking_code=tracking).exists():
+        raise Http404
+    return render(request, "members/desk/former.html", {"room": "members"}, status=404)
 
 
 def posted(request):
@@ -124,6 +131,7 @@ def overview(request, firm, *, status=200, form=None):
         "overview",
         status=status,
         form=form,
+        is_closed=firm.state not in (Firm.State.MORE_INFORMATION, Firm.State.REJECTED),
         steps=steps,
         asked=last_word(firm, steps),
         change=open_change(firm),
@@ -210,7 +218,7 @@ def edit(request, firm, form_class, name, *, may_edit=True):
 
 def form_page(request, firm, form, name, may_edit, status):
     extra = {"branches": branches(form)} if "capabilities" in form.fields else {}
-    return show(request, firm, name, status=status, form=form, may_edit=may_edit, **extra)
+    return show(request, firm, name, status=status, form=form, may_edit=may_edit, is_closed=not may_edit, **extra)
 
 
 @read_or_write
@@ -228,7 +236,10 @@ def desk_change(request, firm):
             messages.success(request, _("Your change waits for review; until then the public page stays as it is."))
             return redirect("members:desk_change", firm.tracking_code)
     status = REFUSED if request.method == "POST" else 200
-    return show(request, firm, "change", status=status, form=form, change=change, may_edit=may_edit and not change)
+    may_edit = may_edit and not change
+    return show(
+        request, firm, "change", status=status, form=form, change=change, may_edit=may_edit, is_closed=not may_edit
+    )
 
 
 @require_POST
@@ -249,7 +260,8 @@ def desk_leave(request, firm):
     if request.method == "POST" and form.is_valid() and leave(request, firm, form):
         return redirect("members:desk_firm", firm.tracking_code)
     may_leave = Firm.State.LEFT in Firm.TRANSITIONS[firm.state]
-    return show(request, firm, "leave", status=REFUSED if form.errors else 200, form=form, may_leave=may_leave)
+    status = REFUSED if form.errors else 200
+    return show(request, firm, "leave", status=status, form=form, may_leave=may_leave, is_closed=not may_leave)
 
 
 def leave(request, firm, form):

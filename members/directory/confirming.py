@@ -1,19 +1,23 @@
 """How a firm confirms its profile once a year: what the clock asks, marks and hides, and the page behind its link."""
 
 import datetime as dt
+from dataclasses import dataclass
 
 from django.core.exceptions import ValidationError
-from django.db.models import F, Prefetch, Q
+from django.db.models import F, Q
 from django.shortcuts import redirect, render
 from django.utils import timezone
-from django.views.decorators.cache import never_cache
+from django.utils.translation import gettext as _
 
-from members.confirmation_links import LinkRefused, open_link
+from accounts.links import link_view
+from accounts.models import User
+from members.confirmation_links import CONFIRMATION_LINK
 from members.directory.asking import read_labels
 from members.directory.pages import detail_context
-from members.models import Capability, Firm, Representative
+from members.models import Capability, Firm
 from members.notices.representatives import ask_to_confirm, confirmation_key
 from members.reached import asked_in_vain
+from members.recipients import Topic, audience_of
 from members.services.confirmation import confirm_firm
 from members.services.directory import HIDDEN_AFTER_DAYS, entry_of, is_stale, publish_firms
 from persian.desk import read_or_write
@@ -22,34 +26,29 @@ from post.models import Message
 from post.set_aside import do_each, do_together
 
 DESK = "members:desk"
-STATUS = {"forged": 404, "left": 404, "expired": 410}
 
 
-@never_cache
 @read_or_write
-def confirm(request, token):
+@link_view(CONFIRMATION_LINK)
+def confirm(request, link):
     """Looking never confirms: mail programs open links by themselves. Used links say until when it is confirmed."""
-    try:
-        link = open_link(token)
-    except LinkRefused as refused:
-        context = {"room": "members", "reason": refused.reason}
-        return render(request, "members/confirm_refused.html", context, status=STATUS[refused.reason])
-    error = ""
-    if request.method == "POST" and not link.is_used:
+    firm, is_used = link.subject.firm, link.subject.is_used
+    error = "" if firm.state == Firm.State.ACTIVE else _("Only the profile of an active firm can be confirmed.")
+    if request.method == "POST" and not is_used:
         try:
-            confirm_firm(firm=link.firm, by=link.user)
-            return redirect("members:confirm", token)
+            confirm_firm(firm=firm, by=link.user)
+            return redirect("members:confirm", link.token)
         except ValidationError as refusal:
             error = refusal.messages[0]
-    return render(request, "members/confirm.html", confirm_context(link, error))
+    return render(request, "members/confirm.html", confirm_context(firm, is_used, error))
 
 
-def confirm_context(link, error):
+def confirm_context(firm, is_used, error):
     """The profile as it stands in the directory once it is confirmed, made from the firm itself: it may be hidden."""
-    entry = entry_of(link.firm, Capability.objects.in_bulk())
+    entry = entry_of(firm, Capability.objects.in_bulk())
     return detail_context(entry, read_labels(), []) | {
-        "firm": link.firm,
-        "is_used": link.is_used and not is_stale(link.firm),
+        "firm": firm,
+        "is_used": is_used and not is_stale(firm),
         "error": error,
     }
 
@@ -65,39 +64,44 @@ AT_A_TIME = 300  # letters that one run writes; the next run writes the next one
 def ask_for_confirmations():
     """Write to whoever acts for firms whose year ends within thirty days, and every thirty days: three times in all.
 
-    A clock that stood still sends the newest letter that is due, not all that it missed. Two queries where all are
+    A clock that stood still sends the newest letter that is due, not all that it missed. Three queries where all are
     written, one more for each that is not.
     """
     day = today()
-    due = Representative.objects.current().filter(
-        firm__state=Firm.State.ACTIVE,
-        firm__confirmed_until__gt=day - RUNG_AFTER,
-        firm__confirmed_until__lte=day + AHEAD,
-        user__is_active=True,
-    )
-    due = list(due.select_related("firm", "user").order_by("firm__confirmed_until", "pk"))
-    keys = {row.pk: confirmation_key(row.firm, row.user, occasion_of(row.firm, day)) for row in due}
+    firms = Firm.objects.active().filter(confirmed_until__gt=day - RUNG_AFTER, confirmed_until__lte=day + AHEAD)
+    audience = audience_of(firms.order_by("confirmed_until", "pk"), Topic.SURVEY)
+    due = [Asking(firm, person.user, day) for firm, person in audience if person.user]
     lately = timezone.now() - dt.timedelta(days=EVERY + 1)  # a letter that is due today was written since then
     known = Message.objects.filter(key__startswith="firm-confirmation/", created_at__gte=lately)
     known = set(known.values_list("key", flat=True))
-    missing = [row for row in due if keys[row.pk] not in known and (row.user.email or row.user.mobile)]
-    do_each("confirmation of profiles", missing, lambda row: ask_whom(row, day), at_once=AT_A_TIME)
+    missing = [row for row in due if confirmation_key(row.firm, row.user, occasion_of(row.firm, day)) not in known]
+    do_each("confirmation of profiles", missing, ask_whom, at_once=AT_A_TIME, name=lambda row: row.name)
 
 
-def ask_whom(row, day):
+@dataclass(frozen=True)
+class Asking:
+    firm: Firm
+    user: User
+    day: dt.date
+
+    @property
+    def name(self):
+        return f"{self.firm.tracking_code}/{self.user.pk}"
+
+
+def ask_whom(row):
     """The letter to one who acts for a firm."""
-    ask_to_confirm(row.firm, row.user, occasion_of(row.firm, day), is_over=row.firm.confirmed_until < day)
+    ask_to_confirm(row.firm, row.user, occasion_of(row.firm, row.day), is_over=row.firm.confirmed_until < row.day)
 
 
 def firms_to_ring():
     """Active firms that the letters did not move, until they are hidden; the longest overdue first. Two queries."""
     day = today()
     is_shown = Q(confirmed_until__gte=day - HIDDEN_AFTER) | Q(entry__isnull=False)
-    people = Representative.objects.current().filter(user__is_active=True).select_related("user")
     return (
         Firm.objects.active()
         .filter(is_shown, confirmed_until__lte=day - RUNG_AFTER)
-        .prefetch_related(Prefetch("representatives", people, to_attr="people"))
+        .with_people()
         .order_by("confirmed_until", "pk")
     )
 

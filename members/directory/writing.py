@@ -7,7 +7,8 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.core.paginator import Paginator
-from django.http import Http404, HttpRequest, HttpResponse
+from django.db import transaction
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -16,13 +17,14 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from accounts import door
+from accounts.closed_forms import closed_form
 from accounts.sign_in_fields import ContactField
 from accounts.throttle import STRANGERS, Throttle
 from council.models.cluster import in_language
 from filing.services import claim_key
 from members.desk.views import own_firm
 from members.models import DirectoryEntry, Enquiry, Firm
-from members.services.enquiries import note_answered, write_to_firm
+from members.services.enquiries import may_reply, note_answered, reply_to_enquiry, ways_to, write_to_firm
 from persian.desk import read_or_write
 from persian.forms import NormalisedCharField
 from persian.layout import Group, laid_out
@@ -50,10 +52,19 @@ class EnquiryForm(forms.Form):
     helper = laid_out(Group("name", "contact", "text", title=gettext_lazy("Your message")))
 
 
+class ReplyForm(forms.Form):
+    use_required_attribute = False
+
+    text = NormalisedCharField(label=gettext_lazy("Your reply"), max_length=3000, widget=forms.Textarea({"rows": 3}))
+
+
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def firm_write(request: HttpRequest, slug: str) -> HttpResponse:
     """To listed firms only: of others nobody knows here that they are there."""
+    if request.method == "POST" and not DirectoryEntry.objects.filter(slug=slug).exists():
+        reason = _("This firm is not listed in the directory, so your message was not sent.")
+        return closed_form(request, reason, back=reverse("members:firm_list"), form=EnquiryForm(), status=404)
     entry = get_object_or_404(DirectoryEntry, slug=slug)
     name = in_language(entry.name, entry.name_en)
     trail = [_("Members"), reverse("members:firm_list"), name, reverse("members:firm_detail", args=[slug])]
@@ -68,14 +79,19 @@ def writing_page(request: HttpRequest, firm: Firm, *, name: str, trail: Sequence
         if throttle.may(request, "begin", key=facts["contact"]) and throttle.may(request, "firm", key=str(firm.pk)):
             with refusal_in(form):
                 pass_on_once(request, firm, facts)
-                messages.success(request, _("Your message was passed on. The firm answers you itself."))
+                if ways_to(firm):
+                    messages.success(request, _("Your message was passed on. The firm answers you itself."))
+                else:
+                    messages.info(request, _("This is a sample firm: your message was saved, but nobody receives it."))
                 return redirect(request.path)
         else:
             form.add_error(None, _("You have written often in a short time. Wait some minutes, then send it again."))
     context = {"firm": firm, "name": name, "trail": trail, "room": room, "form": form, "key": uuid.uuid4().hex}
+    context["is_reachable"] = firm.is_sample or bool(ways_to(firm))
     return render(request, "members/firm_write.html", context, status=REFUSED if form.is_bound else 200)
 
 
+@transaction.atomic
 def pass_on_once(request: HttpRequest, firm: Firm, facts: dict[str, Any]) -> None:
     """The same page sent again passes nothing on. Raises ValidationError."""
     key = f"{firm.pk}/{request.POST.get('key') or uuid.uuid4().hex}"
@@ -86,15 +102,27 @@ def pass_on_once(request: HttpRequest, firm: Firm, facts: dict[str, Any]) -> Non
 
 @read_or_write
 @own_firm
-def desk_enquiries(request: HttpRequest, firm: Firm) -> HttpResponse:
-    """What was written to the firm, the newest first; POST marks one as answered."""
+def desk_enquiries(request: Any, firm: Firm) -> HttpResponse:
+    """What was written to the firm, the newest first. POST sends a reply, or marks an enquiry as answered."""
     rows = Enquiry.objects.visible_to(request.user).filter(firm=firm)
+    form, chosen = None, None
     if request.method == "POST":
         try:
-            note_answered(forms.ModelChoiceField(rows).clean(request.POST.get("answered")))
+            chosen = forms.ModelChoiceField(rows).clean(request.POST.get("reply") or request.POST.get("answered"))
         except forms.ValidationError:
-            raise Http404 from None
-        return redirect(request.get_full_path())
-    page = Paginator(rows, ON_A_PAGE)
-    context = {"room": "members", "firm": firm, "here": "enquiries", "page": page.get_page(request.GET.get("page"))}
-    return render(request, "members/desk/enquiries.html", context)
+            return closed_form(request, _("This message no longer exists."), back=request.path, status=404)
+        if "reply" not in request.POST:
+            note_answered(chosen)
+            return redirect(request.get_full_path())
+        form = ReplyForm(request.POST, auto_id=f"id_{chosen.pk}_%s")
+        if form.is_valid():
+            with refusal_in(form, at_fields=True):
+                reply_to_enquiry(enquiry=chosen, by=request.user, **form.cleaned_data)
+                messages.success(request, _("Your reply was queued for %(name)s.") % {"name": chosen.name})
+                return redirect(request.get_full_path())
+        rows = rows.filter(pk=chosen.pk)  # newer enquiries may have pushed it to another page
+    page = Paginator(rows.prefetch_related("replies__by"), ON_A_PAGE).get_page(request.GET.get("page"))
+    items = [(one, (form or ReplyForm(auto_id=f"id_{one.pk}_%s")) if may_reply(one) else None) for one in page]
+    context = {"room": "members", "firm": firm, "here": "enquiries", "page": page, "items": items, "form": form}
+    context["is_closed"] = chosen is not None and not may_reply(chosen)
+    return render(request, "members/desk/enquiries.html", context, status=REFUSED if form else 200)

@@ -2,7 +2,7 @@
 
 from members.models.capability import Capability
 from members.models.directory import DirectoryCell, DirectoryEntry
-from members.models.enquiry import Enquiry
+from members.models.enquiry import Enquiry, EnquiryReply
 from members.models.exports import ExportJob
 from members.models.firm import Firm, Representative, RepresentativeInvitation
 from members.models.imports import ImportJob

@@ -1,11 +1,12 @@
 """What somebody writes to a firm through its public page; the firm's own people read it, nobody else."""
 
+from django.conf import settings
 from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from members.models.firm import Firm
-from persian.fields import NormalisedCharField, NormalisedTextField
+from persian.fields import NormalisedCharField, NormalisedTextField, optional_link
 
 
 class EnquiryQuerySet(models.QuerySet["Enquiry"]):
@@ -39,3 +40,28 @@ class Enquiry(models.Model):
 
     def __str__(self) -> str:
         return self.name
+
+
+class EnquiryReplyQuerySet(models.QuerySet["EnquiryReply"]):
+    def visible_to(self, user: object) -> "EnquiryReplyQuerySet":
+        return self.filter(enquiry__in=Enquiry.objects.visible_to(user).values("pk"))
+
+
+class EnquiryReply(models.Model):
+    """What a firm answered through the portal; it was passed on to the writer's address."""
+
+    enquiry = models.ForeignKey(Enquiry, on_delete=models.CASCADE, related_name="replies", verbose_name=_("enquiry"))
+    text = NormalisedTextField(_("message"), max_length=3000)
+    by = optional_link(settings.AUTH_USER_MODEL, _("by"), on_delete=models.SET_NULL, related_name="+")
+    written_at = models.DateTimeField(_("written at"), default=timezone.now)
+
+    objects = EnquiryReplyQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = _("reply to an enquiry")
+        verbose_name_plural = _("replies to enquiries")
+        ordering = ["pk"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return str(self.enquiry)

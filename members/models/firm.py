@@ -63,6 +63,11 @@ class FirmQuerySet(models.QuerySet):
         answers = self.model.returns.rel.related_model.objects.filter(firm=models.OuterRef("pk"), year=year)
         return self.filter(Q(state=Firm.State.ACTIVE) | models.Exists(answers), active_since__lte=year.end)
 
+    def with_people(self):
+        """Prefetch ``people`` for staff's lists of whom to phone. Messages go by ``members.recipients``."""
+        people = Representative.objects.current().filter(user__is_active=True).select_related("user")
+        return self.prefetch_related(models.Prefetch("representatives", people, to_attr="people"))
+
     def awaiting_review(self):
         """Firms whose application waits for a reviewer, the oldest first."""
         return self.filter(state=Firm.State.APPLIED).order_by("applied_at", "pk")
@@ -241,6 +246,13 @@ class RepresentativeQuerySet(models.QuerySet):
         """In force now. ``joined_at`` is stamped when somebody joins, so it is never ahead."""
         return self.filter(in_force(timezone.now(), start=None, end="left_at", end_included=False))
 
+    def restorable(self):
+        """Removals that staff can undo: the person's account is open, and they have not been back since."""
+        later = self.model.objects.filter(
+            firm=models.OuterRef("firm"), user=models.OuterRef("user"), pk__gt=models.OuterRef("pk")
+        )
+        return self.filter(~models.Exists(later), removed_by__isnull=False, user__is_active=True)
+
 
 class Representative(models.Model):
     """A person who acts for a firm, from when to when."""
@@ -274,6 +286,18 @@ class Representative(models.Model):
         return not has_ended(timezone.now(), self.left_at, end_included=False)
 
 
+class InvitationQuerySet(models.QuerySet):
+    def open(self):
+        """Unused and in time, to a firm that has not left, from somebody who has not left it."""
+        inviter = Representative.objects.filter(firm=models.OuterRef("firm"), user=models.OuterRef("invited_by"))
+        return self.filter(
+            models.Exists(inviter.current()) | ~models.Exists(inviter),
+            used_at=None,
+            expires_at__gt=timezone.now(),
+            invited_by__is_active=True,
+        ).exclude(firm__state__in=[Firm.State.LEFT, Firm.State.DRAFT])
+
+
 class RepresentativeInvitation(models.Model):
     """A colleague is invited by e-mail or mobile; the signed link may be used once, within its time."""
 
@@ -283,6 +307,8 @@ class RepresentativeInvitation(models.Model):
     invited_at = models.DateTimeField(_("invited at"), default=timezone.now, editable=False)
     expires_at = models.DateTimeField(_("open until"))
     used_at = models.DateTimeField(_("used at"), null=True, blank=True, editable=False)
+
+    objects = InvitationQuerySet.as_manager()
 
     class Meta:
         verbose_name = _("invitation of a representative")

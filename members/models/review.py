@@ -29,6 +29,7 @@ class FirmReview(models.Model):
         SUSPENDED = "suspended", _("suspended")
         RESUMED = "resumed", _("active again")
         LEFT = "left", _("left the cluster")
+        REINSTATED = "reinstated", _("membership restored")
         IMPORTED = "imported", _("imported")
         JOINED = "joined", _("its person was added to the same firm")
 

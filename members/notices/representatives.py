@@ -8,10 +8,13 @@ from django.utils.translation import gettext_lazy
 from accounts.models import User
 from council.documents.addresses import absolute
 from council.models import Cluster
+from members import message_kinds as kinds
 from members.confirmation_links import confirmation_token
 from members.models import Firm, FirmReview, Representative, RepresentativeInvitation
+from members.recipients import Topic, recipients_of
 from persian.jalali import format_day
 from post.models import Message
+from post.outcome import Outcome
 from post.services import send_letter
 
 Act = FirmReview.Act
@@ -24,57 +27,75 @@ SUBJECTS = {
     Act.SUSPENDED: gettext_lazy("The membership of %(firm)s is suspended"),
     Act.RESUMED: gettext_lazy("The membership of %(firm)s is active again"),
     Act.LEFT: gettext_lazy("%(firm)s has left the cluster"),
+    Act.REINSTATED: gettext_lazy("The membership of %(firm)s was restored"),
 }
 
 
 def tell_representatives(review: FirmReview) -> int:
-    """One message for each person who acts for the firm now, in the firm's language. Gives how many.
+    """One message for each of the firm's recipients, in the firm's language. Gives how many.
 
     Called in the transaction that wrote the review; its number makes the key, so that no cause is told twice.
     """
     firm = review.firm
-    people = firm.representatives.current().filter(user__is_active=True).select_related("user")
+    people = recipients_of(firm, Topic.MEMBERSHIP)
     with translation.override(firm.language):
-        for row in people:
+        desk = absolute("members:desk_firm", firm.tracking_code)
+        for person in people:
             context = {
-                "person": row.user,
+                "person": person.name,
                 "firm": firm,
                 "review": review,
-                "url": absolute("members:desk_firm", firm.tracking_code),
+                "has_account": person.user is not None,
+                "url": desk if person.user else absolute("members:register_start"),
                 "cluster": Cluster.objects.first(),
             }
-            subject, key = SUBJECTS[Act(review.act)] % {"firm": firm}, f"firm-review/{review.pk}/{row.user_id}"
-            send_letter(row.user.get_username(), "members/email/review", context, subject=subject, key=key)
+            send_letter(
+                person.address,
+                "members/email/review",
+                context,
+                subject=SUBJECTS[Act(review.act)] % {"firm": firm},
+                key=f"firm-review/{review.pk}/{person.key}",
+                kind=kinds.REVIEW,
+                about=review,
+                facts={"firm": firm.pk},
+                owner=person.user,
+            )
     return len(people)
 
 
-def tell_of_joining(
-    review: FirmReview, firm: Firm, *, joined: list[Representative], before: list[Representative]
-) -> None:
-    """Somebody who registered a firm anew acts for the firm that is there: one message to each who does.
-
-    Who joined learns for which firm they act, the others who came.
-    """
-    names, new = _(", ").join(str(row.user) for row in joined), {row.user_id for row in joined}
-    for row in [*joined, *(row for row in before if row.user_id not in new)]:
-        if row.user.is_active:
-            tell_one_of_joining(row.user, review, firm, is_new=row.user_id in new, names=names)
+def outcome_of(review: FirmReview) -> Outcome:
+    """What was queued about a decision, for the page that reports it."""
+    queued = Message.objects.about(review).count()
+    return Outcome(queued=queued, unreachable=() if queued else (str(review.firm),))
 
 
-def tell_one_of_joining(user: User, review: FirmReview, firm: Firm, *, is_new: bool, names: str) -> None:
-    with translation.override(firm.language):
-        words = _("You act for %(firm)s now") if is_new else _("One more person acts for %(firm)s")
-        context = {
-            "person": user,
-            "firm": firm,
-            "review": review,
-            "is_new": is_new,
-            "names": names,
-            "url": absolute("members:desk_people", firm.tracking_code),
-            "cluster": Cluster.objects.first(),
-        }
-        key = f"firm-joining/{review.pk}/{user.pk}"
-        send_letter(user.get_username(), "members/email/joined", context, subject=words % {"firm": firm}, key=key)
+def tell_of_joining(review: FirmReview, firm: Firm, *, joined: list[Representative]) -> None:
+    """Somebody who registered a firm again now represents the existing one: one message to each who does."""
+    names, new = _(", ").join(str(row.user) for row in joined), [row.user for row in joined]
+    for person in recipients_of(firm, Topic.MEMBERSHIP):
+        with translation.override(firm.language):
+            words = _("You act for %(firm)s now") if person.user in new else _("One more person acts for %(firm)s")
+            context = {
+                "person": person.name,
+                "firm": firm,
+                "review": review,
+                "is_new": person.user in new,
+                "names": names,
+                "url": absolute("members:desk_people", firm.tracking_code),
+                "cluster": Cluster.objects.first(),
+            }
+            send_letter(
+                person.address,
+                "members/email/joined",
+                context,
+                subject=words % {"firm": firm},
+                key=f"firm-joining/{review.pk}/{person.key}",
+                kind=kinds.COLLEAGUES,
+                about=review,
+                facts={"firm": firm.pk},
+                owner=person.user,
+                author=next(iter(new), None),
+            )
 
 
 def send_invitation(invitation: RepresentativeInvitation, token: str) -> Message:
@@ -93,6 +114,9 @@ def send_invitation(invitation: RepresentativeInvitation, token: str) -> Message
             subject=_("Invitation: act for %(firm)s in the cluster") % {"firm": firm},
             key=f"firm-invitation/{invitation.pk}",
             secret_until=invitation.expires_at,
+            kind=kinds.INVITATION,
+            about=invitation,
+            author=invitation.invited_by,
         )
 
 
@@ -113,5 +137,13 @@ def ask_to_confirm(firm: Firm, user: User, occasion: str, *, is_over: bool) -> M
         }
         subject, key = _("Is the profile of %(firm)s still right?"), confirmation_key(firm, user, occasion)
         return send_letter(
-            user.get_username(), "members/email/confirmation", context, subject=subject % {"firm": firm}, key=key
+            user.get_username(),
+            "members/email/confirmation",
+            context,
+            subject=subject % {"firm": firm},
+            key=key,
+            kind=kinds.CONFIRMATION,
+            about=firm,
+            facts={"firm": firm.pk, "until": firm.confirmed_until.isoformat()},
+            owner=user,
         )

@@ -5,16 +5,20 @@ from collections import Counter
 from dataclasses import dataclass, field
 
 from django.core.cache import cache
-from django.db.models import Exists, OuterRef, Prefetch, Q
+from django.db.models import Exists, OuterRef, Q
 from django.utils import translation
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from council.documents.addresses import absolute
-from members.models import Firm, FirmReturn, Representative, ReturnRound
+from members import message_kinds as kinds
+from members.models import Firm, FirmReturn, ReturnRound
+from members.recipients import Topic, audience_of
 from persian.digits import localised
 from persian.jalali import format_day, today
+from post.audience import announce
 from post.models import Message
-from post.services import send_letter
+from post.services import letter, send_letter
 from post.set_aside import do_each
 
 AHEAD = ((3, "ahead-3"), (14, "ahead-14"))  # days before the last one
@@ -24,22 +28,12 @@ RUNG_AFTER = dt.timedelta(days=14)  # what the letters did not bring by then, a 
 REST = 60 * 60  # seconds: once nobody is left to write to, firms and people are not read again for so long
 
 
-@dataclass(frozen=True)
-class Reader:
-    """Where a reminder goes; a firm without a reachable representative is written to at its own contact."""
-
-    key: str
-    name: str
-    email: str
-    mobile: str
-    language: str
-
-
 @dataclass
 class LateFirm:
     """A firm that has not filed, and the reminders that were written to it, newest first."""
 
     firm: Firm
+    is_reachable: bool
     reminded: list = field(default_factory=list)
 
 
@@ -89,11 +83,10 @@ def remind_of(return_round, occasion):
     prefix = key_of(return_round, occasion)
     written = set(Message.objects.filter(key__startswith=prefix_of(return_round)).values_list("key", flat=True))
     times, missing = Counter(key.split("/", 4)[4] for key in written), {}
-    for firm in late_firms(return_round):
-        readers = [reader for reader in readers_of(firm) if times[reader.key] < MOST]
-        letters = [(key, reader) for reader in readers if (key := f"{prefix}{reader.key}") not in written]
-        if letters:
-            missing[firm] = letters
+    for firm, reader in audience_of(unanswered(return_round), Topic.SURVEY):
+        own = f"{firm.pk}/{reader.key}"
+        if times[own] < MOST and prefix + own not in written:
+            missing.setdefault(firm, []).append((prefix + own, reader))
 
     def write_to(firm):
         for key, reader in missing[firm]:
@@ -103,33 +96,15 @@ def remind_of(return_round, occasion):
     return len(missing)
 
 
-def late_firms(return_round):
-    """The firms that are asked and have not filed, with the people who act for them. Two queries once it is read."""
+def unanswered(return_round):
+    """The firms that are asked and have not filed."""
     filed = FirmReturn.objects.filter(year=return_round.year_id, firm=OuterRef("pk"))
-    people = Representative.objects.current().filter(user__is_active=True).select_related("user")
-    return (
-        Firm.objects.members_in(return_round.year)
-        .filter(~Exists(filed))
-        .prefetch_related(Prefetch("representatives", people, to_attr="people"))
-    )
+    return Firm.objects.members_in(return_round.year).filter(~Exists(filed))
 
 
-def readers_of(firm):
-    """The firm's people; the contact of a firm that nobody acts for yet. A sample firm's contact is invented."""
-    people = [
-        Reader(
-            f"{firm.pk}/{row.user_id}",
-            row.user.full_name,
-            row.user.email or "",
-            row.user.mobile or "",
-            row.user.language,
-        )
-        for row in firm.people
-    ]
-    if not people and not firm.is_sample:
-        name = firm.contact_person or firm.name
-        people = [Reader(f"{firm.pk}/0", name, firm.contact_email, firm.contact_mobile, firm.language)]
-    return [reader for reader in people if reader.email or reader.mobile]
+def late_firms(return_round):
+    """``unanswered()`` with the people whom staff can phone. Two queries once it is read."""
+    return unanswered(return_round).with_people()
 
 
 def write(firm, return_round, reader, key):
@@ -142,14 +117,55 @@ def write(firm, return_round, reader, key):
             "day": format_day(return_round.due_on),
             "is_late": return_round.due_on < today(),
             "link": absolute("members:firm_return", firm.tracking_code, return_round.year.year),
+            "register_url": "" if reader.user else absolute("members:register_start"),
         }
         subject = _("The yearly return of %(firm)s") % {"firm": firm.name[:120]}
-        send_letter(reader.email or reader.mobile, "members/email/return", context, subject=subject, key=key)
+        send_letter(
+            reader.address,
+            "members/email/return",
+            context,
+            subject=subject,
+            key=key,
+            kind=kinds.SURVEY_REMINDER,
+            about=return_round,
+            facts={"firm": firm.pk},
+            owner=reader.user,
+        )
+
+
+def tell_of_change(return_round, *, version):
+    """Tell those who were reminded and have not filed that the last day has moved, or that the survey closed early."""
+    audience = audience_of(unanswered(return_round), Topic.SURVEY)
+    by_address = {(firm.pk, address): (firm, one) for firm, one in audience for address in one.addresses}
+    if return_round.is_open:
+        kind, words = kinds.SURVEY_REMINDER, gettext_lazy("The annual survey of %(firm)s is now due on %(day)s")
+    else:
+        kind, words = kinds.SURVEY_CLOSED, gettext_lazy("The annual survey closed early; %(firm)s need not answer it")
+
+    def make(person, key):
+        firm, reader = by_address.get((person.facts.get("firm"), person.address), (None, None))
+        if firm is None or not person.was_told:
+            return None
+        link = absolute("members:firm_return", firm.tracking_code, return_round.year.year)
+        return letter(
+            person.address,
+            "members/email/survey_change",
+            {"person": reader.name, "link": link if return_round.is_open else ""},
+            subject=words % {"firm": firm, "day": format_day(return_round.due_on)},
+            key=key,
+            kind=kind,
+            about=return_round,
+            facts={"firm": firm.pk},
+            owner=reader.user,
+        )
+
+    return announce(return_round, [kinds.SURVEY_REMINDER, kinds.SURVEY_CLOSED], version=version, make=make, per="firm")
 
 
 def late_list(return_round, firms):
-    """For the staff's page: these of the late firms, and when they were reminded. One query."""
-    late = {firm.pk: LateFirm(firm) for firm in firms}
+    """For the staff's page: these of the late firms, and when they were reminded. Two queries."""
+    audience = audience_of(firms, Topic.SURVEY)
+    late = {firm.pk: LateFirm(firm, bool(audience.of(firm))) for firm in firms}
     about_them = Q(*(Q(key__contains=f"/{pk}/") for pk in late), _connector=Q.OR)
     messages = Message.objects.filter(about_them, key__startswith=prefix_of(return_round)).order_by("-pk")
     for message in messages.only("key", "created_at", "state", "to", "channel"):

@@ -17,7 +17,7 @@ from members.services.registration import reopen_application
 from persian.desk import REFUSED
 
 State, Act = Firm.State, FirmReview.Act
-LETTERS = [Act.ASKED, Act.REJECTED, Act.APPROVED, Act.SUSPENDED, Act.RESUMED, Act.LEFT]
+LETTERS = [Act.ASKED, Act.REJECTED, Act.APPROVED, Act.SUSPENDED, Act.RESUMED, Act.LEFT, Act.REINSTATED]
 OPEN = (State.MORE_INFORMATION, State.REJECTED)
 
 

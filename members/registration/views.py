@@ -1,7 +1,9 @@
 """The pages of the registration: begun with an address, filled in step by step. Every POST keeps what was typed."""
 
+from functools import wraps
 from urllib.parse import urlencode
 
+from django.contrib.auth import get_user_model
 from django.core.exceptions import ValidationError
 from django.http import Http404
 from django.shortcuts import redirect, render
@@ -13,8 +15,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts import door
+from accounts.closed_forms import closed_form
 from accounts.drafts import KEPT_FOR, AlreadySent, draft_token
 from members.models import Firm, RegistrationDraft
+from members.recipients import represents
 from members.registration import throttle
 from members.registration.forms import DocumentForm
 from members.registration.steps import (
@@ -53,13 +57,45 @@ CONFLICT = 409
 
 
 def closed_page(request, draft):
-    return render(request, "members/register_closed.html", {"draft": draft, "sample": False}, status=404)
+    context = {"draft": draft, "has_left": draft is not None and has_left(draft), "sample": False}
+    return render(request, "members/register_closed.html", context, status=404)
+
+
+def has_left(draft):
+    """An answer to the reviewers holds the firm's data, so it opens only while its writer represents the firm."""
+    if draft.firm_id is None or draft.sent_at:
+        return False
+    return not represents(get_user_model().objects.find(draft.contact), draft.firm_id)
+
+
+def may_open(request, draft, *, by_link):
+    return not has_left(draft) and door.may_open(request, draft, by_link=by_link)
+
+
+def sent_page(draft):
+    response = redirect("members:register_track", draft.firm.tracking_code)
+    response.is_already_sent = True
+    return response
+
+
+def showing_unsaved_text(view):
+    """A step that is posted after another tab has sent the application says so, and shows what was typed."""
+
+    @wraps(view)
+    def respond(request, token, step):
+        response = view(request, token, step)
+        if request.method == "POST" and step in {one.key for one in TYPED} and hasattr(response, "is_already_sent"):
+            return closed_form(request, _("This was sent already."), back=response.url, form=bound(BY_KEY[step], {}))
+        return response
+
+    return respond
 
 
 with_draft = door.with_draft(
     RegistrationDraft.objects.select_related("firm"),
-    sent_page=lambda draft: redirect("members:register_track", draft.firm.tracking_code),
+    sent_page=sent_page,
     closed_page=closed_page,
+    may_open=may_open,
 )
 
 
@@ -147,6 +183,7 @@ def register_contact(request, token):
 
 @never_cache
 @read_or_write
+@showing_unsaved_text
 @with_draft
 def register_step(request, token, step):
     """One step: a POST keeps what was typed, whichever button was pressed, and then goes where the button says."""

@@ -12,6 +12,7 @@ from django.views.decorators.http import require_safe
 from members.differences import diff_rows
 from members.directory.confirming import firms_to_ring
 from members.models import Firm, FirmChange
+from members.notices.representatives import outcome_of
 from members.reviewing import reading
 from members.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, ChangeForm, ReviewForm, StandingForm
 from members.services import changes, joining, leaving, review
@@ -33,11 +34,11 @@ ACTS = {
     JOIN: joining.join_same_firm,
 }
 DONE = {
-    APPROVE: gettext_lazy("%(firm)s is a member now. The message is on its way."),
-    ASK: gettext_lazy("%(firm)s was asked for more. The message is on its way."),
+    APPROVE: gettext_lazy("%(firm)s is a member now."),
+    ASK: gettext_lazy("%(firm)s was asked for more."),
     PASS_ON: gettext_lazy("%(firm)s was passed on: staff need only accept it."),
-    REJECT: gettext_lazy("The application of %(firm)s was rejected. The message is on its way."),
-    JOIN: gettext_lazy("Who sent this application acts for the firm that was there. The letters are on their way."),
+    REJECT: gettext_lazy("The application of %(firm)s was rejected."),
+    JOIN: gettext_lazy("Who sent this application acts for the firm that was there."),
 }
 STANDING = {
     "suspend": (review.suspend_firm, gettext_lazy("Suspend the firm"), gettext_lazy("The firm is suspended.")),
@@ -50,6 +51,11 @@ STANDING = {
         leaving.leave_cluster,
         gettext_lazy("Let the firm leave"),
         gettext_lazy("The firm has left the cluster."),
+    ),
+    "reinstate": (
+        leaving.reinstate_firm,
+        gettext_lazy("Restore the membership"),
+        gettext_lazy("The membership was restored."),
     ),
 }
 
@@ -95,7 +101,7 @@ def firm_review(request, pk):
         return page(request, firm, form, status=REFUSED)
     place = reading.place_in_queue(firm)
     try:
-        decide(request.user, firm, form)
+        decision = decide(request.user, firm, form)
     except review.AlreadyDecided as late:
         firm.refresh_from_db()
         return page(request, firm, form, status=LATE, late=late)
@@ -103,6 +109,8 @@ def firm_review(request, pk):
         form.add_error(None, refusal)
         return page(request, firm, form, status=REFUSED)
     messages.success(request, DONE[form.cleaned_data["verdict"]] % {"firm": firm})
+    if form.cleaned_data["verdict"] != PASS_ON:
+        outcome_of(decision).report(request)
     return redirect("admin:members_review", place.after) if place and place.after else redirect(QUEUE)
 
 
@@ -114,7 +122,7 @@ def decide(user, firm, form):
         facts["other"] = data["other"]
     elif data["verdict"] != APPROVE:
         facts["reasons"] = [reason.key for reason in data["reasons"]]
-    ACTS[data["verdict"]](firm=firm, by=user, seen=data["seen"], **facts)
+    return ACTS[data["verdict"]](firm=firm, by=user, seen=data["seen"], **facts)
 
 
 def with_letter(form):
@@ -186,10 +194,11 @@ def decide_change(request, change, form):
             messages.success(request, _("The change was accepted; the public page shows it."))
         else:
             changes.refuse_change(change=change, by=by, message=message)
-            messages.success(request, _("The change was refused. The message is on its way."))
+            messages.success(request, _("The change was refused."))
     except ValidationError as refusal:
         form.add_error(None, flat(form, refusal))
         return False
+    outcome_of(change.firm.reviews.last()).report(request)
     return True
 
 
@@ -202,7 +211,7 @@ def flat(form, refusal):
 
 @for_who_may("members.suspend_firm")
 def firm_standing(request, pk, act):
-    """Suspend, resume or let leave, each with the reason that the firm reads."""
+    """Suspend, resume, end or restore a membership, each with the reason that the firm reads."""
     if act not in STANDING:
         raise Http404
     service, title, done = STANDING[act]
@@ -210,8 +219,9 @@ def firm_standing(request, pk, act):
     form = StandingForm(posted(request))
     if request.method == "POST" and form.is_valid():
         with refusal_in(form, at_fields=True):
-            service(firm=firm, by=request.user, reason=form.cleaned_data["reason"])
+            decision = service(firm=firm, by=request.user, reason=form.cleaned_data["reason"])
             messages.success(request, done)
+            outcome_of(decision).report(request)
             return redirect("admin:members_firm_change", firm.pk)
     status = REFUSED if form.errors else 200
     context = frame(request, title=title, firm=firm, form=form, act=act)

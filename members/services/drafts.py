@@ -10,7 +10,7 @@ from django.db.models import F
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
-from accounts.contact_codes import new_code, written_code
+from accounts.contact_codes import CODE_LIVES, new_code, written_code
 from accounts.drafts import (
     AT_ONCE,
     KEPT_FOR,
@@ -24,6 +24,7 @@ from accounts.drafts import (
 from council.documents.addresses import absolute
 from council.models import Cluster
 from filing.uploads import store_file
+from members import message_kinds as kinds
 from members.models import FirmDocument, RegistrationDraft
 from persian.digits import localised
 from post.services import send_letter
@@ -67,15 +68,28 @@ def send_code(*, draft):
             "days": localised(KEPT_FOR.days),
             "cluster": Cluster.objects.first(),
         }
+        key = f"registration-code/{draft.pk}/{draft.code_sent_at.timestamp()}"
+        shared = {"subject": _("Registration of your firm: link and code"), "about": draft, "at_once": True}
         send_letter(
             draft.contact,
             "members/email/registration",
             context,
-            subject=_("Registration of your firm: link and code"),
-            key=f"registration-code/{draft.pk}/{draft.code_sent_at.timestamp()}",
+            kind=kinds.REGISTRATION,
+            key=key,
             secret_until=draft.code_sent_at + SECRET_FOR,
-            at_once=True,
+            **shared,
         )
+        if "@" not in draft.contact:  # the SMS provider's template for codes has no room for the link
+            send_letter(
+                draft.contact,
+                "members/email/registration_code",
+                context,
+                kind=kinds.REGISTRATION,
+                key=f"{key}/code",
+                code=code,
+                secret_until=draft.code_sent_at + CODE_LIVES,
+                **shared,
+            )
     return True
 
 

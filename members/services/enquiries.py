@@ -10,20 +10,21 @@ from django.utils.translation import gettext as _
 from accounts.models import User
 from council.documents.addresses import absolute
 from council.models import Cluster
-from members.models import Enquiry, Firm
+from members import message_kinds as kinds
+from members.models import Enquiry, EnquiryReply, Firm
+from members.recipients import Topic, recipients_of
+from persian.digits import localised
+from post.models import Message
+from post.outcome import can_reach
 from post.services import send_letter
+
+MOST_REPLIES = 5  # to one enquiry: the portal is no way to keep writing to strangers
+LONGEST_SMS_REPLY = 400
 
 
 def ways_to(firm: Firm) -> list[tuple[str, str]]:
-    """(address, language) of everybody who acts for the firm, mail and mobile; else of its contact line.
-
-    A sample firm's contact is invented: nobody is written to there.
-    """
-    people = User.objects.filter(representations__in=firm.representatives.current(), is_active=True).order_by("pk")
-    found = [(address, user.language) for user in people for address in (user.email, user.mobile) if address]
-    if not found and not firm.is_sample:
-        found = [(address, firm.language) for address in (firm.contact_email, firm.contact_mobile) if address]
-    return found
+    """(address, language) for the email and the SMS of each recipient of the firm's enquiries."""
+    return [(address, one.language) for one in recipients_of(firm, Topic.ENQUIRIES) for address in one.addresses]
 
 
 @transaction.atomic
@@ -32,12 +33,12 @@ def write_to_firm(*, firm: Firm, name: str, contact: str, text: str) -> Enquiry:
 
     A sample firm takes it all the same, so that a demonstration shows what becomes of it.
     """
-    ways = ways_to(firm)
+    ways = [(address, one) for one in recipients_of(firm, Topic.ENQUIRIES) for address in one.addresses]
     if not ways and not firm.is_sample:
         raise ValidationError(_("This firm cannot be reached through the portal now. Ask the secretariat."))
     enquiry = Enquiry.objects.create(firm=firm, name=name, contact=contact, text=text, is_sample=firm.is_sample)
-    for place, (address, language) in enumerate(ways):
-        tell(enquiry, address, language, key=f"enquiry/{enquiry.pk}/{place}", is_copy=False)
+    for place, (address, one) in enumerate(ways):
+        tell(enquiry, address, one.language, key=f"enquiry/{enquiry.pk}/{place}", is_copy=False, owner=one.user)
     tell(enquiry, contact, translation.get_language() or "fa", key=f"enquiry/{enquiry.pk}/copy", is_copy=True)
     return enquiry
 
@@ -47,14 +48,60 @@ def note_answered(enquiry: Enquiry) -> None:
     Enquiry.objects.waiting().filter(pk=enquiry.pk).update(answered_at=timezone.now())
 
 
-def tell(enquiry: Enquiry, address: str, language: str, *, key: str, is_copy: bool) -> Any:
+def tell(enquiry: Enquiry, address: str, language: str, *, key: str, is_copy: bool, owner: User | None = None) -> Any:
     with translation.override(language):
         words = _("Your message to %(firm)s") if is_copy else _("A message to %(firm)s")
         context = {
             "enquiry": enquiry,
             "is_copy": is_copy,
-            "url": absolute("members:desk_enquiries", enquiry.firm.tracking_code),
+            "url": absolute("members:desk_enquiries", enquiry.firm.tracking_code) if owner else "",
             "cluster": Cluster.objects.first(),
         }
-        subject = words % {"firm": enquiry.firm}
-        return send_letter(address, "members/email/enquiry", context, subject=subject, key=key)
+        return send_letter(
+            address,
+            "members/email/enquiry",
+            context,
+            subject=words % {"firm": enquiry.firm},
+            key=key,
+            kind=kinds.ENQUIRY_COPY if is_copy else kinds.ENQUIRY,
+            about=enquiry,
+            facts={"firm": enquiry.firm_id},
+            owner=owner,
+            author=enquiry.contact,
+            reply_to="" if is_copy else enquiry.contact,
+        )
+
+
+def may_reply(enquiry: Enquiry) -> bool:
+    """No query if the replies are prefetched."""
+    return can_reach(enquiry.contact) and len(enquiry.replies.all()) < MOST_REPLIES
+
+
+@transaction.atomic
+def reply_to_enquiry(*, enquiry: Enquiry, text: str, by: User) -> EnquiryReply:
+    """Pass the firm's answer on by email or SMS. The same text again is the same reply. Raises ValidationError."""
+    enquiry = Enquiry.objects.select_for_update(of=("self",)).select_related("firm").get(pk=enquiry.pk)
+    if same := enquiry.replies.filter(text=text).first():
+        return same
+    if not may_reply(enquiry):
+        raise ValidationError(_("No further reply can be sent through the portal. Contact the writer directly."))
+    if "@" not in enquiry.contact and len(text) > LONGEST_SMS_REPLY:
+        words = _("This reply goes by SMS, so it can have at most %(limit)s characters.")
+        raise ValidationError({"text": words % {"limit": localised(LONGEST_SMS_REPLY)}})
+    reply = enquiry.replies.create(text=text, by=by)
+    note_answered(enquiry)
+    firm, copy = enquiry.firm, Message.objects.filter(key=f"enquiry/{enquiry.pk}/copy").first()
+    with translation.override(copy.language if copy else firm.language):  # the language in which they wrote
+        url = absolute("members:firm_write", firm.slug) if hasattr(firm, "entry") else ""
+        send_letter(
+            enquiry.contact,
+            "members/email/enquiry_reply",
+            {"person": enquiry.name, "firm": firm, "reply": reply, "url": url},
+            subject=_("Reply from %(firm)s") % {"firm": firm},
+            key=f"enquiry/{enquiry.pk}/reply/{reply.pk}",
+            kind=kinds.ENQUIRY_REPLY,
+            about=reply,
+            author=by,
+            reply_to=by.email or "",
+        )
+    return reply

@@ -35,7 +35,7 @@ def join_same_firm(
         firm, state=Firm.State.REJECTED, act=FirmReview.Act.JOINED, by=by,
         message=message, note=note or same.tracking_code, checklist=checklist,
     )  # fmt: skip
-    tell_of_joining(review, same, joined=joined, before=before)
+    tell_of_joining(review, same, joined=joined)
     return review
 
 

@@ -1,12 +1,16 @@
-"""A firm leaves the cluster: by its own wish or by staff."""
+"""A firm leaves the cluster: by its own wish or by staff, who can also undo it."""
 
-from django.db import transaction
+from django.core.exceptions import ValidationError
+from django.db import IntegrityError, transaction
+from django.utils.translation import gettext as _
 
 from members.models import Firm, FirmChange, FirmReview
+from members.models.firm import CONFIRMED_FOR
 from members.services.changes import decide
 from members.services.directory import publish_firm
-from members.services.review import told
+from members.services.review import refuse_own, require_reason, same_identifier, told
 from members.services.states import lock_firm, move_firm
+from persian.jalali import today
 
 
 @transaction.atomic
@@ -18,3 +22,32 @@ def leave_cluster(*, firm, by, reason=""):
         decide(change, by=by, state=FirmChange.State.WITHDRAWN)
     publish_firm(firm)
     return told(review)
+
+
+@transaction.atomic
+def reinstate_firm(*, firm, by, reason):
+    """Staff undo the end of a membership: the firm is active, or suspended, as it was before. ValidationError."""
+    firm = lock_firm(firm)
+    refuse_own(firm, by)
+    if firm.state != Firm.State.LEFT:
+        raise ValidationError(_("The firm is «%(state)s».") % {"state": firm.get_state_display()}, code="wrong_state")
+    require_reason(reason)
+    refuse_registered_again(firm)
+    last = firm.reviews.filter(act__in=[FirmReview.Act.SUSPENDED, FirmReview.Act.RESUMED]).last()
+    state = Firm.State.SUSPENDED if last and last.act == FirmReview.Act.SUSPENDED else Firm.State.ACTIVE
+    firm.active_since = firm.active_since or today()
+    firm.confirmed_until = firm.confirmed_until or today() + CONFIRMED_FOR
+    try:
+        with transaction.atomic():
+            review = move_firm(firm, state=state, act=FirmReview.Act.REINSTATED, by=by, message=reason)
+    except IntegrityError as error:
+        raise same_identifier() from error
+    publish_firm(firm)
+    return told(review)
+
+
+def refuse_registered_again(firm):
+    """The database refuses a second member with one national ID, but not a second shop with one licence."""
+    members = Firm.objects.filter(state__in=[Firm.State.ACTIVE, Firm.State.SUSPENDED])
+    if firm.licence_number and members.filter(licence_number=firm.licence_number, guild=firm.guild).exists():
+        raise ValidationError(_("Another member has this licence number."), code="same_identifier")

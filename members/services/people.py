@@ -3,13 +3,14 @@
 import datetime as dt
 
 from django.contrib.auth import get_user_model
-from django.core import signing
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from accounts.models import canonical_address
+from accounts.links import Claim, LinkRefusedError, PersonalLink, read_legacy
+from accounts.models import EarlierAddress, canonical_address
 from accounts.proof import give_up_claim
 from accounts.roles import FIRM_REPRESENTATIVE
 from accounts.services import give_role, open_account
@@ -26,26 +27,51 @@ MOST_OPEN, MOST_A_DAY = 5, 10  # invitations of one firm: the portal is no way t
 CLOSED = (Firm.State.LEFT, Firm.State.DRAFT)
 
 
+def invitation_by_key(key):
+    return RepresentativeInvitation.objects.select_related("firm", "invited_by").filter(pk=key).first()
+
+
+def legacy_claim(token):
+    """A token of 0.2.0 holds only the id; it went to the invitation's address unless that has changed since."""
+    pk = read_legacy(token, SALT, is_json=True)
+    if pk is None:
+        return None
+    invitation = invitation_by_key(pk)
+    if invitation is None:
+        return Claim(str(pk))
+    moved = EarlierAddress.objects.filter(until__gt=invitation.invited_at).filter(
+        Q(user__email=invitation.contact) | Q(user__mobile=invitation.contact)
+    )
+    return Claim(str(pk), address="" if moved.exists() else invitation.contact)
+
+
+INVITATION_LINK = PersonalLink(
+    purpose="colleague",
+    lifetime=OPEN_FOR,
+    find=invitation_by_key,
+    holders=lambda invitation: [invitation.contact],
+    legacy=legacy_claim,
+)
+
+
 def token_of(invitation):
-    return signing.dumps(invitation.pk, salt=SALT)
+    return INVITATION_LINK.token(invitation.pk, address=invitation.contact, expires=invitation.invited_at + OPEN_FOR)
 
 
 def find_invitation(token):
-    """The invitation behind a link, None for a forged one. Whether it is still open says ``is_open``. One query."""
+    """The invitation behind a link, None if the link is refused. Whether it is still open says ``is_open``."""
     try:
-        pk = signing.loads(token, salt=SALT)
-    except signing.BadSignature:
+        return INVITATION_LINK.open(token).subject
+    except LinkRefusedError:
         return None
-    rows = RepresentativeInvitation.objects.select_related("firm", "invited_by")
-    return rows.filter(pk=pk).first()
 
 
 def is_open(invitation):
-    return invitation.used_at is None and invitation.expires_at > timezone.now() and invitation.firm.state not in CLOSED
+    return open_invitations(invitation.firm).filter(pk=invitation.pk).exists()
 
 
 def open_invitations(firm):
-    return firm.invitations.filter(used_at=None, expires_at__gt=timezone.now())
+    return firm.invitations.open()
 
 
 @transaction.atomic
@@ -88,7 +114,7 @@ def withdraw_invitation(*, invitation, by):
 def claim_invitation(invitation):
     """Use the link up; of two who press at once one wins. Raises ValidationError."""
     fresh = open_invitations(invitation.firm).filter(pk=invitation.pk)
-    if invitation.firm.state in CLOSED or not fresh.update(used_at=timezone.now()):
+    if not fresh.update(used_at=timezone.now()):
         raise ValidationError(_("This invitation was used, or its time is over. Ask for a new one."), code="closed")
 
 
@@ -99,8 +125,7 @@ def accept_invitation(*, invitation, user, position=""):
     claim_invitation(invitation)
     if firm.representatives.current().filter(user=user).exists():
         raise ValidationError(_("You act for this firm already."), code="acts")
-    row = Representative.objects.create(firm=firm, user=user, position=position)
-    give_role(user=user, role=FIRM_REPRESENTATIVE, by=user)
+    row = represent(firm, user, position=position)
     record_change(firm, by=user, old="invited", new="representative joined")
     return row
 
@@ -133,3 +158,9 @@ def stop_representing(*, firm, user):
     if not people.filter(user=user).update(left_at=timezone.now()):
         raise ValidationError(_("You do not act for this firm."), code="gone")
     record_change(firm, by=user, old="representative", new="representative left")
+
+
+def represent(firm, user, *, position):
+    row = Representative.objects.create(firm=firm, user=user, position=position)
+    give_role(user=user, role=FIRM_REPRESENTATIVE, by=user)
+    return row

@@ -9,14 +9,16 @@ from django.utils.translation import gettext as _
 
 from accounts.drafts import AlreadySent
 from accounts.proof import give_up_claim, take_over
-from accounts.roles import FIRM_REPRESENTATIVE
-from accounts.services import give_role, open_account
+from accounts.services import open_account
 from council.documents.addresses import absolute
 from council.models import Cluster
+from members import message_kinds as kinds
 from members.codes import new_code
 from members.matching import match_key
-from members.models import Firm, FirmDocument, FirmReview, RegistrationDraft, Representative
+from members.models import Firm, FirmDocument, FirmReview, RegistrationDraft
+from members.recipients import represents
 from members.services.drafts import StepChanged
+from members.services.people import represent
 from members.services.states import lock_firm, move_firm
 from post.services import send_letter
 
@@ -107,7 +109,7 @@ def reopen_application(*, firm, by, payload):
 
 
 def require_representative(firm, user):
-    if user is None or not Representative.objects.current().filter(firm=firm, user=user).exists():
+    if not represents(user, firm):
         raise ValidationError(_("You do not act for this firm."), code="not_representative")
 
 
@@ -122,7 +124,17 @@ def send_tracking_code(firm, contact):
         }
         subject = _("Your application has arrived; tracking code %(code)s") % {"code": firm.tracking_code}
         key = f"registration/{firm.pk}/{firm.round}"
-        send_letter(contact, "members/email/applied", context, subject=subject, key=key, at_once=True)
+        send_letter(
+            contact,
+            "members/email/applied",
+            context,
+            subject=subject,
+            key=key,
+            at_once=True,
+            kind=kinds.RECEIPT,
+            about=firm,
+            facts={"firm": firm.pk},
+        )
 
 
 def claim_draft(draft):
@@ -198,8 +210,3 @@ def account_of(contact, *, full_name, language):
             raise
     take_over(user, contact)
     return user
-
-
-def represent(firm, user, *, position):
-    Representative.objects.create(firm=firm, user=user, position=position)
-    give_role(user=user, role=FIRM_REPRESENTATIVE, by=user)

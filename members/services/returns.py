@@ -9,6 +9,7 @@ from council.models import Section
 from filing.services import record_change
 from members.aggregates import cell_of, measured, moved
 from members.models import Firm, FirmReturn, ReturnRound
+from members.notices.returns import tell_of_change
 from members.services.growth import count_growth, returns_around
 from members.services.snapshots import publish_snapshot
 from members.services.states import lock_firm
@@ -83,7 +84,9 @@ def move_due_day(*, return_round, due_on, by):
     old, return_round.due_on = return_round.due_on, due_on
     return_round.full_clean(exclude=["opened_by"])
     return_round.save(update_fields=["due_on"])
-    record_change(return_round, by=by, old=f"due {old}", new=f"due {due_on}")
+    entry = record_change(return_round, by=by, old=f"due {old}", new=f"due {due_on}")
+    if old != due_on:
+        tell_of_change(return_round, version=entry.pk)
     return return_round
 
 
@@ -99,6 +102,8 @@ def close_round(*, return_round, by, closed_on=None):
     return_round.asked = Firm.objects.asked_for(return_round.year).count()
     return_round.save(update_fields=["closed_on", "asked"])
     record_change(return_round, by=by, old=OPEN, new=CLOSED)
+    if return_round.closed_on < return_round.due_on:
+        tell_of_change(return_round, version=CLOSED)
     if publish_snapshot(return_round):
         return_round.refresh_from_db(fields=["published"])
     return return_round

@@ -22,7 +22,8 @@ def move_firm(firm, *, state, act, by, message="", note="", reasons=(), checklis
 
     The reason stands in the book without the letter's text. Raises ValidationError when the step is not allowed.
     """
-    require_step(firm, state)
+    if act != FirmReview.Act.REINSTATED:  # the one way back from a final state
+        require_step(firm, state)
     old, firm.state = firm.state, state
     firm.row_version += 1
     firm.save(update_fields=["state", "row_version", "applied_at", "active_since", "confirmed_until", "round"])

@@ -4,14 +4,15 @@ import datetime as dt
 import re
 
 import pytest
+import time_machine
 from django.core.exceptions import ValidationError
 from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.links import Refusal
 from accounts.waiting import items_for
 from filing.models import StateChange
-from members import confirmation_links
 from members.confirmation_links import confirmation_token
 from members.directory import confirming
 from members.models import DirectoryEntry, Firm
@@ -120,12 +121,12 @@ def test_nobody_else_is_written_to(gone):
     assert letters() == []
 
 
-def test_what_was_written_costs_two_queries_for_any_number_of_firms(django_assert_num_queries):
+def test_what_was_written_costs_three_queries_for_any_number_of_firms(django_assert_num_queries):
     for _number in range(3):
         build_firms.representative(build_firms.firm(confirmed_until=today()))
     letters()
 
-    with django_assert_num_queries(2):
+    with django_assert_num_queries(3):
         confirming.ask_for_confirmations()
 
 
@@ -158,13 +159,13 @@ def test_a_used_link_says_until_when_it_is_confirmed_and_does_nothing(client):
     assert firm.row_version == 1
 
 
-def test_a_link_older_than_thirty_days_is_refused(client, monkeypatch):
+def test_a_link_older_than_thirty_days_is_refused(client):
     firm, person = firm_until(10)
-    token = confirmation_token(firm, person)
-    monkeypatch.setattr(confirmation_links, "KEPT_FOR", dt.timedelta(seconds=-1))
+    with time_machine.travel(timezone.now() - days(31)):
+        token = confirmation_token(firm, person)
 
     for answer in (client.get(f"/members/confirm/{token}/"), client.post(f"/members/confirm/{token}/")):
-        assert (answer.status_code, "مهلت این پیوند گذشته است" in answer.text) == (410, True)
+        assert (answer.status_code, answer.context["reason"]) == (410, Refusal.EXPIRED.label)
     firm.refresh_from_db()
     assert firm.confirmed_until == today() + days(10)
 
@@ -177,7 +178,7 @@ def test_a_forged_link_is_not_found(client, change):
 
     answer = client.post(f"/members/confirm/{change(confirmation_token(firm, person))}/")
 
-    assert (answer.status_code, "این پیوند کار نمی‌کند" in answer.text) == (404, True)
+    assert (answer.status_code, answer.context["reason"]) == (404, Refusal.INVALID.label)
     firm.refresh_from_db()
     assert firm.confirmed_until == today() + days(10)
 
@@ -187,7 +188,7 @@ def test_who_acts_for_the_firm_no_longer_cannot_confirm(client):
     address = link_in(letters()[0])
     person.representations.update(left_at=timezone.now())
 
-    assert client.post(address).status_code == 404
+    assert client.post(address).status_code == 403
     firm.refresh_from_db()
     assert firm.confirmed_until == today() + days(10)
 

@@ -6,7 +6,7 @@ from django.db import models
 from django.urls import reverse
 
 from members.models import DirectoryEntry, Firm, ImportJob
-from members.notices.returns import readers_of
+from members.recipients import Topic, recipients_of
 from members.services import imports
 from post.delivery import deliver_due
 from post.services import send_later
@@ -83,8 +83,7 @@ def test_a_telephone_that_takes_no_sms_gets_none():
     found = {}
     for phone in phones:
         firm = build_firms.firm(contact_phone=phone)
-        firm.people = []
-        found[phone] = [reader.mobile for reader in readers_of(firm)]
+        found[phone] = [reader.mobile for reader in recipients_of(firm, Topic.SURVEY)]
 
     assert found == phones
 

@@ -229,7 +229,7 @@ def test_the_same_count_holds_for_a_new_code_and_for_another_address(client):
     answers += [client.post(change, {"contact": "09161234567"}).status_code for _try in range(4)]
 
     assert answers == [302, 302, 429, 302, 302, 302, 429]
-    assert sorted(Message.objects.values_list("to", flat=True)) == ["+989161234567"] * 3 + [EMAIL] * 3
+    assert sorted(Message.objects.values_list("to", flat=True)) == ["+989161234567"] * 6 + [EMAIL] * 3
 
 
 def test_a_mistyped_address_is_changed_and_nothing_is_lost(client):

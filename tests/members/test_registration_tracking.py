@@ -262,6 +262,7 @@ def test_who_left_the_firm_no_longer_answers_for_it(client, facilitator):
     token = reopen(client, firm)
     firm.representatives.update(left_at="2024-05-01T00:00Z")
 
-    assert send(client, token).status_code == 422
+    for page in (client.get(registering.address(token, "who")), send(client, token)):
+        assert (page.status_code, page.context["has_left"], firm.name in page.text) == (404, True, False)
     firm.refresh_from_db()
     assert firm.state == "more_information"

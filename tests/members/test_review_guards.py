@@ -212,7 +212,7 @@ def test_the_link_of_somebody_who_may_not_sign_in_confirms_nothing(client):
     person.is_active = False
     person.save()
 
-    assert client.post(reverse("members:confirm", args=[token])).status_code == 404
+    assert client.post(reverse("members:confirm", args=[token])).status_code == 403
     before = firm.confirmed_until
     firm.refresh_from_db()
     assert firm.confirmed_until == before

@@ -1,0 +1,78 @@
+"""The messages of the members app, and what must still hold when each is sent."""
+
+from django.utils.translation import gettext_lazy as _
+
+from members.models import (
+    Enquiry,
+    EnquiryReply,
+    Firm,
+    FirmReturn,
+    RegistrationDraft,
+    RepresentativeInvitation,
+    ReturnRound,
+)
+from members.recipients import is_recipient
+from post import kinds
+from post.models import Message
+
+
+def goes_to_the_firm(message: Message) -> bool:
+    return is_recipient(message.to, message.facts["firm"])
+
+
+def goes_to_a_member(message: Message) -> bool:
+    return is_recipient(message.to, message.facts["firm"], members_only=True)
+
+
+def invitation_is_open(message: Message) -> bool:
+    return bool(RepresentativeInvitation.objects.open().filter(pk=message.about_id).exists())
+
+
+def profile_is_unconfirmed(message: Message) -> bool:
+    firms = Firm.objects.filter(pk=message.about_id, confirmed_until=message.facts["until"])
+    return firms.exists() and goes_to_a_member(message)
+
+
+def survey_is_unanswered(message: Message) -> bool:
+    survey = ReturnRound.objects.open().filter(pk=message.about_id).first()
+    if survey is None or FirmReturn.objects.filter(year=survey.year_id, firm=message.facts["firm"]).exists():
+        return False
+    return goes_to_a_member(message)
+
+
+def enquiry_exists(message: Message) -> bool:
+    return Enquiry.objects.filter(pk=message.about_id).exists()
+
+
+def enquiry_goes_to_the_firm(message: Message) -> bool:
+    return enquiry_exists(message) and goes_to_the_firm(message)
+
+
+def reply_exists(message: Message) -> bool:
+    return EnquiryReply.objects.filter(pk=message.about_id).exists()
+
+
+def draft_is_unsent(message: Message) -> bool:
+    return RegistrationDraft.objects.filter(pk=message.about_id, contact=message.to, sent_at=None).exists()
+
+
+def is_still_removed(message: Message) -> bool:
+    return not goes_to_the_firm(message)
+
+
+REVIEW = kinds.register("members.review", _("Decision on a membership"), staff_readable=True, check=goes_to_the_firm)
+COLLEAGUES = kinds.register("members.colleagues", _("Change of a firm's representatives"), check=goes_to_the_firm)
+REMOVED = kinds.register("members.removed", _("Removal from a firm"), check=is_still_removed)
+INVITATION = kinds.register("members.invitation", _("Invitation to represent a firm"), check=invitation_is_open)
+CONFIRMATION = kinds.register("members.confirmation", _("Request to confirm a profile"), check=profile_is_unconfirmed)
+SURVEY_REMINDER = kinds.register(
+    "members.survey_reminder", _("Reminder of the annual survey"), staff_readable=True, check=survey_is_unanswered
+)
+SURVEY_CLOSED = kinds.register(
+    "members.survey_closed", _("Annual survey closed early"), staff_readable=True, check=goes_to_a_member
+)
+ENQUIRY = kinds.register("members.enquiry", _("Enquiry to a firm"), check=enquiry_goes_to_the_firm)
+ENQUIRY_COPY = kinds.register("members.enquiry_copy", _("Copy of an enquiry"), check=enquiry_exists)
+ENQUIRY_REPLY = kinds.register("members.enquiry_reply", _("Reply to an enquiry"), check=reply_exists)
+REGISTRATION = kinds.register("members.registration", _("Registration link and code"), check=draft_is_unsent)
+RECEIPT = kinds.register("members.receipt", _("Membership application received"), check=goes_to_the_firm)

@@ -1,0 +1,54 @@
+"""Everybody at a firm is told when a colleague is removed or restored, the colleague included."""
+
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from accounts.models import User
+from council.documents.addresses import absolute
+from members import message_kinds as kinds
+from members.models import Representative
+from members.recipients import Recipient, Topic, recipient_for, recipients_of
+from post.models import Message
+from post.outcome import Outcome, queue
+from post.services import letter
+
+
+def tell_of_change(row: Representative, *, by: User, reason: str) -> Outcome:
+    """``row`` was ended by a removal, or created by undoing one."""
+    concerned = recipient_for(row.user)
+    people = [one for one in recipients_of(row.firm, Topic.MEMBERSHIP) if one.user != row.user]
+    is_reachable = bool(row.user.is_active and concerned.address)
+    made = [_message(row, one, by, reason) for one in ([*people, concerned] if is_reachable else people)]
+    return queue(made, unreachable=[] if is_reachable else [row.user])
+
+
+def _message(row: Representative, recipient: Recipient, by: User, reason: str) -> Message:
+    is_concerned, is_removal = recipient.user == row.user, not row.is_current
+    with translation.override(recipient.language):
+        subject = {
+            (True, True): _("You no longer represent %(firm)s"),
+            (True, False): _("You represent %(firm)s again"),
+            (False, True): _("%(name)s no longer represents %(firm)s"),
+            (False, False): _("%(name)s represents %(firm)s again"),
+        }[is_concerned, is_removal]
+        has_access = recipient.user is not None and not (is_concerned and is_removal)
+        context = {
+            "person": recipient.name,
+            "by": by,
+            "reason": reason,
+            "is_removal": is_removal,
+            "url": absolute("members:desk_people", row.firm.tracking_code) if has_access else "",
+        }
+        made: Message = letter(
+            recipient.address,
+            "members/email/colleague",
+            context,
+            subject=subject % {"firm": row.firm, "name": row.user},
+            key=f"firm-colleague/{row.pk}/{'removed' if is_removal else 'restored'}/{recipient.key}",
+            kind=kinds.REMOVED if is_concerned and is_removal else kinds.COLLEAGUES,
+            about=row,
+            facts={"firm": row.firm_id},
+            owner=recipient.user,
+            author=row.user,
+        )
+    return made
