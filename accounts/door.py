@@ -31,7 +31,7 @@ class StartForm(forms.Form):
     use_required_attribute = False
 
     contact = ContactField(
-        help_text=_("A link and a six-digit code are sent there. In any digits; such as 09123456789."),
+        help_text=_("A six-digit code is sent there. In any digits; such as 09123456789."),
         mail_help=_("A link and a six-digit code are sent there."),
     )
 

@@ -7,8 +7,9 @@ from django.db import DatabaseError
 from django.utils import timezone
 
 from post import maintenance
-from post.channels import is_of_channel, one_mail_line, send_mail
+from post.channels import one_mail_line, send_mail
 from post.delivery import LEASE, after_failure, claim, note_sent
+from post.failures import is_of_channel
 from post.models import Message
 from post.services import put
 

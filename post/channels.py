@@ -6,8 +6,6 @@ import inspect
 import logging
 import re
 import smtplib
-import socket
-import ssl
 import sys
 import threading
 from concurrent.futures import Future
@@ -26,7 +24,8 @@ NO_GATEWAY = "post.channels.ConsoleSms"
 ASK_AFTER = dt.timedelta(minutes=5)  # an SMS has mostly arrived by then
 LONGEST_ID = 100
 MOST_HANGING = 20  # gateways that never answered and are still waited for
-FINAL, CLOSING = range(500, 600), 421  # answers of a mail server
+CLOSING = 421  # an answer of a mail server
+ADDRESS = re.compile(r"\S+@\S+")  # its words are not the server's
 ENOUGH = re.compile(r"daily|hourly|per (day|hour|minute)|(sending|rate) (limit|quota)|SubmissionQuota", re.IGNORECASE)
 _mail_line = ContextVar("mail line", default=None)
 _hanging = set()
@@ -104,6 +103,7 @@ def send_mail(message):
         reply_to=[message.reply_to] if message.reply_to else None,
         headers={"Message-ID": f"<{message_id(message)}>", "Content-Language": message.language},
     )
+    mail.extra_headers["Auto-Submitted"] = "auto-generated"  # RFC 3834: no out-of-office reply answers it
     if message.stop_url:
         mail.extra_headers["List-Unsubscribe"] = f"<{message.stop_url}>"
         mail.extra_headers["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
@@ -122,8 +122,8 @@ def send_over(line, mail):
     try:
         mail.send()
     except OSError as error:
-        if not is_of_channel(error):
-            raise  # the server refused this one, and takes the next
+        if isinstance(error, smtplib.SMTPRecipientsRefused | smtplib.SMTPDataError) and not is_farewell(error):
+            raise  # the connection can carry the next one
         hang_up(line)
         if is_new or not is_farewell(error):
             raise
@@ -132,7 +132,7 @@ def send_over(line, mail):
 
 def is_farewell(error):
     """Servers end a connection after so many letters, or after some time."""
-    return isinstance(error, smtplib.SMTPServerDisconnected) or getattr(error, "smtp_code", 0) == CLOSING
+    return isinstance(error, smtplib.SMTPServerDisconnected) or reply_in(error)[0] == CLOSING
 
 
 # SMS -------------------------------------------------------------------------
@@ -215,25 +215,16 @@ def is_stuck():
 SENDERS = {"mail": send_mail, "sms": send_sms}
 
 
-# What a failure means ----------------------------------------------------------
-def is_final(error):
-    """The address or the text was refused for good (5xx): trying again would only annoy the server."""
-    if is_enough(error):
-        return False
+# What a mail server answered; ``post.failures`` says whose fault it is -----------
+def reply_in(error):
+    """Its code and text. A message has one recipient, so there is one reply."""
     if isinstance(error, smtplib.SMTPRecipientsRefused):
-        return all(code in FINAL for code, _text in error.recipients.values())
-    return isinstance(error, Refused) or (isinstance(error, smtplib.SMTPDataError) and error.smtp_code in FINAL)
+        code, text = next(iter(error.recipients.values()), (0, b""))
+    else:
+        code, text = getattr(error, "smtp_code", 0), getattr(error, "smtp_error", b"")
+    return code, text.decode(errors="replace") if isinstance(text, bytes) else str(text)
 
 
 def is_enough(error):
     """The provider takes no more letters this hour or today. Many say so by 5xx, as if it were for good."""
-    if isinstance(error, smtplib.SMTPRecipientsRefused):
-        return any(ENOUGH.search(str(text)) for _code, text in error.recipients.values())
-    return isinstance(error, smtplib.SMTPResponseException) and bool(ENOUGH.search(str(error.smtp_error)))
-
-
-def is_of_channel(error):
-    """Nobody answered, or nobody lets us in: the next message would meet the same."""
-    if isinstance(error, smtplib.SMTPRecipientsRefused | smtplib.SMTPDataError):
-        return is_farewell(error)
-    return isinstance(error, smtplib.SMTPException | TimeoutError | ConnectionError | socket.gaierror | ssl.SSLError)
+    return bool(ENOUGH.search(ADDRESS.sub("", reply_in(error)[1])))

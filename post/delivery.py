@@ -2,14 +2,16 @@
 
 import datetime as dt
 import logging
+import smtplib
 from functools import partial
 
 from django.conf import settings
 from django.db.models import F
 from django.utils import timezone
 
-from post import kinds
-from post.channels import SENDERS, NoAnswer, is_enough, is_final, is_of_channel, message_key, one_mail_line
+from post import health, kinds
+from post.channels import SENDERS, NoAnswer, is_enough, message_key, one_mail_line
+from post.failures import Fault, fault_of, is_dead_address, is_of_channel
 from post.gateways.answers import NeedsStaff, own_sentence
 from post.models import Message
 from post.sms_help import ask_for_help, help_came
@@ -112,6 +114,7 @@ def note_sent(message, kept=None):
     fields = {"state": Message.State.SENT, "sent_at": timezone.now(), "last_error": "", "sent_as": message_key(message)}
     fields |= {"is_in_transit": False, "drop_reason": ""}
     Message.objects.filter(pk=message.pk).update(**fields | emptied(message) | (kept or {}))
+    health.note_success(message)
     if message.channel == Message.Channel.SMS:
         help_came(message)
 
@@ -127,7 +130,12 @@ def empty_void_secrets():
 
 
 def after_failure(message, error):
-    """Wait for the next try, or give up after the last one or a refusal for good; staff see both in the outbox."""
+    """Wait for the next try, or give up after the last one or a refusal for good; staff see both in the outbox.
+
+    No message is given up while its channel is down or staff have something to fix.
+    """
+    fault = fault_of(error)
+    was_working = health.note_failure(message, fault)
     fields = {"last_error": type(error).__name__, "is_in_transit": isinstance(error, NoAnswer)}
     if not message.secret_until or own_sentence(str(error)):  # a gateway may repeat the text that it refused
         fields["last_error"] = f"{type(error).__name__}: {error}"[:500]
@@ -135,10 +143,14 @@ def after_failure(message, error):
         ask_for_help(message, error)
     if is_enough(error):
         fields["last_error"] = f"limit of the provider: {fields['last_error']}"[:500]
-    if message.attempts > len(WAITS) or is_final(error):
-        fields |= {"state": Message.State.FAILED} | emptied(message)
+    elif fault == Fault.CHANNEL and isinstance(error, smtplib.SMTPRecipientsRefused):
+        fields["last_error"] = f"not the recipient's fault: {fields['last_error']}"[:500]
+    is_kept = fault == Fault.SETUP or (fault == Fault.CHANNEL and (is_enough(error) or not was_working))
+    if fault.is_final or (message.attempts > len(WAITS) and not is_kept):
+        fields |= {"state": Message.State.FAILED, "is_bad_address": fault == Fault.ADDRESS} | emptied(message)
     else:
-        fields["next_try_at"] = timezone.now() + WAITS[message.attempts - 1]
+        wait = WAITS[min(message.attempts, len(WAITS)) - 1]
+        fields["next_try_at"] = timezone.now() + (min(wait, HOUR) if is_kept else wait)
     row = Message.objects.filter(pk=message.pk)
     if not row.filter(state=Message.State.WAITING).update(**fields):  # dropped meanwhile: it stays dropped
         row.update(is_in_transit=fields["is_in_transit"])
@@ -147,7 +159,7 @@ def after_failure(message, error):
 def came_back(key, why):
     """A letter that was sent and returned counts as given up; gives how many rows there were."""
     return Message.objects.filter(sent_as=key, state=Message.State.SENT).update(
-        state=Message.State.FAILED, last_error=why[:500]
+        state=Message.State.FAILED, last_error=why[:500], is_bad_address=is_dead_address(why)
     )
 
 
@@ -160,5 +172,5 @@ def try_again(message):
     """Put a message that was given up back into the queue, for now. A secret one is gone: its owner asks anew."""
     given_up = Message.objects.filter(pk=message.pk, state__in=[Message.State.FAILED, Message.State.CLOSED])
     return given_up.filter(secret_until__isnull=True).update(
-        state=Message.State.WAITING, attempts=0, next_try_at=timezone.now()
+        state=Message.State.WAITING, attempts=0, next_try_at=timezone.now(), is_bad_address=False
     )

@@ -115,6 +115,7 @@ class Message(models.Model):
     drop_reason = models.CharField(
         _("reason"), max_length=20, choices=DropReason.choices, blank=True, editable=False, db_default=""
     )
+    is_bad_address = models.BooleanField(default=False, editable=False, db_default=False)  # why it failed
     is_in_transit = models.BooleanField(default=False, editable=False, db_default=False)  # an attempt has no result yet
 
     objects = MessageQuerySet.as_manager()
@@ -170,6 +171,22 @@ class Message(models.Model):
     def has_left(self):
         """Whether the recipient may know what it says: it was sent, is being sent, or staff passed it on."""
         return self.is_in_transit or self.state in (self.State.SENT, self.State.CLOSED)
+
+
+class ChannelState(models.Model):
+    """Failures on a channel since its last success, which deletes the row: see ``post.health``."""
+
+    channel = models.CharField(_("channel"), max_length=4, choices=Message.Channel.choices, unique=True)
+    faults = models.PositiveIntegerField(default=0)
+    failures = models.PositiveIntegerField(default=0)
+    failing_since = models.DateTimeField(_("since"), null=True)
+
+    class Meta:
+        verbose_name = _("state of a channel")
+        verbose_name_plural = _("states of channels")
+
+    def __str__(self):
+        return self.channel
 
 
 class ShortLink(models.Model):

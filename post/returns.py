@@ -19,6 +19,7 @@ from django.core.cache import cache
 
 from post import pulse
 from post.delivery import came_back
+from post.models import Message
 
 logger = logging.getLogger(__name__)
 EVERY = 5 * 60 - 5  # seconds; the clock comes each minute, and providers mind who signs in all the time
@@ -46,7 +47,7 @@ def read_returns() -> int:
 def failures(report: Mail) -> Iterator[tuple[str, str]]:
     """The key of our letter and why it did not arrive; nothing for a delay, a receipt, or somebody else's letter."""
     parts: list[Any] = list(report.walk())  # what a part holds depends on its type
-    key = next((found[1] for text in ids_in(report, parts) if (found := OUR_ID.search(text))), None)
+    key = key_in(report)
     if key is None:
         return
     for part in parts:
@@ -55,6 +56,17 @@ def failures(report: Mail) -> Iterator[tuple[str, str]]:
                 if text_of(fields, "Action").lower() == "failed":
                     yield key, reason(fields)
                     return
+
+
+def key_in(report: Mail) -> str | None:
+    """Of the message that the report is about, if its Message-ID has the form of ours."""
+    return next((found[1] for text in ids_in(report, list(report.walk())) if (found := OUR_ID.search(text))), None)
+
+
+def is_ours(report: Mail) -> bool:
+    """Whether it is about a message that this portal sent. The mailbox may be a person's, or another program's too."""
+    key = key_in(report)
+    return key is not None and Message.objects.filter(sent_as=key).exists()
 
 
 def ids_in(report: Mail, parts: list[Any]) -> Iterator[str]:
@@ -105,7 +117,7 @@ def imap_reports(url: SplitResult) -> Iterator[bytes]:
 
 
 def pop_reports(url: SplitResult) -> Iterator[bytes]:
-    """The newest reports; POP knows no «read», so each is deleted once all were noted. Other mail stays."""
+    """The newest delivery reports about our messages. POP knows no «read», so they are deleted; all else stays."""
     host: str = url.hostname or ""
     box: poplib.POP3
     if url.scheme == "pop3s":
@@ -118,8 +130,11 @@ def pop_reports(url: SplitResult) -> Iterator[bytes]:
         count = box.stat()[0]
         for number in range(count, max(0, count - AT_ONCE), -1):
             head = email.message_from_bytes(b"\r\n".join(box.top(number, 0)[1]))
-            if head.get_content_type() == "multipart/report":
-                yield b"\r\n".join(box.retr(number)[1])
+            if str(head.get_param("report-type")).lower() != "delivery-status":
+                continue
+            report = b"\r\n".join(box.retr(number)[1])
+            if is_ours(email.message_from_bytes(report)):
+                yield report
                 box.dele(number)
         box.quit()
     finally:

@@ -44,6 +44,7 @@ SENTENCES = (
     SENDER := _("The SMS provider does not send from this line: correct SMS_SENDER."),
     TEMPLATE := _("The template for one-time codes does not fit or is not approved: correct SMS_CODE_TEMPLATE."),
     LINKS := _("This SMS line may not send links: ask the provider."),
+    OPT_OUT := _("This SMS line requires opt-out words in every text: use a service line in SMS_SENDER."),
     AWAY := _("It did not reach the telephone."),
     BLOCKED := _("The person takes no SMS from this line."),
     STOPPED := _("It was stopped on its way."),

@@ -10,7 +10,7 @@ from post.gateways import answers as say
 from post.gateways.answers import AccountClosed, Busy, Later, NeedsStaff, refusal
 from post.gateways.asking import ask, number_in, number_in_iran
 
-TAKEN, WRONG_DATA = 1, 35
+TAKEN, REFUSED = 1, 35  # ``RetStatus``; with either, a small ``Value`` is the cause of a refusal
 LAST_REFUSAL = 1000  # ids of messages have fifteen digits and more
 REFUSALS: dict[int, say.Meaning] = {
     0: (AccountClosed, say.KEY),
@@ -25,14 +25,13 @@ REFUSALS: dict[int, say.Meaning] = {
     11: (Later, say.NOT_SENT),
     12: (AccountClosed, say.ACCOUNT),
     14: (NeedsStaff, say.LINKS),
-    15: (NeedsStaff, say.SENDER),  # an advertising line wants «لغو۱۱» at the end
+    15: (NeedsStaff, say.OPT_OUT),  # an advertising line wants «لغو۱۱» at the end
     16: (Refused, say.NUMBER),
     17: (Refused, say.TEXT),
     18: (Refused, say.NUMBER),
     19: (Busy, say.TOO_MANY),
-    WRONG_DATA: (Refused, say.NUMBER),
     -1: (NeedsStaff, say.ACCOUNT),  # the service for templates is off
-    -2: (Refused, say.NUMBER),
+    -2: (Later, say.NOT_SENT),  # too many numbers in one call, though we name one
     -3: (NeedsStaff, say.SENDER),
     -4: (NeedsStaff, say.TEMPLATE),
     -5: (NeedsStaff, say.TEMPLATE),
@@ -64,8 +63,8 @@ class Melipayamak:
     may come twice.
 
     Addresses, parameters and numbers are those of the public documentation and client libraries; nothing here was tried
-    with an account. They disagree on what 35 means (wrong data, or a person who takes no advertisements) and on whether
-    a template gets the variables or the whole text, and do not say how many reports may be asked for at once.
+    with an account. That a refusal has ``RetStatus`` 35 and its cause in ``Value`` is known from other clients' records
+    only, so an answer that fits no known cause is tried again later. How many reports one call may ask for is open.
     """
 
     address = "https://rest.payamak-panel.com/api/SendSMS"
@@ -89,7 +88,7 @@ class Melipayamak:
             return str(value)
         if status == TAKEN and value in (None, TAKEN):
             return ""  # taken, and no id to ask for
-        is_told_by_value = value is not None and value < LAST_REFUSAL and (status == TAKEN or value < -1)
+        is_told_by_value = value is not None and value < LAST_REFUSAL and (status in (TAKEN, REFUSED) or value < -1)
         raise refusal(REFUSALS, value if is_told_by_value and value is not None else status)
 
     def reports(self, ids: list[str]) -> dict[str, str]:

@@ -129,7 +129,7 @@ def test_a_test_sms_goes_through_the_gateway_and_its_refusal_is_told(
 ):
     values = {"SMS_GATEWAY": f"post.gateways.{gateway.__name__}", "SMS_KEY": "key", "SMS_CODE_TEMPLATE": "372382"}
     before = settings.SMS_GATEWAY
-    with Provider((200, taken), (200, refused)) as provider:
+    with Provider((200, taken), (200, taken), (200, refused)) as provider:
         monkeypatch.setattr(gateway, "address", provider.url)
         assert "+989123456789" in send_test_sms(values, to="+989123456789")
         with pytest.raises(Problem) as caught:
@@ -137,7 +137,19 @@ def test_a_test_sms_goes_through_the_gateway_and_its_refusal_is_told(
 
     assert str(caught.value) == reason
     assert "372382" in provider.asked[0][1].values()
+    assert f"{settings.SITE_URL}/" in " ".join(provider.asked[1][1].values())
     assert before == settings.SMS_GATEWAY
+
+
+def test_a_line_that_refuses_links_is_reported_and_the_setup_goes_on(monkeypatch):
+    values = {"SMS_GATEWAY": "post.gateways.Melipayamak", "SMS_KEY": "key", "SMS_CODE_TEMPLATE": "372382"}
+    answers = [{"Value": "7362514839201746", "RetStatus": 1}, {"Value": "14", "RetStatus": 35}]
+    with Provider(*((200, answer) for answer in answers)) as provider:
+        monkeypatch.setattr(Melipayamak, "address", provider.url)
+        said = send_test_sms(values, to="+989123456789", site="https://cluster.example")
+
+    assert said.endswith("will wait: This SMS line may not send links: ask the provider. (14)")
+    assert provider.asked[1][1]["text"].endswith(" https://cluster.example/")
 
 
 @pytest.mark.engines

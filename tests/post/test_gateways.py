@@ -117,7 +117,16 @@ ANSWERS = [
         "waiting",
         "NeedsStaff: The template for one-time codes does not fit or is not approved",
     ),
-    (Melipayamak, said("-1", 35), "failed", "Refused: The SMS provider does not take this number. (35)"),
+    (Kavenegar, refused(429), "waiting", "AccountClosed: The SMS provider does not let this server in"),
+    (Melipayamak, said("0", 35), "waiting", "AccountClosed: The SMS provider does not take the name or the key"),
+    (Melipayamak, said("2", 35), "waiting", "AccountClosed: The SMS account is empty: top it up. (2)"),
+    (Melipayamak, said("14", 35), "waiting", "NeedsStaff: This SMS line may not send links"),
+    (Melipayamak, said("15", 35), "waiting", "NeedsStaff: This SMS line requires opt-out words"),
+    (Melipayamak, said("-1", 35), "waiting", "NeedsStaff: The SMS account is closed or not complete"),
+    (Melipayamak, said("18", 35), "failed", "Refused: The SMS provider does not take this number. (18)"),
+    (Melipayamak, said("77", 35), "waiting", "Later: The SMS provider refused it. (77)"),
+    (Melipayamak, said("", 35), "waiting", "Later: The SMS provider refused it. (35)"),
+    (Melipayamak, said("7362514839201746", 35), "waiting", "Later: The SMS provider refused it. (35)"),
     (Melipayamak, said("-110", 35), "waiting", "AccountClosed: The SMS provider does not take the name or the key"),
     (Melipayamak, said("7", 7), "failed", "Refused: The text has a word that the SMS provider filters. (7)"),
     (Melipayamak, said("0", 0), "waiting", "AccountClosed: The SMS provider does not take the name or the key"),
@@ -138,7 +147,7 @@ def test_each_answer_says_whether_and_when_it_is_tried_again(use, caplog, case):
                 use(gateway, provider)
                 deliver_due()
             row.refresh_from_db()
-            assert row.state == state
+            assert (row.state, row.is_bad_address) == (state, "this number" in error)
             assert row.last_error.startswith(error)
             assert "جلسه" not in row.last_error
             assert KEY[:8] not in row.last_error

@@ -88,7 +88,8 @@ def test_a_provider_who_takes_no_more_today_gets_the_letter_later(mail_to, refus
         mail_to(server.port)
         deliver_due()
 
-    assert {(row.state, row.attempts) for row in Message.objects.all()} == {("waiting", 1)}
+    tried = {row.key: (row.state, row.attempts) for row in Message.objects.all()}
+    assert tried == {"code": ("waiting", 1), "0": ("waiting", 0)}  # the channel is paused
     assert waiting().code_since
 
 

@@ -83,6 +83,25 @@ def test_reports_are_read_once_and_other_mail_stays(settings, mails, kind, schem
     assert len(mails) not in box.read
 
 
+def test_pop_deletes_only_delivery_reports_about_our_own_messages(settings, mails):
+    receipt = mails[0].replace(b"delivery-status", b"disposition-notification")
+    with Mailbox(Pop, [*mails, receipt]) as box:
+        settings.RETURNS_URL = f"pop3://name:word@127.0.0.1:{box.port}"
+        returns.read_returns()
+        returns.read_returns()  # answered only after the server has closed the first session
+
+    assert box.mails == [*mails[3:], receipt]
+
+
+def test_a_bounce_marks_the_address_only_if_it_says_that_nobody_is_there(settings):
+    unknown, blocked = sent("unknown"), sent("blocked")
+    with Mailbox(Imap, [report(unknown), report(blocked).replace(b"5.1.1", b"5.7.26")]) as box:
+        settings.RETURNS_URL = f"imap://name:word@127.0.0.1:{box.port}"
+        returns.read_returns()
+
+    assert dict(Message.objects.values_list("key", "is_bad_address")) == {"unknown": True, "blocked": False}
+
+
 def test_servers_that_answer_in_their_own_language_are_read_too(settings):
     """In plain UTF-8, which is no proper header; and the next report is read as well."""
     first, second = sent("first"), sent("second")

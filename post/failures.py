@@ -1,0 +1,77 @@
+"""Whose fault a failed attempt is. Only a refusal that names the recipient's address says anything about it."""
+
+import enum
+import re
+import smtplib
+import socket
+import ssl
+
+from post.channels import ADDRESS, Refused, is_enough, reply_in
+from post.gateways.answers import NUMBER, NeedsStaff, own_sentence
+
+PERMANENT = range(500, 600)
+STATUS = re.compile(r"(?<![\d.])[45]\.(\d{1,3}\.\d{1,3})(?!\.?\d)")  # the enhanced status code of RFC 3463
+OF_THE_SENDER = {"1.7", "1.8"}
+DISABLED, OF_THE_MAILBOX, OF_THE_CONTENT = "2.1", {"2.0", "2.1", "2.2"}, {"2.3", "3.4", "6.0", "6.1"}
+ABOUT_US = re.compile(r"\b(sender|relay\w*|authenticat\w+|client host)\b(?! recipient table)", re.IGNORECASE)
+UNKNOWN_USER = re.compile(
+    r"(unknown|no such|invalid) (user|recipient|mailbox)|(user|recipient|mailbox) (unknown|not found|does not exist)"
+    r"|(mailbox|account) (is |has been )?disabled",
+    re.IGNORECASE,
+)
+CONNECTION_ERRORS = (smtplib.SMTPException, TimeoutError, ConnectionError, socket.gaierror, ssl.SSLError)
+
+
+class Fault(enum.Enum):
+    ADDRESS = "nobody receives at this address"
+    CONTENT = "this message will never be accepted"
+    TEMPORARY = "this message may pass later, and others pass now"
+    SETUP = "messages of this sort pass once staff have fixed something"
+    CHANNEL = "the next message would fail too"
+
+    @property
+    def is_final(self) -> bool:
+        return self in (Fault.ADDRESS, Fault.CONTENT)
+
+
+def fault_of(error: Exception) -> Fault:
+    if is_enough(error):
+        return Fault.CHANNEL
+    if isinstance(error, smtplib.SMTPRecipientsRefused):
+        return fault_of_recipient(*reply_in(error))
+    if isinstance(error, smtplib.SMTPDataError):
+        code, text = reply_in(error)
+        return Fault.CONTENT if code in PERMANENT and status_in(text) in OF_THE_CONTENT else Fault.CHANNEL
+    if isinstance(error, Refused):
+        return Fault.ADDRESS if own_sentence(str(error)) == NUMBER else Fault.CONTENT
+    if isinstance(error, CONNECTION_ERRORS):
+        return Fault.CHANNEL
+    return Fault.SETUP if isinstance(error, NeedsStaff) else Fault.TEMPORARY
+
+
+def fault_of_recipient(code: int, text: str) -> Fault:
+    """Of a reply to RCPT TO. Postfix also reports there that it refuses the sender, the client or relaying."""
+    status, words = status_in(text), ADDRESS.sub("", text)
+    if status in OF_THE_SENDER or ABOUT_US.search(words):
+        return Fault.CHANNEL
+    is_unknown = status in ("", "0.0", "5.0") and bool(UNKNOWN_USER.search(words))
+    if status.startswith("1.") or status == DISABLED or is_unknown:
+        return Fault.ADDRESS if code in PERMANENT else Fault.TEMPORARY
+    return Fault.TEMPORARY if status in OF_THE_MAILBOX else Fault.CHANNEL
+
+
+def is_dead_address(report: str) -> bool:
+    """Of a bounce, given its status and diagnostic code."""
+    status = STATUS.search(report)
+    is_temporary = status is not None and status[0].startswith("4")
+    return not is_temporary and fault_of_recipient(550, report) == Fault.ADDRESS
+
+
+def status_in(text: str) -> str:
+    """``1.1`` of ``5.1.1``; '' if the server gives none."""
+    found = STATUS.search(text)
+    return found[1] if found else ""
+
+
+def is_of_channel(error: Exception) -> bool:
+    return fault_of(error) == Fault.CHANNEL

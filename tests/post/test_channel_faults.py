@@ -1,0 +1,164 @@
+"""A fault of the mail server or the SMS account is not the recipient's: messages are kept, and the monitor alerts."""
+
+import datetime as dt
+
+import pytest
+import time_machine
+from django.utils import timezone, translation
+
+from cluster_portal.watch.channels import channels
+from post.delivery import came_back, deliver_due
+from post.gateways import Melipayamak
+from post.models import Message
+from post.standing import waiting
+from tests.post import test_gateways, test_mail_servers
+from tests.post.mail_server import MailServer
+from tests.post.provider import Provider
+from tests.post.test_gateways import said, text
+from tests.post.test_mail_servers import letters
+
+pytestmark = pytest.mark.django_db
+mail_to, use = test_mail_servers.mail_to, test_gateways.use
+RELAY_DENIED = "554 5.7.1 <0@example.org>: Relay access denied"
+DEAD, LATER, PAUSED = ("failed", True, "sent"), ("waiting", False, "sent"), ("waiting", False, "waiting")
+REPLIES = {
+    "550 5.1.1 <0@example.org>: Recipient address rejected: User unknown in relay recipient table": DEAD,
+    "550 5.1.1 <daily.sender@example.org> does not exist": DEAD,
+    "550 5.1.10 RESOLVER.ADR.RecipientNotFound": DEAD,
+    "550 5.2.1 The account is disabled": DEAD,
+    "550 No Such User Here": DEAD,
+    "550 unknown user": DEAD,
+    "450 4.1.2 <0@example.org>: Recipient address rejected: Domain not found": LATER,
+    "450 4.2.0 Greylisted": LATER,
+    "552 5.2.2 Mailbox full": LATER,
+    RELAY_DENIED: PAUSED,
+    "553 5.7.1 <portal@localhost>: Sender address rejected: not owned by user": PAUSED,
+    "550 5.1.0 <portal@localhost>: Sender address rejected: User unknown in virtual mailbox table": PAUSED,
+    "553 5.1.8 <portal@localhost>: Domain not found": PAUSED,
+    "530 5.7.0 Must issue a STARTTLS command first": PAUSED,
+    "550 Sender verify failed": PAUSED,
+    "550 Blocked: 5.1.1.9 is listed": PAUSED,
+}
+
+
+def wrong():
+    return [reading.name for reading in channels() if reading.is_wrong]
+
+
+def deliver_for(hours, every):
+    """Returns the moment after the last round."""
+    start = timezone.now()
+    for minutes in range(0, hours * 60, every):
+        with time_machine.travel(start + dt.timedelta(minutes=minutes), tick=False):
+            deliver_due()
+    return start + dt.timedelta(minutes=minutes, seconds=1)
+
+
+def test_only_a_reply_about_the_address_is_final_and_only_one_about_us_pauses_the_channel(mail_to, case):
+    with MailServer(unknown=["0@example.org"]) as server:
+        mail_to(server.port)
+        for server.refusal, expected in REPLIES.items():
+            with case(reply=server.refusal):
+                letters(2)
+                deliver_due()
+                refused, following = Message.objects.order_by("pk")
+                assert (refused.state, refused.is_bad_address, following.state) == expected
+
+
+@pytest.mark.parametrize(("reply", "state"), [("554 5.2.252 SendAsDenied", "waiting"), ("552 5.3.4 Too big", "failed")])
+def test_a_refusal_of_the_data_never_marks_the_address(mail_to, reply, state):
+    letters(1)
+    with MailServer(answers={"DATA": reply}) as server:
+        mail_to(server.port)
+        deliver_due()
+
+    assert Message.objects.values_list("state", "is_bad_address").get() == (state, False)
+
+
+def test_messages_outlast_an_outage_of_days_which_raises_an_alert_and_then_leave_at_once(mail_to):
+    letters(1)
+    with MailServer(answers={"RCPT": RELAY_DENIED}) as server:
+        mail_to(server.port)
+        deliver_due()
+        assert wrong() == []
+        end = deliver_for(hours=96, every=360)
+        assert (Message.objects.get().state, wrong()) == ("waiting", ["mail_delivery"])
+        with translation.override("en"):
+            assert channels()[0].say().endswith("Messages are kept and tried again.")
+
+        server.answers.clear()
+        with time_machine.travel(end, tick=False):
+            letters(1, key="new")
+            assert deliver_due() == 2
+    assert wrong() == []
+
+
+def test_a_message_that_is_always_refused_while_others_leave_is_given_up_in_the_end(mail_to):
+    letters(1)
+    Message.objects.update(attempts=8)
+    with MailServer(unknown=["0@example.org"], refusal="550 5.7.1 Rejected by policy") as server:
+        mail_to(server.port)
+        deliver_due()
+
+    assert Message.objects.values_list("state", "is_bad_address").get() == ("failed", False)
+
+
+def test_a_code_that_the_server_will_not_relay_counts_as_one_that_nobody_gets(mail_to):
+    letters(1, secret_until=timezone.now() + dt.timedelta(minutes=10))
+    with MailServer(answers={"RCPT": RELAY_DENIED}) as server:
+        mail_to(server.port)
+        deliver_due()
+
+    assert waiting().code_since
+
+
+def test_a_wrong_sms_key_raises_an_alert_and_loses_no_message(use):
+    text()
+    with Provider(said("0", 35)) as provider:
+        use(Melipayamak, provider)
+        deliver_for(hours=96, every=360)
+
+    assert (Message.objects.get().state, wrong()) == ("waiting", ["sms_delivery"])
+
+
+def test_five_messages_in_a_row_that_fail_for_good_raise_an_alert_until_one_leaves(use):
+    with Provider(*[said("18", 35)] * 5, said("7362514839201746")) as provider:
+        use(Melipayamak, provider)
+        alerts = []
+        for number in range(6):
+            text(str(number))
+            deliver_due()
+            alerts.append(bool(wrong()))
+
+    assert alerts == [False, False, False, False, True, False]
+
+
+def test_five_messages_in_a_row_that_bounce_raise_an_alert():
+    letters(5)
+    deliver_due()
+    alerts = []
+    for row in Message.objects.all():
+        came_back(row.sent_as, "Returned: 5.7.26; smtp; 550 5.7.26 This mail is not signed")
+        alerts.append(wrong())
+
+    assert alerts == [[], [], [], [], ["mail_delivery"]]
+
+
+def test_without_a_gateway_sms_is_not_monitored(settings):
+    settings.SMS_GATEWAY = ""
+
+    assert [reading.name for reading in channels()] == ["mail_delivery"]
+
+
+def test_the_headers_reach_the_server_unencoded(mail_to):
+    """Mail providers ignore a List-Unsubscribe header that is encoded or folded inside the address."""
+    url = f"https://portal.example/notices/follow/stop/{'a1_-' * 30}.{'B' * 43}/"
+    letters(1, stop_url=url)
+    with MailServer() as server:
+        mail_to(server.port)
+        deliver_due()
+
+    head = server.letters[0][1].partition("\r\n\r\n")[0].replace(":\r\n ", ": ").replace(": \r\n ", ": ").split("\r\n")
+    assert f"List-Unsubscribe: <{url}>" in head
+    assert "List-Unsubscribe-Post: List-Unsubscribe=One-Click" in head
+    assert "Auto-Submitted: auto-generated" in head
