@@ -16,6 +16,7 @@ from django.utils.translation import gettext as _
 from filing.content import pieces
 from filing.sealed import exclude_sealed
 from persian.jalali import format_day
+from post import kinds
 
 # Counters of guesses, keys of forms, short addresses: worth nothing to whoever takes over, and near to secrets.
 LEFT_OUT = {"accounts.CacheRow", "filing.IdempotencyKey", "post.ShortLink"}
@@ -33,6 +34,8 @@ OPEN_ROWS = {
     "market.AnswerPartner": Q(answer__need__state__in=["closed", "decided"]) & ~Q(answer__state="withdrawn"),
     "ideas.IdeaScore": Q(is_final=True) | Q(given_at__isnull=True),
 }
+# Their pages promise that only the firm reads them, so whoever orders an export does not.
+PRIVATE = {"members.Enquiry", "members.EnquiryReply", "trainings.Application", "trainings.ApplicationReply"}
 KNOWN = {"post.Message": {"secret_until"}}  # a time; the codes themselves are left out, see ``rows_of``
 
 
@@ -63,6 +66,10 @@ def is_secret(name):
 def rows_of(model):
     """The rows by key, as no manager of the model hides any; what is sealed is left out whole, with its files."""
     rows = exclude_sealed(QuerySet(model).order_by("pk"))
+    if model._meta.label in PRIVATE:
+        return rows.none()
+    if model._meta.label == "post.Message":
+        rows = rows.filter(kind_name__in=kinds.readable_names())
     if model._meta.label in OPEN_ROWS:
         rows = rows.filter(OPEN_ROWS[model._meta.label])
     if model._meta.label == "filing.StoredFile":
@@ -165,6 +172,7 @@ def lines(day, address, rows, files, missing):
         "",
         _("Left out: passwords, one-time codes, second factors, sessions, texts of messages, keys of forms."),
         _("Left out too: offers under seal or taken back, grades of ideas before all are in, codes of ideas."),
+        _("Private messages, enquiries to firms and job applications are left out. A backup holds them."),
         _("The portal went on while the tables were read, one after the other. For one moment's state take a back-up."),
         _("This file holds personal data: keep it as you keep the portal itself, and delete it once it is not needed."),
         "",
