@@ -12,7 +12,6 @@ from members.neighbours import firms_in
 from members.recipients import Audience, Topic, audience_of
 from notices.models import Notice, NoticeReply, NoticeStop
 from persian.jalali import today
-from persian.periods import in_force
 
 NEWS_STAY = dt.timedelta(days=30)  # on the desks of firms, where no day says how long
 
@@ -85,7 +84,7 @@ def notices_for(firm: Firm) -> list[Notice]:
     parents = dict(Capability.objects.values_list("pk", "parent_id"))
     able = {one for key in firm.capabilities.values_list("pk", flat=True) for one in line_up(key, parents)}
     sections = set(firm.sections.values_list("pk", flat=True))
-    own = firm.networks.filter(in_force(day, start="joined_on", end="left_on", end_included=False))
+    own = firm.networks.in_force(day)
     networks = {key for pair in own.values_list("network_id", "network__part_of") for key in pair}
     return [
         row

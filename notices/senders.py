@@ -6,7 +6,6 @@ A firm writes to the members of its networks only, to ask who buys something wit
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from council.models import Cluster, Institution
@@ -14,7 +13,6 @@ from members.models import Firm, Network
 from members.neighbours import networks_of
 from notices.models import SEND, own_senders
 from persian.jalali import today
-from persian.periods import in_force
 
 OFFICE = "office"
 
@@ -29,11 +27,6 @@ class Sender:
     from_network: Network | None = None
     from_firm: Firm | None = None
     to_network: Network | None = None
-
-
-def existing_networks() -> QuerySet[Network]:
-    """A dissolution that is recorded for a later day has no effect yet."""
-    return Network.objects.filter(in_force(today(), start=None, end="dissolved_on", end_included=False))
 
 
 def senders_of(user: Any) -> list[Sender]:
@@ -65,6 +58,6 @@ def buyers_of(user: Any) -> list[Sender]:
     _institutions, networks = own_senders(user)
     found += [
         Sender(f"network-{row.pk}", str(row), from_network=row, to_network=row)
-        for row in existing_networks().filter(pk__in=networks)
+        for row in Network.objects.in_force(today()).filter(pk__in=networks)
     ]
     return found

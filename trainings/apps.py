@@ -8,7 +8,7 @@ class TrainingsConfig(AppConfig):
     verbose_name = _("Trainings")
 
     def ready(self):
-        from accounts import personal_data, waiting
+        from accounts import address_changes, personal_data, waiting
         from accounts.start import on_start
         from council.panels import institution_panels
         from filing import access, book_words
@@ -16,27 +16,20 @@ class TrainingsConfig(AppConfig):
         from members.exchange import lists
         from members.panels import desk_panels
         from members.start import firms_on_start
-        from post import clock
         from trainings import queues, start
         from trainings.admin import export
-        from trainings.asking import views as asking_clock
         from trainings.asking.panels import feedback_panel
-        from trainings.certifying import jobs
         from trainings.firm_desk.views import firm_panel
         from trainings.jobs import panels as jobs_panels
-        from trainings.notices import reminders
         from trainings.public.views import course_panels, institution_courses
-        from trainings.services import applications, bundles, courses, learners, places, requests, vacancies
+        from trainings.services import applications, bundles, learners
+        from trainings.services.addresses import follow_address
 
+        self.schedule()
         book_words.name_by("trainings.course", "slug", also=["trainings.enrolment"])
         access.register("bundles of certificates", bundles.bundles_visible_to)
-        clock.register(gettext_noop("courses that begin"), courses.start_courses)
-        clock.register(gettext_noop("offered places"), places.settle_courses)
-        clock.register(gettext_noop("requests for places"), requests.forget_requests)
-        clock.register(gettext_noop("reminders of courses"), reminders.remind)
-        clock.register(gettext_noop("questions to learners"), asking_clock.ask)
-        clock.register(gettext_noop("bundles of certificates"), bundles.forget_bundles)
-        clock.register_work(gettext_noop("certificates"), jobs.run_waiting)
+        address_changes.register("learners", follow_address)
+        address_changes.register("applications", applications.move_applications)
         institution_panels.register(30, institution_courses)
         course_panels.register(40, feedback_panel)
         personal_data.register("learners", learners.erase_person)
@@ -46,9 +39,6 @@ class TrainingsConfig(AppConfig):
         firms_on_start.register(20, start.firm_parts)
         on_start.register(20, start.own_parts)
         access.register("files of applications", jobs_panels.application_files)
-        clock.register(gettext_noop("jobs past their last day"), vacancies.ask_outcomes)
-        clock.register(gettext_noop("old applications"), applications.forget_applications)
-        clock.register_work(gettext_noop("letters about jobs"), vacancies.write_letters)
         personal_data.register("applications", applications.erase_person)
         desk_panels.register(25, jobs_panels.firm_panel)
         firm_export.register("jobs", jobs_panels.in_export)
@@ -57,3 +47,24 @@ class TrainingsConfig(AppConfig):
         on_start.register(40, jobs_panels.outcomes_owed)
         waiting.register(22, queues.waiting_items)
         waiting.register_desks(40, queues.desks)
+
+    def schedule(self):
+        from post import clock
+        from trainings.asking import views as asking_clock
+        from trainings.certifying import jobs
+        from trainings.notices import reminders
+        from trainings.services import applications, bundles, courses, places, requests, vacancies
+        from trainings.services.changes import tell_due_changes
+
+        clock.register(gettext_noop("courses that begin"), courses.start_courses)
+        clock.register(gettext_noop("changes of courses"), tell_due_changes)
+        clock.register(gettext_noop("jobs of firms that left"), vacancies.follow_memberships)
+        clock.register(gettext_noop("offered places"), places.settle_courses)
+        clock.register(gettext_noop("requests for places"), requests.forget_requests)
+        clock.register(gettext_noop("reminders of courses"), reminders.remind)
+        clock.register(gettext_noop("questions to learners"), asking_clock.ask)
+        clock.register(gettext_noop("bundles of certificates"), bundles.forget_bundles)
+        clock.register_work(gettext_noop("certificates"), jobs.run_waiting)
+        clock.register(gettext_noop("jobs past their last day"), vacancies.ask_outcomes)
+        clock.register(gettext_noop("old applications"), applications.forget_applications)
+        clock.register_work(gettext_noop("letters about jobs"), vacancies.write_letters)

@@ -9,9 +9,10 @@ from django.utils.translation import gettext_lazy, ngettext
 from council.models import Section
 from members.models import Capability, Network
 from notices.models import MOST_PEOPLE, Notice, NoticeReply
-from notices.senders import Sender, existing_networks
+from notices.senders import Sender
 from persian.digits import localised
 from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
+from persian.jalali import today
 from persian.layout import English, Group, laid_out
 
 ALL, MOST_OTHERS = "all", 5000
@@ -80,7 +81,7 @@ def circles() -> list[Any]:
     found: list[Any] = [(ALL, _("All members"))]
     for name, title, rows in (
         ("section", _("Sections"), Section.objects.all()),
-        ("to_network", _("Networks"), existing_networks()),
+        ("to_network", _("Networks"), Network.objects.in_force(today())),
         ("capability", _("Firms that can do"), Capability.objects.all()),
     ):
         choices = [(f"{name}-{row.pk}", str(row)) for row in rows]

@@ -89,10 +89,8 @@ def news_letter(follower: Follower, parts: Sequence[Part], cluster: Cluster | No
     }
     subject = subject_of(parts[0].news[0].title, count - 1)
     key = f"{key_of(follower)}{now.timestamp()}"
-    content = {"kind": DIGEST, "about": follower, "facts": {"topics": [part.topic for part in parts]}}
-    made = letter(
-        follower.contact, "notices/email/follow", context, subject=subject, key=key, stop_url=stop_url, **content
-    )
+    content = {"stop_url": stop_url, "about": follower, "facts": {"topics": [part.topic for part in parts]}}
+    made = letter(follower.contact, "notices/email/follow", context, subject=subject, key=key, kind=DIGEST, **content)
     made.is_bulk = True
     return made
 

@@ -11,6 +11,7 @@ from filing.models import StateChange
 from persian.codes import ALPHABET, canonical_code
 from post.models import Message
 from tests import build
+from tests.members import build_firms
 from tests.trainings import build_trainings
 from tests.trainings.certifying import certificate, ended_course, taught
 from trainings.models import Certificate, Course, Enrolment, SessionAttendance
@@ -188,11 +189,11 @@ def test_only_staff_revoke(role, cast):
 
 
 def test_the_firm_is_told_for_a_person_without_an_address(firm_a):
-    course = ended_course()
-    learner = build_trainings.learner("کارمند بی‌نشانی", user=build.user())
+    course, firm = ended_course(), build_firms.representative(user=firm_a).firm
+    learner = build_trainings.learner("کارمند بی‌نشانی", added_by_firm=firm)
     made = taught(course, learner=learner)
-    made.enrolled_by = firm_a
-    made.save(update_fields=["enrolled_by"])
+    made.enrolled_by, made.firm, made.door = firm_a, firm, "firm"
+    made.save(update_fields=["enrolled_by", "firm", "door"])
 
     issue_certificate(enrolment=made, by=build.user())
 

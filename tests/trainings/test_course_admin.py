@@ -331,7 +331,7 @@ def test_a_learners_data_goes_when_the_name_is_typed(client, administrator):
     letter = Message.objects.get(key="k")
     assert refused.status_code == 422
     assert "زهرا" not in learner.full_name
-    assert (letter.to, letter.subject, letter.body, letter.state) == (learner.email, "", "", Message.State.FAILED)
+    assert (letter.to, letter.subject, letter.body, letter.state) == (learner.email, "", "", Message.State.DROPPED)
     assert Learner.objects.filter(email="zahra@example.org").count() == 0
 
 

@@ -3,6 +3,7 @@
 import datetime as dt
 
 import pytest
+import time_machine
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
@@ -109,21 +110,16 @@ def test_who_is_asked_what(client, state, kind, status):
     assert client.get(sheet(enrolment, kind)).status_code == status
 
 
-def test_forged_and_old_links_and_those_of_removed_people_open_nothing(client, monkeypatch):
+def test_forged_and_old_links_and_those_of_removed_people_open_nothing(client):
     enrolment = taught(ended_course())
     path = sheet(enrolment)
     changed = path.replace(str(enrolment.pk), str(enrolment.pk + 1), 1)
 
     assert client.get(changed).status_code == 404
     assert client.get("/en/trainings/feedback/x/").status_code == 404
-    import time  # noqa: PLC0415  (the signature's own clock)
-
-    now = time.time()
-    monkeypatch.setattr("django.core.signing.time.time", lambda: now + 182 * 86400)
-    assert client.get(path).status_code == 200
-    monkeypatch.setattr("django.core.signing.time.time", lambda: now + 184 * 86400)
-    assert client.get(path).status_code == 404
-    monkeypatch.undo()
+    for days, status in ((182, 200), (184, 410)):
+        with time_machine.travel(timezone.now() + dt.timedelta(days=days)):
+            assert client.get(path).status_code == status
     erase_learner(learner=enrolment.learner, by=None)
     assert client.get(path).status_code == 404
 
@@ -337,3 +333,13 @@ def test_a_withheld_answer_is_in_no_indicator_or_yearly_page_and_its_comment_is_
     assert with_live(Indicator.objects.filter(pk=indicator.pk)).get().live == 100
     assert KEPT.of([year.one.year])[0].opinions[Kind.AFTER].answers == 5
     assert feedback_panel(course, facilitator)["context"]["comments"] == []
+
+
+def test_a_second_answer_is_not_saved_and_its_comment_is_shown_back(client):
+    path = sheet(taught(ended_course()))
+    client.post(path, GOOD)
+
+    page = client.post(path, GOOD | {"comment": "Other words"})
+
+    assert (page.status_code, "Other words" in page.text) == (409, True)
+    assert CourseFeedback.objects.get().comment == GOOD["comment"]

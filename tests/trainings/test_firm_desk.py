@@ -133,7 +133,8 @@ def test_after_the_window_nobody_is_enrolled(client, firm):
     course = make.course(closes_on=timezone.localdate() - dt.timedelta(days=2))
 
     assert not client.get(path(firm, course)).context["is_open"]
-    assert client.post(path(firm, course), posted("علی")).status_code == 422
+    page = client.post(path(firm, course), posted("علی کریمی"))
+    assert (page.status_code, "علی کریمی" in page.text) == (409, True)
     assert people(course) == []
 
 

@@ -1,6 +1,8 @@
 """Applying for a job: proved by a code, passed on by mail and SMS, read by who offers it alone, deleted in time."""
 
 import datetime as dt
+import re
+import uuid
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -11,6 +13,7 @@ from accounts.personal_data import pseudonymise_user
 from filing.models import StoredFile
 from filing.uploads import store_file
 from persian.jalali import today
+from post.delivery import deliver_due
 from post.models import Message
 from tests import build
 from tests.papers import PDF
@@ -93,15 +96,119 @@ def test_courses_are_shown_only_with_the_writer_s_word(client, vacancy, boss):
     assert course in client.get(desk).content.decode()
 
 
-def test_a_second_application_of_one_address_takes_the_place_of_the_first(client, vacancy):
-    confirm(client, apply(client, vacancy))
-    Message.objects.filter(key__startswith="application-code/").delete()
+def cv():
+    return SimpleUploadedFile("cv.pdf", PDF)
+
+
+def sent_files():
+    return [one.file and one.file.name for one in Application.objects.sent()]
+
+
+def test_a_second_application_of_one_address_is_added_to_the_first(client, vacancy, boss):
+    confirm(client, apply(client, vacancy, upload=cv()))
 
     page = apply(client, vacancy, text="و جاوا.")
     confirm(client, page, code_in(last_message()))
 
-    assert [one.text for one in Application.objects.sent()] == ["و جاوا."]
-    assert all("و جاوا." in body for body in letters().values() if body)
+    assert client.get(page).context["is_addition"]
+    client.force_login(boss)
+    desk = client.get(reverse("trainings:job_desk", args=[vacancy.number]))
+    assert [word in desk.text for word in (TYPED["text"], "و جاوا.", "cv.pdf")] == [True] * 3
+    assert (len(desk.context["applications"]), desk.context["vacancy"].count) == (1, 1)
+
+
+def draft_on(page):
+    return re.search(r'name="draft" value="([^"]+)"', page.text)[1]
+
+
+def change_what_was_written(client, vacancy, **fields):
+    code_page = client.get(apply(client, vacancy, upload=cv()))
+    form = client.get(re.search(r'href="([^"]+\?from=[^"]+)"', code_page.text)[1])
+    assert "cv.pdf" in form.text
+    confirm(client, apply(client, vacancy, draft=draft_on(form), **fields))
+
+
+def test_the_cv_survives_changing_the_text_and_the_deletion_of_the_first_draft(client, vacancy):
+    change_what_was_written(client, vacancy, text="و جاوا.")
+    Application.objects.update(created_at=timezone.now() - dt.timedelta(days=3))
+
+    forget_applications()
+
+    assert (Application.objects.count(), sent_files()) == (1, ["cv.pdf"])
+
+
+def test_the_cv_can_be_removed_while_changing_the_text(client, vacancy):
+    change_what_was_written(client, vacancy, drops_file="on")
+
+    assert sent_files() == [None]
+
+
+def test_the_cv_survives_a_mistake_in_another_field(client, vacancy):
+    refused = client.post(form_of(vacancy), TYPED | {"contact": "x", "upload": cv()})
+    assert list(refused.context["form"].errors) == ["contact"]
+
+    confirm(client, apply(client, vacancy, draft=draft_on(refused)))
+
+    assert sent_files() == ["cv.pdf"]
+
+
+def test_going_back_to_attach_a_forgotten_cv_attaches_it_and_sending_twice_makes_one_draft(client, vacancy):
+    key, other = uuid.uuid4(), uuid.uuid4()
+    apply(client, vacancy, key=key)
+    confirm(client, apply(client, vacancy, key=key, upload=cv()))
+    assert sent_files() == ["cv.pdf"]
+
+    again = {apply(client, vacancy, key=other, contact="reza@example.org", upload=cv()) for _time in range(2)}
+    assert len(again) == 1
+
+
+def test_the_file_of_a_sent_application_cannot_be_taken_into_another(client, vacancy):
+    confirm(client, apply(client, vacancy, upload=cv()))
+
+    confirm(client, apply(client, vacancy, contact="reza@example.org", draft=Application.objects.get().pk))
+
+    assert sent_files() == [None, "cv.pdf"]
+
+
+def test_an_offer_that_closes_while_somebody_types_says_so_and_shows_the_text(client, vacancy):
+    code_page = apply(client, vacancy)
+    Vacancy.objects.update(last_day=today() - dt.timedelta(days=1))
+
+    pages = [client.post(form_of(vacancy), TYPED), confirm(client, code_page)]
+
+    assert [(page.status_code, TYPED["text"] in page.text) for page in pages] == [(409, True), (422, True)]
+
+
+def test_replies_go_to_the_applicant_and_staff_read_nothing_in_the_outbox(client, vacancy, administrator, mailoutbox):
+    confirm(client, apply(client, vacancy))
+    deliver_due(channels=["mail"])
+
+    assert [mail.reply_to for mail in mailoutbox if mail.to == ["boss@example.org"]] == [[WRITER]]
+    client.force_login(administrator)
+    pages = [reverse("admin:post_message_change", args=[message.pk]) for message in Message.objects.all()]
+    for url in (reverse("admin:post_message_changelist"), *pages):
+        text = client.get(url, follow=True).text
+        assert [word for word in TYPED.values() if word in text] == []
+
+
+def test_an_employer_without_email_replies_on_the_page_and_nobody_else_can(client, staff, mailoutbox):
+    owner = build.user(email=None, mobile="+989121110000")
+    vacancy = build_jobs.vacancy(build_jobs.offering_firm(owner))
+    desk, typed = reverse("trainings:job_desk", args=[vacancy.number]), {"text": "شنبه بیایید."}
+    typed["application"] = build_jobs.application(vacancy).pk
+    client.force_login(staff)
+    assert client.post(desk, typed).status_code == 409
+
+    client.force_login(owner)
+    assert client.post(desk, typed | {"text": ""}).status_code == 422
+    for _time in range(2):
+        page = client.post(desk, typed, follow=True)
+    deliver_due()
+
+    assert [(mail.to, typed["text"] in mail.body, owner.mobile in mail.body) for mail in mailoutbox] == [
+        ([WRITER], True, True)
+    ]
+    assert page.text.count(typed["text"]) == 1
 
 
 def test_a_slip_keeps_what_was_typed_and_who_writes_again_and_again_is_stopped(client, vacancy):

@@ -12,6 +12,7 @@ from tests.members import build_firms
 from tests.trainings import build_trainings as make
 from trainings.links import find_learner, learner_token
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, EnrolmentRequest, Learner
+from trainings.recipients import told_of_place
 from trainings.services import learners
 from trainings.services.learners import erase_learner, learner_of
 from trainings.services.places import enrol, withdraw
@@ -160,7 +161,7 @@ def test_a_person_is_removed_and_their_places_pass_on():
     assert (certificate.payload, certificate.sha256, thought.comment, thought.overall) == ({}, "0" * 64, "", 4)
     assert not EnrolmentRequest.objects.exists()
     letters = Message.objects.filter(key__startswith=f"enrolment/{mine.pk}/")
-    assert set(letters.values_list("to", "subject", "body", "state")) == {(person.email, "", "", "failed")}
+    assert set(letters.values_list("to", "subject", "body", "state")) == {(person.email, "", "", "dropped")}
     assert "سارا" not in person.sort_text
 
 
@@ -214,15 +215,17 @@ def test_a_removed_person_with_an_account_begins_anew():
 def test_letters_to_a_firm_lose_the_name_and_it_is_told_nothing_more_of_the_number():
     build.cluster()
     firm, by = build_firms.firm(), build.user(email="firm@example.org")
+    build_firms.representative(firm, by)
     course = make.course(seats=2)
     person = learner_of(full_name="سارا کریمی", firm=firm)
     mine = enrol(course=course, learner=person, door="firm", firm=firm, by=by)
-    link = learner_token(person)
+    link = learner_token(person, *told_of_place(mine))
+    assert find_learner(link) == person
     assert "سارا" in Message.objects.get(to="firm@example.org").body
     Course.objects.filter(pk=course.pk).update(state="running")
 
     erase_learner(learner=person, by=None)
     withdraw(enrolment=mine)
 
-    assert list(Message.objects.values_list("to", "body", "state")) == [("firm@example.org", "", "failed")]
+    assert list(Message.objects.values_list("to", "body", "state")) == [("firm@example.org", "", "dropped")]
     assert find_learner(link) is None

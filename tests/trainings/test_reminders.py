@@ -8,6 +8,7 @@ from django.utils import timezone
 from persian.jalali import today
 from post.models import Message
 from tests import build
+from tests.members import build_firms
 from tests.trainings import build_trainings
 from trainings.models import Course, CourseSession, Enrolment
 from trainings.notices.reminders import remind
@@ -92,7 +93,7 @@ def test_who_stopped_reminders_and_who_has_no_address_get_none():
     course = begins_tomorrow()
     build_trainings.enrolment(course, build_trainings.learner(wants_letters=False))
     build_trainings.enrolment(course, build_trainings.learner(is_sample=True))
-    build_trainings.enrolment(course, build_trainings.learner(user=build.user()))
+    build_trainings.enrolment(course, build_trainings.learner(added_by_firm=build_firms.firm()))
     remind()
 
     assert not reminders().exists()

@@ -25,7 +25,7 @@ from persian.refusals import refusal_in
 from trainings.admin.forms import SeriesForm, WhyForm
 from trainings.admin.untold import remind_to_tell
 from trainings.models import Course, Enrolment
-from trainings.notices.places import recipient
+from trainings.recipients import told_of_place
 from trainings.services import courses
 from trainings.services.series import add_series
 
@@ -60,11 +60,11 @@ def forecast(course, act):
     """What the act would bring about, in numbers; ``letters``: how many would be sent."""
     if act == "cancel":
         live = list(course.enrolments.live().select_related("learner", "enrolled_by"))
-        return {"people": len(live), "letters": sum(bool(recipient(row)) for row in live)}
+        return {"people": len(live), "letters": sum(len(told_of_place(row)) for row in live)}
     if act == "begin":
         offers = list(course.enrolments.filter(state=Standing.OFFERED).select_related("learner", "enrolled_by"))
         waiting = list(course.enrolments.waiting().select_related("learner", "enrolled_by"))
-        letters = sum(bool(recipient(row)) for row in [*offers, *waiting])
+        letters = sum(len(told_of_place(row)) for row in [*offers, *waiting])
         return {"offers": len(offers), "waiting": len(waiting), "letters": letters}
     if act == "end":
         return results(course)
@@ -139,7 +139,7 @@ ACTS = {
         State.CANCELLED,
         gettext_lazy("Cancel the course"),
         gettext_lazy("Cancel the course for good"),
-        gettext_lazy("The course is cancelled. The messages are on their way."),
+        gettext_lazy("The course is cancelled."),
     ),
     "copy": Act(
         "trainings.add_course",
@@ -202,14 +202,16 @@ def take(request, course, act, form):
         messages.info(request, _("This was done already."))
         return to_desk(course)
     with refusal_in(form):
-        run(act, course, request.user, form.cleaned_data["why"])
+        outcome = run(act, course, request.user, form.cleaned_data["why"])
         messages.success(request, ACTS[act].done)
+        if outcome:
+            outcome.report(request)
         return to_desk(course)
     return None
 
 
 def run(act, course, by, why):
-    """Raises ValidationError."""
+    """Returns what a cancellation queued. Raises ValidationError."""
     if act == "announce":
         courses.announce_course(course=course, by=by)
     elif act == "begin":
@@ -217,7 +219,8 @@ def run(act, course, by, why):
     elif act == "end":
         courses.close_course(course=course, by=by)
     else:
-        courses.cancel_course(course=course, by=by, why=why)
+        return courses.cancel_and_tell(course=course, by=by, why=why)[1]
+    return None
 
 
 def copy(request, course):

@@ -26,6 +26,7 @@ from trainings.admin.forms import CourseForm, SessionFormSet
 from trainings.admin.untold import remind_to_tell
 from trainings.importing import people as importing
 from trainings.models import Course, CourseSession, Enrolment
+from trainings.services.changes import begin_change, finish_change
 from trainings.services.courses import clashes, refresh_days, slug_for
 from trainings.services.places import EnrolmentRefused, change_seats
 
@@ -141,6 +142,7 @@ class CourseAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin, 
     def save_model(self, request, obj, form, change):
         if not change:
             return self.add_course(request, obj)
+        form.before = begin_change(obj)
         form.claim_version()
         names = [name for name in form.changed_data if name in form.fields and name in COLUMNS]
         if obj.state != State.DRAFT:
@@ -167,6 +169,7 @@ class CourseAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin, 
         super().save_related(request, form, formsets, change)
         refresh_days(form.instance)
         if change:
+            finish_change(form.instance, form.before)
             remind_to_tell(request, form.instance)
 
     def render_change_form(self, request, context, *args, **kwargs):

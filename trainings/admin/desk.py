@@ -5,17 +5,16 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
 
 from persian.desk import REFUSED, for_who_may
-from persian.digits import localised, sent_number
+from persian.digits import sent_number
 from persian.text import search_key
 from trainings.admin.acts import groups_of, steps
 from trainings.admin.forms import EnrolForm, SeatsForm
 from trainings.models import Course, Enrolment
 from trainings.notices.terms import untold_of
 from trainings.services import attendance, places
-from trainings.services.changes import tell_changes
+from trainings.services.changes import announce_changes
 from trainings.services.enrolling import enrol_person
 from trainings.services.offers import is_for_all
 
@@ -87,10 +86,9 @@ def take(request, course, act, enrolling, seats):
 
 def tell(request, course):
     """Who knows other days, another place or fee gets one letter; pressed twice it is sent once."""
-    people = tell_changes(course=course, by=request.user)
-    if people:
-        text = ngettext("%(count)s person was told.", "%(count)s people were told.", people)
-        messages.success(request, text % {"count": localised(people)})
+    outcome = announce_changes(course=course, by=request.user)
+    if outcome.queued or outcome.unreachable:
+        outcome.report(request)
     else:
         messages.info(request, _("Everybody knows it as it is."))
 

@@ -24,7 +24,7 @@ class VacancyAdmin(SeenAdmin, ReadOnlyAdmin):  # type: ignore[misc]  # its bases
     list_select_related = ["firm", "institution"]
     search_fields = ["title", "title_en", "firm__name", "institution__name"]
     show_full_result_count = False
-    exclude = ["row_version", "told_up_to", "told_at", "asked_at", "revised_at"]
+    exclude = ["row_version", "told_up_to", "told_at", "asked_at", "revised_at", "is_paused"]
 
     shown_number = column(_("number"), "number", localised)
 

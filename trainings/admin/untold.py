@@ -10,6 +10,7 @@ from django.utils.translation import ngettext
 from persian.digits import localised
 from trainings.models import Course
 from trainings.notices.terms import untold_of
+from trainings.services.changes import GRACE
 
 
 def remind_to_tell(request: HttpRequest, course: Course) -> None:
@@ -22,5 +23,7 @@ def remind_to_tell(request: HttpRequest, course: Course) -> None:
             people,
         )
         desk = reverse("admin:trainings_course_desk", args=[course.pk])
-        words = text % {"count": localised(people)}
+        minutes = localised(GRACE.seconds // 60)
+        later = _("They will be told automatically in %(minutes)s minutes.") % {"minutes": minutes}
+        words = f"{text % {'count': localised(people)}} {later}"
         messages.warning(request, format_html('{} <a href="{}">{}</a>', words, desk, _("See it and tell them")))

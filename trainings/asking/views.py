@@ -3,18 +3,17 @@
 A link names the enrolment and which of the two sheets, and works for six months.
 """
 
-import datetime as dt
-
 from django import forms
-from django.core import signing
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
-from django.views.decorators.cache import never_cache
 
+from accounts.closed_forms import closed_form
+from accounts.links import link_view
 from persian.desk import REFUSED, read_or_write
 from persian.refusals import refusal_in
-from trainings.links import learner_token
+from persian.text import normalise
+from trainings.links import FEEDBACK, feedback_token, learner_token
 from trainings.models import CourseFeedback, Enrolment
 from trainings.models.feedback import GRADE
 from trainings.notices.asking import ask_learners
@@ -76,37 +75,16 @@ class FollowUpForm(forms.Form):
 FORMS = {Kind.AFTER: AfterForm, Kind.FOLLOW_UP: FollowUpForm}
 
 
-KEPT_FOR = dt.timedelta(days=183)
-SALT = "trainings.feedback"
-
-
-def feedback_token(enrolment, kind):
-    return _signer().sign(f"{enrolment.pk}-{CourseFeedback.Kind(kind)}")
-
-
-def open_token(token):
-    """(enrolment, kind), or None for what is forged or expired, or of somebody who is not asked. One query."""
-    try:
-        pk, _dash, kind = _signer().unsign(token, max_age=KEPT_FOR).partition("-")
-    except signing.BadSignature:
-        return None
-    enrolment = Enrolment.objects.select_related("course", "learner").filter(pk=pk).first()
-    return (enrolment, CourseFeedback.Kind(kind)) if enrolment and may_answer(enrolment, kind) else None
-
-
-def _signer():
-    return signing.TimestampSigner(salt=SALT, sep=".")
-
-
-@never_cache
 @read_or_write
-def feedback(request, token):
+@link_view(FEEDBACK)
+def feedback(request, link):
     """Five grades, or what came of it; who answered already is thanked and asked nothing more."""
-    opened = open_token(token)
-    if opened is None:
-        return render(request, "trainings/feedback_refused.html", {"room": "trainings"}, status=404)
-    enrolment, kind = opened
-    if CourseFeedback.objects.filter(enrolment=enrolment, kind=kind).exists():
+    enrolment, kind = link.subject
+    if not may_answer(enrolment, kind):
+        return closed_form(request, _("This course asks you nothing."), form=FORMS[kind](), status=404)
+    if first := CourseFeedback.objects.filter(enrolment=enrolment, kind=kind).first():
+        if normalise(request.POST.get("comment", "")) not in ("", first.comment):
+            return closed_form(request, _("Your answer was received already. Thank you."), form=FORMS[kind]())
         context = {"room": "trainings", "course": enrolment.course, "is_new": "new" in request.GET}
         if enrolment.state == Enrolment.State.COMPLETED and not enrolment.learner.wants_jobs:
             context["jobs_url"] = reverse("trainings:jobs_start", args=[learner_token(enrolment.learner)])

@@ -3,22 +3,20 @@
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.views.decorators.cache import never_cache
 
 from accounts.contact_codes import confirm_contact
 from accounts.door import remember
+from accounts.links import OpenedLink, link_view
 from persian.desk import REFUSED, read_or_write
-from trainings.links import find_invitation
+from trainings.links import INVITATION
 from trainings.services.requests import complete_request
 
 
-@never_cache
 @read_or_write
-def enrol_invited(request: HttpRequest, token: str) -> HttpResponse:
+@link_view(INVITATION)
+def enrol_invited(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """Looking changes nothing: mail programs open links by themselves. One button takes the place."""
-    asked = find_invitation(token)
-    if asked is None:
-        return render(request, "trainings/mine_refused.html", {"sample": False, "room": "trainings"}, status=404)
+    asked = link.subject
     refusals: list[str] = []
     if request.method == "POST":
         try:

@@ -18,6 +18,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.closed_forms import closed_form
 from accounts.waits import too_many, wait_of
 from filing.services import claim_key
 from members.desk.views import own_firm
@@ -30,7 +31,7 @@ from trainings.models import Course, Enrolment
 from trainings.services.enrolling import enrol_person
 from trainings.services.offers import is_for_all
 from trainings.services.places import EnrolmentRefused, accept_offer, withdraw
-from trainings.services.requests import invite_colleague, invited
+from trainings.services.requests import invite_colleague, invited, withdraw_invitation
 
 
 def active_firm(view):
@@ -135,6 +136,8 @@ def firm_course(request, firm, slug):
         rows = forms.rows(request.POST)
         if enrol_rows(request, firm, course, rows):
             return redirect("trainings:firm_course", firm.tracking_code, course.slug)
+        if not course.is_open_on(today()):
+            return closed_form(request, _("Registration for this course is not open."), back=request.path)
     return show(
         request,
         firm,
@@ -240,7 +243,7 @@ def firm_take_back(request, firm, slug, pk):
     """Of a colleague who has not answered: the letter's link opens nothing any more."""
     course = get_object_or_404(Course.objects.visible_to(request.user), slug=slug)
     asked = get_object_or_404(invited(course, firm), pk=pk)
-    asked.delete()
+    withdraw_invitation(request=asked)
     messages.success(request, _("%(person)s is not asked any more.") % {"person": asked.full_name})
     return redirect("trainings:firm_course", firm.tracking_code, slug)
 

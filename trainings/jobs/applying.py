@@ -4,13 +4,15 @@ import uuid
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 
 from accounts import door
+from accounts.closed_forms import closed_form
 from accounts.services import confirmed_addresses
 from persian.desk import REFUSED, read_or_write
 from persian.direction import contact
@@ -19,7 +21,7 @@ from trainings import throttle
 from trainings.enrolling.views import uuid_of
 from trainings.jobs.forms import ApplyForm
 from trainings.models import Application, Vacancy
-from trainings.services.applications import begin_application, send_application, send_code
+from trainings.services.applications import begin_application, hold_file, send_application, send_code
 
 TYPED = ("full_name", "contact", "text", "shows_courses")
 
@@ -28,23 +30,55 @@ TYPED = ("full_name", "contact", "text", "shows_courses")
 @read_or_write
 def job_apply(request: HttpRequest, number: int) -> HttpResponse:
     """The answer is the same whether the portal knows the address or not."""
-    vacancy = get_object_or_404(Vacancy.objects.offered().select_related("firm", "institution"), number=number)
-    if request.method != "POST":
-        return form_page(request, vacancy, ApplyForm(initial=typed_before(request, vacancy)))
-    form = ApplyForm(request.POST, request.FILES)
+    vacancy = get_object_or_404(Vacancy.objects.select_related("firm", "institution"), number=number)
+    is_post = request.method == "POST"
+    if not vacancy.is_offered:
+        if not is_post:
+            raise Http404
+        reason = _("This is not offered any more: nothing was sent.")
+        return closed_form(request, reason, back=reverse("trainings:job_list"), form=ApplyForm())
+    draft = draft_of(request, vacancy)
+    if not is_post:
+        return form_page(request, vacancy, ApplyForm(initial=typed_before(request, draft), draft=draft))
+    form = ApplyForm(request.POST, request.FILES, draft=draft)
     if form.is_valid():
         with refusal_in(form):
-            return begin(request, vacancy, form.cleaned_data)
-    if request.FILES and "upload" not in form.errors:
-        form.add_error("upload", _("Nothing is kept of the file while something else is wrong: choose it again."))
+            return begin(request, vacancy, form)
+    elif form.cleaned_data.get("upload"):
+        form = with_file_held(request, vacancy, form)
     return form_page(request, vacancy, form)
 
 
-def typed_before(request: HttpRequest, vacancy: Vacancy) -> dict[str, Any]:
-    """What is known of who is signed in, or what was typed into an application that is mended."""
-    if begun := uuid_of(request.GET.get("from")):
-        rows = Application.objects.filter(pk=begun, vacancy=vacancy, confirmed_at=None)
-        return rows.values(*TYPED).first() or {}
+def draft_of(request: HttpRequest, vacancy: Vacancy) -> Application | None:
+    """The unsent application that is being changed. Once its address is proved, only for who proved it."""
+    key = uuid_of(request.POST.get("draft") or request.GET.get("from"))
+    draft = vacancy.applications.filter(pk=key, sent_at=None).select_related("file").first() if key else None
+    return draft if draft and draft_is_open(request, draft) else None
+
+
+def draft_is_open(request: HttpRequest, draft: Application) -> bool:
+    return draft.confirmed_at is None or door.is_remembered(request, draft)
+
+
+def with_file_held(request: HttpRequest, vacancy: Vacancy, form: ApplyForm) -> ApplyForm:
+    """A browser does not show a chosen file again, so it is stored while the other fields are corrected."""
+    if not throttle.may(request, "upload"):
+        form.add_error("upload", _("Nothing is kept of the file while something else is wrong: choose it again."))
+        return form
+    try:
+        draft = hold_file(vacancy=vacancy, upload=form.cleaned_data["upload"])
+    except ValidationError as refusal:
+        form.add_error("upload", refusal.messages)
+        return form
+    typed = request.POST.copy()
+    typed.pop("drops_file", None)
+    return ApplyForm(typed, draft=draft)
+
+
+def typed_before(request: HttpRequest, draft: Application | None) -> dict[str, Any]:
+    """What was typed into an application that is being changed, or what is known of who is signed in."""
+    if draft:
+        return {name: getattr(draft, name) for name in TYPED}
     if request.user.is_authenticated:
         return {"full_name": request.user.full_name, "contact": request.user.get_username()}
     return {}
@@ -54,8 +88,9 @@ def form_page(request: HttpRequest, vacancy: Vacancy, form: ApplyForm) -> HttpRe
     return show(request, "apply", vacancy, form=form, status=REFUSED if form.errors else 200)
 
 
-def begin(request: HttpRequest, vacancy: Vacancy, values: dict[str, Any]) -> HttpResponse:
+def begin(request: HttpRequest, vacancy: Vacancy, form: ApplyForm) -> HttpResponse:
     """On to the code; who signed in with this address needs none. Raises ValidationError."""
+    values = form.cleaned_data
     is_proved = values["contact"] in confirmed_addresses(request.user)
     if not throttle.may(request, "begin", key=values["contact"]):
         return throttle.too_many(request)
@@ -65,6 +100,7 @@ def begin(request: HttpRequest, vacancy: Vacancy, values: dict[str, Any]) -> Htt
         pk=values["key"],
         vacancy=vacancy,
         upload=values["upload"],
+        file=form.retained_file,
         by=request.user if is_proved else None,
         language=get_language() or "fa",
         **{name: values[name] for name in TYPED},
@@ -80,10 +116,11 @@ def begin(request: HttpRequest, vacancy: Vacancy, values: dict[str, Any]) -> Htt
 def job_apply_code(request: HttpRequest, number: int, pk: uuid.UUID) -> HttpResponse:
     """The code sends it; afterwards the same address says so to who typed the code."""
     rows = Application.objects.select_related("vacancy__firm", "vacancy__institution")
-    application = get_object_or_404(rows, pk=pk, vacancy__number=number)
+    application = get_object_or_404(rows.exclude(contact=""), pk=pk, vacancy__number=number)
     vacancy, is_post = application.vacancy, request.method == "POST"
     if application.sent_at:
-        return show(request, "applied", vacancy, is_own=door.is_remembered(request, application))
+        is_own = door.is_remembered(request, application)
+        return show(request, "applied", vacancy, is_own=is_own, is_addition=application.addition_to_id is not None)
     form = door.CodeForm(request.POST if is_post else None)
     if not is_post:
         return code_page(request, application, form)
@@ -114,6 +151,7 @@ def code_page(
         "application": application,
         "contact": contact(application.contact),
         "form": form,
+        "shows_text": not application.vacancy.is_offered and draft_is_open(request, application),
         "sent": request.GET.get("sent", ""),
     }
     return show(request, "apply_code", application.vacancy, status=status, **context)

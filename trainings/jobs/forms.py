@@ -5,17 +5,19 @@ import uuid
 from typing import Any
 
 from django import forms
+from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.sign_in_fields import AddressField
 from council.forms import WholeNumberField
 from filing.kinds import ACCEPTED
+from filing.models import StoredFile
 from filing.versions import VersionedModelForm
 from members.models import Capability, Firm
 from persian.forms import JalaliDateField, NormalisedCharField
 from persian.layout import English, Group, laid_out
-from trainings.models import Vacancy
+from trainings.models import Application, Vacancy
 from trainings.models.vacancy import MOST_PLACES
 from trainings.services.vacancies import check_last_day
 
@@ -83,7 +85,7 @@ def grouped_capabilities(firm: Firm | None) -> list[Any]:
 
 
 class ApplyForm(forms.Form):
-    """``key`` makes the form sent twice one application."""
+    """``key`` makes the form sent twice one application. ``draft``: the earlier attempt, whose file is retained."""
 
     use_required_attribute = False
     keeps_all = True
@@ -109,17 +111,40 @@ class ApplyForm(forms.Form):
         required=False,
         widget=forms.FileInput({"accept": ACCEPTED}),
     )
+    drops_file = forms.BooleanField(required=False)
     shows_courses = forms.BooleanField(
         label=gettext_lazy("They may see which courses of the cluster I completed"), required=False
     )
     key = forms.UUIDField(widget=forms.HiddenInput, required=False)
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, draft: Application | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.initial.setdefault("key", uuid.uuid4())
+        self.draft = draft
+        if draft and draft.file:
+            text = _("Attached: %(name)s. It is sent unless you choose another file.")
+            self.fields["upload"].help_text = text % {"name": format_html("<bdi>{}</bdi>", draft.file.name)}
+            self.fields["drops_file"].label = _("Remove the attached file")
+        else:
+            del self.fields["drops_file"]
+
+    @property
+    def retained_file(self) -> StoredFile | None:
+        return self.draft.file if self.draft and not self.cleaned_data.get("drops_file") else None
 
     def clean_key(self) -> uuid.UUID:
         return self.cleaned_data["key"] or uuid.uuid4()
+
+
+class ReplyForm(forms.Form):
+    use_required_attribute = False
+
+    text = NormalisedCharField(
+        label=gettext_lazy("Your reply"),
+        help_text=gettext_lazy("The applicant gets it by email or SMS, with your name and address."),
+        max_length=1000,
+        widget=forms.Textarea({"rows": 3}),
+    )
 
 
 class OutcomeForm(forms.Form):

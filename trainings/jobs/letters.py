@@ -5,8 +5,10 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 
+from accounts.links import OpenedLink, link_view
 from persian.desk import read_or_write
-from trainings.links import find_learner
+from trainings.links import OWN_COURSES, find_stopping
+from trainings.models import Learner
 from trainings.services.learners import choose_jobs
 
 
@@ -15,19 +17,18 @@ from trainings.services.learners import choose_jobs
 @read_or_write
 def jobs_stop(request: HttpRequest, token: str) -> HttpResponse:
     """Looking changes nothing: mail programs open links by themselves."""
-    return choose(request, token, is_on=False)
+    return choose(request, find_stopping(token), is_on=False)
 
 
-@never_cache
 @read_or_write
-def jobs_start(request: HttpRequest, token: str) -> HttpResponse:
-    return choose(request, token, is_on=True)
+@link_view(OWN_COURSES)
+def jobs_start(request: HttpRequest, link: OpenedLink) -> HttpResponse:
+    return choose(request, link.subject, is_on=True)
 
 
-def choose(request: HttpRequest, token: str, *, is_on: bool) -> HttpResponse:
-    learner = find_learner(token)
+def choose(request: HttpRequest, learner: Learner | None, *, is_on: bool) -> HttpResponse:
     if learner and request.method == "POST":
         choose_jobs(learner=learner, wants=is_on)
         return redirect(request.path)
-    context = {"room": "trainings", "sample": False, "learner": learner, "token": token, "is_on": is_on}
+    context = {"room": "trainings", "sample": False, "learner": learner, "is_on": is_on}
     return render(request, "trainings/jobs/letters.html", context, status=200 if learner else 404)

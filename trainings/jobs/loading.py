@@ -9,7 +9,7 @@ from django.utils import timezone
 from council.loading import files
 from council.loading.files import noon, offset
 from members.models import Capability, Firm
-from post.models import Message
+from post.models import Message, reference_to
 from trainings.models import Application, Learner, Vacancy
 from trainings.notices.jobs import letters_of
 from trainings.services.hires import publish_hires
@@ -100,6 +100,7 @@ def remove() -> list[Any]:
     for application in applications:
         written |= Q(key__startswith=letters_of(application))
     for vacancy in vacancies:
+        written |= Q(about=reference_to(vacancy))
         written |= Q(key__startswith=f"vacancy/{vacancy.pk}/") | Q(key__startswith=f"vacancy-over/{vacancy.pk}/")
     Message.objects.filter(written).delete()
     applications.delete()

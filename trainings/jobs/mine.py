@@ -12,14 +12,16 @@ from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
 from django.db import transaction
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, Prefetch, Q, QuerySet, prefetch_related_objects
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.closed_forms import closed_form
 from council.models import Institution, InstitutionAgent
 from filing.services import claim_key
 from filing.versions import TRIES, RowChanged
@@ -27,13 +29,16 @@ from members.models import Firm
 from persian.desk import REFUSED, read_or_write
 from persian.jalali import today
 from persian.refusals import refusal_in, refusal_told
-from trainings.jobs.forms import OutcomeForm, VacancyForm
+from post.outcome import Outcome
+from trainings.jobs.forms import OutcomeForm, ReplyForm, VacancyForm
 from trainings.jobs.matching import courses_of
-from trainings.models import Application, Vacancy
+from trainings.models import Application, ApplicationReply, Vacancy
 from trainings.models.vacancy import CHANGE
 from trainings.services import vacancies as services
+from trainings.services.applications import reply_to_application
 
 ON_A_PAGE = 20
+ANNOUNCED = {"kind", "title", "title_en", "city", "last_day", "text", "text_en"}  # whoever heard of it is told
 MONTH = dt.timedelta(days=30)
 
 
@@ -79,7 +84,7 @@ def for_posters(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse
 
 def counted(vacancies: QuerySet[Any]) -> QuerySet[Any]:
     """What is open first, then the newest; with ``count`` of applications."""
-    sent = Count("applications", filter=Q(applications__sent_at__isnull=False))
+    sent = Count("applications", filter=Q(applications__sent_at__isnull=False, applications__addition_to=None))
     rows = vacancies.select_related("firm", "institution", "capability")
     return rows.annotate(count=sent).order_by("-state", "-number")
 
@@ -142,7 +147,11 @@ def job_edit(request: HttpRequest, number: int) -> HttpResponse:
     """Who lost a race by a hair is asked again with the other's values beside theirs."""
     vacancy = own_vacancy(request, number)
     if vacancy.state != Vacancy.State.OPEN:
-        messages.info(request, _("This was closed already. Post it anew if somebody is wanted again."))
+        reason = _("This was closed already. Post it anew if somebody is wanted again.")
+        if request.method == "POST":
+            form = VacancyForm(posters=[], firm=vacancy.firm)
+            return closed_form(request, reason, back=reverse("trainings:job_desk", args=[number]), form=form)
+        messages.info(request, reason)
         return redirect("trainings:job_desk", number)
     if request.method != "POST":
         return form_page(request, VacancyForm(instance=vacancy, posters=[], firm=vacancy.firm), vacancy)
@@ -151,16 +160,17 @@ def job_edit(request: HttpRequest, number: int) -> HttpResponse:
         if not form.is_valid():
             break
         try:
-            change(form)
+            outcome = change(form)
         except RowChanged:
             continue
         messages.success(request, _("Saved."))
+        report(request, outcome)
         return redirect("trainings:job_desk", number)
     return form_page(request, form, vacancy)
 
 
 @transaction.atomic
-def change(form: VacancyForm) -> None:
+def change(form: VacancyForm) -> Outcome:
     """Another field of work fits other people: they are told too, and nobody twice. Raises RowChanged."""
     vacancy = form.instance
     vacancy.changed_at = timezone.now()
@@ -169,6 +179,13 @@ def change(form: VacancyForm) -> None:
     if "last_day" in form.changed_data:
         vacancy.asked_at = None
     form.save()
+    return services.tell_of_change(vacancy) if ANNOUNCED & set(form.changed_data) else Outcome()
+
+
+def report(request: HttpRequest, outcome: Outcome) -> None:
+    """What was queued for applicants, if there are any."""
+    if outcome.reached or outcome.unreachable:
+        outcome.report(request)
 
 
 def form_page(request: HttpRequest, form: VacancyForm, vacancy: Vacancy | None = None) -> HttpResponse:
@@ -176,29 +193,54 @@ def form_page(request: HttpRequest, form: VacancyForm, vacancy: Vacancy | None =
     return show(request, "form", status=REFUSED if form.is_bound else 200, **context)
 
 
-@require_safe
+@read_or_write
 @for_posters
 def job_desk(request: HttpRequest, number: int) -> HttpResponse:
-    """One vacancy with who applied, for its own people alone."""
+    """One vacancy with who applied, for its own people alone. A POST replies to one applicant."""
     vacancy = own_vacancy(request, number)
-    return show(request, "vacancy", vacancy=vacancy, applications=applications_to(vacancy, request.user))
+    applications, chosen = applications_to(vacancy, request.user), request.POST.get("application")
+    rows = [
+        (one, ReplyForm(request.POST if str(one.pk) == chosen else None, auto_id=f"id_{one.pk.hex}_%s"))
+        for one in applications
+    ]
+    if request.method == "POST":
+        application, form = next(((one, form) for one, form in rows if form.is_bound), (None, ReplyForm()))
+        if application is None:
+            return closed_form(request, _("This application is no longer available."), back=request.path, form=form)
+        if form.is_valid():
+            with refusal_in(form):
+                by: Any = request.user
+                reply_to_application(application=application, text=form.cleaned_data["text"], by=by).report(request)
+                return redirect("trainings:job_desk", number)
+    status = REFUSED if request.method == "POST" else 200
+    return show(request, "vacancy", status=status, vacancy=vacancy, applications=applications, rows=rows)
 
 
 def applications_to(vacancy: Vacancy, user: Any) -> list[Application]:
-    """What this person may read, each with ``courses`` where the writer agreed. Two queries."""
-    found = list(Application.objects.visible_to(user).filter(vacancy=vacancy).select_related("file"))
-    courses = courses_of({one.contact for one in found if one.shows_courses})
-    for one in found:
-        one.courses = courses.get(one.contact, []) if one.shows_courses else []
-    return found
+    """What this person may read, one for each applicant.
+
+    ``parts`` holds it and its additions, oldest first; ``courses`` is filled if the latest of them agrees.
+    """
+    sent = list(Application.objects.visible_to(user).filter(vacancy=vacancy).select_related("file"))
+    found = {one.pk: one for one in sent if one.addition_to_id is None}
+    for one in found.values():
+        one.parts = []
+    for part in reversed(sent):
+        found[part.addition_to_id or part.pk].parts.append(part)
+    courses = courses_of({one.contact for one in found.values() if one.parts[-1].shows_courses})
+    for one in found.values():
+        one.courses = courses.get(one.contact, [])
+    prefetch_related_objects(list(found.values()), Prefetch("replies", ApplicationReply.objects.select_related("by")))
+    return list(found.values())
 
 
 @require_POST
 @for_posters
 def job_prolong(request: HttpRequest, number: int) -> HttpResponse:
     with refusal_told(request):
-        services.prolong_vacancy(vacancy=own_vacancy(request, number), by=request.user)
+        _vacancy, outcome = services.prolong_and_tell(vacancy=own_vacancy(request, number), by=request.user)
         messages.success(request, _("It is offered thirty days longer."))
+        report(request, outcome)
     return redirect("trainings:job_desk", number)
 
 
@@ -214,8 +256,9 @@ def job_close(request: HttpRequest, number: int) -> HttpResponse:
     form = OutcomeForm(request.POST if request.method == "POST" else None, graduates=graduates, initial=known)
     if request.method == "POST" and form.is_valid():
         with refusal_in(form, at_fields=True):
-            services.close_vacancy(vacancy=vacancy, by=request.user, **form.cleaned_data)
+            _vacancy, outcome = services.close_and_tell(vacancy=vacancy, by=request.user, **form.cleaned_data)
             messages.success(request, _("Thank you. It is closed, and the figures are counted."))
+            report(request, outcome)
             return redirect("trainings:job_desk", number)
     return show(request, "close", status=REFUSED if form.is_bound else 200, vacancy=vacancy, form=form)
 

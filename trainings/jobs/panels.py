@@ -14,7 +14,7 @@ from members.desk.export import suffix_of
 from members.models import Firm
 from persian.numbers import number
 from trainings.jobs.mine import counted
-from trainings.models import Application, Vacancy
+from trainings.models import Application, ApplicationReply, Vacancy
 
 IN_THE_PANEL, MOST = 5, 50
 
@@ -95,7 +95,9 @@ def in_export(firm: Firm, user: Any) -> tuple[list[dict[str, Any]], list[Any]]:
         names = ("number", "kind", "title", "city", "places", "last_day", "text", "state", "taken_on", "from_course")
         sent = Application.objects.visible_to(user).filter(vacancy=vacancy)
         facts = {name: getattr(vacancy, name) for name in names} | {"capability": vacancy.capability.key}
-        rows.append(facts | {"applications": list(sent.values("full_name", "contact", "text", "sent_at"))})
+        facts["applications"] = list(sent.values("full_name", "contact", "text", "sent_at"))
+        replies = ApplicationReply.objects.visible_to(user).filter(application__vacancy=vacancy)
+        rows.append(facts | {"replies": list(replies.values("application__full_name", "text", "sent_at"))})
     applications = Application.objects.visible_to(user).filter(vacancy__firm=firm, file__isnull=False)
     papers = applications.select_related("file").order_by("sent_at", "pk")
     files = [(f"applications/{one.pk}{suffix_of(one.file)}", one.file) for one in papers]

@@ -9,12 +9,14 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import get_language
 from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt
 
+from accounts.links import LinkRefusedError, Refusal, refusal_page
 from persian.desk import REFUSED, read_or_write
 from persian.jalali import today
 from trainings import throttle
 from trainings.enrolling.views import ContactForm
-from trainings.links import find_learner
+from trainings.links import OWN_COURSES, find_stopping
 from trainings.models import Course, Enrolment, Learner
 from trainings.services.learners import choose_jobs, choose_letters
 from trainings.services.offers import is_for_all
@@ -91,14 +93,17 @@ def mine(request):
 @read_or_write
 def mine_open(request, token):
     """The same page for who holds the link of a message."""
-    learner = find_learner(token)
-    if learner is None:
-        return refused(request)
-    return own_page(request, [learner], request.path)
+    try:
+        link = OWN_COURSES.open(token, request)
+    except LinkRefusedError as error:
+        return refusal_page(request, error) if error.reason == Refusal.UNNAMED else refused(request, error.text)
+    return own_page(request, [link.subject], request.path)
 
 
-def refused(request):
-    return render(request, "trainings/mine_refused.html", {"sample": False, "room": "trainings"}, status=404)
+def refused(request, reason):
+    """Most learners have no account, so this page also offers a new link."""
+    context = {"reason": reason, "sample": False, "room": "trainings"}
+    return render(request, "trainings/mine_refused.html", context, status=404)
 
 
 def own_page(request, learners, here, *, refusal="", status=200):
@@ -166,15 +171,16 @@ def chosen(value, learners):
         raise Http404 from None
 
 
+@csrf_exempt  # mail programs unsubscribe by themselves, and the link is the right to do it (RFC 8058)
 @never_cache
 @read_or_write
 def stop(request, token):
     """One button that stops reminders. Looking changes nothing: mail programs open links by themselves."""
-    learner = find_learner(token)
+    learner = find_stopping(token)
     if learner is None:
-        return refused(request)
+        return refused(request, Refusal.INVALID.label)
     if request.method == "POST":
         choose_letters(learner=learner, wants=False)
         return redirect("trainings:stop", token)
-    context = {"learner": learner, "token": token, "sample": False, "room": "trainings"}
+    context = {"learner": learner, "sample": False, "room": "trainings"}
     return render(request, "trainings/stop.html", context)

@@ -12,6 +12,7 @@ from accounts.models import ContactProof
 from filing.models import StoredFile
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, part_of, user_link
 from persian.rules import once
+from post.outcome import can_reach
 from trainings.models.vacancy import Vacancy, own_of
 
 
@@ -70,6 +71,11 @@ class Application(ContactProof):
 
     def __str__(self) -> str:
         return self.full_name
+
+    @property
+    def can_be_reached(self) -> bool:
+        """A sample applicant's address is invented."""
+        return not self.is_sample and can_reach(self.contact)
 
 
 class ApplicationReplyQuerySet(models.QuerySet["ApplicationReply"]):

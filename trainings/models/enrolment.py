@@ -147,6 +147,7 @@ class EnrolmentRequest(ContactProof):
     """Somebody asked for a place; it is given when the code or link that was sent to the address comes back.
 
     ``invited_by``: who acts for the firm that named this colleague; the colleague confirms by a link.
+    ``invited_as``: the address that the firm typed, if its owner has changed it since. The firm sees only that one.
     """
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
@@ -156,6 +157,7 @@ class EnrolmentRequest(ContactProof):
     invited_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, null=True, blank=True, on_delete=models.CASCADE, related_name="+", editable=False
     )
+    invited_as = models.CharField(max_length=254, blank=True, db_default="", editable=False)
     language = models.CharField(max_length=2, default="fa")
     told = models.ForeignKey(
         CourseTerms, null=True, blank=True, on_delete=models.SET_NULL, related_name="+", editable=False

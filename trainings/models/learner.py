@@ -101,8 +101,17 @@ class Learner(models.Model):
 
     @property
     def address(self):
-        """Where letters go: the e-mail address, else the mobile number; empty for who has neither or was removed."""
-        return "" if self.is_removed else self.email or self.mobile or ""
+        """Where messages go; empty for somebody who has no address or was removed."""
+        return next(iter(self.addresses), "")
+
+    @property
+    def addresses(self):
+        """The email address first. A row without addresses of its own uses the verified ones of its account."""
+        own = [address for address in (self.email, self.mobile) if address]
+        if own or not self.user_id:
+            return [] if self.is_removed else own
+        verified = confirmed_addresses(self.user)
+        return [address for address in (self.user.email, self.user.mobile) if address in verified]
 
     @property
     def is_removed(self):

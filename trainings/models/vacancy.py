@@ -65,6 +65,7 @@ class Vacancy(models.Model):
     ``told_up_to``: the last learner whose letter is written; ``told_at``: when all of them were. ``asked_at``: when its
     people were asked for the outcome. ``taken_on`` and ``from_course`` are what they say, which nobody verifies.
     ``revised_at``: when it last changed in a way that people who heard of it need to know, or closed early.
+    ``is_paused``: people were told that it is not offered, because its firm has left or is suspended.
     """
 
     class Kind(models.TextChoices):
@@ -103,6 +104,7 @@ class Vacancy(models.Model):
     told_up_to = models.PositiveBigIntegerField(default=0, editable=False)
     told_at = models.DateTimeField(null=True, blank=True, editable=False)
     asked_at = models.DateTimeField(null=True, blank=True, editable=False)
+    is_paused = models.BooleanField(default=False, db_default=False, editable=False)
     revised_at = models.DateTimeField(null=True, blank=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)

@@ -6,6 +6,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from council.documents.addresses import absolute
+from trainings.message_kinds import OLD_ADDRESS
 from trainings.models import Learner
 from trainings.notices.places import write_to
 
@@ -20,6 +21,7 @@ def tell_old_address(learner: Learner, address: str, at: dt.datetime) -> None:
         write_to(
             address,
             "address",
+            kind=OLD_ADDRESS,
             subject=_("This address was taken off the courses"),
             key=f"{learner_key(learner)}address/{at.isoformat()}",
             list_url=absolute("trainings:course_list"),

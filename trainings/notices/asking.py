@@ -13,7 +13,8 @@ from council.models import Cluster
 from persian.jalali import today
 from post.services import letter, written
 from post.set_aside import write_letters
-from trainings.links import learner_token
+from trainings.links import stop_token
+from trainings.message_kinds import FEEDBACK
 from trainings.models import Course, CourseFeedback, Enrolment
 
 Kind = CourseFeedback.Kind
@@ -91,8 +92,11 @@ def asking_letter(enrolment, kind, token, cluster):
             "course": enrolment.course,
             "is_follow_up": kind == Kind.FOLLOW_UP,
             "url": absolute("trainings:feedback", token),
-            "stop_url": absolute("trainings:stop", learner_token(learner)),
+            "stop_url": absolute("trainings:stop", stop_token(learner)),
             "cluster": cluster,
         }
         key = asking_key(enrolment, kind)
-        return letter(learner.address, "trainings/email/asking", context, subject=subject, key=key)
+        content = {"about": enrolment, "facts": {"form": str(kind)}, "stop_url": context["stop_url"]}
+        return letter(
+            learner.address, "trainings/email/asking", context, subject=subject, key=key, kind=FEEDBACK, **content
+        )

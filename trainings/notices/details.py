@@ -39,8 +39,9 @@ def lines_of(facts: Facts) -> list[str]:
 
 
 def short_lines(facts: Facts) -> list[str]:
-    """The same in an SMS: the first session and the place."""
-    return [*map(session_words, list(coming(facts).values())[:1]), *place_lines(facts)]
+    """The same in an SMS: the first session, the place, and the fee if there is one."""
+    fee = fee_lines(facts)[:1] if facts["fee"] else []
+    return [*map(session_words, list(coming(facts).values())[:1]), *place_lines(facts), *fee]
 
 
 def coming(facts: Facts) -> dict[str, list[str]]:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
+from django.db.models import Q, QuerySet
 from django.utils import translation
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
@@ -10,45 +11,76 @@ from django.utils.translation import gettext_lazy
 
 from accounts.contact_codes import CODE_LIVES, written_code
 from accounts.drafts import mark_of
-from accounts.models import User
 from council.documents.addresses import absolute
 from council.models import Cluster
-from members.services.enquiries import ways_to
+from members.recipients import Recipient
 from persian.jalali import format_day
 from persian.numbers import number
+from post.audience import Addressee, audience, messages_about
 from post.models import Message
-from post.services import letter, put, send_letter, send_missing
-from trainings.links import learner_token
-from trainings.models import Application, Learner, Vacancy
+from post.outcome import Outcome, can_reach, queue
+from post.services import letter, send_letter
+from trainings import message_kinds as kinds
+from trainings.links import stop_token
+from trainings.models import Application, ApplicationReply, Learner, Vacancy
+from trainings.recipients import employers_of
+
+TO_LEARNERS = (kinds.VACANCY, kinds.VACANCY_UPDATE)
 
 
-def people_of(vacancy: Vacancy) -> list[tuple[str, str]]:
-    """(address, language) of everybody who acts for who offers it, by mail and by mobile."""
-    if vacancy.firm:
-        return ways_to(vacancy.firm)
-    agents = vacancy.institution.agents.current().values("user")
-    users = User.objects.filter(pk__in=agents, is_active=True).order_by("pk")
-    return [(address, user.language) for user in users for address in (user.email, user.mobile) if address]
+def revision_of(vacancy: Vacancy) -> str:
+    return str(vacancy.revised_at.timestamp()) if vacancy.revised_at else ""
 
 
-def tell_of_vacancy(vacancy: Vacancy, learners: Iterable[Learner]) -> int:
-    """One letter to each about a vacancy that is offered now; gives how many were written. Two queries.
+def update_prefix(vacancy: Vacancy) -> str:
+    """How the keys of the messages about its latest revision begin."""
+    return f"vacancy-update/{vacancy.pk}/{revision_of(vacancy)}/"
+
+
+def messages_to_learners(vacancy: Vacancy) -> QuerySet[Message]:
+    return messages_about(vacancy, TO_LEARNERS, Q(key__startswith=f"vacancy/{vacancy.pk}/"))
+
+
+def learners_told(vacancy: Vacancy) -> dict[int, bool]:
+    """The learners who heard of it and still want such messages, and whether each knows its latest revision."""
+    people: list[Addressee] = audience(vacancy, TO_LEARNERS, legacy=Q(key__startswith=f"vacancy/{vacancy.pk}/"))
+    people = [person for person in people if person.was_told]
+    told = {one.facts["learner"]: one.facts["revision"] == revision_of(vacancy) for one in people if one.facts}
+    addresses = [one.address for one in people if not one.facts]  # messages of release 0.2.0
+    rows = Learner.objects.filter(Q(pk__in=told) | Q(email__in=addresses) | Q(mobile__in=addresses), wants_jobs=True)
+    return {pk: told.get(pk, False) for pk in rows.values_list("pk", flat=True)}
+
+
+def tell_of_vacancy(vacancy: Vacancy, learners: Iterable[Learner], told: dict[int, bool] | None = None) -> int:
+    """One message to each: the latest change for those ``told`` before, else the vacancy. Returns how many are new.
 
     The key names the address: nobody is told twice, whatever they asked for where.
     """
-    cluster = Cluster.objects.first()
-    made = [fitting_letter(vacancy, learner, cluster) for learner in learners if learner.address]
-    send_missing(made)
-    return len(made)
+    cluster, told = Cluster.objects.first(), told or {}
+    due = [learner for learner in learners if can_reach(learner.address) and not told.get(learner.pk)]
+    return queue([learner_letter(vacancy, learner, cluster, is_update=learner.pk in told) for learner in due]).queued
 
 
-def fitting_letter(vacancy: Vacancy, learner: Learner, cluster: Cluster | None) -> Message:
-    stop_url = absolute("trainings:jobs_stop", learner_token(learner))
+def learner_letter(vacancy: Vacancy, learner: Learner, cluster: Cluster | None, *, is_update: bool) -> Message:
+    stop_url, revision = absolute("trainings:jobs_stop", stop_token(learner)), revision_of(vacancy)
+    prefix = update_prefix(vacancy) if is_update else f"vacancy/{vacancy.pk}/{revision}"
     with translation.override(learner.language):
-        context = facts_of(vacancy, cluster) | {"person": learner.full_name, "stop_url": stop_url}
         subject = _("%(kind)s: %(title)s") % {"kind": capfirst(vacancy.get_kind_display()), "title": vacancy}
-        key = f"vacancy/{vacancy.pk}/{mark_of(learner.address)}"
-        return letter(learner.address, "trainings/email/vacancy", context, subject=subject, key=key, stop_url=stop_url)
+        return letter(
+            learner.address,
+            "trainings/email/vacancy_update" if is_update else "trainings/email/vacancy",
+            facts_of(vacancy, cluster) | {"person": learner.full_name, "stop_url": stop_url},
+            subject=update_subject(vacancy) if is_update else subject,
+            key=prefix + mark_of(learner.address),
+            stop_url=stop_url,
+            kind=kinds.VACANCY_UPDATE if is_update else kinds.VACANCY,
+            about=vacancy,
+            facts={"learner": learner.pk, "revision": revision},
+        )
+
+
+def update_subject(vacancy: Vacancy) -> str:
+    return (_("Changed: %(title)s") if vacancy.is_offered else _("No longer offered: %(title)s")) % {"title": vacancy}
 
 
 def facts_of(vacancy: Vacancy, cluster: Cluster | None) -> dict[str, Any]:
@@ -56,9 +88,38 @@ def facts_of(vacancy: Vacancy, cluster: Cluster | None) -> dict[str, Any]:
         "vacancy": vacancy,
         "until": format_day(vacancy.last_day),
         "url": absolute("trainings:job_detail", vacancy.number),
+        "list_url": absolute("trainings:job_list"),
         "desk_url": absolute("trainings:job_desk", vacancy.number),
         "cluster": cluster,
     }
+
+
+def tell_applicants(vacancy: Vacancy, applications: Iterable[Application]) -> Outcome:
+    """That the vacancy has changed or closed, or that they were taken on. An unsent earlier update is dropped."""
+    cluster, made, unreachable = Cluster.objects.first(), [], 0
+    for application in applications:
+        prefix = f"{letters_of(application)}update/"
+        Message.objects.about(application).filter(key__startswith=prefix).drop(Message.DropReason.SUPERSEDED)
+        if not application.can_be_reached:
+            unreachable += not application.is_sample
+            continue
+        with translation.override(application.language):
+            context = {"person": application.full_name, "is_applicant": True, "is_taken_on": application.is_taken_on}
+            hired = _("You were taken on: %(title)s") % {"title": vacancy}
+            made.append(
+                letter(
+                    application.contact,
+                    "trainings/email/vacancy_update",
+                    facts_of(vacancy, cluster) | context,
+                    subject=hired if application.is_taken_on else update_subject(vacancy),
+                    key=f"{prefix}{vacancy.row_version}",
+                    kind=kinds.TO_APPLICANT,
+                    about=application,
+                )
+            )
+    # Staff may close a vacancy too, and must not learn who applied.
+    names = [_("applicants without a usable address (%(count)s)") % {"count": number(unreachable)}]
+    return queue(made, unreachable=names if unreachable else [])
 
 
 TO_READ, COPY = gettext_lazy("An application: %(title)s"), gettext_lazy("Your application: %(title)s")
@@ -69,20 +130,47 @@ def letters_of(application: Application) -> str:
     return f"application/{application.pk}/"
 
 
-def pass_on(application: Application) -> None:
-    """To everybody who acts for who offers it, and a copy to who wrote it. In the transaction that sends it."""
-    for place, (address, language) in enumerate(people_of(application.vacancy)):
-        write_to(application, address, language, part=str(place))
-    write_to(application, application.contact, application.language, part="copy", is_copy=True)
+def pass_on(application: Application, employers: list[Recipient]) -> None:
+    """To the employer's people by email and SMS, and a copy to who wrote it. In the transaction that sends it."""
+    for place, (person, address) in enumerate((one, address) for one in employers for address in one.addresses):
+        content = {"owner": person.user, "reply_to": application.contact}
+        write_to(application, address, person.language, part=str(place), **content)
+    write_to(application, application.contact, application.language, part="copy")
 
 
-def write_to(application: Application, address: str, language: str, *, part: str, is_copy: bool = False) -> None:
+def write_to(application: Application, address: str, language: str, *, part: str, **content: Any) -> None:
+    is_copy = part == "copy"
     with translation.override(language):
         context = facts_of(application.vacancy, Cluster.objects.first())
-        context |= {"application": application, "is_copy": is_copy}
-        subject = (COPY if is_copy else TO_READ) % {"title": application.vacancy}
-        key = letters_of(application) + part
-        send_letter(address, "trainings/email/application", context, subject=subject, key=key, at_once=is_copy)
+        send_letter(
+            address,
+            "trainings/email/application",
+            context | {"application": application, "is_copy": is_copy},
+            subject=(COPY if is_copy else TO_READ) % {"title": application.vacancy},
+            key=letters_of(application) + part,
+            at_once=is_copy,
+            kind=kinds.TO_APPLICANT if is_copy else kinds.APPLICATION,
+            about=application,
+            author=application.contact,
+            **content,
+        )
+
+
+def pass_reply_on(reply: ApplicationReply) -> Outcome:
+    application, answer_to = reply.application, reply.by.email or reply.by.mobile
+    with translation.override(application.language):
+        made = letter(
+            application.contact,
+            "trainings/email/application_reply",
+            facts_of(application.vacancy, Cluster.objects.first()) | {"reply": reply, "answer_to": answer_to},
+            subject=_("Reply to your application: %(title)s") % {"title": application.vacancy},
+            key=f"{letters_of(application)}reply/{reply.pk}",
+            kind=kinds.TO_APPLICANT,
+            about=application,
+            author=reply.by,
+            reply_to=answer_to,
+        )
+    return queue([made])
 
 
 def send_application_code(application: Any, code: str) -> None:
@@ -102,21 +190,23 @@ def send_application_code(application: Any, code: str) -> None:
             secret_until=application.code_sent_at + CODE_LIVES,
             code=context["code"],
             at_once=True,
+            kind=kinds.APPLICATION_CODE,
+            about=application,
         )
 
 
 def ask_outcome(vacancy: Vacancy) -> None:
-    """The last day is over: was somebody taken on? By mail, by SMS where there is no mail; once for each last day."""
-    cluster, count = Cluster.objects.first(), vacancy.applications.sent().count()
-    ways = people_of(vacancy)
-    for place, (address, language) in enumerate([way for way in ways if "@" in way[0]] or ways):
-        with translation.override(language):
-            context = facts_of(vacancy, cluster) | {"count": count, "shown_count": number(count)}
-            subject = _("Was somebody taken on? %(title)s") % {"title": vacancy}
-            key = f"vacancy-over/{vacancy.pk}/{vacancy.last_day}/{place}"
-            put(letter(address, "trainings/email/vacancy_over", context, subject=subject, key=key))
-
-
-def update_prefix(vacancy: Vacancy) -> str:
-    """How the keys of the messages about its latest revision begin."""
-    return f"vacancy-update/{vacancy.pk}/{vacancy.revised_at.timestamp() if vacancy.revised_at else 0}/"
+    """The last day is over: was somebody taken on? One message to each of the employer's people for each last day."""
+    cluster, count = Cluster.objects.first(), vacancy.applications.originals().count()
+    for person in employers_of(vacancy):
+        with translation.override(person.language):
+            send_letter(
+                person.address,
+                "trainings/email/vacancy_over",
+                facts_of(vacancy, cluster) | {"count": count, "shown_count": number(count)},
+                subject=_("Was somebody taken on? %(title)s") % {"title": vacancy},
+                key=f"vacancy-over/{vacancy.pk}/{vacancy.last_day}/{person.key}",
+                kind=kinds.OUTCOME,
+                about=vacancy,
+                owner=person.user,
+            )

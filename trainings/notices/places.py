@@ -2,6 +2,7 @@
 
 import datetime as dt
 import uuid
+from itertools import chain
 
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
@@ -11,13 +12,16 @@ from accounts.contact_codes import CODE_LIVES, written_code
 from council.documents.addresses import absolute
 from council.models import Cluster
 from council.models.cluster import in_language
-from persian.jalali import format_day, format_moment, today
-from post.services import letter, put, send_letter, send_missing
+from persian.jalali import format_moment, today
+from post.outcome import Outcome, queue
+from post.services import letter, put, send_letter
+from trainings import message_kinds as kinds
 from trainings.entries import letter_calendar
-from trainings.links import learner_token
+from trainings.links import OWN_COURSES, learner_token
 from trainings.models import Enrolment
 from trainings.notices.details import changes_between, coming, lines_of, short_lines, without_link
 from trainings.notices.terms import remember_told, terms_of
+from trainings.recipients import told_of_place
 
 State = Enrolment.State
 CANCELLED, LEFT, OPEN, BEGUN, CHANGED = "cancelled", "left", "open", "begun", "changed"
@@ -33,8 +37,8 @@ SUBJECTS = {
     CHANGED: gettext_lazy("Changed: %(course)s"),
     CANCELLED: gettext_lazy("The course does not take place: %(course)s"),
 }
-DETAILED = (State.CONFIRMED, State.OFFERED, OPEN, CHANGED)  # when, where and for how much stand in the letter
-KEPT = (State.CONFIRMED, State.OFFERED, CHANGED)  # who is told when something changes
+DETAILED = (State.CONFIRMED, State.OFFERED, State.WAITING, OPEN, CHANGED)  # with days, place and fee
+KEPT = DETAILED  # who is told when something changes
 IN_CALENDARS = (State.CONFIRMED, CHANGED, CANCELLED)
 ANSWERS = (State.CONFIRMED, State.WAITING, State.WITHDRAWN)  # to what one person did a moment ago
 
@@ -48,35 +52,32 @@ def tell(enrolment, occasion="", *, at=""):
     return write(enrolment, occasion, **({"at": at} if at else {}))
 
 
-def tell_cancelled(enrolment):
-    return write(enrolment, CANCELLED)
-
-
-def recipient(enrolment):
-    """The person's own address, else that of who enrolled them: a firm tells its staff itself. Nobody for a number."""
-    by = None if enrolment.learner.is_removed else enrolment.enrolled_by
-    return enrolment.learner.address or (by and (by.email or by.mobile)) or ""
-
-
 def write(enrolment, occasion, **more):
-    """A mail or SMS in the person's language; None for who cannot be reached."""
+    """A mail or SMS in the person's language to each recipient. Returns the first; None if nobody can be reached."""
     letters = Letters(enrolment.course, occasion)
-    made = letters.letter_of(enrolment, occasion, at_once=occasion in ANSWERS, **more)
-    if made is None:
+    made = letters.letters_of(enrolment, occasion, at_once=occasion in ANSWERS, **more)
+    if not made:
         return None
     letters.remember([enrolment])
-    return put(made)
+    first, *_others = map(put, made)
+    return first
 
 
 def tell_many(enrolments, occasion="", **more):
-    """The same to many of one course at once: none of them was told of it yet. A few queries, whatever their number."""
-    by_occasion = {}
+    """The same to many of one course at once: none of them was told of it yet. A few queries, whatever their number.
+
+    Returns the ``Outcome``.
+    """
+    by_occasion, outcome = {}, Outcome()
     for row in enrolments:
         by_occasion.setdefault(occasion or State(row.state), []).append(row)
     for what, rows in by_occasion.items():
         letters = Letters(rows[0].course, what)
-        send_missing([made for row in rows if (made := letters.letter_of(row, what, **more))])
+        made = {row: letters.letters_of(row, what, **more) for row in rows}
+        unreachable = [row.learner.full_name for row in rows if not made[row]]
+        outcome += queue(chain.from_iterable(made.values()), unreachable=unreachable)
         letters.remember(rows)
+    return outcome
 
 
 class Letters:
@@ -94,21 +95,23 @@ class Letters:
         if self.occasion in KEPT:
             remember_told(enrolments, self.terms)
 
-    def letter_of(self, enrolment, occasion, *, old=None, at_once=False, **more):
+    def letters_of(self, enrolment, occasion, **more):
+        return [self.letter_of(enrolment, person, occasion, **more) for person in told_of_place(enrolment)]
+
+    def letter_of(self, enrolment, person, occasion, *, old=None, at_once=False, **more):
         """The message, not yet written; the key names enrolment and occasion, so that nothing is told twice.
 
         ``old``: the terms that a person was told before, for a change.
         """
-        learner, to = enrolment.learner, recipient(enrolment)
-        if not to:
-            return None
+        learner, to = enrolment.learner, person.address
+        colleague = f"/{person.key}" if person.user and person.user != enrolment.enrolled_by else ""
         is_mail, has_place = "@" in to, enrolment.state == State.CONFIRMED
         new, before = (
             terms and (terms.facts if has_place else without_link(terms.facts)) for terms in (self.terms, old)
         )
         with translation.override(learner.language):
             details = (lines_of if is_mail else short_lines)(new) if new else []
-            context = self.context(enrolment, occasion) | {
+            context = self.context(enrolment, person, occasion) | {
                 "details": details,
                 "changes": changes_between(before, new) if before else [],
             }
@@ -118,16 +121,20 @@ class Letters:
                 "trainings/email/place",
                 context | more,
                 subject=SUBJECTS[occasion] % {"course": self.course},
-                key=f"enrolment/{enrolment.pk}/{occasion}/{more.get('at', '')}",
+                key=f"enrolment/{enrolment.pk}/{occasion}/{more.get('at', '')}{colleague}",
                 at_once=at_once or (occasion in (CHANGED, CANCELLED) and self.is_near()),
                 attachment=self.calendar_in(learner.language, details, old) if has_entry else None,
+                kind=kinds.PLACE,
+                about=enrolment,
+                facts={"occasion": str(occasion)},
+                owner=person.user,
             )
 
     def is_near(self):
         """A telephone may ring at night for what the next morning would be too late for."""
         return self.course.starts_on is not None and self.course.starts_on <= today() + dt.timedelta(days=1)
 
-    def context(self, enrolment, occasion):
+    def context(self, enrolment, person, occasion):
         day = today()
         return {
             "occasion": str(occasion),
@@ -137,7 +144,7 @@ class Letters:
             "until": format_moment(enrolment.offered_until) if enrolment.offered_until else "",
             "has_begun": self.course.starts_on is not None and self.course.starts_on <= day,
             "may_return": self.course.is_open_on(day),
-            "url": absolute("trainings:mine_open", learner_token(enrolment.learner)),
+            "url": absolute("trainings:mine_open", learner_token(enrolment.learner, person)),
             "course_url": absolute("trainings:course_detail", self.course.slug),
             "cluster": self.cluster,
         }
@@ -159,9 +166,10 @@ def certificate_key(certificate):
 def certificate_letter(certificate):
     """The message, not yet written, in the person's language; None for who cannot be reached."""
     enrolment = certificate.enrolment
-    learner, to, cluster = enrolment.learner, recipient(enrolment), certificate.payload["cluster"]
-    if not to:
+    learner, people, cluster = enrolment.learner, told_of_place(enrolment), certificate.payload["cluster"]
+    if not people:
         return None
+    person, token = people[0], learner_token(learner, people[0])
     with translation.override(learner.language):
         context = {
             "person": learner.full_name,
@@ -170,11 +178,21 @@ def certificate_letter(certificate):
             "code": certificate.code,
             "check_url": absolute("trainings:certificate_check", certificate.code),
             "file_url": absolute("trainings:certificate_pdf", certificate.code),
-            "mine_url": absolute("trainings:mine_open", learner_token(learner)),
-            "jobs_url": "" if learner.wants_jobs else absolute("trainings:jobs_start", learner_token(learner)),
+            "mine_url": absolute("trainings:mine_open", token),
+            "jobs_url": "" if learner.wants_jobs else absolute("trainings:jobs_start", token),
         }
         subject = _("Your certificate: %(course)s") % {"course": enrolment.course}
-        return letter(to, "trainings/email/certificate", context, subject=subject, key=certificate_key(certificate))
+        return letter(
+            person.address,
+            "trainings/email/certificate",
+            context,
+            subject=subject,
+            key=certificate_key(certificate),
+            kind=kinds.CERTIFICATE,
+            about=enrolment,
+            facts={"certificate": certificate.pk},
+            owner=person.user,
+        )
 
 
 SECRET_FOR = dt.timedelta(days=1)
@@ -186,6 +204,8 @@ def send_request_code(request, code):
         write_to(
             request.contact,
             "request_code",
+            kind=kinds.ENROLMENT_CODE,
+            about=request,
             subject=_("Your code for the course: %(course)s") % {"course": request.course},
             key=f"enrolment-code/{request.pk}/{request.code_sent_at.timestamp()}",
             secret_until=request.code_sent_at + CODE_LIVES,
@@ -195,38 +215,24 @@ def send_request_code(request, code):
         )
 
 
-def send_invitation(request, token):
-    """A firm asks for a place in somebody's name: they take it by the link, or let it be."""
-    with translation.override(request.language):
-        write_to(
-            request.contact,
-            "invited",
-            subject=_("A place for you in the course: %(course)s") % {"course": request.course},
-            key=f"enrolment-invitation/{request.pk}",
-            person=request.full_name,
-            firm=request.firm,
-            course=request.course,
-            until=format_day(request.course.closes_on),
-            url=absolute("trainings:enrol_invited", token),
-        )
-
-
 def send_own_link(contact, learner, language):
     """The way to a person's own courses; to an address that nobody enrolled with, that there are none."""
     with translation.override(learner.language if learner else language):
         write_to(
             contact,
             "own_link",
+            kind=kinds.OWN_LINK,
+            about=learner,
             subject=_("Your courses"),
             key=f"own-courses/{uuid.uuid4()}",
             secret_until=timezone.now() + SECRET_FOR if learner else None,
-            url=absolute("trainings:mine_open", learner_token(learner)) if learner else "",
+            url=absolute("trainings:mine_open", OWN_COURSES.token(learner.pk, address=contact)) if learner else "",
             list_url=absolute("trainings:course_list"),
         )
 
 
-def write_to(contact, template, *, subject, key, secret_until=None, **context):
+def write_to(contact, template, *, subject, key, kind, about=None, secret_until=None, **context):
     """One message to an e-mail address or a mobile number."""
     context |= {"cluster": Cluster.objects.first()}
     content = {"subject": subject, "key": key, "secret_until": secret_until, "code": context.get("code", "")}
-    return send_letter(contact, f"trainings/email/{template}", context, at_once=True, **content)
+    return send_letter(contact, f"trainings/email/{template}", context, at_once=True, kind=kind, about=about, **content)

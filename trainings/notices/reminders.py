@@ -15,7 +15,8 @@ from persian.jalali import format_day, today
 from persian.text import search_key
 from post.services import letter, written
 from post.set_aside import write_letters
-from trainings.links import learner_token
+from trainings.links import learner_token, stop_token
+from trainings.message_kinds import REMINDER
 from trainings.models import Course, CourseSession, Enrolment
 
 RUNS = (Course.State.OPEN, Course.State.RUNNING)
@@ -79,9 +80,12 @@ def reminder(enrolment, session, cluster):
             "link": course.online_link,
             "url": absolute("trainings:mine_open", learner_token(learner)),
             "course_url": absolute("trainings:course_detail", course.slug),
-            "stop_url": absolute("trainings:stop", learner_token(learner)),
+            "stop_url": absolute("trainings:stop", stop_token(learner)),
             "cluster": cluster,
         }
         subject = _("Tomorrow at %(time)s: %(course)s") % {"time": time, "course": course}
         key = reminder_key(enrolment, session)
-        return letter(learner.address, "trainings/email/reminder", context, subject=subject, key=key)
+        content = {"about": enrolment, "facts": {"session": session.pk}, "stop_url": context["stop_url"]}
+        return letter(
+            learner.address, "trainings/email/reminder", context, subject=subject, key=key, kind=REMINDER, **content
+        )

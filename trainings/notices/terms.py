@@ -1,10 +1,12 @@
 """Keeping what people were told, and finding who knows it otherwise than it is now."""
 
+from collections import Counter
 from dataclasses import dataclass
 
-from django.db.models import Count
+from django.db.models import Count, QuerySet
 
-from trainings.models import Course, CourseSession, CourseTerms, Enrolment
+from members.models import Firm
+from trainings.models import Course, CourseSession, CourseTerms, Enrolment, EnrolmentRequest
 from trainings.notices.details import changes_between, facts_of
 
 
@@ -24,12 +26,22 @@ def terms_of(course: Course, sessions: list[CourseSession]) -> CourseTerms:
     return last if last and last.facts == facts else CourseTerms.objects.create(course=course, facts=facts)
 
 
+def open_invitations(course: Course) -> QuerySet[EnrolmentRequest]:
+    """Colleagues whom a member firm has invited and who have not answered."""
+    return course.requests.filter(invited_by__isnull=False, enrolment=None, firm__state=Firm.State.ACTIVE)
+
+
 def untold_of(course: Course, sessions: list[CourseSession]) -> list[Untold]:
-    """Who has a place or an offer and was told something else. Two queries, whatever the number of people."""
+    """Who is enrolled, waiting or invited and was told something else. Two queries, whatever the number of people."""
     if course.state not in (Course.State.OPEN, Course.State.RUNNING):
         return []
-    told = course.enrolments.holding().filter(told__isnull=False).order_by()
-    counts = dict(told.values_list("told").annotate(people=Count("pk")))
+    enrolled, invited = (
+        rows.filter(told__isnull=False).order_by().values_list("told").annotate(people=Count("pk"))
+        for rows in (course.enrolments.live(), open_invitations(course))
+    )
+    counts: Counter[int] = Counter()
+    for terms, people in enrolled.union(invited, all=True):
+        counts[terms] += people
     facts = facts_of(course, sessions)
     found = [
         Untold(terms, counts[pk], changes_between(terms.facts, facts))

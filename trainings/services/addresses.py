@@ -2,12 +2,14 @@
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
+from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.address_changes import AddressChange
 from accounts.models import User, canonical
 from filing.services import record_change
-from trainings.models import Learner
+from trainings.models import EnrolmentRequest, Learner
 from trainings.notices.addresses import tell_old_address
 from trainings.notices.places import tell
 from trainings.services.learners import lock_places
@@ -39,6 +41,7 @@ def correct_address(*, learner: Learner, contact: str, by: User) -> Learner:
     except IntegrityError:  # somebody enrolled with it at this moment
         raise ValidationError(_("This address was taken a moment ago."), code="taken") from None
     record_change(learner, by=by, old="address", new="address corrected")
+    EnrolmentRequest.objects.filter(enrolment__learner=learner).delete()  # their result pages lead to the courses
     now = timezone.now()
     if old:
         tell_old_address(learner, old, now)
@@ -47,3 +50,34 @@ def correct_address(*, learner: Learner, contact: str, by: User) -> Learner:
             enrolment.learner = learner
             tell(enrolment, at=now.isoformat())
     return learner
+
+
+def follow_address(change: AddressChange) -> None:
+    """A verified change of an account's address reaches its learner row and its invitations to courses."""
+    move_learner(change)
+    requests = EnrolmentRequest.objects.filter(Q(invited_by__isnull=False) | Q(enrolment__isnull=False))
+    if change.new:
+        at_old = requests.filter(contact=change.old)
+        at_old.filter(invited_as="").update(invited_as=F("contact"))
+        at_old.update(contact=change.new, code_hash="")
+
+
+def move_learner(change: AddressChange) -> None:
+    """If the new address is not verified yet, or is that of a second row, the row falls back on the account's."""
+    field, rows = "email" if change.is_email else "mobile", Learner.objects.select_for_update(of=("self",))
+    tied = rows.filter(user=change.user).first()
+    learner = rows.filter(Q(user=None) | Q(user=change.user), **{field: change.old}).first()
+    if learner is None and tied and not getattr(tied, field):
+        learner = tied  # it lost the old address when the new one was not verified yet
+    if learner is None:
+        return
+    holder = rows.filter(**{field: change.new}).first() if change.new else None
+    if tied and tied == holder:  # the account finds that row by its address, and this one only by the tie
+        Learner.objects.filter(pk=tied.pk).update(user=None)
+        tied = None
+    is_free = bool(change.new) and holder is None
+    if tied is None:
+        learner.user = change.user
+    if is_free or learner.user_id:
+        setattr(learner, field, change.new if is_free else None)
+        learner.save(update_fields=[field, "user"])

@@ -1,7 +1,9 @@
 """An application: begun with an address, passed on when the address is proved, forgotten in time."""
 
 import datetime as dt
+import hashlib
 import uuid
+from pathlib import Path
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -11,16 +13,20 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.address_changes import AddressChange
 from accounts.contact_codes import new_code
 from accounts.drafts import delete_papers
 from accounts.models import User
 from accounts.personal_data import addresses_of, blank_letters
-from filing.uploads import store_file
+from filing.models import StoredFile
+from filing.uploads import safe_name, store_file
 from persian.jalali import today
 from post.models import Message
+from post.outcome import Outcome
 from post.set_aside import do_each
 from trainings.models import Application, Vacancy
 from trainings.notices import jobs as notices
+from trainings.recipients import employers_of
 from trainings.services.vacancies import lock_vacancy
 
 UNPROVED = dt.timedelta(days=2)
@@ -30,23 +36,45 @@ AT_ONCE = 100  # of one run of the clock
 
 @transaction.atomic
 def begin_application(
-    *, pk: uuid.UUID, vacancy: Vacancy, upload: UploadedFile | None = None, by: Any = None, **values: Any
+    *,
+    pk: uuid.UUID,
+    vacancy: Vacancy,
+    upload: UploadedFile | None = None,
+    file: StoredFile | None = None,
+    by: Any = None,
+    **values: Any,
 ) -> Application:
     """What was typed, and its code on the way to the contact. The same form again is the same application.
 
-    ``by``: who is signed in and proved this contact before, so that no code is sent. Raises ValidationError for a file
-    that cannot be taken.
+    ``file``: one from an earlier draft, unless ``upload`` replaces it. ``by``: who is signed in and proved this contact
+    before, so that no code is sent. Raises ValidationError for a file that cannot be taken.
     """
     found = Application.objects.filter(pk=pk).first()
-    if found and found.vacancy_id == vacancy.pk and all(getattr(found, key) == value for key, value in values.items()):
+    is_same = found and all(getattr(found, key) == value for key, value in (values | {"vacancy": vacancy}).items())
+    if found and is_same and (is_same_file(found.file, upload) if upload else found.file == file):
         return found
     made = Application(pk=uuid.uuid4() if found else pk, vacancy=vacancy, **values)  # mended: another application
-    made.file = store_file(upload, by=by) if upload else None
+    made.file = store_file(upload, by=by) if upload else file
     made.confirmed_at = timezone.now() if by else None
     made.save(force_insert=True)
     if by is None:
         send_code(application=made)
     return made
+
+
+def is_same_file(stored: StoredFile | None, upload: UploadedFile) -> bool:
+    """By name and content. A picture is stored converted, so for one only the name can be compared."""
+    if stored is None or Path(stored.name).stem != Path(safe_name(upload.name)).stem:
+        return False
+    digest = hashlib.sha256(upload.read()).hexdigest()
+    upload.seek(0)
+    return stored.sha256 == digest or stored.content_type.startswith("image/")
+
+
+@transaction.atomic
+def hold_file(*, vacancy: Vacancy, upload: UploadedFile) -> Application:
+    """A draft without an address that holds the file while the form is corrected. Raises ValidationError."""
+    return Application.objects.create(vacancy=vacancy, contact="", file=store_file(upload, by=None))
 
 
 @transaction.atomic
@@ -63,8 +91,8 @@ def send_code(*, application: Application) -> bool:
 def send_application(*, application: Application) -> Application:
     """Pass on what somebody wrote whose contact is proved; twice is once.
 
-    An earlier one of the same address for the same vacancy gives way to it. Raises ValidationError when it is not
-    offered any more, or nobody would read it.
+    It is added to an earlier one of the same address for the same vacancy, which stays with its file. Raises
+    ValidationError when it is not offered any more, or nobody would read it.
     """
     vacancy = lock_vacancy(application.vacancy)
     fresh = Application.objects.select_for_update(of=("self",)).get(pk=application.pk)
@@ -73,17 +101,46 @@ def send_application(*, application: Application) -> Application:
         return fresh
     if not vacancy.is_offered:
         raise ValidationError(_("This is not offered any more: nothing was sent."), code="over")
-    if not notices.people_of(vacancy):
+    employers = employers_of(vacancy)
+    if not employers:
         raise ValidationError(_("Nobody can be reached there now: nothing was sent. Ask the secretariat."))
-    delete_applications(vacancy.applications.sent().filter(contact=fresh.contact))
+    fresh.addition_to = vacancy.applications.originals().filter(contact=fresh.contact).first()
     fresh.sent_at = timezone.now()
-    fresh.save(update_fields=["sent_at"])
-    notices.pass_on(fresh)
+    fresh.save(update_fields=["sent_at", "addition_to"])
+    notices.pass_on(fresh, employers)
     return fresh
 
 
+@transaction.atomic
+def reply_to_application(*, application: Application, text: str, by: User) -> Outcome:
+    """Pass the employer's reply on. The same text as the last reply is not sent again. Raises ValidationError."""
+    application = Application.objects.select_for_update(of=("self",)).get(pk=application.pk)
+    if not application.can_be_reached:
+        raise ValidationError(_("The portal cannot send a message to this applicant's address."), code="unreachable")
+    last = application.replies.last()
+    if last is None or last.text != text:
+        last = application.replies.create(text=text, by=by)
+    return notices.pass_reply_on(last)
+
+
+def move_applications(change: AddressChange) -> None:
+    """To the new address. If that has applied for the same vacancy, the two become one application."""
+    if not change.new:
+        return
+    for moved in Application.objects.originals().filter(contact=change.old):
+        if other := Application.objects.originals().filter(vacancy=moved.vacancy_id, contact=change.new).first():
+            Application.objects.filter(Q(pk=moved.pk) | Q(addition_to=moved)).update(addition_to=other)
+            moved.replies.update(application=other)
+            Application.objects.filter(pk=other.pk).update(is_taken_on=other.is_taken_on or moved.is_taken_on)
+    change.move(Application.objects.sent(), "contact")
+
+
 def delete_applications(applications: QuerySet[Any]) -> None:
-    """With their files, and what letters said of them."""
+    """With their additions and files, and what letters said of them. A file that another draft shares stays."""
+    keys = list(applications.values_list("pk", flat=True))
+    is_deleted = Q(pk__in=keys) | Q(addition_to__in=keys)
+    applications = Application.objects.filter(is_deleted)
+    applications.filter(file__in=Application.objects.exclude(is_deleted).values("file")).update(file=None)
     about = Q(pk__in=[])
     for application in applications:
         about |= Q(key__startswith=notices.letters_of(application))

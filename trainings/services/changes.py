@@ -1,29 +1,93 @@
 """A course has another day, place or fee: who was told otherwise is told, once."""
 
+import datetime as dt
+from dataclasses import dataclass
+
 from django.db import transaction
+from django.db.models import Exists, F, OuterRef
+from django.utils import timezone
 
 from accounts.models import User
 from filing.services import record_change
-from trainings.models import Course
+from members.models import Firm
+from post.outcome import Outcome
+from post.set_aside import do_each
+from trainings.models import Course, CourseTerms, Enrolment, EnrolmentRequest
+from trainings.notices.details import changes_between
+from trainings.notices.invitations import tell_invited_of_change
 from trainings.notices.places import CHANGED, tell_many
-from trainings.notices.terms import terms_of, untold_of
+from trainings.notices.terms import open_invitations, terms_of, untold_of
 from trainings.services.places import lock_course
 
+GRACE = dt.timedelta(minutes=10)  # for staff to finish their changes, or to undo a mistake, before people are told
+HELD = (Course.State.OPEN, Course.State.RUNNING)
 
-@transaction.atomic
+
+@dataclass(frozen=True)
+class Before:
+    """A course as it was before an edit."""
+
+    terms: CourseTerms
+    version: int
+
+
+def begin_change(course: Course) -> Before | None:
+    """Lock a course that is about to be edited, and record its details as what its people know. None for a draft."""
+    stored = lock_course(course)
+    if stored.state not in HELD:
+        return None
+    terms = terms_of(stored, list(stored.sessions.all()))
+    for rows in (stored.enrolments.live(), open_invitations(stored)):
+        rows.filter(told=None).update(told=terms)
+    return Before(terms, stored.row_version)
+
+
+def finish_change(course: Course, before: Before | None) -> None:
+    """After the edit, in its transaction: new days, place or fee are due to be told, with a newer calendar entry."""
+    if before is None:
+        return
+    stored = lock_course(course)
+    terms = terms_of(stored, list(stored.sessions.all()))
+    if changes_between(before.terms.facts, terms.facts):
+        version = max(stored.row_version, before.version + 1)
+        Course.objects.filter(pk=course.pk).update(revised_at=terms.made_at, row_version=version)
+
+
 def tell_changes(*, course: Course, by: User) -> int:
-    """Write to everybody with a place or an offer who knows it otherwise, with a new calendar entry. Gives how many.
+    """Write to everybody who knows the course otherwise, with a new calendar entry. Gives how many messages.
 
     Twice is once: who was told knows it.
     """
+    return announce_changes(course=course, by=by).queued
+
+
+@transaction.atomic
+def announce_changes(*, course: Course, by: User | None) -> Outcome:
+    """``tell_changes()``, with who cannot be reached."""
     course = lock_course(course)
-    sessions, people = list(course.sessions.all()), 0
+    if course.state not in HELD:
+        return Outcome()
+    sessions, outcome = list(course.sessions.all()), Outcome()
+    terms = terms_of(course, sessions)
     for untold in untold_of(course, sessions):
-        rows = list(course.enrolments.holding().filter(told=untold.terms).select_related("learner", "enrolled_by"))
+        rows = list(course.enrolments.live().filter(told=untold.terms).select_related("learner", "enrolled_by", "firm"))
         for row in rows:
             row.course = course
-        tell_many(rows, CHANGED, old=untold.terms, at=terms_of(course, sessions).pk)
-        people += len(rows)
-    if people:
+        outcome += tell_many(rows, CHANGED, old=untold.terms, at=terms.pk)
+    for request in open_invitations(course).exclude(told=terms).exclude(told=None).select_related("firm", "told"):
+        outcome += tell_invited_of_change(request, terms)
+    for people in (course.enrolments.live(), open_invitations(course)):
+        people.exclude(told=None).update(told=terms)
+    if outcome.queued:
         record_change(course, by=by, old=course.state, new=course.state, why="told of changes")
-    return people
+    return outcome
+
+
+def tell_due_changes() -> None:
+    """Scheduled job: announce the changes that staff have not announced themselves."""
+    behind = {"course": OuterRef("pk"), "told__made_at__lt": F("course__revised_at")}
+    enrolled = Enrolment.objects.live().filter(**behind)
+    invited = EnrolmentRequest.objects.filter(**behind, enrolment=None, firm__state=Firm.State.ACTIVE)
+    due = Course.objects.filter(state__in=HELD, revised_at__lte=timezone.now() - GRACE)
+    due = due.filter(Exists(enrolled) | Exists(invited)).order_by("pk")
+    do_each("changes of courses", due, lambda course: announce_changes(course=course, by=None))

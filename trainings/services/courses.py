@@ -16,7 +16,8 @@ from persian.text import normalise, search_key
 from post.set_aside import do_each
 from trainings.models import Course, CourseSession, Enrolment
 from trainings.models.course import RESERVED_SLUGS
-from trainings.notices.places import BEGUN, tell, tell_cancelled, tell_many
+from trainings.notices.invitations import tell_invited_of_end
+from trainings.notices.places import BEGUN, CANCELLED, tell, tell_many
 from trainings.services.places import end, lock_course
 
 State = Course.State
@@ -167,21 +168,28 @@ def require_complete_lists(course):
         raise ValidationError(text % {"days": comma.join(missing)}, code="lists")
 
 
-@transaction.atomic
 def cancel_course(*, course, by, why):
     """The course does not take place (any more): everybody who has a place, an offer or waits is told why.
 
     Raises ValidationError without a reason, or when it is over.
     """
+    return cancel_and_tell(course=course, by=by, why=why)[0]
+
+
+@transaction.atomic
+def cancel_and_tell(*, course, by, why):
+    """``cancel_course()``, with what was queued. Invited colleagues are told too."""
     course = lock_course(course)
     course.cancelled_because = normalise(why)
     if not course.cancelled_because:
         raise ValidationError(_("Say why the course is cancelled: those enrolled will read it."), code="required")
     move_course(course, State.CANCELLED, by=by, why=course.cancelled_because)
-    for enrolment in course.enrolments.live().select_related("learner", "enrolled_by"):
-        enrolment.course = course
-        tell_cancelled(enrolment)
-    return course
+    if course.opened_at:
+        Course.objects.filter(pk=course.pk).update(revised_at=course.changed_at)
+    outcome = tell_many(list(course.enrolments.live().select_related("learner", "enrolled_by", "firm")), CANCELLED)
+    for request in course.requests.filter(invited_by__isnull=False, enrolment=None).select_related("firm"):
+        outcome += tell_invited_of_end(request)
+    return course, outcome
 
 
 @transaction.atomic

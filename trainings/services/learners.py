@@ -16,7 +16,7 @@ from filing.services import record_change
 from members.models import ExportJob
 from members.services.exports import take_back
 from persian.digits import localised
-from post.models import Message
+from post.models import Message, reference_to
 from trainings.importing.exported import PEOPLE
 from trainings.models import (
     Certificate,
@@ -179,7 +179,7 @@ def letters_about(learner):
     about = Q(key__in=[certificate_key(row) for row in Certificate.objects.filter(enrolment__learner=learner)])
     about |= Q(key__startswith=learner_key(learner))
     for pk in learner.enrolments.values_list("pk", flat=True):
-        about |= Q(key__startswith=f"enrolment/{pk}/")
+        about |= Q(key__startswith=f"enrolment/{pk}/") | Q(about=reference_to(Enrolment(pk=pk)))
     return Message.objects.filter(about)
 
 

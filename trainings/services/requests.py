@@ -9,9 +9,10 @@ from django.utils import timezone
 
 from accounts.contact_codes import new_code
 from persian.jalali import today
-from trainings.links import invitation_token
 from trainings.models import Course, Enrolment, EnrolmentRequest, Learner
-from trainings.notices.places import send_invitation, send_own_link, send_request_code
+from trainings.notices.invitations import send_invitation, tell_invited_of_end
+from trainings.notices.places import send_own_link, send_request_code
+from trainings.notices.terms import terms_of
 from trainings.services.enrolling import enrol_person
 from trainings.services.places import lock_course, require_firm, require_registration
 
@@ -43,7 +44,7 @@ def invite_colleague(*, pk, course, full_name, contact, firm, by, language) -> E
     and has not answered counts in the firm's quota. Raises EnrolmentRefused.
     """
     course = lock_course(course)
-    there = invited(course, firm).filter(Q(pk=pk) | Q(contact=contact)).first()
+    there = invited(course, firm).filter(Q(pk=pk) | Q(contact=contact, invited_as="") | Q(invited_as=contact)).first()
     if there or (there := EnrolmentRequest.objects.filter(pk=pk).first()):
         return there
     require_registration(course, Enrolment.Door.FIRM)
@@ -51,9 +52,17 @@ def invite_colleague(*, pk, course, full_name, contact, firm, by, language) -> E
     made = EnrolmentRequest(
         pk=pk, course=course, full_name=full_name, contact=contact, firm=firm, invited_by=by, language=language
     )
+    made.told = terms_of(course, list(course.sessions.all()))
     made.save(force_insert=True)
-    send_invitation(made, invitation_token(made))
+    send_invitation(made, made.told)
     return made
+
+
+@transaction.atomic
+def withdraw_invitation(*, request):
+    """The link opens nothing any more, and a colleague who received it is told."""
+    tell_invited_of_end(request)
+    request.delete()
 
 
 def invited(course, firm):

@@ -11,6 +11,7 @@ from persian.digits import localised
 from persian.holidays import holiday_name
 from persian.jalali import format_day
 from trainings.models import Course, CourseSession
+from trainings.services.changes import begin_change, finish_change
 from trainings.services.courses import refresh_days
 from trainings.services.places import lock_course
 
@@ -44,6 +45,7 @@ def add_series(*, course, weekdays, first_on, count, starts_at, ends_at, skips_h
     there = set(course.sessions.filter(starts_at=starts_at).values_list("day", flat=True))
     wanted = series_days(weekdays=weekdays, first_on=first_on, count=count, skips_holidays=skips_holidays)
     days = [day for day in wanted if day not in there]
+    before = begin_change(course)
     made = CourseSession.objects.bulk_create(
         CourseSession(course=course, day=day, starts_at=starts_at, ends_at=ends_at) for day in days
     )
@@ -51,6 +53,7 @@ def add_series(*, course, weekdays, first_on, count, starts_at, ends_at, skips_h
         refresh_days(course)
         require_window_before(course)
         Course.objects.filter(pk=course.pk).update(row_version=F("row_version") + 1)
+        finish_change(course, before)
     return made
 
 

@@ -5,16 +5,20 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
-from django.db.models import Max, QuerySet
+from django.db.models import Max, Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from filing.services import record_change
+from members.models import Firm
 from persian.digits import localised
 from persian.jalali import today
+from post.models import Message
+from post.outcome import Outcome
 from post.set_aside import do_each
 from trainings.jobs.matching import fitting_learners
-from trainings.models import Vacancy
+from trainings.models import Learner, Vacancy
+from trainings.models.vacancy import offered_on
 from trainings.notices import jobs as notices
 from trainings.services.hires import lock_hires, publish_hires
 
@@ -55,9 +59,14 @@ def post_vacancy(*, vacancy: Vacancy, by: Any) -> Vacancy:
     return vacancy
 
 
-@transaction.atomic
 def prolong_vacancy(*, vacancy: Vacancy, by: Any) -> Vacancy:
     """Thirty days more, counted from the last day or from today, whichever is later. ValidationError once closed."""
+    return prolong_and_tell(vacancy=vacancy, by=by)[0]
+
+
+@transaction.atomic
+def prolong_and_tell(*, vacancy: Vacancy, by: Any) -> tuple[Vacancy, Outcome]:
+    """``prolong_vacancy()``, with what was queued for its applicants."""
     vacancy = lock_vacancy(vacancy)
     if vacancy.state != State.OPEN:
         raise ValidationError(_("This was closed already. Post it anew if somebody is wanted again."), code="closed")
@@ -65,7 +74,46 @@ def prolong_vacancy(*, vacancy: Vacancy, by: Any) -> Vacancy:
     vacancy.asked_at = None
     keep(vacancy, "last_day", "asked_at")
     record_change(vacancy, by=by, old=State.OPEN, new=State.OPEN, why=f"{old} → {vacancy.last_day}")
-    return vacancy
+    return vacancy, tell_of_change(vacancy)
+
+
+def tell_of_change(vacancy: Vacancy) -> Outcome:
+    """After a locked vacancy was changed: its applicants are told now, others who heard of it by the worker.
+
+    Nobody hears of changes to a vacancy that is not offered.
+    """
+    if not vacancy.is_offered:
+        return Outcome()
+    mark_revised(vacancy)
+    return notices.tell_applicants(vacancy, vacancy.applications.originals())
+
+
+def mark_revised(vacancy: Vacancy) -> None:
+    """Drop the unsent messages to learners, and have the worker go through the learners again."""
+    notices.messages_to_learners(vacancy).drop(Message.DropReason.SUPERSEDED)
+    vacancy.revised_at, vacancy.told_up_to, vacancy.told_at = timezone.now(), 0, None
+    vacancy.save(update_fields=["revised_at", "told_up_to", "told_at"])
+
+
+def follow_memberships() -> None:
+    """Scheduled job: announce that a job is off when its firm has left or is suspended, and when it is back."""
+    is_active = Q(firm__state=Firm.State.ACTIVE)
+    current = Vacancy.objects.filter(state=State.OPEN, firm__isnull=False)
+    due = current.filter(is_active & Q(is_paused=True) | ~is_active & Q(is_paused=False))
+    do_each("jobs of firms that left", due.only("pk"), follow_membership)
+
+
+def follow_membership(vacancy: Vacancy) -> None:
+    vacancy = lock_vacancy(vacancy)
+    is_paused = vacancy.firm.state != Firm.State.ACTIVE
+    if vacancy.state != State.OPEN or vacancy.is_paused == is_paused:
+        return
+    vacancy.is_paused = is_paused
+    keep(vacancy, "is_paused")
+    if vacancy.last_day >= today():
+        mark_revised(vacancy)
+    if vacancy.is_offered or (is_paused and vacancy.last_day >= today() - ASKED_FOR):
+        notices.tell_applicants(vacancy, vacancy.applications.originals())
 
 
 def keep(vacancy: Vacancy, *fields: str) -> None:
@@ -74,7 +122,6 @@ def keep(vacancy: Vacancy, *fields: str) -> None:
     vacancy.save(update_fields=[*fields, "row_version", "changed_at"])
 
 
-@transaction.atomic
 def close_vacancy(
     *, vacancy: Vacancy, taken_on: int, from_course: int, people: set[Any] | None = None, by: Any
 ) -> Vacancy:
@@ -82,9 +129,19 @@ def close_vacancy(
 
     ``people``: the keys of the applications that were successful. Raises ValidationError, by field.
     """
+    return close_and_tell(vacancy=vacancy, taken_on=taken_on, from_course=from_course, people=people, by=by)[0]
+
+
+@transaction.atomic
+def close_and_tell(
+    *, vacancy: Vacancy, taken_on: int, from_course: int, people: set[Any] | None = None, by: Any
+) -> tuple[Vacancy, Outcome]:
+    """``close_vacancy()``, with what was queued. After a correction only those newly taken on are told."""
     lock_hires()
     vacancy, people = lock_vacancy(vacancy), people or set()
     check_outcome(taken_on, from_course, len(people))
+    was_announced = vacancy.state == State.CLOSED or vacancy.is_paused
+    hired = list(vacancy.applications.filter(pk__in=people, is_taken_on=False).values_list("pk", flat=True))
     old, vacancy.state = vacancy.state, State.CLOSED
     vacancy.taken_on, vacancy.from_course = taken_on, from_course
     vacancy.closed_on = vacancy.closed_on or today()
@@ -96,7 +153,10 @@ def close_vacancy(
         rows.update(is_taken_on=is_taken_on)
     record_change(vacancy, by=by, old=old, new=State.CLOSED, why=f"{taken_on}/{from_course}")
     publish_hires(closed_on=vacancy.closed_on, is_sample=vacancy.is_sample)
-    return vacancy
+    if not was_announced and vacancy.last_day >= today():
+        mark_revised(vacancy)
+    applicants = vacancy.applications.originals()
+    return vacancy, notices.tell_applicants(vacancy, applicants.filter(pk__in=hired) if was_announced else applicants)
 
 
 def check_outcome(taken_on: int, from_course: int, named: int) -> None:
@@ -119,7 +179,8 @@ def write_letters() -> int:
 
 
 def untold() -> QuerySet[Any]:
-    return Vacancy.objects.offered().filter(told_at__isnull=True)
+    is_due = offered_on(today()) | Q(revised_at__isnull=False, last_day__gte=today())
+    return Vacancy.objects.filter(is_due, told_at__isnull=True)
 
 
 def write_next_letters(vacancy: Vacancy) -> int:
@@ -130,8 +191,13 @@ def write_next_letters(vacancy: Vacancy) -> int:
 
 
 def write_to_some(vacancy: Vacancy) -> int:
-    learners = list(fitting_learners(vacancy).filter(pk__gt=vacancy.told_up_to).order_by("pk")[:AT_A_TIME])
-    written = notices.tell_of_vacancy(vacancy, learners)
+    """Applicants have had a message of their own about a revision."""
+    told = notices.learners_told(vacancy) if vacancy.revised_at else {}
+    rows = fitting_learners(vacancy) if vacancy.is_offered and not vacancy.is_sample else Learner.objects.none()
+    rows |= Learner.objects.filter(pk__in=told)
+    learners = list(rows.filter(pk__gt=vacancy.told_up_to).order_by("pk")[:AT_A_TIME])
+    applied = set(vacancy.applications.sent().values_list("contact", flat=True)) if vacancy.revised_at else set()
+    written = notices.tell_of_vacancy(vacancy, [one for one in learners if applied.isdisjoint(one.addresses)], told)
     if learners:
         vacancy.told_up_to = learners[-1].pk
     if len(learners) < AT_A_TIME:

@@ -1,0 +1,383 @@
+"""Links and messages of courses and jobs follow today's facts: addresses, memberships, changes and cancellations."""
+
+import datetime as dt
+import re
+import uuid
+
+import pytest
+import time_machine
+from django.core import signing
+from django.test import Client
+from django.urls import reverse
+from django.utils import timezone
+from icalendar import Calendar
+
+from members.models import Firm, Representative
+from persian.jalali import format_day
+from persian.numbers import rial
+from post.delivery import deliver_due
+from post.models import Message
+from tests import build
+from tests.accounts.addresses import change_email, change_mobile, sign_in
+from tests.accounts.links import confirm_by_code
+from tests.members import build_firms
+from tests.trainings import build_jobs, enrolling
+from tests.trainings import build_trainings as make
+from tests.trainings.certifying import ended_course, taught
+from tests.trainings.course_forms import day, page, typed
+from trainings.links import feedback_token, invitation_token, learner_token
+from trainings.models import Application, Learner
+from trainings.notices.reminders import remind
+from trainings.services import vacancies
+from trainings.services.addresses import correct_address
+from trainings.services.applications import send_application
+from trainings.services.changes import GRACE, tell_due_changes
+from trainings.services.courses import cancel_course
+from trainings.services.enrolling import enrol_person
+from trainings.services.places import enrol, withdraw
+from trainings.services.requests import invite_colleague
+
+pytestmark = pytest.mark.django_db
+OLD, NEW = "old@example.org", "new@example.org"
+
+
+@pytest.fixture(autouse=True)
+def cluster(db):
+    build.cluster()
+
+
+@pytest.fixture
+def sent(mailoutbox):
+    """Runs the background jobs and returns the (mailbox, subject) of each email that left since the last call."""
+
+    def run():
+        mailoutbox.clear()
+        vacancies.follow_memberships()
+        vacancies.write_letters()
+        deliver_due(channels=["mail"])
+        return sorted((mail.to[0].partition("@")[0], mail.subject) for mail in mailoutbox)
+
+    return run
+
+
+@pytest.fixture
+def course():
+    return make.course(title="Nets", days=(7, 8), city="اهواز")
+
+
+@pytest.fixture
+def boss():
+    return build.user(email="boss@example.org", language="en")
+
+
+@pytest.fixture
+def firm(boss):
+    return build_jobs.offering_firm(boss)
+
+
+def place(course, name):
+    return enrol(course=course, learner=make.learner(email=f"{name}@example.org", language="en"), door="public")
+
+
+def invite(course, firm, boss, contact):
+    facts = {"full_name": "Sara", "contact": contact, "language": "en"}
+    return invite_colleague(pk=uuid.uuid4(), course=course, firm=firm, by=boss, **facts)
+
+
+def url(name, token):
+    return reverse(f"trainings:{name}", args=[token])
+
+
+def status(name, token):
+    return Client().get(url(name, token)).status_code
+
+
+def move():
+    client = Client()
+    sign_in(client, build.user(email=OLD))
+    change_email(client, NEW)
+    return client
+
+
+def old_learner_token(learner):
+    mark = signing.Signer(salt="trainings.learner").signature(learner.address)[:8]
+    return signing.TimestampSigner(salt="trainings.learner", sep=".").sign(f"{learner.pk}-{mark}")
+
+
+def set_state(firm, state):
+    Firm.objects.filter(pk=firm.pk).update(state=state)
+
+
+# Links and addresses -----------------------------------------------------------
+def test_a_new_address_gets_the_messages_and_the_old_ones_links_only_unsubscribe(course, staff, sent):
+    learner = place(course, "old").learner
+    done = taught(ended_course(), learner=learner)
+    own = [learner_token(learner), old_learner_token(learner)]
+    links = [*(("mine_open", token) for token in own), ("jobs_start", own[0])]
+    links.append(("feedback", feedback_token(done, "after")))
+    assert [status(*link) for link in links] == [200] * 4
+    sent()
+
+    move()
+    cancel_course(course=course, by=staff, why="Flood")
+
+    assert [status(*link) for link in links] == [404, 404, 403, 403]
+    assert [one for one in sent() if "Nets" in one[1]] == [("new", "The course does not take place: Nets")]
+    for token in own:
+        Learner.objects.update(wants_letters=True, wants_jobs=True)
+        with time_machine.travel(timezone.now() + dt.timedelta(days=400)):
+            pages = [Client().post(url(name, token), follow=True) for name in ("stop", "jobs_stop")]
+        assert Learner.objects.values_list("wants_letters", "wants_jobs").get() == (False, False)
+        assert not any(re.search(r"/trainings/mine/\w", one.text) for one in pages)
+
+
+def test_a_new_mobile_number_reaches_the_learner(client):
+    user = build.user(email=None, mobile="+989121110000")
+    make.learner(mobile=user.mobile)
+    sign_in(client, user)
+
+    change_mobile(client, "+989121110001")
+
+    assert Learner.objects.get().address == "+989121110001"
+
+
+def test_who_had_enrolled_under_both_addresses_keeps_both_places(course, staff, sent):
+    other = make.course(title="Web")
+    token = learner_token(place(course, "old").learner)
+    place(other, "new")
+    sent()
+
+    client = move()
+    cancel_course(course=course, by=staff, why="Flood")
+
+    assert status("mine_open", token) == 404
+    assert ("new", "The course does not take place: Nets") in sent()
+    assert len(client.get(reverse("trainings:mine")).context["learners"]) == 2
+
+
+def test_a_message_to_a_mistyped_address_is_not_sent_after_the_correction(course, staff, sent):
+    correct_address(learner=place(course, "old").learner, contact=NEW, by=staff)
+
+    assert [one for one in sent() if "Nets" in one[1]] == [("new", "You have a place: Nets")]
+
+
+def test_an_invitation_follows_a_new_address_that_the_firm_does_not_see(client, course, firm, boss):
+    asked = invite(course, firm, boss, OLD)
+    tokens = [invitation_token(asked), signing.Signer(salt="trainings.invited", sep=".").sign(str(asked.pk))]
+    assert [status("enrol_invited", token) for token in tokens] == [200, 200]
+
+    move()
+
+    assert [status("enrol_invited", token) for token in tokens] == [403, 403]
+    client.force_login(boss)
+    assert NEW not in client.get(reverse("trainings:firm_course", args=[firm.tracking_code, course.slug])).text
+    link = re.search(r"https://portal.example(/\S+)", Message.objects.about(asked).get(to=NEW).body)[1]
+    Client().post(link)
+    assert course.enrolments.get().learner.email == NEW
+
+
+def test_the_invitation_of_a_suspended_firm_is_not_sent_and_does_not_open(course, firm, boss, sent):
+    asked = invite(course, firm, boss, OLD)
+
+    set_state(firm, "suspended")
+
+    assert (sent(), status("enrol_invited", invitation_token(asked))) == ([], 403)
+
+
+def test_a_former_colleague_loses_the_link_and_messages_of_somebody_they_enrolled(course, firm, boss, staff, sent):
+    build_firms.representative(firm, build.user(email="stays@example.org"))
+    enrolment = enrol_person(course=course, full_name="Ali", door="firm", firm=firm, by=boss)
+    link = re.search(r"https://portal.example(\S*/mine/\S+)", Message.objects.get(to=boss.email).body)[1]
+    assert Client().get(link).status_code == 200
+    assert status("mine_open", old_learner_token(enrolment.learner)) == 403
+
+    Representative.objects.filter(user=boss).update(left_at=timezone.now())
+    cancel_course(course=course, by=staff, why="Flood")
+
+    assert Client().get(link).status_code == 404
+    assert [name for name, _subject in sent()] == ["stays"]
+
+
+def test_a_feedback_link_of_the_last_release_opens_after_a_code():
+    done = taught(ended_course(), learner=make.learner(email=OLD))
+    link = url("feedback", signing.TimestampSigner(salt="trainings.feedback", sep=".").sign(f"{done.pk}-after"))
+
+    assert Client().get(link).status_code == 403
+    assert confirm_by_code(Client(), link, OLD).context["kind"] == "after"
+
+
+def test_an_applicants_new_address_reaches_the_employer_and_joins_a_second_application(firm):
+    first, second = build_jobs.vacancy(firm), build_jobs.vacancy(firm)
+    for vacancy, contact in ((first, OLD), (second, OLD), (second, NEW)):
+        build_jobs.application(vacancy, contact)
+
+    move()
+
+    assert list(Application.objects.values_list("contact", flat=True)) == [NEW] * 3
+    assert Application.objects.originals().count() == 2
+
+
+# Courses -----------------------------------------------------------------------
+def test_a_moved_course_is_told_without_staff_to_those_enrolled_waiting_and_invited(client, staff, firm, boss, sent):
+    course = make.course(title="Nets", days=(7, 8), seats=1, city="اهواز")
+    place(course, "seated")
+    place(course, "waiting")
+    invite(course, firm, boss, "invited@example.org")
+    sent()
+    invite(course, firm, boss, "unsent@example.org")
+    one, two = course.sessions.all()
+    client.force_login(staff)
+    assert client.post(page(course), typed(course, [(one, day(9)), (two, day(8))])).status_code == 302
+    queued = Message.objects.count()
+    tell_due_changes()
+    assert Message.objects.count() == queued
+
+    with time_machine.travel(timezone.now() + GRACE):
+        tell_due_changes()
+        tell_due_changes()
+        assert sent() == [
+            ("invited", "Changed: Nets"),
+            ("seated", "Changed: Nets"),
+            ("unsent", "A place for you in the course: Nets"),
+            ("waiting", "Changed: Nets"),
+        ]
+    entries = Message.objects.exclude(attachment="").order_by("pk").values_list("attachment", flat=True)
+    before, after = (Calendar.from_ical(entry).events[0]["SEQUENCE"] for entry in entries)
+    assert after > before
+
+
+def test_a_cancelled_course_sends_nothing_queued_and_says_who_cannot_be_told(client, staff, firm, boss, sent):
+    course = make.course(title="Nets", days=(2,))
+    invite(course, firm, boss, "invited@example.org")
+    sent()
+    invite(course, firm, boss, "unsent@example.org")
+    place(course, "seated")
+    make.enrolment(course, make.learner("Ali", added_by_firm=firm))
+    with time_machine.travel(timezone.now() + dt.timedelta(days=1)):
+        remind()
+        client.force_login(staff)
+        cancel = reverse("admin:trainings_course_act", args=[course.pk, "cancel"])
+        flashes = [str(one) for one in client.post(cancel, {"why": "Flood"}, follow=True).context["messages"]]
+
+        assert sent() == [(name, "The course does not take place: Nets") for name in ("invited", "seated")]
+    assert ("۲" in flashes[1], "Ali" in flashes[2]) == (True, True)
+
+
+def test_a_colleague_is_told_when_the_invitation_is_withdrawn(client, course, firm, boss, sent):
+    asked = invite(course, firm, boss, OLD)
+    sent()
+    client.force_login(boss)
+
+    client.post(reverse("trainings:firm_take_back", args=[firm.tracking_code, course.slug, asked.pk]))
+
+    assert sent() == [("old", "Your invitation was withdrawn: Nets")]
+
+
+def test_a_queued_confirmation_or_reminder_is_dropped_once_the_place_is_given_back(sent):
+    course = make.course(title="Nets", days=(1,))
+    enrolment = place(course, "old")
+    remind()
+
+    withdraw(enrolment=enrolment)
+
+    assert sent() == [("old", "Your place was given back: Nets")]
+
+
+def test_the_sms_and_the_confirmation_page_of_a_paid_course_name_the_fee(client):
+    course = make.course(fee=5_000_000, payment="در محل")
+    code_page = enrolling.begin(client, course, "09121110000")
+    enrolling.confirm(client, code_page)
+
+    assert rial(5_000_000) in enrolling.last_message().body
+    assert [words in client.get(code_page).text for words in (rial(5_000_000), "در محل")] == [True, True]
+
+
+# Jobs --------------------------------------------------------------------------
+@pytest.fixture
+def job(firm, sent):
+    """A vacancy with an applicant, a learner who was told of it, and one whose message has not left yet."""
+    made = build_jobs.vacancy(firm, title="Intern")
+    build_jobs.application(made, "applicant@example.org", language="en")
+    for name in ("told", "unsent"):
+        build_jobs.graduate(email=f"{name}@example.org", language="en")
+    vacancies.write_letters()
+    Message.objects.filter(to="told@example.org").update(state="sent", sent_at=timezone.now())
+    return made
+
+
+def job_page(name, job):
+    return reverse(f"trainings:{name}", args=[job.number])
+
+
+def test_applicants_and_those_told_hear_once_that_a_job_has_closed(client, job, boss, sent):
+    client.force_login(boss)
+
+    for taken_on in (1, 2):
+        client.post(job_page("job_close", job), {"taken_on": taken_on})
+
+    assert sent() == [("applicant", "No longer offered: Intern"), ("told", "No longer offered: Intern")]
+
+
+def test_who_was_taken_on_is_told_that_instead(client, job, boss, sent):
+    client.force_login(boss)
+    hired = build_jobs.application(job, "told@example.org", language="en", shows_courses=True)
+
+    client.post(job_page("job_close", job), {"taken_on": 1, "people": [hired.pk]})
+
+    assert sent() == [("applicant", "No longer offered: Intern"), ("told", "You were taken on: Intern")]
+
+
+def job_form(job, **changes):
+    job.refresh_from_db()
+    values = {name: getattr(job, name) for name in ("kind", "title", "city", "places", "text", "row_version")}
+    return values | {"capability": job.capability_id, "last_day": format_day(job.last_day, "numeric")} | changes
+
+
+def test_a_changed_job_is_told_once_and_an_unsent_message_is_replaced(client, job, boss, sent):
+    client.force_login(boss)
+
+    client.post(job_page("job_edit", job), job_form(job, title="Trainee"))
+    assert sent() == [
+        ("applicant", "Changed: Trainee"),
+        ("told", "Changed: Trainee"),
+        ("unsent", "Internship: Trainee"),
+    ]
+
+    client.post(job_page("job_edit", job), job_form(job, capability=build_firms.capability("other", "دیگر").pk))
+    assert sent() == []
+
+
+def test_the_job_of_a_suspended_firm_is_announced_as_off_and_as_back(job, firm, sent):
+    set_state(firm, "suspended")
+    assert sent() == [("applicant", "No longer offered: Intern"), ("told", "No longer offered: Intern")]
+    assert sent() == []
+
+    set_state(firm, "active")
+    assert sent() == [("applicant", "Changed: Intern"), ("told", "Changed: Intern"), ("unsent", "Internship: Intern")]
+
+
+def test_a_suspended_firm_is_not_asked_for_the_outcome(firm, sent):
+    build_jobs.vacancy(firm, ends_in=-1)
+    vacancies.ask_outcomes()
+
+    set_state(firm, "suspended")
+
+    assert sent() == []
+
+
+def test_a_queued_application_does_not_reach_a_colleague_who_has_left(firm, boss, sent):
+    build_firms.representative(firm, build.user(email="stays@example.org"))
+    send_application(application=build_jobs.application(build_jobs.vacancy(firm), sent_at=None))
+
+    Representative.objects.filter(user=boss).update(left_at=timezone.now())
+
+    assert [name for name, _subject in sent()] == ["sara", "stays"]
+
+
+def test_an_edit_of_a_job_that_a_colleague_has_closed_shows_what_was_typed(client, job, boss):
+    client.force_login(boss)
+    vacancies.close_vacancy(vacancy=job, taken_on=0, from_course=0, by=boss)
+
+    response = client.post(job_page("job_edit", job), job_form(job, text="Typed words"))
+
+    assert (response.status_code, "Typed words" in response.text) == (409, True)

@@ -1,0 +1,136 @@
+"""The kinds of message about courses and jobs, all private, and what is checked just before each is sent."""
+
+import datetime as dt
+
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as _
+
+from members.models import Firm
+from members.recipients import Recipient, Topic
+from persian.jalali import today
+from post import kinds
+from post.models import Message
+from trainings.models import (
+    Application,
+    Certificate,
+    Course,
+    CourseSession,
+    Enrolment,
+    EnrolmentRequest,
+    Learner,
+    Vacancy,
+)
+from trainings.recipients import employers_of, told_of_place
+
+State = Enrolment.State
+HELD = (Course.State.OPEN, Course.State.RUNNING)
+# The states in which a message about a place is still true. What tells of an ending stays true.
+TRUE_IN = {
+    "confirmed": (State.CONFIRMED,),
+    "waiting": (State.WAITING,),
+    "offered": (State.OFFERED,),
+    "open": (State.WAITING,),
+    "begun": (State.WAITING,),
+    "changed": Enrolment.LIVE,
+}
+
+
+def goes_to_one_of(message: Message, people: list[Recipient]) -> bool:
+    return any(message.to in person.addresses for person in people)
+
+
+def enrolment_of(message: Message) -> Enrolment | None:
+    """The enrolment that the message is about, if its recipient is still told about that place."""
+    rows = Enrolment.objects.select_related("course", "learner", "firm", "enrolled_by")
+    enrolment = rows.filter(pk=message.about_id).first()
+    return enrolment if enrolment and goes_to_one_of(message, told_of_place(enrolment, Topic.MEMBERSHIP)) else None
+
+
+def is_place_as_described(message: Message) -> bool:
+    enrolment, occasion = enrolment_of(message), message.facts["occasion"]
+    if enrolment is None or occasion not in TRUE_IN:
+        return enrolment is not None
+    if occasion == "open" and enrolment.course.asked_all_at is None:
+        return False
+    return enrolment.course.state in HELD and enrolment.state_at(timezone.now()) in TRUE_IN[occasion]
+
+
+def has_session_tomorrow(message: Message) -> bool:
+    enrolment = enrolment_of(message)
+    if enrolment is None or enrolment.state != State.CONFIRMED or not enrolment.learner.wants_letters:
+        return False
+    revised_at = enrolment.course.revised_at
+    if enrolment.course.state not in HELD or (revised_at and revised_at > message.created_at):
+        return False
+    return CourseSession.objects.filter(pk=message.facts["session"], day=today() + dt.timedelta(days=1)).exists()
+
+
+def has_not_answered(message: Message) -> bool:
+    enrolment = enrolment_of(message)
+    if enrolment is None or not enrolment.learner.wants_letters:
+        return False
+    return not enrolment.feedback.filter(kind=message.facts["form"]).exists()
+
+
+def has_valid_certificate(message: Message) -> bool:
+    valid = Certificate.objects.valid().filter(pk=message.facts["certificate"])
+    return enrolment_of(message) is not None and valid.exists()
+
+
+def awaits_code(message: Message) -> bool:
+    requests = EnrolmentRequest.objects.filter(pk=message.about_id, contact=message.to)
+    return requests.filter(course__state__in=HELD).exists()
+
+
+def is_still_invited(message: Message) -> bool:
+    requests = EnrolmentRequest.objects.filter(pk=message.about_id, contact=message.to, enrolment=None)
+    request = requests.filter(firm__state=Firm.State.ACTIVE).select_related("course").first()
+    return request is not None and request.course.is_open_on(today())
+
+
+def owns_address(message: Message) -> bool:
+    """True also for the reply that nobody has enrolled with an address, which is about no learner."""
+    if not message.about:
+        return True
+    learner = Learner.objects.filter(pk=message.about_id).first()
+    return learner is not None and message.to in learner.addresses
+
+
+def wants_jobs(message: Message) -> bool:
+    learner = Learner.objects.filter(pk=message.facts["learner"], wants_jobs=True).first()
+    return learner is not None and message.to in learner.addresses
+
+
+def is_job_offered(message: Message) -> bool:
+    return wants_jobs(message) and Vacancy.objects.offered().filter(pk=message.about_id).exists()
+
+
+def is_applicant(message: Message) -> bool:
+    return Application.objects.filter(pk=message.about_id, contact=message.to).exists()
+
+
+def is_employer(message: Message) -> bool:
+    application = Application.objects.select_related("vacancy__firm").filter(pk=message.about_id).first()
+    return application is not None and goes_to_one_of(message, employers_of(application.vacancy, Topic.MEMBERSHIP))
+
+
+def owes_outcome(message: Message) -> bool:
+    vacancy = Vacancy.objects.over().filter(pk=message.about_id).first()
+    return vacancy is not None and goes_to_one_of(message, employers_of(vacancy, Topic.MEMBERSHIP))
+
+
+PLACE = kinds.register("trainings.place", _("place in a course"), check=is_place_as_described)
+REMINDER = kinds.register("trainings.reminder", _("reminder of a course"), check=has_session_tomorrow)
+FEEDBACK = kinds.register("trainings.feedback", _("request for feedback"), check=has_not_answered)
+CERTIFICATE = kinds.register("trainings.certificate", _("certificate"), check=has_valid_certificate)
+ENROLMENT_CODE = kinds.register("trainings.enrolment_code", _("code for an enrolment"), check=awaits_code)
+INVITATION = kinds.register("trainings.invitation", _("invitation to a course"), check=is_still_invited)
+INVITATION_ENDED = kinds.register("trainings.invitation_ended", _("end of an invitation to a course"))
+OWN_LINK = kinds.register("trainings.own_link", _("link to a learner's courses"), check=owns_address)
+OLD_ADDRESS = kinds.register("trainings.old_address", _("correction of a learner's address"))
+VACANCY = kinds.register("trainings.vacancy", _("new job"), check=is_job_offered)
+VACANCY_UPDATE = kinds.register("trainings.vacancy_update", _("change of a job"), check=wants_jobs)
+APPLICATION = kinds.register("trainings.application", _("application"), check=is_employer)
+APPLICATION_CODE = kinds.register("trainings.application_code", _("code for an application"), check=is_applicant)
+TO_APPLICANT = kinds.register("trainings.to_applicant", _("message to an applicant"), check=is_applicant)
+OUTCOME = kinds.register("trainings.outcome", _("request for the outcome of a job"), check=owes_outcome)

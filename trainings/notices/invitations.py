@@ -1,0 +1,92 @@
+"""Messages to a colleague whom a firm invited to a course: the invitation, its changes and its end."""
+
+from django.db.models import Q
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from council.documents.addresses import absolute
+from council.models import Cluster
+from persian.jalali import format_day
+from post.audience import Addressee, announce
+from post.models import Message
+from post.outcome import Outcome, queue
+from post.services import letter
+from trainings import message_kinds as kinds
+from trainings.links import invitation_token
+from trainings.models import CourseTerms, EnrolmentRequest
+from trainings.notices.details import changes_between, lines_of, short_lines, without_link
+
+KINDS = (kinds.INVITATION, kinds.INVITATION_ENDED)
+
+
+def first_key(request: EnrolmentRequest) -> str:
+    return f"enrolment-invitation/{request.pk}"
+
+
+def invitation(request: EnrolmentRequest, terms: CourseTerms, key: str, old: CourseTerms | None = None) -> Message:
+    facts = without_link(terms.facts)
+    subject = _("Changed: %(course)s") if old else _("A place for you in the course: %(course)s")
+    context = {
+        "person": request.full_name,
+        "firm": request.firm,
+        "course": request.course,
+        "until": format_day(request.course.closes_on),
+        "details": (lines_of if "@" in request.contact else short_lines)(facts),
+        "changes": changes_between(without_link(old.facts), facts) if old else [],
+        "url": absolute("trainings:enrol_invited", invitation_token(request)),
+        "cluster": Cluster.objects.first(),
+    }
+    return letter(
+        request.contact,
+        "trainings/email/invited",
+        context,
+        subject=subject % {"course": request.course},
+        key=key,
+        at_once=old is None,
+        kind=kinds.INVITATION,
+        about=request,
+    )
+
+
+def send_invitation(request: EnrolmentRequest, terms: CourseTerms) -> Outcome:
+    """A firm asks for a place in somebody's name: they take it by the link, or let it be."""
+    with translation.override(request.language):
+        return queue([invitation(request, terms, first_key(request))])
+
+
+def tell_invited_of_change(request: EnrolmentRequest, terms: CourseTerms) -> Outcome:
+    """An invitation that has not left yet is replaced by one with the new details."""
+
+    def make(person: Addressee, key: str) -> Message | None:
+        if not person.was_told:
+            return invitation(request, terms, key)
+        is_changed = request.told and changes_between(request.told.facts, terms.facts)
+        return invitation(request, terms, key, request.told) if is_changed else None
+
+    return announce(request, KINDS, version=terms.pk, make=make, legacy=Q(key=first_key(request)))
+
+
+def tell_invited_of_end(request: EnrolmentRequest) -> Outcome:
+    """The course is cancelled, or the firm has withdrawn its invitation."""
+
+    def make(person: Addressee, key: str) -> Message | None:
+        if not person.was_told:
+            return None
+        course = request.course
+        subject = (
+            _("The course does not take place: %(course)s")
+            if course.is_cancelled
+            else _("Your invitation was withdrawn: %(course)s")
+        )
+        context = {"course": course, "firm": request.firm, "cluster": Cluster.objects.first()}
+        return letter(
+            request.contact,
+            "trainings/email/uninvited",
+            context,
+            subject=subject % {"course": course},
+            key=key,
+            kind=kinds.INVITATION_ENDED,
+            about=request,
+        )
+
+    return announce(request, KINDS, version="ended", make=make, legacy=Q(key=first_key(request)))
