@@ -11,7 +11,7 @@ class TrainingsConfig(AppConfig):
         from accounts import address_changes, personal_data, waiting
         from accounts.start import on_start
         from council.panels import institution_panels
-        from filing import access, book_words
+        from filing import access, book_words, sealed
         from members.desk import export as firm_export
         from members.exchange import lists
         from members.panels import desk_panels
@@ -38,6 +38,7 @@ class TrainingsConfig(AppConfig):
         lists.register(export.PEOPLE, lists.Kind(export.EXPORT, _("People of a course"), export.open_people))
         firms_on_start.register(20, start.firm_parts)
         on_start.register(20, start.own_parts)
+        sealed.register("filing.StoredFile", "applications", jobs_panels.is_applicants_file)
         access.register("files of applications", jobs_panels.application_files)
         personal_data.register("applications", applications.erase_person)
         desk_panels.register(25, jobs_panels.firm_panel)

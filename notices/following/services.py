@@ -100,7 +100,7 @@ def forget_idle() -> None:
 def leave_unreached() -> None:
     """What the clock does: a letter to a follower that did not arrive is nobody's work at the desk.
 
-    Once ``MOST_LOST`` in a row did not, nobody reads there: the address is forgotten.
+    Once ``MOST_LOST`` in a row failed because the address is dead, it is forgotten.
     """
     lost = Message.objects.filter(state=Message.State.FAILED, key__startswith=letters.KEYS)
     do_each(UNREACHED, sorted({key.split("/")[1] for key in lost.values_list("key", flat=True)}), settle_lost)
@@ -110,6 +110,6 @@ def settle_lost(number: str) -> None:
     """``number``: of the follower, as it stands in the keys of its letters."""
     told = Message.objects.filter(key__startswith=f"{letters.KEYS}{number}/")
     told.filter(state=Message.State.FAILED).update(state=Message.State.CLOSED)
-    newest = told.filter(secret_until=None).order_by("-pk").values_list("state", flat=True)[:MOST_LOST]
-    if list(newest) == [Message.State.CLOSED] * MOST_LOST:
+    digests = told.filter(secret_until=None).exclude(state=Message.State.DROPPED).order_by("-pk")
+    if list(digests.values_list("is_bad_address", flat=True)[:MOST_LOST]) == [True] * MOST_LOST:
         unfollow(pk=uuid.UUID(number))

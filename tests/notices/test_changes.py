@@ -332,7 +332,7 @@ def test_a_joint_purchase_is_corrected_with_its_amounts_and_their_unit_kept(clie
 def test_a_joint_purchase_counts_todays_members_and_stays_as_it_was_once_made(client, call, firms, sent):
     sent()
     Notice.objects.update(last_day=day(-1))
-    NetworkMember.objects.filter(firm=firms[2]).update(left_on=today())
+    NetworkMember.objects.filter(firm=firms[2]).update(joined_on=day(-9), left_on=day(-1))
     assert client.get(page("buying", call)).context["sum"] == 50
 
     note_purchase(notice=call, bought="50 boxes", bought_on=today(), price=None, by=firms[0].person)

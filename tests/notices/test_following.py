@@ -224,7 +224,7 @@ def test_letters_that_do_not_arrive_are_no_work_for_the_desk_and_end_after_three
         course()
         [letter] = next_morning()
         state = Message.State.SENT if number == 0 else Message.State.FAILED
-        Message.objects.filter(pk=letter.pk).update(state=state, sent_at=timezone.now())
+        Message.objects.filter(pk=letter.pk).update(state=state, sent_at=timezone.now(), is_bad_address=number > 0)
         assert Follower.objects.exists()
         services.leave_unreached()
         assert not_arrived() == {}

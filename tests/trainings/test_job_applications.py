@@ -180,7 +180,7 @@ def test_an_offer_that_closes_while_somebody_types_says_so_and_shows_the_text(cl
 
 
 def test_replies_go_to_the_applicant_and_staff_read_nothing_in_the_outbox(client, vacancy, administrator, mailoutbox):
-    confirm(client, apply(client, vacancy))
+    confirm(client, apply(client, vacancy, upload=cv()))
     deliver_due(channels=["mail"])
 
     assert [mail.reply_to for mail in mailoutbox if mail.to == ["boss@example.org"]] == [[WRITER]]
@@ -189,6 +189,7 @@ def test_replies_go_to_the_applicant_and_staff_read_nothing_in_the_outbox(client
     for url in (reverse("admin:post_message_changelist"), *pages):
         text = client.get(url, follow=True).text
         assert [word for word in TYPED.values() if word in text] == []
+    assert "cv.pdf" not in client.get(reverse("admin:filing_storedfile_changelist")).text
 
 
 def test_an_employer_without_email_replies_on_the_page_and_nobody_else_can(client, staff, mailoutbox):

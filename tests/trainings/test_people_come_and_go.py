@@ -227,7 +227,8 @@ def test_a_moved_course_is_told_without_staff_to_those_enrolled_waiting_and_invi
     invite(course, firm, boss, "unsent@example.org")
     one, two = course.sessions.all()
     client.force_login(staff)
-    assert client.post(page(course), typed(course, [(one, day(9)), (two, day(8))])).status_code == 302
+    data = typed(course, [(one, day(9)), (two, day(8))], title_en="Nets", seats="1")
+    assert client.post(page(course), data).status_code == 302
     queued = Message.objects.count()
     tell_due_changes()
     assert Message.objects.count() == queued
@@ -251,8 +252,8 @@ def test_a_cancelled_course_sends_nothing_queued_and_says_who_cannot_be_told(cli
     invite(course, firm, boss, "invited@example.org")
     sent()
     invite(course, firm, boss, "unsent@example.org")
-    place(course, "seated")
     make.enrolment(course, make.learner("Ali", added_by_firm=firm))
+    place(course, "seated")
     with time_machine.travel(timezone.now() + dt.timedelta(days=1)):
         remind()
         client.force_login(staff)

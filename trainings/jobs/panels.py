@@ -88,6 +88,11 @@ def application_files(user: Any) -> QuerySet[Any]:
     return Application.objects.visible_to(user).values("file_id")
 
 
+def is_applicants_file() -> Q:
+    """Staff do not even see the name of a CV in the list of stored files."""
+    return Q(pk__in=Application.objects.exclude(file=None).values("file"))
+
+
 def in_export(firm: Firm, user: Any) -> tuple[list[dict[str, Any]], list[Any]]:
     """What the firm offered and who applied, for the ZIP of all its data."""
     rows = []
