@@ -35,9 +35,6 @@ SCALE = re.compile(rf"\s*({'|'.join(SCALES)})\Z", re.IGNORECASE)
 AND = re.compile(r"\s+(?:و|and)\s+", re.IGNORECASE)
 PRICE_END = re.compile(r"\s*/\s*[-–=]+\Z")  # «۱٬۲۰۰/-»: nothing can be added
 PEOPLE = re.compile(r"\s*(?:نفر|people|persons?)\s*", re.IGNORECASE)
-COUNTED_IN = re.compile(
-    rf"(?P<scale>{'|'.join(SCALES)})?\s*(?P<unit>ریال|﷼|تومان|تومن|rials?|irr|tomans?)", re.IGNORECASE
-)
 
 NOT_A_NUMBER = _("Enter a number with at most two decimals.")
 UNCLEAR = _("This could mean %(one)s or %(other)s. Write one of them.")
@@ -113,15 +110,6 @@ def unclear(typed: str) -> ValidationError:
     whole, part = re.split("[./]", typed)
     numbers = {"one": number(Decimal(whole + part)), "other": number(Decimal(f"{whole}.{part}"))}
     return ValidationError(UNCLEAR, code="invalid", params=numbers)
-
-
-def head_factor(head: str) -> int:
-    """How many rials one is in a column with this head: «بودجه (میلیون ریال)» → 1000000; 1 where it says nothing."""
-    found = COUNTED_IN.search(plain(head))
-    if found is None:
-        return 1
-    scale = SCALES[found["scale"].lower()] if found["scale"] else 1
-    return scale * (10 if TOMANS.fullmatch(found["unit"]) else 1)
 
 
 def without(unit: re.Pattern[str], text: object) -> str:

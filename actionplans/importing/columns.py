@@ -7,11 +7,17 @@ activity's among activities.
 from dataclasses import replace
 from typing import Any
 
+from django.utils.functional import lazy
+from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from filing.tables.columns import Column
+from actionplans.importing.references import BY_PLAN
+from filing.importing.money import MONEY_UNIT
+from filing.tables.columns import Column, head_key
 from filing.tables.sheets import Kind
+from persian.digits import localised
+from persian.typed_days import MONTHS_EN, MONTHS_FA
 
 PLAN = {
     "year": Column("year", _("Year"), ("سال برنامه", "سال اجرا")),
@@ -46,8 +52,9 @@ PLAN = {
         "partners",
         _("Partner institutions"),
         ("همکار", "همکاران", "دستگاه همکار", "دستگاه‌های همکار", "نهاد همکار", "شرکا", "Partners"),
+        join="؛ ",
     ),
-    "sections": Column("sections", _("Sections"), ("بخش", "حوزه", "Section")),
+    "sections": Column("sections", _("Sections"), ("بخش", "حوزه", "Section"), join="؛ "),
     "contact": Column("contact", _("Contact"), ("رابط", "پاسخگو", "نام مسئول", "Contact Person")),
 }  # fmt: skip
 ACTIVITY = {
@@ -59,6 +66,7 @@ ACTIVITY = {
             "عنوان فعالیت", "شرح فعالیت", "نام فعالیت", "فعالیت‌ها", "اقدام", "اقدامات", "عنوان اقدام", "شرح اقدام",
             "زیرفعالیت", "گام", "گام اجرایی", "Activity Title", "Task", "Action",
         ),
+        is_per_row=True,
     ),
     "activity_en": Column("activity_en", _("Title of the activity in English"), ("عنوان انگلیسی فعالیت",)),
     "weight": Column(
@@ -66,8 +74,9 @@ ACTIVITY = {
         _("Weight of the activity"),
         (
             "وزن", "وزن اقدام", "ضریب", "ضریب فعالیت", "ضریب وزنی", "درصد وزنی", "سهم", "درصد", "وزن درصد", "Weight",
-            "Activity Weight",
+            "Activity Weight", "وزن فعالیت",
         ),
+        is_per_row=True,
     ),
     "start": Column(
         "start",
@@ -99,6 +108,7 @@ INDICATOR = {
         "indicator",
         _("Indicator"),
         ("شاخص ارزیابی", "عنوان شاخص", "نام شاخص", "شاخص عملکرد", "شاخص کلیدی", "KPI", "Indicator Title"),
+        is_per_row=True,
     ),
     "unit": Column("unit", _("Unit"), ("واحد سنجش", "واحد اندازه‌گیری", "واحد شاخص")),
     "level": Column("level", _("Level"), ("سطح شاخص", "نوع شاخص")),
@@ -110,6 +120,7 @@ INDICATOR = {
         "target",
         _("Target of the indicator"),
         ("هدف کمی", "مقدار هدف", "هدف شاخص", "وضع مطلوب", "مقدار مطلوب", "تعداد هدف"),
+        is_per_row=True,
     ),
 }
 MONEY = {
@@ -120,7 +131,9 @@ MONEY = {
             "بودجه", "بودجه مورد نیاز", "اعتبار", "اعتبار مورد نیاز", "مبلغ", "مبلغ تعهد", "برآورد هزینه", "هزینه",
             "هزینه برآوردی", "برآورد اعتبار", "Budget", "Amount", "Cost",
         ),
+        is_per_row=True,
     ),
+    "money_unit": MONEY_UNIT,
     "institution": Column(
         "institution",
         _("Who pays"),
@@ -132,6 +145,38 @@ MONEY = {
     "funding_kind": Column("funding_kind", _("In cash or in kind"), ("نوع تأمین", "نوع تعهد", "نقدی یا غیرنقدی")),
     "subject": Column("subject", _("For what"), ("بابت", "موضوع هزینه", "محل هزینه")),
 }  # fmt: skip
+# Headings above columns that number the months.
+SCHEDULES = (
+    "ماه",
+    "زمان‌بندی",
+    "زمان‌بندی ماه",
+    "زمان اجرا",
+    "زمان اجرا ماه",
+    "ماه اجرا",
+    "Month",
+)
+QUARTERS = (("بهار", "اول"), ("تابستان", "دوم"), ("پاییز", "سوم"), ("زمستان", "چهارم"))
+SCHEDULE = {
+    f"month_{number}": Column(
+        f"month_{number}",
+        format_lazy(_("Mark for month {number}"), number=lazy(localised, str)(number)),
+        (persian, f"{persian} ماه", english, *(f"{word} {number}" for word in SCHEDULES)),
+        is_month=True,
+    )
+    for number, (persian, english) in enumerate(zip(MONTHS_FA, MONTHS_EN, strict=True), 1)
+} | {
+    f"quarter_{number}": Column(
+        f"quarter_{number}",
+        format_lazy(_("Mark for quarter {number}"), number=lazy(localised, str)(number)),
+        (season, f"سه‌ماهه {ordinal}", f"3 ماهه {ordinal}", f"فصل {ordinal}", f"Q{number}"),
+        is_month=True,
+    )
+    for number, (season, ordinal) in enumerate(QUARTERS, 1)
+}
+MONTH_COLUMNS = {f"month_{number}": range(number, number + 1) for number in range(1, 13)}
+MONTH_COLUMNS |= {f"quarter_{number}": range(3 * number - 2, 3 * number + 1) for number in range(1, 5)}
+# Headings that do not say whose weight it is. Before the column of activities they mean the plan's.
+ANY_WEIGHT = ("وزن", "ضریب", "ضریب وزنی", "درصد وزنی", "سهم", "درصد", "وزن درصد", "Weight")
 
 
 def columns_of(*groups: dict[str, Column], required: tuple[str, ...], **others: tuple[Any, ...]) -> tuple[Column, ...]:
@@ -147,9 +192,10 @@ TITLES, NUMBERS = ("عنوان", "نام", "شرح", "Title", "Name"), ("شما�
 ROWS = Kind(
     "rows",
     _("Activities with their plans"),
-    columns_of(PLAN, ACTIVITY, INDICATOR, MONEY, required=("activity",)),
+    columns_of(PLAN, ACTIVITY, INDICATOR, MONEY, SCHEDULE, required=("activity",)),
     subject="activities",
-    before=("activity", {"weight": "plan_weight", "activity_number": "plan_number"}),
+    before=("activity", dict.fromkeys(map(head_key, ANY_WEIGHT), "plan_weight")),
+    grouping=BY_PLAN,
 )
 OUTLINE = Kind(  # the portal's own table of progress: a row for a plan, rows for its activities below it
     "outline",
@@ -168,16 +214,17 @@ PLANS = Kind(
     columns_of(
         PLAN, MONEY, required=("plan_title",),
         plan_title=TITLES, plan_number=NUMBERS, plan_weight=("وزن", "ضریب", "درصد وزنی", "سهم", "Weight"),
-        plan_title_en=("عنوان انگلیسی", "title_en"), objective=("هدف",),
+        plan_title_en=("عنوان انگلیسی", "title_en"), objective=("هدف",), money_unit=("واحد",),
     ),
 )  # fmt: skip
 ACTIVITIES = Kind(
     "activities",
     _("Activities"),
     columns_of(
-        {name: PLAN[name] for name in ("year", "plan_number", "plan_title", "lead")}, ACTIVITY, required=("activity",),
-        activity=TITLES, activity_number=NUMBERS, activity_en=("عنوان انگلیسی", "title_en"),
+        {name: PLAN[name] for name in ("year", "plan_number", "plan_title", "lead")}, ACTIVITY, SCHEDULE,
+        required=("activity",), activity=TITLES, activity_number=NUMBERS, activity_en=("عنوان انگلیسی", "title_en"),
     ),
+    grouping=BY_PLAN,
 )  # fmt: skip
 INDICATORS = Kind(
     "indicators",
@@ -187,6 +234,7 @@ INDICATORS = Kind(
         required=("indicator", "target"), indicator=TITLES, level=("سطح",), direction=("جهت",),
         target=("هدف", "Target"),
     ),
+    grouping=BY_PLAN,
 )  # fmt: skip
 PAYERS = Kind(
     "money",
@@ -194,7 +242,8 @@ PAYERS = Kind(
     columns_of(
         {name: PLAN[name] for name in ("year", "plan_number", "plan_title")}, MONEY, required=("institution", "amount"),
         plan_title=("عنوان",), institution=("نهاد", "دستگاه", "Institution"), funding_kind=("نوع", "Kind"),
-        amount=("تعهدشده", "Pledged"),
+        amount=("تعهدشده", "Pledged"), money_unit=("واحد",),
     ),
+    grouping=BY_PLAN,
 )  # fmt: skip
 KINDS = (PLANS, ROWS, OUTLINE, ACTIVITIES, INDICATORS, PAYERS)

@@ -3,7 +3,9 @@
 from functools import partial
 from typing import Any
 
+from django.contrib.admin.utils import NestedObjects
 from django.core.exceptions import ValidationError
+from django.db import DEFAULT_DB_ALIAS
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -14,13 +16,11 @@ from actionplans.importing.showing import show
 from actionplans.models import ActionPlan
 from actionplans.services.drafts import Draft, write_drafts
 from council.models import ProgramYear
-from filing.importing.asking import Answers, Checked, Importer, Missing
+from filing.importing.asking import Answers, Checked, Importer, Missing, Written
 from filing.importing.lines import Line
 from filing.tables.columns import head_key
 from filing.tables.sheets import Sheet
-from persian.amounts import head_factor
 from persian.digits import localised
-from persian.numbers import number
 
 NOBODY = "-"
 EXISTING = "existing"  # the answer to what becomes of drafts that are there
@@ -39,33 +39,32 @@ def plans_importer(year: ProgramYear, by: Any) -> Importer:
 
 
 def check_plans(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) -> Checked:
-    """What the file would write into the year; a fixed number of queries."""
+    """What the file would write into the year."""
     checked = Checked()
+    if year.state == ProgramYear.State.CLOSED:
+        checked.refuse("", 0, "", [_("The year %(year)s is closed.") % {"year": localised(year.year)}])
+        return checked
     file = PlansOfFile(checked, answers, year.year)
     plans = file.read(sheets)
-    if file.unpaid and answers.values.get("institution") != NOBODY:
-        choices = ((NOBODY, _("nobody yet: leave the amounts out")), *file.words.institutions.choices)
-        checked.missing.append(Missing("institution", _("Who pays the amounts in the file?"), choices))
-    tell_units(sheets, checked)
-    settle_weights(plans, checked)
+    settle_payer(file, checked, answers)
+    settle_weights(plans, checked, file.bare)
     settle_days(plans, year, checked)
     plans = settle_existing(plans, year, answers, checked)
     checked.content = [(plan, draft_of(plan)) for plan in plans]
     for plan, draft in checked.content:
         refuse_values(plan, draft)
+        refuse_losses(plan)
     if checked.is_good:
         show(checked, [draft for _plan, draft in checked.content])
     return checked
 
 
-def tell_units(sheets: list[Sheet], checked: Checked) -> None:
-    """Amounts below «میلیون تومان» are written in rials; whoever agrees should know."""
-    for sheet in sheets:
-        for head, name in zip(sheet.table.heads, sheet.table.names, strict=True):
-            factor = head_factor(head) if name == "amount" else 1
-            if factor != 1:
-                text = _("Amounts below «%(head)s» are written in rials: 1 becomes %(factor)s.")
-                checked.notes.append(text % {"head": head, "factor": number(factor)})
+def settle_payer(file: PlansOfFile, checked: Checked, answers: Answers) -> None:
+    if file.unpaid and answers.values.get("institution") != NOBODY:
+        choices = (*file.words.institutions.choices, (NOBODY, _("nobody yet: leave the amounts out")))
+        checked.ask(Missing("institution", _("Who pays the amounts in the file?"), choices))
+    for line in file.unpaid:
+        line.skip(_("The amount is left out, because the row does not say who pays."))
 
 
 # Plans that are there -----------------------------------------------------------
@@ -78,21 +77,26 @@ def settle_existing(plans: list[ReadPlan], year: ProgramYear, answers: Answers, 
             complete(plan, by_number)
     drafts = [plan for plan in plans if plan.there is None and is_draft(there.get(head_key(plan.title)))]
     said = answers.values.get(EXISTING)
-    if drafts and not said:
+    if drafts and said not in (REPLACE, KEEP):
         names = "، ".join(f"«{plan.title}»" for plan in drafts[:3])
         title = _("The year has drafts of these titles already: %(names)s%(more)s")
         choices = ((REPLACE, _("replace them by what the file says")), (KEEP, _("leave them as they are")))
         more = " …" if len(drafts) > 3 else ""
         checked.missing.append(Missing(EXISTING, title % {"names": names, "more": more}, choices))
-    taken = []
+    taken, replaced = [], set()
     for plan in plans:
         old = plan.there or there.get(head_key(plan.title))
+        if old in replaced:
+            plan.line.refuse("plan_title", _("An earlier row names the same plan in another way."))
+        replaced |= {old} if old else set()
         if old is None or (is_draft(old) and (plan.there or said != KEEP)):
             plan.there = old
             taken.append(plan)
         elif not is_draft(old):
             text = _("«%(plan)s» is %(state)s and stays as it is.")
-            checked.notes.append(text % {"plan": old, "state": old.get_state_display()})
+            plan.line.skip(text % {"plan": old, "state": old.get_state_display()})
+        else:
+            plan.line.skip(_("“%(plan)s” stays as it is, as you chose.") % {"plan": old})
     return taken
 
 
@@ -133,7 +137,25 @@ def refuse_values(plan: ReadPlan, draft: Draft) -> None:
     for line, indicator in plan.indicators:
         refuse_row(line, indicator, COLUMN_OF_INDICATOR, ["plan", "number"])
     for line, funding in plan.fundings:
-        refuse_row(line, funding, COLUMN_OF_FUNDING, ["plan"])
+        refuse_row(line, funding, COLUMN_OF_FUNDING, ["plan", "institution"])
+
+
+def refuse_losses(plan: ReadPlan) -> None:
+    """A draft that is replaced loses the activities and indicators that the file lacks, unless something needs them."""
+    if plan.there is None:
+        return
+    parts: list[tuple[Any, list[Any]]] = [
+        (plan.there.activities, plan.activities),
+        (plan.there.indicators, plan.indicators),
+    ]
+    for stored, said in parts:
+        titles = {head_key(row.title) for _line, row in said}
+        for row in [row for row in stored.all() if head_key(row.title) not in titles] if said else ():
+            collector = NestedObjects(using=DEFAULT_DB_ALIAS)
+            collector.collect([row])
+            if collector.protected:
+                plan.line.refuse("", _("«%(row)s» has something behind it and stays.") % {"row": row})
+            plan.line.warn(_("“%(row)s” is not in the file, and is removed from the draft.") % {"row": row.title})
 
 
 def refuse_row(line: Line, row: Any, columns: dict[str, str], exclude: list[str]) -> None:
@@ -145,9 +167,9 @@ def refuse_row(line: Line, row: Any, columns: dict[str, str], exclude: list[str]
             line.refuse(columns.get(name, name), *reasons)
 
 
-def write_plans(checked: Checked, *, year: ProgramYear, by: Any) -> str:
+def write_plans(checked: Checked, *, year: ProgramYear, by: Any) -> Written:
     plans = write_drafts(year=year, drafts=[draft for _plan, draft in checked.content], by=by)
     text = ngettext(
         "%(count)s plan stands in the year as a draft.", "%(count)s plans stand in the year as drafts.", len(plans)
     )
-    return text % {"count": localised(len(plans))}
+    return Written(text % {"count": localised(len(plans))}, plans)

@@ -1,55 +1,72 @@
 """Payments of approved commitments, as the books of an institution list them."""
 
-from collections import Counter
+import datetime as dt
+import re
+from collections import Counter, defaultdict
+from dataclasses import replace
+from functools import cached_property, partial
 from typing import Any
 
+from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.importing.columns import MONEY, PLAN
+from actionplans.importing.references import BY_PLAN, PlanIndex, reference_text, year_said
 from actionplans.models import Funding, Payment
 from actionplans.services import record_payment
-from council.importing.institutions import names_of
+from council.importing.institutions import Institutions
 from council.models import ProgramYear
-from filing.importing.asking import Importer, Missing
+from filing.importing.asking import Answers, Checked, Importer, Missing
 from filing.importing.blank import BlankColumn, BlankSheet
-from filing.importing.lines import Line
+from filing.importing.lines import Line, lines_of
+from filing.importing.money import MONEY_UNIT, Amounts, amount_of
 from filing.importing.records import PassedOver, Records, importer_of
-from filing.tables.columns import Column
-from filing.tables.sheets import Kind
+from filing.tables.columns import Column, head_key
+from filing.tables.sheets import Kind, Sheet
 from persian.digits import localised
-from persian.jalali import format_day
-from persian.numbers import rial
+from persian.jalali import format_day, year_of
+from persian.numbers import number, rial
+from persian.text import plain
 
 COLUMNS = (
     Column("funding", gettext_lazy("Commitment"), ("تعهد مالی", "شرح تعهد", "Funding")),
+    PLAN["year"],
+    replace(PLAN["plan_number"], others=(*PLAN["plan_number"].others, "Plan Number")),
     PLAN["plan_title"],
-    MONEY["institution"],
+    replace(MONEY["institution"], others=(*MONEY["institution"].others, "پرداخت‌کننده", "دستگاه", "نهاد", "Payer")),
     Column(
         "amount",
         gettext_lazy("Amount, in rials"),
         ("مبلغ", "مبلغ پرداختی", "مبلغ پرداخت", "مبلغ واریزی", "پرداختی", "پرداخت", "Amount", "Paid"),
         is_required=True,
+        is_per_row=True,
     ),
+    replace(MONEY_UNIT, others=(*MONEY_UNIT.others, "واحد", "Unit")),
     Column(
         "paid_on",
         gettext_lazy("Paid on"),
         ("تاریخ", "تاریخ پرداخت", "تاریخ واریز", "تاریخ سند", "روز پرداخت", "Date", "Payment Date"),
     ),
-    Column("note", gettext_lazy("Note"), ("توضیح", "توضیحات", "بابت", "شرح", "شماره سند", "سند", "Description")),
+    Column(
+        "note", gettext_lazy("Note"), ("توضیح", "توضیحات", "بابت", "شرح", "شماره سند", "سند", "Description"), join="؛ "
+    ),
 )
-PAYMENTS = Kind("payments", gettext_lazy("Payments"), COLUMNS)
+PAYMENTS = Kind("payments", gettext_lazy("Payments"), COLUMNS, grouping=BY_PLAN)
+FUNDING_KEY = re.compile(r"1[34]\d\d/\d+/f\d+")  # as the portal's exports name a commitment
+TOMAN = 10
+IMPLAUSIBLE = 1000  # times smaller than what was approved
 
 
 def payments_importer(by: Any) -> Importer:
-    return importer_of("payments", PAYMENTS, lambda: records(by))
+    return importer_of("payments", PAYMENTS, partial(Payments, by), references=("funding",))
 
 
 def open_fundings() -> dict[str, Funding]:
     """What was approved for years that are not closed, by number. One query."""
     fundings = Funding.objects.approved().exclude(plan__year__state=ProgramYear.State.CLOSED)
-    fundings = fundings.select_related("plan__year", "institution").order_by("-plan__year__year", "plan__number", "pk")
-    return {str(funding.pk): funding for funding in fundings}
+    fundings = fundings.select_related("plan__year", "institution", "decision").with_paid()
+    return {str(funding.pk): funding for funding in fundings.order_by("-plan__year__year", "plan__number", "pk")}
 
 
 def title_of(funding: Funding) -> str:
@@ -58,40 +75,113 @@ def title_of(funding: Funding) -> str:
     return _("%(year)s: %(funding)s, %(amount)s") % words
 
 
-def names_in_lists(funding: Funding) -> tuple[str, ...]:
-    """As a list names it by its plan and who pays, or by its plan alone, where that is enough."""
-    plan, payer = funding.plan, funding.institution
-    plans = {plan.title, str(plan), str(plan.number), plan.key} - {""}
-    payers = {payer.name, payer.name_en, payer.short_name, payer.key} - {""}
-    return (*plans, *(f"{one} {other}" for one in plans for other in payers))
+class Commitments:
+    """Finds the commitment that a row pays. One that fits none, or several, is asked about."""
 
+    def __init__(self) -> None:
+        self.by_key, self.institutions = open_fundings(), Institutions()
+        self.titles = {key: title_of(funding) for key, funding in self.by_key.items()}
+        self.plans = PlanIndex(funding.plan for funding in self.by_key.values())
+        self.by_plan: dict[int, list[Funding]] = defaultdict(list)
+        self.by_title: dict[str, list[Funding]] = defaultdict(list)
+        for key, funding in self.by_key.items():
+            self.by_plan[funding.plan_id].append(funding)
+            self.by_title[head_key(self.titles[key])].append(funding)
 
-def records(by: Any) -> Records:
-    """Two queries. A payment that is recorded already is passed over, as often as it is there."""
-    fundings = open_fundings()
-    choices = tuple((key, title_of(funding)) for key, funding in fundings.items())
-    words = names_of(fundings.items(), lambda one: (one[0], title_of(one[1]), *names_in_lists(one[1])))
-    counting = Payment.objects.counting().filter(funding__in=fundings)
-    there = Counter(counting.values_list("funding_id", "amount", "paid_on"))
+    @cached_property
+    def by_natural_key(self) -> dict[str, list[Funding]]:
+        return {funding.key: [funding] for funding in self.by_key.values()}
 
-    def read(line: Line) -> dict[str, Any]:
-        said = line.text("funding") or f"{line.text('plan_title')} {line.text('institution')}".strip()
-        if not said:
+    def of(self, line: Line, day: dt.date | None) -> Funding | None:
+        said, number, payer = (line.text(name) for name in ("funding", "plan_number", "institution"))
+        title, year = line.text("plan_title") or line.group, year_said(line)
+        if not (said or number or title):
             line.refuse("funding", _("Say which commitment is paid: its plan and the institution."))
-        funding = fundings.get(line.known("funding", said, words, choices))
-        payment = (funding and funding.pk, line.rials("amount"), line.day("paid_on"))
-        if funding is None or there[payment]:
-            there[payment] -= 1
-            raise PassedOver
-        return {"funding": funding, "amount": payment[1], "paid_on": payment[2], "note": line.text("note"), "by": by}
+            return None
+        fitting = (self.by_natural_key.get(plain(said)) if FUNDING_KEY.fullmatch(plain(said)) else None) or []
+        fitting = fitting or self.by_title.get(head_key(said), [])
+        if not fitting:
+            plans = self.plans.find(number, title or ("" if number else said), year, day)
+            fitting = [funding for plan in plans for funding in self.by_plan[plan.pk]]
+        if payer:
+            key = self.institutions.words.get(head_key(payer))
+            fitting = [funding for funding in fitting if funding.institution.key == key]
+        if len(fitting) == 1:
+            return fitting[0]
+        text = reference_text(said, number, title, payer, year=localised(year or (year_of(day) if day else "")))
+        choices = {str(one.pk): self.label(one) for one in (*fitting, *self.by_key.values())}
+        return self.by_key.get(line.known("funding", text, {}, choices.items(), _("leave these rows out")))
 
-    return Records(
-        read=read,
-        write=record_payment,
-        heads=[_("Commitment"), _("Amount, in rials"), _("Paid on"), _("Note")],
-        shown=lambda row: [title_of(row["funding"]), rial(row["amount"]), format_day(row["paid_on"]), row["note"]],
-        once=(Missing("paid_on", _("Paid on"), hint=_("A Jalali day, such as 1403/06/31.")),),
-    )
+    def label(self, funding: Funding) -> str:
+        return " · ".join(filter(None, [self.titles[str(funding.pk)], funding.subject]))
+
+
+class Payments(Records):
+    """A payment that is recorded already is passed over, as often as it is there."""
+
+    heads = (COLUMNS[0].title, gettext_lazy("Amount, in rials"), gettext_lazy("Paid on"), gettext_lazy("Note"))
+
+    def __init__(self, by: Any, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
+        super().__init__(sheets, checked, answers)
+        self.by, self.commitments = by, Commitments()
+        counting = Payment.objects.counting().filter(funding__in=self.commitments.by_key)
+        self.recorded = Counter(counting.values_list("funding_id", "amount", "paid_on"))
+        self.amounts = Amounts(sheets, "amount", checked, answers)
+        self.paid: Counter[int] = Counter()
+        self.seen: set[tuple[Any, ...]] = set()
+        for sheet in filter(self.is_in_rials, sheets):
+            self.amounts.rule_out_tomans(sheet)
+
+    def is_in_rials(self, sheet: Sheet) -> bool:
+        """Whether each commitment of the sheet would be paid more than was approved if the amounts were tomans."""
+        sums: dict[Funding, Any] = defaultdict(int)
+        for line in lines_of(sheet, Checked(), self.answers):
+            funding = self.commitments.of(line, line.day("paid_on"))
+            if funding and line.has("amount") and (amount := line.read("amount", amount_of)):
+                sums[funding] += amount.value
+        return bool(sums) and all(total * TOMAN > funding.approved for funding, total in sums.items())
+
+    def questions(self) -> tuple[Missing, ...]:
+        return (Missing("paid_on", _("Paid on"), hint=_("A Jalali day, such as 1403/06/31.")),)
+
+    def read(self, line: Line) -> Payment:
+        line.refuse_merged("amount")
+        day, amount = line.day("paid_on"), self.amounts.read(line)
+        funding = self.commitments.of(line, day)
+        if funding is None:
+            raise PassedOver
+        facts = (funding.pk, amount, day)
+        if self.recorded[facts] > 0:
+            self.recorded[facts] -= 1
+            raise PassedOver(_("A payment of this amount is already recorded for this commitment and day."))
+        if facts in self.seen:
+            line.warn(_("An earlier row has the same commitment, amount and day. Both are imported."))
+        self.seen.add(facts)
+        return Payment(funding=funding, amount=amount, paid_on=day, note=line.text("note"))
+
+    def finish(self) -> None:
+        self.amounts.finish()
+
+    def validate(self, line: Line, record: Payment) -> None:
+        record.full_clean(exclude=["funding", "recorded_by"], validate_unique=False, validate_constraints=False)
+        funding = record.funding
+        left = funding.approved - funding.paid - self.paid[funding.pk]
+        if record.amount > left:
+            text = _("With the rows above it, this is more than what is left of the approved amount. Left: %(left)s.")
+            raise ValidationError({"amount": text % {"left": rial(left)}})
+        self.paid[funding.pk] += record.amount
+        if record.amount * IMPLAUSIBLE < funding.approved:
+            line.warn(_("The amount is less than a thousandth of its commitment. Check its unit."))
+
+    def shown(self, record: Payment) -> list[str]:
+        return [self.commitments.label(record.funding), rial(record.amount), format_day(record.paid_on), record.note]
+
+    def totals(self, records: list[Payment]) -> list[tuple[Any, str]]:
+        return [(_("Total, in rials"), number(sum(record.amount for record in records)))]
+
+    def write(self, record: Payment) -> Any:
+        facts = {name: getattr(record, name) for name in ("funding", "amount", "paid_on", "note")}
+        return record_payment(**facts, by=self.by)
 
 
 def blank_payments() -> BlankSheet:

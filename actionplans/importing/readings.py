@@ -1,26 +1,35 @@
 """Readings of indicators: what each stood at on a day."""
 
+import datetime as dt
+from collections import defaultdict
+from decimal import Decimal
+from functools import partial
 from typing import Any
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.importing.columns import INDICATOR, PLAN, TITLES
+from actionplans.importing.quantities import figure_in
+from actionplans.importing.references import BY_PLAN, PlanIndex, reference_text, year_said
 from actionplans.models import Indicator, IndicatorReading
 from actionplans.services import record_reading
-from council.importing.institutions import names_of
 from council.models import ProgramYear
-from filing.importing.asking import Importer, Missing
+from filing.importing.asking import Answers, Checked, Importer, Missing
 from filing.importing.blank import BlankColumn, BlankSheet
 from filing.importing.lines import Line
 from filing.importing.records import PassedOver, Records, importer_of
-from filing.tables.columns import Column
-from filing.tables.sheets import Kind
+from filing.tables.columns import Column, head_key
+from filing.tables.sheets import Kind, Sheet
 from persian.digits import localised
-from persian.jalali import format_day
+from persian.jalali import format_day, year_of
 from persian.numbers import number
+from persian.pairs import in_language
+from persian.text import plain
 
 COLUMNS = (
+    PLAN["year"],
+    PLAN["plan_number"],
     PLAN["plan_title"],
     Column("indicator", gettext_lazy("Indicator"), (*INDICATOR["indicator"].others, *TITLES), is_required=True),
     Column("as_of", gettext_lazy("As of"), ("تاریخ", "در تاریخ", "تاریخ سنجش", "تاریخ اندازه‌گیری", "روز", "Date")),
@@ -29,14 +38,17 @@ COLUMNS = (
         gettext_lazy("Value"),
         ("مقدار", "مقدار تحقق‌یافته", "تحقق", "عملکرد", "وضعیت موجود", "رقم", "تعداد", "Actual", "Reading"),
         is_required=True,
+        is_per_row=True,
     ),
-    Column("note", gettext_lazy("Note"), ("توضیح", "توضیحات", "منبع", "Description", "Source")),
+    INDICATOR["unit"],
+    Column("note", gettext_lazy("Note"), ("توضیح", "توضیحات", "منبع", "Description", "Source"), join="؛ "),
 )
-READINGS = Kind("readings", gettext_lazy("Readings"), COLUMNS)
+READINGS = Kind("readings", gettext_lazy("Readings"), COLUMNS, grouping=BY_PLAN)
+FAR_OFF = 50  # times; a figure that is a hundred times off is still flagged at half or twice its target
 
 
 def readings_importer(by: Any) -> Importer:
-    return importer_of("readings", READINGS, lambda: records(by))
+    return importer_of("readings", READINGS, partial(Readings, by), references=("indicator",))
 
 
 def open_indicators() -> dict[str, Indicator]:
@@ -51,38 +63,92 @@ def title_of(indicator: Indicator) -> str:
     return _("%(year)s: %(plan)s: %(indicator)s") % words
 
 
-def names_in_lists(indicator: Indicator) -> tuple[str, ...]:
-    """As a list names it by its plan and itself, or by itself alone, where that is enough."""
-    plan = indicator.plan
-    plans, own = {plan.title, str(plan), str(plan.number), plan.key}, {indicator.title, str(indicator)}
-    return (*own, *(f"{one} {other}" for one in plans for other in own))
+class Indicators:
+    """Finds the indicator of a row. One that fits none, or several, is asked about."""
+
+    def __init__(self) -> None:
+        self.by_key = open_indicators()
+        self.titles = {key: title_of(row) for key, row in self.by_key.items()}
+        self.plans = PlanIndex(row.plan for row in self.by_key.values())
+        self.by_natural_key = {row.key: {row} for row in self.by_key.values()}
+        self.by_name: dict[str, set[Indicator]] = defaultdict(set)
+        self.by_number: dict[str, set[Indicator]] = defaultdict(set)
+        for key, row in self.by_key.items():
+            self.by_number[str(row.number)].add(row)
+            for name in filter(None, (self.titles[key], row.title, row.title_en, str(row))):
+                self.by_name[head_key(name)].add(row)
+
+    def of(self, line: Line, day: dt.date | None) -> Indicator | None:
+        said, number, title = (line.text(name) for name in ("indicator", "plan_number", "plan_title"))
+        if not said:
+            line.refuse("indicator", _("Say which indicator the figure belongs to."))
+            return None
+        year = year_said(line) or (year_of(day) if day else None)
+        title = title or (line.group if self.plans.find("", line.group, None, None) else "")
+        fitting = self.by_natural_key.get(plain(said)) or self.by_name.get(head_key(said), set())
+        if number or title:
+            plans = self.plans.find(number, title, year_said(line), None)
+            fitting = {row for row in fitting or self.by_number.get(plain(said), ()) if row.plan in plans}
+        fitting = {row for row in fitting if row.plan.year.year == year} or fitting  # else its day is refused
+        if len(fitting) == 1:
+            return next(iter(fitting))
+        first = [key for key, row in self.by_key.items() if row in fitting]
+        choices = {key: self.titles[key] for key in (*first, *self.by_key)}
+        text = reference_text(number, title, said, year=localised(year or ""))
+        return self.by_key.get(line.known("indicator", text, {}, choices.items(), _("leave these rows out")))
 
 
-def records(by: Any) -> Records:
-    """Two queries. A reading that is recorded already is passed over."""
-    indicators = open_indicators()
-    choices = tuple((key, title_of(row)) for key, row in indicators.items())
-    words = names_of(indicators.items(), lambda one: (one[0], title_of(one[1]), *names_in_lists(one[1])))
-    recorded = IndicatorReading.objects.filter(indicator__in=indicators)
-    there = set(recorded.values_list("indicator_id", "as_of", "value"))
+class Readings(Records):
+    """A reading that is recorded already, and was not returned, is passed over."""
 
-    def read(line: Line) -> dict[str, Any]:
+    heads = (gettext_lazy("Indicator"), gettext_lazy("As of"), gettext_lazy("Value"), gettext_lazy("Note"))
+
+    def __init__(self, by: Any, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
+        super().__init__(sheets, checked, answers)
+        self.by, self.indicators = by, Indicators()
+        recorded = IndicatorReading.objects.counting().filter(indicator__in=self.indicators.by_key)
+        self.recorded = set(recorded.values_list("indicator_id", "as_of", "value"))
+        self.seen: dict[tuple[Any, ...], Decimal | None] = {}
+
+    def questions(self) -> tuple[Missing, ...]:
+        return (Missing("as_of", _("As of"), hint=_("A Jalali day, such as 1403/06/31.")),)
+
+    def read(self, line: Line) -> IndicatorReading:
         if not line.has("value"):  # the file to fill in names all indicators
+            line.refuse_merged("value")
+            raise PassedOver(_("The row has no value."))
+        day = line.day("as_of")
+        indicator = self.indicators.of(line, day)
+        if indicator is None:
             raise PassedOver
-        said = f"{line.text('plan_title')} {line.text('indicator')}".strip()
-        indicator = indicators.get(line.known("indicator", said, words, choices))
-        reading = (indicator and indicator.pk, line.day("as_of"), line.number("value"))
-        if indicator is None or reading in there:
-            raise PassedOver
-        return {"indicator": indicator, "as_of": reading[1], "value": reading[2], "note": line.text("note"), "by": by}
+        value, subject = figure_in(line, "value", indicator.unit, other_names=(indicator.unit_en,)), (indicator.pk, day)
+        if (*subject, value) in self.recorded:
+            raise PassedOver(_("This reading is already recorded."))
+        if subject in self.seen and self.seen[subject] == value:
+            raise PassedOver(_("It repeats an earlier row."))
+        if subject in self.seen:
+            line.warn(_("An earlier row has another value for the same indicator and day. The later one counts."))
+        self.seen[subject] = value
+        return IndicatorReading(indicator=indicator, as_of=day, value=value, note=line.text("note"))
 
-    return Records(
-        read=read,
-        write=record_reading,
-        heads=[_("Indicator"), _("As of"), _("Value"), _("Note")],
-        shown=lambda row: [title_of(row["indicator"]), format_day(row["as_of"]), number(row["value"]), row["note"]],
-        once=(Missing("as_of", _("As of"), hint=_("A Jalali day, such as 1403/06/31.")),),
-    )
+    def validate(self, line: Line, record: IndicatorReading) -> None:
+        record.full_clean(exclude=["indicator", "recorded_by"], validate_unique=False)
+        value, target = abs(record.value), abs(record.indicator.target)
+        if value and target and (value >= target * FAR_OFF or value * FAR_OFF <= target):
+            text = _("The value is far from the target of “%(indicator)s”, %(target)s. Check its unit.")
+            line.warn(text % {"indicator": record.indicator, "target": with_unit(record.indicator, target)})
+
+    def shown(self, record: IndicatorReading) -> list[str]:
+        title = self.indicators.titles[str(record.indicator_id)]
+        return [title, format_day(record.as_of), with_unit(record.indicator, record.value), record.note]
+
+    def write(self, record: IndicatorReading) -> Any:
+        facts = {name: getattr(record, name) for name in ("indicator", "as_of", "value", "note")}
+        return record_reading(**facts, by=self.by)
+
+
+def with_unit(indicator: Indicator, value: Decimal) -> str:
+    return f"{number(value)} {in_language(indicator.unit, indicator.unit_en)}"
 
 
 def blank_readings() -> BlankSheet:

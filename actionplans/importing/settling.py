@@ -1,7 +1,7 @@
 """Weights and days of a file as drafts of one year have them: percents that add up, days in that year."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from decimal import Decimal
 from typing import Any
 
@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.importing.plans import ReadPlan
-from actionplans.shares import FULL, equal, in_percent, of_whole, rounded, sum_of
+from actionplans.shares import FULL, equal, of_whole, rounded, sum_of
 from council.models import ProgramYear
 from filing.importing.asking import Checked
 from persian.digits import localised
@@ -17,11 +17,17 @@ from persian.jalali import format_day, year_of, years_later
 
 
 # Weights ----------------------------------------------------------------------
-def settle_weights(plans: list[ReadPlan], checked: Checked) -> None:
+def settle_weights(plans: list[ReadPlan], checked: Checked, bare: Collection[str]) -> None:
+    """``bare``: the columns whose numbers may be parts of one, because no cell says that it is a percent."""
     rows: list[Any] = [activity for plan in plans for _line, activity in plan.activities]
     sums = [sum_of([activity.weight for _line, activity in plan.activities]) for plan in plans]
-    for activity, weight in zip(rows, in_percent([activity.weight for activity in rows], sums), strict=True):
-        activity.weight = weight
+    if "weight" in bare and are_fractions([activity.weight for activity in rows], [*sums, sum_of(sums)], checked):
+        for activity in rows:
+            activity.weight = activity.weight and activity.weight * 100
+    own = [plan.weight for plan in plans]
+    if "plan_weight" in bare and are_fractions(own, [sum_of(own)], checked):
+        for plan in plans:
+            plan.weight = plan.weight and plan.weight * 100
     settle_plans(plans, checked)
     alike = 0
     for plan in plans:
@@ -41,10 +47,22 @@ def settle_weights(plans: list[ReadPlan], checked: Checked) -> None:
         checked.notes.append(text % {"count": localised(alike)})
 
 
+def are_fractions(weights: list[Decimal | None], sums: list[Decimal], checked: Checked) -> bool:
+    """Whether 0.25 means 25%: no weight is above one, and some of them sum to one. Either way the person is told."""
+    known = [weight for weight in weights if weight]
+    if not known or max(known) > 1:
+        return False
+    if any(is_near(total, Decimal(1)) for total in sums):
+        checked.note(_("The weights are parts of one: 0.25 is read as 25%."))
+        return True
+    checked.warnings.add(_("No weight is above 1, and they are read as percents. If 0.25 means 25%, write 25."))
+    return False
+
+
 def settle_plans(plans: list[ReadPlan], checked: Checked) -> None:
     """Plans without weights get those of their activities, if these are parts of the year; else each the same."""
     sums = [sum_of([activity.weight for _line, activity in plan.activities]) for plan in plans]
-    weights = in_percent([plan.weight for plan in plans], [sum_of([plan.weight for plan in plans])])
+    weights = [plan.weight for plan in plans]
     if not any(weights) and plans:
         are_parts = len(plans) > 1 and is_near(sum(sums, Decimal(0)), FULL)
         weights = list(sums) if are_parts else list(equal(len(plans)))
@@ -82,6 +100,7 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked) -> N
         checked.notes.append(
             _("The days of the file lie in %(old)s: they are moved to the same days of %(new)s.") % years
         )
+    unsaid = sum(not one.start and not one.finish for _line, one in activities)
     for line, activity in activities:
         start, finish = (day and years_later(day, year.year - from_year) for day in (activity.start, activity.finish))
         if activity.profile == activity.Profile.MILESTONE and finish and not start:
@@ -92,8 +111,7 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked) -> N
         elif cut(activity, year):
             text = _("«%(activity)s» reaches beyond the year: it is cut to %(start)s to %(finish)s.")
             days = {"start": format_day(activity.start), "finish": format_day(activity.finish)}
-            checked.notes.append(text % {"activity": activity.title, **days})
-    unsaid = sum(not line.has("start") and not line.has("finish") for line, _one in activities)
+            line.warn(text % {"activity": activity.title, **days})
     if unsaid:
         text = ngettext(
             "%(count)s activity has no days: it takes the whole year.",

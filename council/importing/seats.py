@@ -1,18 +1,22 @@
 """Seats of the council: who sits on it for whom, from when to when."""
 
+from collections import defaultdict
 from typing import Any
 
+from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext, pgettext_lazy
 
 from council.importing.institutions import Institutions
 from council.models import Institution, Seat
-from filing.importing.asking import Importer, Missing
+from filing.importing.asking import Answers, Checked, Importer, Missing
 from filing.importing.blank import BlankColumn, BlankSheet
 from filing.importing.lines import Line, words_of
 from filing.importing.records import PassedOver, Records, importer_of
-from filing.tables.columns import Column, head_key
-from filing.tables.sheets import Kind
+from filing.tables.cells import is_blank, says_nothing
+from filing.tables.columns import FIRST, LAST_NAME, Column, head_key
+from filing.tables.sheets import Kind, Sheet
+from persian.digits import localised
 from persian.jalali import format_day
 
 COLUMNS = (
@@ -21,6 +25,8 @@ COLUMNS = (
         gettext_lazy("Person"),
         ("نام", "نام و نام خانوادگی", "نام عضو", "عضو", "نام و فامیل", "Name", "Full Name", "Member"),
         is_required=True,
+        is_per_row=True,
+        is_person=True,
     ),
     Column("person_en", gettext_lazy("Person, in English"), ("نام انگلیسی", "نام لاتین")),
     Column("role", gettext_lazy("Role in the council"), ("نقش", "سمت", "سمت در شورا", "عنوان", "Role", "Position")),
@@ -30,76 +36,99 @@ COLUMNS = (
         ("دستگاه", "سازمان", "اداره", "محل خدمت", "نماینده", "به نمایندگی از", "Organisation"),
     ),
     Column("is_voting", gettext_lazy("Has a vote"), ("حق رأی", "دارای حق رأی", "رأی", "Voting")),
-    Column("email", gettext_lazy("E-mail address"), ("ایمیل", "رایانامه", "پست الکترونیک", "Email", "E-mail")),
+    Column("email", gettext_lazy("E-mail address"), ("ایمیل", "رایانامه", "پست الکترونیک", "Email"), join=FIRST),
     Column("decree_number", gettext_lazy("Decree number"), ("شماره حکم", "حکم", "شماره ابلاغ")),
     Column("decree_on", gettext_lazy("Decree date"), ("تاریخ حکم", "تاریخ ابلاغ")),
     Column("valid_from", gettext_lazy("From day"), ("از", "از تاریخ", "شروع", "تاریخ شروع", "شروع عضویت", "From")),
     Column("valid_to", gettext_lazy("To day"), ("تا", "تا تاریخ", "پایان", "تاریخ پایان", "پایان عضویت", "To")),
 )
-SEATS = Kind("seats", gettext_lazy("Seats"), COLUMNS)
+SEATS = Kind("seats", gettext_lazy("Seats"), (*COLUMNS, LAST_NAME))
+SHOWN = ("person", "role", "institution", "is_voting", "valid_from", "valid_to")
 YES_OR_NO = (("yes", gettext_lazy("yes")), ("no", pgettext_lazy("answer", "no")))
-NO = ("خیر", "ندارد", "بدون حق رأی", "0")
-YES = ("بله", "دارد", "با حق رأی", "1")
+NO = ("خیر", "نه", "بدون حق رأی", "فاقد حق رأی", "حق رأی ندارد", "بدون رأی", "0", "false", "n", "non-voting")
+YES = ("بله", "بلی", "آری", "دارد", "با حق رأی", "دارای حق رأی", "حق رأی دارد", "1", "true", "y", "✓", "✔", "√", "☑")
+VOTES = dict.fromkeys(map(head_key, NO), "no") | dict.fromkeys(map(head_key, YES), "yes")
 
 
 def seats_importer() -> Importer:
-    return importer_of("seats", SEATS, records)
+    return importer_of("seats", SEATS, Seats)
 
 
-def records() -> Records:
-    """Three queries. Who sits there already in the same role is passed over."""
-    institutions = Institutions()
-    held = {(head_key(seat.person), seat.role) for seat in Seat.objects.filter(valid_to=None)}
+class Seats(Records):
+    """Whoever holds a seat of the same role at that time is passed over."""
 
-    def read(line: Line) -> dict[str, Any]:
-        values = values_of(line, institutions)
-        if (head_key(values["person"]), values["role"]) in held:
-            raise PassedOver
-        return values
+    heads = tuple(one.title for one in COLUMNS if one.name in SHOWN)
 
-    return Records(
-        read=read,
-        write=add_seat,
-        heads=[_("Person"), _("Role in the council"), _("Institution"), _("Has a vote"), _("From day"), _("To day")],
-        shown=shown,
-        once=(
+    def __init__(self, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
+        super().__init__(sheets, checked, answers)
+        self.institutions = Institutions()
+        self.roles, self.votes = words_of(Seat.Role.choices), VOTES | words_of(YES_OR_NO)
+        self.held: dict[str, list[Seat]] = defaultdict(list)
+        self.new: dict[str, list[Seat]] = defaultdict(list)
+        self.has_open_chair = False
+        for seat in Seat.objects.all():
+            self.held[head_key(seat.person)].append(seat)
+
+    def questions(self) -> tuple[Missing, ...]:
+        return (
             Missing("role", _("Role in the council"), tuple(Seat.Role.choices)),
             Missing("valid_from", _("From day"), hint=_("A Jalali day, such as 1403/06/31.")),
-        ),
-    )
+        )
+
+    def read(self, line: Line) -> Seat:
+        line.refuse_merged("person")
+        seat = Seat(
+            **{name: line.text(name) for name in ("person", "person_en", "email", "decree_number")},
+            **{name: line.day(name) for name in ("decree_on", "valid_from", "valid_to")},
+            role=line.choice("role", self.roles, Seat.Role.choices, otherwise=None),
+            institution=self.institutions.one(line, "institution"),
+            is_voting=self.has_vote(line),
+        )
+        if any(other.role == seat.role for other in at_the_same_time(seat, self.held)):
+            raise PassedOver(_("This person already holds a seat of this role at that time."))
+        return seat
+
+    def has_vote(self, line: Line) -> bool:
+        """A dash or «ندارد» is no vote, and an empty cell is asked about."""
+        if "is_voting" not in line.cells:
+            line.warn(_("The file does not say who has a vote, so each of these seats gets one."))
+            return True
+        cell = line.cells["is_voting"]
+        is_empty = is_blank(cell) and not (cell or "").strip()
+        if says_nothing(cell) and not is_empty:
+            return False
+        if is_empty and "is_voting" not in self.answers.values:
+            self.checked.ask(Missing("is_voting", _("Has a vote, where the cell is empty"), YES_OR_NO))
+        return line.choice("is_voting", self.votes, YES_OR_NO, otherwise=None) == "yes"
+
+    def validate(self, line: Line, record: Seat) -> None:
+        record.full_clean()
+        if at_the_same_time(record, self.new):
+            raise ValidationError({"person": _("An earlier row gives this person a seat at the same time.")})
+        if record.role == Seat.Role.CHAIR and record.valid_to is None:
+            if self.has_open_chair:
+                raise ValidationError({"role": _("An earlier row has a chair without an end date already.")})
+            self.has_open_chair = True
+        self.new[head_key(record.person)].append(record)
+
+    def shown(self, record: Seat) -> list[str]:
+        vote = _("yes") if record.is_voting else pgettext("answer", "no")
+        days = [format_day(record.valid_from), format_day(record.valid_to)]
+        return [record.person, str(record.get_role_display()), str(record.institution or ""), vote, *days]
+
+    def totals(self, records: list[Seat]) -> list[tuple[Any, str]]:
+        return [(_("With a vote"), localised(sum(seat.is_voting for seat in records)))]
+
+    def write(self, record: Seat) -> Seat:
+        record.full_clean()
+        record.save(force_insert=True)
+        return record
 
 
-def values_of(line: Line, institutions: Institutions) -> dict[str, Any]:
-    says = dict.fromkeys(map(head_key, NO), "no") | dict.fromkeys(map(head_key, YES), "yes") | words_of(YES_OR_NO)
-    texts = {name: line.text(name) for name in ("person", "person_en", "email", "decree_number")}
-    days = {name: line.day(name) for name in ("decree_on", "valid_from", "valid_to")}
-    return (
-        texts
-        | days
-        | {
-            "role": line.choice("role", words_of(Seat.Role.choices), Seat.Role.choices),
-            "institution": institutions.one(line, "institution"),
-            "is_voting": line.choice("is_voting", says, YES_OR_NO) != "no",
-        }
-    )
-
-
-def add_seat(**values: Any) -> Seat:
-    seat = Seat(**values)
-    seat.full_clean()
-    seat.save(force_insert=True)
-    return seat
-
-
-def shown(values: dict[str, Any]) -> list[str]:
-    return [
-        values["person"],
-        str(Seat.Role(values["role"]).label),
-        str(values["institution"] or ""),
-        _("yes") if values["is_voting"] else pgettext("answer", "no"),
-        format_day(values["valid_from"]),
-        format_day(values["valid_to"]),
-    ]
+def at_the_same_time(seat: Seat, seats: dict[str, list[Seat]]) -> list[Seat]:
+    """Those of the same person that overlap it."""
+    others = seats[head_key(seat.person)] if seat.valid_from else []
+    return [other for other in others if other.overlaps(seat.valid_from, seat.valid_to)]
 
 
 def blank_seats() -> BlankSheet:

@@ -131,6 +131,8 @@ class DataFile(Place):
     def __init__(self, path, schema):
         super().__init__(path.name)
         reading = read_toml(read_text(path))
+        if reading.is_too_deep:
+            raise self.refuse(_("Lists or tables are nested too deeply in this file to be read."))
         problems = []
         self.path, self.content = path, check(reading.table, schema, self, problems)
         # What could not be read is told as such, and not once more as missing.

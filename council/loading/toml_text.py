@@ -32,6 +32,7 @@ class Reading:
     text: str
     mistakes: list[tuple[int, str]] = field(default_factory=list)
     left_out: dict[int, str] = field(default_factory=dict)
+    is_too_deep: bool = False
 
     def misses(self, key: str) -> bool:
         """Whether this key stands in a line of its table, or in a head, that was left out: then it is not missing."""
@@ -63,6 +64,14 @@ class Reading:
 def read_toml(text: str) -> Reading:
     """Read all of it. Numbers with a point stay exact."""
     reading = Reading({}, text.replace("\r\n", "\n") + "\n")
+    try:
+        read_statements(reading)
+    except RecursionError:
+        reading.table, reading.is_too_deep = {}, True
+    return reading
+
+
+def read_statements(reading: Reading) -> None:
     for _attempt in range(MOST_MISTAKES):
         try:
             reading.table = parse(reading.text)
@@ -71,7 +80,6 @@ def read_toml(text: str) -> Reading:
         else:
             break
     reading.mistakes.sort()
-    return reading
 
 
 def parse(text: str) -> dict[str, Any]:

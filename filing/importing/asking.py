@@ -7,6 +7,7 @@ from typing import Any, Self
 from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
+from filing.importing.findings import Findings
 from filing.tables.columns import Column
 from filing.tables.sheets import Kind, Sheet
 
@@ -16,8 +17,9 @@ LEFT_OUT = _("leave it out")
 
 @dataclass
 class Answers:
-    """``heads``: by kind {key of a head: column, '' for none}; ``values``: {column: what holds for rows without it};
-    ``words``: {column: {what stands in the file: the key that it means, '' for nothing}}.
+    """``heads``: by kind {key of a head: column, '' for none}; ``values``: {column: what holds for rows without it},
+    and the answers about the file's layout; ``words``: {column: {what stands in the file: the key that it means, ''
+    for nothing}}.
     """
 
     heads: dict[str, dict[str, str]] = field(default_factory=dict)
@@ -29,7 +31,8 @@ class Answers:
 class Missing:
     """What the file does not say and one answer says for the whole list. Without ``choices`` it is typed.
 
-    ``is_column``: each row has its own, so that only a column can say it. ``said``: what was answered before.
+    ``is_column``: each row has its own, so that only a column can say it. ``said``: what was answered before, or is
+    proposed; without it no choice is selected.
     """
 
     name: str
@@ -44,7 +47,7 @@ class Missing:
 class Unknown:
     """A value that is none of the known ones, asked once however often it stands in the file.
 
-    ``otherwise``: what becomes of it when none of the ``choices`` is meant.
+    ``otherwise``: what becomes of it when none of the ``choices`` is meant; None if one has to be.
     """
 
     column: str
@@ -70,8 +73,9 @@ class Changed(str):
 class Checked:
     """``problems``: sheet, row, head and reason of each. ``figures``, ``heads`` and ``rows``: what the preview shows.
 
-    ``is_grouped``: rows without a first cell belong to the one above. ``notes``: what the person should know before
-    they agree. ``unasked``: unknown words that were too many to ask. ``content``: for the room, when it writes.
+    ``is_grouped``: rows without a first cell belong to the one above. ``warnings``: what may be wrong; ``skipped``:
+    what is not imported, and why; ``notes``: how the file was understood. ``unasked``: unknown words that were too
+    many to ask. ``content``: for the room, when it writes.
     """
 
     problems: list[tuple[str, int, str, str]] = field(default_factory=list)
@@ -83,6 +87,8 @@ class Checked:
     rows: list[list[str]] = field(default_factory=list)
     is_grouped: bool = False
     notes: list[str] = field(default_factory=list)
+    warnings: Findings = field(default_factory=Findings)
+    skipped: Findings = field(default_factory=Findings)
     content: Any = None
 
     def refuse(self, sheet: str, row: int, head: str, reasons: Iterable[Any]) -> None:
@@ -91,23 +97,42 @@ class Checked:
             if len(self.problems) < MOST_PROBLEMS and problem not in self.problems:
                 self.problems.append(problem)
 
+    def ask(self, question: Missing) -> None:
+        if all(one.name != question.name for one in self.missing):
+            self.missing.append(question)
+
+    def note(self, text: str) -> None:
+        if text not in self.notes:
+            self.notes.append(text)
+
     @property
     def is_good(self) -> bool:
         return not (self.problems or self.missing or self.unknown)
 
 
+@dataclass
+class Written:
+    """What an accepted import did. ``changed``: rows that were there, each with what restores it, as JSON."""
+
+    message: str
+    created: list[Any] = field(default_factory=list)
+    changed: list[tuple[Any, Any]] = field(default_factory=list)
+
+
 @dataclass(frozen=True)
 class Importer:
-    """``key``: under which answers are remembered. ``check(sheets, answers)`` writes nothing.
+    """``key``: under which answers are remembered. ``check(sheets, answers)`` only reads the database.
 
-    ``write(checked)`` writes all or raises ValidationError, and gives what the person is told.
+    ``write(checked)`` writes all or raises ValidationError. ``references``: columns that name records; what their
+    words mean is not remembered, because the same words name another record next year.
     """
 
     key: str
     kinds: tuple[Kind, ...]
     check: Callable[[list[Sheet], Answers], Checked]
-    write: Callable[[Checked], str]
+    write: Callable[[Checked], Written]
     most: int = 2_000
+    references: tuple[str, ...] = ()
 
     @cached_property
     def columns(self) -> dict[str, Column]:

@@ -2,41 +2,45 @@
 
 import datetime as dt
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections import ChainMap
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from decimal import Decimal
 from typing import Any
 
-from django.core.exceptions import ValidationError
+from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.utils import translation
+from django.utils.translation import gettext as _
 
-from filing.importing.asking import Answers, Checked, Unknown
-from filing.tables.cells import cell_text
+from filing.importing.asking import LEFT_OUT, Answers, Checked, Unknown
+from filing.importing.values import PERCENT, day_of, quantity_of, split_names
+from filing.tables.cells import cell_text, is_merged, says_nothing
 from filing.tables.columns import head_key
-from filing.tables.reading import is_nothing
 from filing.tables.sheets import Sheet
-from persian.amounts import head_factor, read_number, read_percent, read_rials
-from persian.jalali import parse_any_day
 from persian.text import normalise
 
-PARTED = re.compile(r"\s*[؛;|\n]\s*")
-COMMAS = re.compile(r"\s*[،,]\s*")
 EXPLAINED = re.compile(r"[(:]")
+MOST_ASKED = 100  # words on one page; the others follow on the next
 Choices = dict[str, str]
 
 
 class Line:
-    """A column that is not there, blank or merged with the cell above says nothing, unless one value holds for all.
+    """A cell that is blank, a dash or «ندارد» says nothing, unless one value holds for all.
 
-    ``bad``: the columns in which something was refused.
+    A cell that is merged with the one above has that one's value, unless its column ``is_per_row``. ``bad``: the
+    columns in which something was refused. ``group``: what the row inherits from a band, a title or its sheet.
     """
 
     def __init__(self, sheet: Sheet, row: int, cells: dict[str, Any], checked: Checked, answers: Answers) -> None:
         self.sheet, self.row, self.cells = sheet, row, cells
         self.checked, self.answers = checked, answers
         self.bad: set[str] = set()
+        self.group = sheet.groups.get(row, "")
+        self.merged = {name: cell for name, cell in cells.items() if is_merged(cell)}
+        for name, cell in self.merged.items():
+            cells[name] = "" if cell.is_across or sheet.table.columns.columns[name].is_per_row else cell.origin
 
     def has(self, name: str) -> bool:
-        return name in self.cells and not is_nothing(self.cells[name])
+        return not says_nothing(self.cells.get(name))
 
     def cell(self, name: str) -> Any:
         return self.cells[name] if self.has(name) else self.answers.values.get(name, "")
@@ -48,6 +52,27 @@ class Line:
     def refuse(self, name: str, *reasons: Any) -> None:
         self.bad.add(name)
         self.checked.refuse(self.sheet.name, self.row, self.head(name), reasons)
+
+    def refuse_all(self, refusal: ValidationError, columns: Mapping[str, str] | None = None) -> None:
+        """What a model refuses, at the file's ``columns`` for its fields; not what was refused there already."""
+        told = refusal.message_dict if hasattr(refusal, "error_dict") else {NON_FIELD_ERRORS: refusal.messages}
+        for field, reasons in told.items():
+            if (name := (columns or {}).get(field, field)) not in self.bad:
+                self.refuse(name, *reasons)
+
+    def refuse_merged(self, name: str) -> bool:
+        """For a number that could be one for all the rows that it spans, or the same for each."""
+        cell = self.merged.get(name)
+        if cell is None or cell.is_across or says_nothing(cell.origin):
+            return False
+        self.refuse(name, *cell.refusal().messages)
+        return True
+
+    def warn(self, text: Any) -> None:
+        self.checked.warnings.add(text, self.sheet.name, self.row)
+
+    def skip(self, reason: Any) -> None:
+        self.checked.skipped.add(reason, self.sheet.name, self.row)
 
     def read(self, name: str, reader: Callable[[Any], Any]) -> Any:
         """None, with the reason among the problems, for what cannot be read."""
@@ -65,17 +90,16 @@ class Line:
     def day(self, name: str) -> dt.date | None:
         return self.read(name, day_of)
 
-    def number(self, name: str) -> Decimal | None:
-        return self.read(name, lambda cell: figure_of(cell, 2) or read_number(cell_text(cell)))
+    def quantity(self, name: str) -> tuple[Decimal | None, str]:
+        return self.read(name, quantity_of) or (None, "")
 
     def percent(self, name: str) -> Decimal | None:
         """With six decimals, so that the shares of a formula can be rounded together."""
-        return self.read(name, lambda cell: figure_of(cell, 6) or read_percent(cell_text(cell), places=6))
-
-    def rials(self, name: str) -> int | None:
-        """The head may say in what the amounts are counted: «بودجه (میلیون ریال)»."""
-        factor = head_factor(self.head(name)) if self.has(name) else 1
-        return self.read(name, lambda cell: counted(cell, factor))
+        value, unit = self.quantity(name)
+        if value is not None and (unit not in ("", PERCENT) or abs(value) >= 10**6):
+            self.refuse(name, _("Write a percent, such as 25."))
+            return None
+        return None if value is None else round(value, 6)
 
     def choice(self, name: str, words: Choices, choices: Iterable[tuple[str, Any]], **asked: Any) -> str:
         """The key of one of the ``words`` (see ``words_of``); what is none of them is asked once, see ``Unknown``."""
@@ -83,67 +107,32 @@ class Line:
         return self.known(name, text, words, choices, **asked) if text else ""
 
     def several(self, name: str, words: Choices, choices: Iterable[tuple[str, Any]]) -> list[str]:
-        """Parted by semicolons or lines, and by commas where what stands between them is known."""
-        parts = filter(None, PARTED.split(self.text(name, one_line=False)))
-        texts = [text for part in parts for text in ([part] if head_key(part) in words else parted(part, words))]
-        return list(dict.fromkeys(filter(None, [self.known(name, text, words, choices) for text in texts])))
+        known = ChainMap(words, self.answers.words.get(name, {}))
+        texts = split_names(self.text(name, one_line=False), lambda text: head_key(text) in known)
+        keys = [self.known(name, text, words, choices) for text in texts if not says_nothing(text)]
+        return list(dict.fromkeys(filter(None, keys)))
 
-    def known(self, name: str, text: str, words: Choices, choices: Iterable[tuple[str, Any]], **asked: Any) -> str:
-        key = head_key(text)
-        said = self.answers.words.get(name, {})
-        if not key:  # «—»
-            return ""
-        if key in said:
-            return said[key]
-        if key in words:
+    def known(
+        self, name: str, text: str, words: Choices, choices: Iterable[tuple[str, Any]], otherwise: Any = LEFT_OUT
+    ) -> str:
+        """'' for what was left out or is still asked. An answer that is none of the ``choices`` is asked again."""
+        key, choices = head_key(text) or text, tuple(choices)
+        said = self.answers.words.get(name, {}).get(key)
+        if said and any(said == choice for choice, _label in choices):
+            return said
+        if key in words and said != "":
             return words[key]
-        unknown = Unknown(name, self.head(name), text[:200], tuple(choices), **asked)
-        self.checked.unknown.setdefault((name, key), unknown).rows += 1
+        if said == "" and otherwise is not None:
+            self.skip(_("“%(text)s”: %(answer)s, as you chose.") % {"text": text[:200], "answer": otherwise})
+        elif (name, key) in self.checked.unknown or len(self.checked.unknown) < MOST_ASKED:
+            unknown = Unknown(name, self.head(name) or self.sheet.name, text[:200], choices, otherwise)
+            self.checked.unknown.setdefault((name, key), unknown).rows += 1
         return ""
 
 
 def lines_of(sheet: Sheet, checked: Checked, answers: Answers) -> Iterator[Line]:
     for number, cells in sheet.table.listed():
         yield Line(sheet, number, cells, checked, answers)
-
-
-def day_of(cell: Any) -> dt.date | None:
-    if isinstance(cell, dt.datetime):
-        return cell.date()
-    if isinstance(cell, dt.date):
-        return cell
-    text = cell_text(cell).strip()
-    return parse_any_day(text) if text else None
-
-
-def figure_of(cell: Any, places: int) -> Decimal | None:
-    """A number of the spreadsheet itself, such as 11.1111111111 out of a formula; its point is no doubt."""
-    return round(Decimal(str(cell)), places) if isinstance(cell, int | float) else None
-
-
-def counted(cell: Any, factor: int) -> int | None:
-    """``1.5`` below «میلیون ریال» is 1500000; what names its own unit is what it says."""
-    if isinstance(cell, int | float):
-        return round(Decimal(str(cell)) * factor)
-    text = cell_text(cell)
-    if factor == 1 or re.search(r"[^\W\d_]", text):
-        return read_rials(text)
-    amount = read_number(text, places=9)
-    return None if amount is None else round(amount * factor)
-
-
-def parted(text: str, words: Choices) -> list[str]:
-    """«دانشگاه، اداره کل تعاون، کار و رفاه»: the longest runs that are known; the whole text where one is not."""
-    parts, found = COMMAS.split(text), []
-    while parts:
-        for end in range(len(parts), 0, -1):
-            if head_key(run := "، ".join(parts[:end])) in words:
-                found.append(run)
-                del parts[:end]
-                break
-        else:
-            return [text]
-    return found
 
 
 def words_of(choices: Iterable[tuple[str, Any]]) -> Choices:

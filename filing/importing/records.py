@@ -1,84 +1,97 @@
-"""Lists of which each row is one record: tried as a whole by the room's own service, and written by it."""
+"""Lists of which each row is one record: validated without writing, then written by the app's own service."""
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
-from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
-from django.db import transaction
+from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from filing.importing.asking import Answers, Checked, Importer, Missing
+from filing.importing.asking import Answers, Checked, Importer, Missing, Written
 from filing.importing.lines import Line, lines_of
 from filing.tables.sheets import Kind, Sheet
 from persian.digits import localised
 
 
 class PassedOver(Exception):  # noqa: N818  (no fault)
-    """The row says what is recorded already, or the person left it out."""
+    """The row is not imported. The preview names it with the reason, unless it has been named already."""
 
 
-@dataclass(frozen=True)
 class Records:
-    """``read(line)`` gives what ``write`` takes, or raises PassedOver; ``shown(values)`` the texts under ``heads``.
+    """One check of one file. A preview must not take the write lock, so only ``write`` writes."""
 
-    ``columns``: which column of the list a refusal of the service is about, where the two have other names.
-    ``once``: columns for which one answer may hold for the whole list.
-    """
+    heads: tuple[Any, ...] = ()
 
-    read: Callable[[Line], dict[str, Any]]
-    write: Callable[..., Any]
-    heads: list[Any]
-    shown: Callable[[dict[str, Any]], list[str]]
-    columns: dict[str, str] = field(default_factory=dict)
-    once: tuple[Missing, ...] = ()
+    def __init__(self, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
+        self.sheets, self.checked, self.answers = sheets, checked, answers
+
+    def questions(self) -> tuple[Missing, ...]:
+        """Columns for which one answer may hold for the whole list."""
+        return ()
+
+    def read(self, line: Line) -> Any:
+        """The unsaved record of a row. Raises PassedOver."""
+        raise NotImplementedError
+
+    def finish(self) -> None:
+        """Called when all rows are read."""
+
+    def validate(self, line: Line, record: Any) -> None:
+        """Raises ValidationError for what ``write`` would refuse, also because of the rows before this one."""
+        raise NotImplementedError
+
+    def shown(self, record: Any) -> list[str]:
+        """The texts under ``heads``."""
+        raise NotImplementedError
+
+    def totals(self, records: list[Any]) -> list[tuple[Any, str]]:
+        return []
+
+    def write(self, record: Any) -> Any:
+        """Returns the saved row."""
+        raise NotImplementedError
 
 
-def importer_of(key: str, kind: Kind, records: Callable[[], Records]) -> Importer:
-    """``records()`` is asked for each check, because it knows what is recorded already."""
-    return Importer(key=key, kinds=(kind,), check=partial(check_records, records), write=write_records)
+Factory = Callable[[list[Sheet], Checked, Answers], Records]
 
 
-def check_records(records: Callable[[], Records], sheets: list[Sheet], answers: Answers) -> Checked:
-    """Tries to write all of it and takes it back, so that the service itself says what is wrong."""
-    room, checked, there = records(), Checked(), 0
-    names = {name for sheet in sheets for name in sheet.table.names} | set(answers.values)
-    checked.missing = [one for one in room.once if one.name not in names]
+def importer_of(key: str, kind: Kind, factory: Factory, references: tuple[str, ...] = ()) -> Importer:
+    return Importer(key, (kind,), partial(check_records, factory), write_records, references=references)
+
+
+def check_records(factory: Factory, sheets: list[Sheet], answers: Answers) -> Checked:
+    checked, passed = Checked(), 0
+    reader = factory(sheets, checked, answers)
+    for question in reader.questions():
+        if question.name not in answers.values and any(question.name not in one.table.names for one in sheets):
+            checked.ask(question)
     if checked.missing:
         return checked
-    rows: list[tuple[Line, dict[str, Any]]] = []
-    for sheet in sheets:
-        for line in lines_of(sheet, checked, answers):
-            try:
-                rows.append((line, room.read(line)))
-            except PassedOver:
-                there += 1
-    if checked.is_good:
-        attempt(room, rows)
-    checked.content = (room, [values for _line, values in rows])
-    checked.heads, checked.rows = room.heads, [room.shown(values) for _line, values in rows] if checked.is_good else []
-    checked.figures = [(_("New"), localised(len(rows))), (_("Passed over"), localised(there))]
+    rows: list[tuple[Line, Any]] = []
+    for line in (line for sheet in sheets for line in lines_of(sheet, checked, answers)):
+        try:
+            rows.append((line, reader.read(line)))
+        except PassedOver as reason:
+            passed += 1
+            if reason.args:
+                line.skip(reason.args[0])
+    reader.finish()
+    for line, record in rows if checked.is_good else ():
+        try:
+            reader.validate(line, record)
+        except ValidationError as refusal:
+            line.refuse_all(refusal)
+    records = [record for _line, record in rows]
+    checked.content = (reader, records)
+    checked.figures = [(_("New"), localised(len(rows))), (_("Passed over"), localised(passed))]
+    if checked.is_good and records:
+        checked.heads, checked.rows = list(reader.heads), list(map(reader.shown, records))
+        checked.figures += reader.totals(records)
     return checked
 
 
-def attempt(room: Records, rows: list[tuple[Line, dict[str, Any]]]) -> None:
-    with transaction.atomic():
-        for line, values in rows:
-            try:
-                with transaction.atomic():
-                    room.write(**values)
-            except ValidationError as refusal:
-                told = refusal.message_dict if hasattr(refusal, "error_dict") else {NON_FIELD_ERRORS: refusal.messages}
-                for name, reasons in told.items():
-                    line.refuse(room.columns.get(name, name), *reasons)
-        transaction.set_rollback(True)
-
-
-def write_records(checked: Checked) -> str:
-    room, rows = checked.content
-    for values in rows:
-        room.write(**values)
-    text = ngettext("%(count)s row was written.", "%(count)s rows were written.", len(rows))
-    return text % {"count": localised(len(rows))}
+def write_records(checked: Checked) -> Written:
+    reader, records = checked.content
+    text = ngettext("%(count)s row was written.", "%(count)s rows were written.", len(records))
+    return Written(text % {"count": localised(len(records))}, list(map(reader.write, records)))

@@ -5,6 +5,7 @@ Nothing of the file is kept: the list goes along with the page, signed, and is c
 
 import uuid
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django import forms
@@ -20,8 +21,9 @@ from django.utils.translation import gettext_lazy
 from filing.importing.answering import take_answers
 from filing.importing.asking import Answers, Checked, Importer, Missing
 from filing.importing.memory import recalled, remember
+from filing.importing.survey import shown_heads, survey
 from filing.services import claim_key
-from filing.tables.columns import Column
+from filing.tables.columns import FILE_ANSWER, Column
 from filing.tables.limits import ENDINGS, MAX_BYTES, refuse_hostile
 from filing.tables.sealed import packed_table, unpacked_table
 from filing.tables.sheets import Sheet, read_sheets
@@ -29,6 +31,7 @@ from persian.digits import localised
 from persian.refusals import refusal_in
 
 REFUSED, PREVIEWED = 422, 50
+SALT = "import.2."  # its number changes with the layout of what is sealed
 KEPT_FOR = 8 * 60 * 60  # seconds between the file and its word, as long as a sign-in lasts
 
 
@@ -36,16 +39,19 @@ class FileForm(forms.Form):
     file = forms.FileField(label=gettext_lazy("Spreadsheet"), widget=forms.FileInput({"accept": ",".join(ENDINGS)}))
 
 
+@dataclass
 class Sent:
     """A list on its way through the steps. ``key``: of the file, so that it is written once."""
 
-    def __init__(self, sheets: list[Sheet], answers: Answers, key: str) -> None:
-        self.sheets, self.answers, self.key = sheets, answers, key
+    sheets: list[Sheet]
+    answers: Answers
+    key: str
+    name: str
 
     def sealed(self, request: HttpRequest, importer: Importer) -> str:
-        sheets = [[sheet.kind, sheet.name, packed_table(sheet.table)] for sheet in self.sheets]
-        facts = [request.user.pk, self.key, vars(self.answers), sheets]
-        return signing.dumps(facts, salt=f"import.{importer.key}", compress=True)
+        sheets = [[one.kind, one.name, packed_table(one.table), one.is_doubtful, one.unread] for one in self.sheets]
+        facts = [request.user.pk, self.key, self.name, vars(self.answers), sheets]
+        return signing.dumps(facts, salt=SALT + importer.key, compress=True)
 
 
 def import_steps(
@@ -77,51 +83,62 @@ def opened(upload: Any, importer: Importer) -> Sent:
     content = upload.read()
     refuse_hostile(content, upload.name)
     answers = recalled(importer.key, [kind.name for kind in importer.kinds])
+    answers = without_references(answers, importer)
     sheets = read_sheets(content, importer.kinds, answers.heads)
     if sum(len(sheet.table.rows) for sheet in sheets) > importer.most:
         text = _("At most %(rows)s rows in one file. Send it in parts.") % {"rows": localised(importer.most)}
         raise ValidationError({"file": text})
-    return Sent(sheets, answers, uuid.uuid4().hex)
+    return Sent(sheets, answers, uuid.uuid4().hex, upload.name)
+
+
+def without_references(answers: Answers, importer: Importer) -> Answers:
+    words = {column: said for column, said in answers.words.items() if column not in importer.references}
+    return replace(answers, words=words)
 
 
 def reopened(request: HttpRequest, importer: Importer) -> Sent | None:
     """The list that came with the page; None when it is too old, or another's."""
     try:
-        facts = signing.loads(request.POST["list"], salt=f"import.{importer.key}", max_age=KEPT_FOR)
+        facts = signing.loads(request.POST["list"], salt=SALT + importer.key, max_age=KEPT_FOR)
     except signing.BadSignature:
         return None
-    by, key, answers, sheets = facts
+    by, key, name, answers, sheets = facts
     if by != request.user.pk:
         return None
-    tables = [Sheet(kind, name, unpacked_table(table)) for kind, name, table in sheets]
-    return Sent(tables, Answers(**answers), key)
+    tables = [Sheet(kind, title, unpacked_table(table), *more) for kind, title, table, *more in sheets]
+    return Sent(tables, Answers(**answers), key, name)
 
 
 def is_answered(request: HttpRequest, importer: Importer, sent: Sent) -> bool:
     """Takes over what was answered, for the next file too. False, with the reason told, when it cannot be so."""
-    heads = [(sheet.kind, dict(enumerate(sheet.table.heads))) for sheet in sent.sheets]
+    survey(sent.sheets, importer.kinds, sent.answers, Checked())  # places the columns as the page showed them
+    heads = [(sheet.kind, sheet.table.shown()) for sheet in sent.sheets]
     try:
         take_answers(request.POST, sent.answers, importer.columns, heads)
     except ValidationError as refusal:
         messages.error(request, " ".join(refusal.messages))
         return False
-    remember(importer.key, sent.answers)
+    remember(importer.key, without_references(sent.answers, importer))
     return True
 
 
 def check(importer: Importer, sent: Sent) -> Checked:
-    """Names the columns as they were answered, then asks the room."""
-    checked = Checked()
-    for sheet in sent.sheets:
-        kind = importer.kind(sheet.kind)
-        sheet.table.names = kind.placed(sheet.table.heads, sent.answers.heads.get(kind.name))
-        open_columns = [
-            Missing(column.name, column.title)
-            for column in kind.columns
-            if column.is_required and column.name not in {*sheet.table.names, *sent.answers.values}
-        ]
-        checked.missing += [one for one in open_columns if one not in checked.missing]
-    return checked if checked.missing else importer.check(sent.sheets, sent.answers)
+    """Settle the file's layout, then ask the app."""
+    layout = Checked()
+    sheets = survey(sent.sheets, importer.kinds, sent.answers, layout)
+    for sheet in sheets:
+        found = {*sheet.table.names, *(name for name, _places in sheet.table.placement.rivals.values())}
+        for column in importer.kind(sheet.kind).columns:
+            is_answered_once = column.name in sent.answers.values and not column.is_per_row
+            if column.is_required and column.name not in found and not is_answered_once:
+                layout.ask(Missing(column.name, column.title, is_column=column.is_per_row))
+    if not layout.is_good:
+        return layout
+    checked = importer.check(sheets, sent.answers)
+    checked.notes += layout.notes
+    checked.warnings.extend(layout.warnings)
+    checked.skipped.extend(layout.skipped)
+    return checked
 
 
 def written(request: HttpRequest, importer: Importer, sent: Sent, checked: Checked) -> bool:
@@ -130,7 +147,7 @@ def written(request: HttpRequest, importer: Importer, sent: Sent, checked: Check
         with transaction.atomic():
             _key, is_first = claim_key(key=f"import-{sent.key}", action=f"import {importer.key}", user=request.user)
             if is_first:
-                messages.success(request, importer.write(checked))
+                messages.success(request, importer.write(checked).message)
     except ValidationError as refusal:
         messages.error(request, " ".join(refusal.messages))
         return False
@@ -148,12 +165,13 @@ def page(
     context: dict[str, Any],
 ) -> HttpResponse:
     tables = [sheet.table for sheet in sent.sheets] if sent else []
+    heads = shown_heads(sent.sheets) if sent else []
     context = admin.site.each_context(request) | context | file_facts(form, importer.most)
-    context |= shown(checked, importer.columns.values(), shown_heads(sent) if sent else [], is_matching=is_matching)
+    context |= shown(checked, importer.columns.values(), heads, is_matching=is_matching)
     context |= {
         "list": sent.sealed(request, importer) if sent else "",
         "unread": [head for table in tables for head in table.unread],
-        "passed": [one for table in tables for one in table.passed][:PREVIEWED],
+        "is_empty": checked is not None and not checked.rows,
     }
     is_refused = request.method == "POST" and (checked is None or bool(checked.problems))
     return render(request, template, context, status=REFUSED if is_refused else 200)
@@ -170,26 +188,17 @@ def shown(
     """What the page says of a file: what is open or wrong, or what would be written. ``heads``: as ``shown_heads``."""
     is_good = checked is not None and checked.is_good
     asks = is_matching or (checked is not None and not checked.problems and not is_good)
+    missing = checked.missing if checked else []
     return {
         "checked": checked,
         "asks": asks,
         "is_matching": is_matching,
         "is_good": is_good and not is_matching,
         "matched": heads if asks else [],
+        "layout_questions": [one for one in missing if one.name.startswith(FILE_ANSWER)],
+        "value_questions": [one for one in missing if not one.name.startswith(FILE_ANSWER)],
         "can_match": bool(heads),
         "columns": [(column.name, column.title) for column in columns],
         "rows": checked.rows[:PREVIEWED] if checked else [],
         "left": max(len(checked.rows) - PREVIEWED, 0) if checked else 0,
     }
-
-
-def shown_heads(sent: Sent) -> list[dict[str, Any]]:
-    """By sheet each head with its samples and what is known of it."""
-    return [
-        {
-            "number": number,
-            "name": sheet.name if len(sent.sheets) > 1 else "",
-            "heads": sheet.table.shown(),
-        }
-        for number, sheet in enumerate(sent.sheets)
-    ]

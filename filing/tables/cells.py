@@ -3,6 +3,7 @@
 import datetime as dt
 import re
 from dataclasses import dataclass
+from decimal import Decimal
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -25,8 +26,11 @@ EXPONENT = re.compile(r"\d(?:[.,٫]\d+)?E\+?\d{1,3}|#{3,}", re.IGNORECASE)
 WITH_POINT = re.compile(r"\d+\.0", re.ASCII)  # how programs write a whole number
 SUSPECT = re.compile(r"[#?]|err:|\.0\Z|\de", re.IGNORECASE)  # all others are as they stand
 QUESTION_MARKS = re.compile(r"[?\s]*\?\?[?\s]*")
+TEXT_GUARD = re.compile(r'="([^"]*)"')  # how programs keep Excel from turning a code into a number
+# A replacement character, a question mark inside a Persian word, or UTF-8 that was opened as Windows-1252 or -1256.
+GARBLED = re.compile(r"\ufffd|[ء-ی]\?+[ء-ی]|(?:[ØÙÚÛ][^\x00-\x7f]){2}|[طظ][§¨±³¯„…†‡ˆ][طظغع]")
 NO_SIGNS = "\u200c\u200e\u200f\ufeff \t\r\n\u00a0-–—−ـ_"
-NONE = {"ندارد", "نداریم", "نامشخص", "نامعلوم", "هیچ", "none", "n/a", "null", "unknown"}
+NONE = {"ندارد", "نداریم", "نامشخص", "نامعلوم", "هیچ", "فاقد", "ندارم", "none", "n/a", "null", "unknown"}
 OLDEST_YEAR = 1600  # of a day that is Gregorian
 JULIAN_BEGIN = 1_753_507  # days from March of the year -4800 to the first one that Python counts
 LARGEST_WHOLE = 10**15  # spreadsheets keep fifteen digits
@@ -36,19 +40,47 @@ LONGEST_FAULT = 40  # signs; longer ones are texts
 
 @dataclass(frozen=True)
 class Fault:
-    """A cell that cannot be believed, and why."""
+    """A cell that cannot be believed, and why.
+
+    A merged cell has the ``origin`` that it shows, and ``is_across`` if that comes from another column.
+    """
 
     reason: Any
     value: str = ""
+    origin: Any = ""
+    is_across: bool = False
 
     def refusal(self) -> ValidationError:
         return ValidationError(self.reason, code="cell", params={"value": self.value})
+
+
+@dataclass(frozen=True)
+class Figure:
+    """A number as its format shows it: 0.85 formatted as a percent is 85 with the unit ``%``.
+
+    ``scale``: by how much the format divides the stored number.
+    """
+
+    value: Decimal
+    unit: str = ""
+    scale: int = 1
+
+    def __str__(self) -> str:
+        return f"{self.value.normalize():f}{'' if self.unit == '%' else ' '}{self.unit}".strip()
+
+
+def is_merged(cell: Any) -> bool:
+    return isinstance(cell, Fault) and cell.reason is MERGED
 
 
 def judged(value: Any) -> Any:
     """The value as it came, or its fault."""
     if isinstance(value, str):
         text = unescaped(value)
+        if text.startswith('="') and (guarded := TEXT_GUARD.fullmatch(text.strip())) and text == value:
+            text = guarded[1]
+        if not text.isascii() and GARBLED.search(text):
+            return Fault(LOST)
         return judged_text(text.strip()) if len(text) <= LONGEST_FAULT else text[:LONGEST]
     if isinstance(value, float) and abs(value) >= LARGEST_WHOLE:
         return Fault(SHORTENED, f"{value:.5E}")

@@ -1,19 +1,36 @@
 """What the columns of a list are called: by the portal in both languages, and by people in their own lists."""
 
 import re
-from collections.abc import Iterable
-from dataclasses import dataclass
+import zlib
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field
 from typing import Any
 
 from django.utils import translation
+from django.utils.translation import gettext_lazy as _
 
 from persian.text import search_key
 
 SIGNS = re.compile(r"[\s:؛;,،.*_\-–/\\()\[\]{}«»\"'#|]+")
 LINKING = re.compile(r" ی(?= |\Z)")  # «شناسه‌ی ملی»
+BRACKETS = re.compile(r"\(.*?\)|\[.*?\]")
+UNIT_AT_END = re.compile(
+    r"(?:\b(?:به|in) )?\b(?:(?:هزار|میلیون|میلیارد|thousand|million|billion)s? ?(?:of )?)*"
+    r"(?:ریال|تومان|rials?|tomans?|irr)\Z|(?:\bبه )?(?:درصد|[%٪])\Z"
+)
+GREGORIAN = re.compile(r"\((?:میلادی|ISO|Gregorian)\)", re.IGNORECASE)
+YEAR = re.compile(r"(?<!\d)1[34]\d\d(?!\d)")
 PASSED = "passed over"  # a column that is known to say nothing for the import
 NUMBERING = ("ردیف", "شماره ردیف", "ش", "row", "no", "nr", "s.no", "row number")
 SUMS = {"جمع", "جمعکل", "مجموع", "مجموعکل", "total", "grandtotal", "sum"}
+FIRST_NAMES = {"نام", "نامکوچک", "اسم", "name", "firstname", "givenname"}
+# Headings that lose to any more exact one for the same field.
+VAGUE = {
+    "نام", "عنوان", "شرح", "نوع", "شناسه", "کد", "شماره", "درصد", "سهم", "زمان", "سمت", "عضو", "نماینده", "name",
+    "title", "type", "number",
+}  # fmt: skip
+FIRST = ""  # as ``Column.join``: the first column that has a value counts, row by row
+FILE_ANSWER = "file_"  # the prefix of answers about the file's layout
 
 
 def head_key(text: str) -> str:
@@ -21,20 +38,51 @@ def head_key(text: str) -> str:
     return SIGNS.sub("", LINKING.sub(" ", search_key(text)))
 
 
+def question_key(subject: str, *texts: str) -> str:
+    """The name of a question about a file. Sheets that raise the same question share the answer."""
+    return f"{FILE_ANSWER}{subject}_{zlib.crc32('|'.join(texts).encode()):x}"
+
+
 @dataclass(frozen=True)
 class Column:
-    """``title``: as the portal calls it, a lazy text; ``others``: what people call it."""
+    """``title``: as the portal calls it, a lazy text; ``others``: what people call it.
+
+    ``join``: the separator between the values of several columns that fit it, or FIRST; None asks which is meant.
+    ``is_per_row``: each row needs its own value, so neither a merged cell nor one answer counts for several rows.
+    ``is_person``: a last name is added to it. ``is_month``: its heading may name a year.
+    """
 
     name: str
     title: Any
     others: tuple[str, ...] = ()
     is_required: bool = False
+    join: str | None = None
+    is_per_row: bool = False
+    is_person: bool = False
+    is_month: bool = False
 
     def titles(self) -> Iterable[str]:
         yield self.name
         for language in ("fa", "en"):
             with translation.override(language):
                 yield str(self.title)
+
+
+LAST_NAME = Column("last_name", _("Last name"), ("نام خانوادگی", "فامیلی", "فامیل", "Surname", "Family Name"))
+
+
+@dataclass
+class Placement:
+    """``names``: the field of each column. ``joined``: fields that take several columns, the best first.
+
+    ``rivals``: by the name of its question, a field and the columns that fit it equally well. ``outranked``: columns
+    that lost, with the one that won.
+    """
+
+    names: list[str | None]
+    joined: dict[str, list[int]] = field(default_factory=dict)
+    rivals: dict[str, tuple[str, list[int]]] = field(default_factory=dict)
+    outranked: dict[int, int] = field(default_factory=dict)
 
 
 class Columns:
@@ -46,14 +94,23 @@ class Columns:
         self.others = {head_key(title): PASSED for title in NUMBERING}
         self.others |= {head_key(title): column.name for column in self.columns.values() for title in column.others}
         self.matched = {key: name or PASSED for key, name in (matched or {}).items()}
+        self.person = next((name for name, column in self.columns.items() if column.is_person), None)
+
+    def is_exactly_named(self, head: str) -> bool:
+        return self.by_key(head_key(head)) is not None
+
+    def by_key(self, key: str) -> str | None:
+        return self.matched.get(key) or self.own.get(key) or self.others.get(key)
 
     def named(self, head: str) -> str | None:
         """The column's name; PASSED for one that says nothing here; None when the head is unknown."""
-        for text in (head, re.sub(r"\(.*?\)", "", head)):  # «تلفن (با کد شهر)»
-            key = head_key(text)
-            if found := self.matched.get(key) or self.own.get(key) or self.others.get(key):
-                return found
-        return None
+        if found := self.by_key(head_key(head)):
+            return found
+        bare = search_key(BRACKETS.sub("", head))  # «تلفن (با کد شهر)»
+        if found := self.by_key(head_key(bare)) or self.by_key(head_key(UNIT_AT_END.sub("", bare))):
+            return found
+        dated = self.columns.get(self.by_key(head_key(YEAR.sub("", bare))) or "")
+        return dated.name if dated and dated.is_month else None
 
     def title(self, name: str) -> str:
         return str(self.columns[name].title)
@@ -63,13 +120,49 @@ class Columns:
         key = head_key(head)
         return key in self.own or key in self.matched
 
+    def rank(self, head: str) -> int:
+        """How well a heading fits its field. A day that is given in both calendars is read in the Jalali one."""
+        key = head_key(head)
+        if key in self.matched:
+            return 3
+        return 0 if key in VAGUE or GREGORIAN.search(head) else 2 if key in self.own else 1
+
     def placed(self, heads: list[str]) -> list[str | None]:
-        """The column of each head. Where two name one, the portal's own word counts, else the first."""
+        """The column of each head; None too for those of which a person has to choose."""
+        return self.arranged(heads, self.candidates(heads)).names
+
+    def candidates(self, heads: list[str]) -> list[str | None]:
+        """What each heading could be. Beside a last name, «نام» is a person's first name."""
         names = [self.named(head) if head else PASSED for head in heads]
-        for name in {name for name in names if name not in (None, PASSED)}:
+        if not (self.person and LAST_NAME.name in names):
+            return names
+        first_names = FIRST_NAMES - self.matched.keys()
+        return [self.person if head_key(head) in first_names else name for head, name in zip(heads, names, strict=True)]
+
+    def arranged(
+        self,
+        heads: list[str],
+        names: list[str | None],
+        answers: Mapping[str, str] | None = None,
+        empty: Collection[int] = (),
+    ) -> Placement:
+        """Settle the fields that several columns fit. An ``empty`` column loses to one with values."""
+        placement = Placement(list(names))
+        for name in dict.fromkeys(name for name in names if name and name in self.columns):
             places = [place for place, found in enumerate(names) if found == name]
-            own = [place for place in places if self.is_own(heads[place])]
-            for place in places:
-                if place not in (own or places[:1]):
-                    names[place] = None
-        return names
+            places.sort(key=lambda place: -self.rank(heads[place]))
+            if len(places) > 1 and self.columns[name].join is not None:
+                placement.joined[name] = places
+            elif len(places) > 1 and sum(head_key(heads[place]) in self.own for place in places) < 2:
+                filled = [place for place in places if place not in empty] or places[:1]
+                best = [place for place in filled if self.rank(heads[place]) == self.rank(heads[filled[0]])]
+                key = question_key(name, *(heads[place] for place in best))
+                chosen = {str(index): place for index, place in enumerate(best)}.get((answers or {}).get(key, ""))
+                winner = best[0] if len(best) == 1 else chosen
+                for place in places:
+                    placement.names[place] = name if place == winner else None
+                if winner is None:
+                    placement.rivals[key] = (name, best)
+                else:
+                    placement.outranked |= {place: winner for place in places if place != winner}
+        return placement

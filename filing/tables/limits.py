@@ -32,11 +32,13 @@ OLD_CELL = re.compile(
     rb"(..)(.)\x00.[\x00-\x0f]"
 )
 OLD_CELLS = {0x0006, 0x00BD, 0x00FD, 0x0203, 0x0204, 0x027E}  # the kinds of the same records
+OLD_PASSWORD = 0x002F
 OLD_SHEETS = ("Workbook", "Book")
 REPEATED = re.compile(rb'number-(rows|columns)-repeated="(\d{2,9})"[^>]*(?<!/)>(?=[^/]*?(?:office:value|<text:p))')
 ENDINGS = (".xlsx", ".xls", ".ods", ".csv", ".tsv", ".tab", ".txt")
 DECLARATIONS = (b"<!DOCTYPE", b"<!ENTITY")
 OVERLAP = 200
+ODS_MANIFEST = "META-INF/manifest.xml"
 OLD_EXCEL = b"\xd0\xcf\x11\xe0"
 
 
@@ -63,6 +65,14 @@ def refused(text: str) -> ValidationError:
     return ValidationError(text, code="refused")
 
 
+def damaged() -> ValidationError:
+    return refused(_("The file is damaged. Save it again and send it."))
+
+
+def locked() -> ValidationError:
+    return refused(_("The file is locked by a password. Save it without one and send it again."))
+
+
 def too_many_rows() -> ValidationError:
     words = {"rows": localised(MAX_ROWS), "columns": localised(MAX_COLUMNS)}
     return refused(_("A file may have at most %(rows)s rows and %(columns)s columns. Send it in parts.") % words)
@@ -74,25 +84,42 @@ def refuse_far_cells(content: bytes) -> None:
         raise too_many_rows()
 
 
-def old_cells(content: bytes) -> Iterator[tuple[int, int]]:
-    """Row and column of each, record by record; where the file is no whole container, of all that looks like one."""
+def old_stream(content: bytes) -> bytes | None:
+    """The records of an XLS file; None where it is no whole container. Raises ValidationError for a locked XLSX."""
     import olefile  # noqa: PLC0415  (needed for uploads only)
 
     try:
         with olefile.OleFileIO(io.BytesIO(content)) as file:
+            if file.exists("EncryptedPackage"):
+                raise locked()
             name = next((name for name in OLD_SHEETS if file.exists(name)), None)
-            stream = file.openstream(name).read() if name else None
+            if name is None:  # such as a Word document
+                raise no_list()
+            return bytes(file.openstream(name).read())
     except OSError:  # also what olefile raises itself
-        stream = None
+        return None
+
+
+def old_records(stream: bytes) -> Iterator[tuple[int, int, bytes]]:
+    """Offset, type and data of each."""
+    place = 0
+    while place + 4 <= len(stream):
+        kind, size = struct.unpack_from("<2H", stream, place)
+        yield place, kind, stream[place + 4 : place + 4 + size]
+        place += 4 + size
+
+
+def old_cells(content: bytes) -> Iterator[tuple[int, int]]:
+    """Row and column of each, record by record; where the file is no whole container, of all that looks like one."""
+    stream = old_stream(content)
     if stream is None:
         yield from ((int.from_bytes(found[1], "little"), found[2][0]) for found in OLD_CELL.finditer(content))
         return
-    place = 0
-    while place + 8 <= len(stream):
-        kind, size, row, column = struct.unpack_from("<4H", stream, place)
-        if kind in OLD_CELLS and size >= 6:
-            yield row, column
-        place += 4 + size
+    for _offset, kind, data in old_records(stream):
+        if kind == OLD_PASSWORD:
+            raise locked()
+        if kind in OLD_CELLS and len(data) >= 6:
+            yield struct.unpack_from("<2H", data)
 
 
 def refuse_text(content: bytes) -> None:
@@ -109,19 +136,33 @@ def refuse_archive(content: bytes) -> None:
         raise no_list() from error
     unzipped = sum(part.file_size for part in parts)
     largest = max((part.file_size for part in parts), default=0)
-    if len(parts) > MAX_PARTS or largest > MAX_PART or unzipped > min(MAX_UNZIPPED, MAX_RATIO * len(content)):
+    if len(parts) > MAX_PARTS:
+        raise refused(_("The file has too many sheets or pictures. Copy the list into a new file and send that."))
+    if largest > MAX_PART or unzipped > min(MAX_UNZIPPED, MAX_RATIO * len(content)):
         raise refused(_("The file unpacks to far more than it should. Save it again and send it."))
     names = {part.filename for part in parts}
     if any("vbaProject" in name for name in names):
         raise refused(_("The file holds macros. Save it as an Excel file without them (xlsx) and send that."))
+    if "encrypted-package" in names:
+        raise locked()
     if not names & {"xl/workbook.xml", "content.xml"}:
         raise no_list()
     try:
-        for part in parts:
-            if part.filename.endswith((".xml", ".rels")):
-                refuse_part(archive, part)
+        refuse_parts(archive, [part.filename for part in parts])
     except (zipfile.BadZipFile, NotImplementedError, RuntimeError, EOFError, OSError) as error:
-        raise refused(_("The file is damaged. Save it again and send it.")) from error
+        raise damaged() from error
+
+
+def refuse_parts(archive: zipfile.ZipFile, names: list[str]) -> None:
+    """Power Query and add-ins write UTF-16 into ``customXml``, which is never read. One sheet must fit the limits."""
+    if ODS_MANIFEST in names and any(b"encryption-data" in text for text, _new in chunks(archive, ODS_MANIFEST)):
+        raise locked()
+    for name in names:
+        if name.endswith((".xml", ".rels")) and not name.startswith("customXml/"):
+            refuse_part(archive, name)
+    sheets = [name for name in names if name.startswith("xl/worksheets/") and name.endswith(".xml")]
+    if sheets and all(is_oversized(archive, name) for name in sheets):
+        raise too_many_rows()
 
 
 def is_too_often(repeated: tuple[bytes, bytes]) -> bool:
@@ -129,27 +170,34 @@ def is_too_often(repeated: tuple[bytes, bytes]) -> bool:
     return int(times) > (MAX_ROWS if what == b"rows" else MAX_COLUMNS)
 
 
-def refuse_part(archive: zipfile.ZipFile, part: zipfile.ZipInfo) -> None:
-    """No declarations (entities are declared there), no other encoding to hide them in, no more rows than may be."""
-    strings = bare_rows = 0
-    is_sheet, is_strings = part.filename.startswith("xl/worksheets/"), part.filename == "xl/sharedStrings.xml"
-    with archive.open(part) as stream:
+def chunks(archive: zipfile.ZipFile, name: str) -> Iterator[tuple[bytes, bytes]]:
+    """Each piece of a part with the end of the one before it, and alone."""
+    with archive.open(name) as stream:
         before = b""
         while chunk := stream.read(CHUNK):
-            if not before and chunk[:2] in (b"\xff\xfe", b"\xfe\xff"):
-                raise refused(_("The file is damaged. Save it again and send it."))
-            text = before + chunk
-            if any(sign in text for sign in DECLARATIONS) or b"\0" in chunk:
-                raise refused(_("The file is damaged. Save it again and send it."))
-            if is_sheet:
-                bare_rows += chunk.count(b"<row>")  # without a number of their own
-                low = max(map(int, LOW_CELL.findall(text)), default=0)
-                if max(bare_rows, low) > MAX_ROWS + ABOVE or (FAR_NAME.search(text) and FAR_CELL.search(text)):
-                    raise too_many_rows()
-            if part.filename == "content.xml" and any(map(is_too_often, REPEATED.findall(text))):
-                raise too_many_rows()
-            if is_strings:
-                strings += chunk.count(b"<si")
-                if strings > MAX_STRINGS:
-                    raise too_many_rows()
+            yield before + chunk, chunk
             before = chunk[-OVERLAP:]
+
+
+def refuse_part(archive: zipfile.ZipFile, name: str) -> None:
+    """No declarations (entities are declared there), no other encoding to hide them in, no more texts than may be."""
+    strings = 0
+    for text, chunk in chunks(archive, name):
+        if any(sign in text for sign in DECLARATIONS) or b"\0" in chunk:
+            raise damaged()
+        if name == "content.xml" and any(map(is_too_often, REPEATED.findall(text))):
+            raise too_many_rows()
+        strings += chunk.count(b"<si") if name == "xl/sharedStrings.xml" else 0
+        if strings > MAX_STRINGS:
+            raise refused(_("The file holds too many different texts. Copy the list into a new file and send that."))
+
+
+def is_oversized(archive: zipfile.ZipFile, name: str) -> bool:
+    """Whether a sheet of an XLSX file has a value beyond the last row or column that is read."""
+    bare_rows = 0
+    for text, chunk in chunks(archive, name):
+        bare_rows += chunk.count(b"<row>")  # without a number of their own
+        low = max(map(int, LOW_CELL.findall(text)), default=0)
+        if max(bare_rows, low) > MAX_ROWS + ABOVE or (FAR_NAME.search(text) and FAR_CELL.search(text)):
+            return True
+    return False

@@ -2,42 +2,57 @@
 
 import csv
 import logging
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from itertools import islice, zip_longest
+from itertools import zip_longest
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from filing.tables.books import Book
-from filing.tables.cells import LOST, MERGED, QUESTION_MARKS, Fault, cell_text, is_blank, judged
-from filing.tables.columns import PASSED, Columns
-from filing.tables.extras import is_nothing, why_passed, why_under_heads, with_unit
-from filing.tables.limits import MAX_COLUMNS, MAX_ROWS, too_many_rows
-from filing.tables.texts import decoded, text_rows
-from persian.text import normalise
+from filing.tables.books import Book, Grid
+from filing.tables.cells import LOST, Fault, cell_text, is_blank, judged, says_nothing
+from filing.tables.columns import FIRST, LAST_NAME, PASSED, Columns, Placement, head_key
+from filing.tables.extras import RowSorter, is_nothing, why_under_heads, with_unit
+from filing.tables.headings import SEARCHED, find_headings, find_heads, is_lost, text_of
+from filing.tables.limits import MAX_COLUMNS, MAX_ROWS, damaged, too_many_rows
+from filing.tables.texts import decoded, is_unicode, lost_letters, text_rows
 
 LOOKED_AT, SAMPLES = 20, 3  # rows, and values that show what a column holds
-SEARCHED = 100  # rows in which the heads are looked for
 logger = logging.getLogger(__name__)
 BOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+Row = tuple[int, tuple[Any, ...]]
 
 
 @dataclass
 class Table:
     """``names`` gives the column of each place, None where its head is unknown; ``rows`` are pairs of number and cells.
 
-    ``passed`` are rows that are none of the list, with why. Rows are numbered as the spreadsheet shows them. What the
-    columns hold is said by ``listed()``, after a person has matched them.
+    Rows are numbered as the spreadsheet shows them. ``passed``: rows that are no records, with the reason; ``totals``:
+    those of them that hold sums. ``titles``: texts above the headings and remarks below them; ``bands``: texts that
+    span the table between its rows. ``stray``: rows with a cell under no heading; ``overlong``: rows of a text file
+    with more cells than its headings. What the columns hold is said by ``listed()``, once they are placed.
     """
 
     heads: list[str]
     names: list[str | None]
     head_row: int
-    rows: list[tuple[int, tuple[Any, ...]]] = field(default_factory=list)
+    rows: list[Row] = field(default_factory=list)
     passed: list[tuple[int, str]] = field(default_factory=list)
+    totals: list[Row] = field(default_factory=list)
+    titles: list[tuple[int, str]] = field(default_factory=list)
+    bands: list[tuple[int, str]] = field(default_factory=list)
+    hidden_rows: list[int] = field(default_factory=list)
+    hidden_columns: list[int] = field(default_factory=list)
+    stray: list[int] = field(default_factory=list)
+    overlong: list[int] = field(default_factory=list)
+    placement: Placement = field(default_factory=lambda: Placement([]))
+    columns: Columns = field(default_factory=lambda: Columns([]))
+
+    def place(self, columns: Columns, placement: Placement) -> None:
+        self.columns, self.placement, self.names = columns, placement, placement.names
 
     @property
     def unknown(self) -> list[str]:
@@ -51,40 +66,77 @@ class Table:
 
     @property
     def doubled(self) -> list[str]:
-        """Columns that the portal itself calls the same as one before; of other names the first counts."""
-        pairs = enumerate(zip(self.heads, self.names, strict=True))
-        return [head for at, (head, name) in pairs if name not in (None, PASSED) and name in self.names[:at]]
+        """Columns that the portal itself calls the same as one before."""
+        single = [None if name in (PASSED, *self.placement.joined) else name for name in self.names]
+        return [self.heads[at] for at, name in enumerate(single) if name and name in single[:at]]
+
+    @property
+    def empty_columns(self) -> set[int]:
+        places = range(len(self.heads))
+        return {at for at in places if all(at >= len(cells) or is_blank(cells[at]) for _number, cells in self.rows)}
 
     def shown(self) -> list[dict[str, Any]]:
         """Each column with what is known of it and some of its values, for a person to match."""
-        found = []
-        for place, (head, name) in enumerate(zip(self.heads, self.names, strict=True)):
-            below = [cells[place] for _number, cells in self.rows[:LOOKED_AT] if place < len(cells)]
-            samples = [cell_text(cell)[:40] for cell in below if not (is_blank(cell) or isinstance(cell, Fault))]
-            if head:
-                known = "" if name in (None, PASSED) else name
-                found.append(
-                    {"place": place, "head": head, "name": known, "samples": list(dict.fromkeys(samples))[:SAMPLES]}
-                )
-        return found
+        return [
+            {"place": at, "head": head, "name": "" if name in (None, PASSED) else name, "samples": self.samples(at)}
+            for at, (head, name) in enumerate(zip(self.heads, self.names, strict=True))
+            if head
+        ]
+
+    def samples(self, place: int) -> list[str]:
+        below = [cells[place] for _number, cells in self.rows[:LOOKED_AT] if place < len(cells)]
+        texts = [cell_text(cell)[:40] for cell in below if not (is_blank(cell) or isinstance(cell, Fault))]
+        return list(dict.fromkeys(texts))[:SAMPLES]
 
     def listed(self) -> Iterator[tuple[int, dict[str, Any]]]:
         """Each row with something in a column that is known: its number, and its cells by column."""
         for number, cells in self.rows:
-            values = self.values(cells)
-            if not all(is_nothing(cell) for cell in values.values()):
-                yield number, values
+            if self.is_read(cells):
+                yield number, self.values(cells)
+
+    def is_read(self, cells: tuple[Any, ...]) -> bool:
+        pairs = zip(self.names, cells, strict=False)
+        return any(name is not None and name != PASSED and not is_nothing(cell) for name, cell in pairs)
 
     def values(self, cells: tuple[Any, ...]) -> dict[str, Any]:
         """By column; a row that ends early has nothing in the others."""
-        pairs = zip_longest(self.names, cells)
-        return {name: cell for name, cell in pairs if name is not None and name != PASSED}
+        values = {name: cell for name, cell in zip_longest(self.names, cells) if name is not None and name != PASSED}
+        for name, places in self.placement.joined.items():
+            values[name] = joined([cells[at] for at in places if at < len(cells)], self.columns.columns[name].join)
+        if self.columns.person and LAST_NAME.name in values:
+            values[self.columns.person] = full_name(values.get(self.columns.person), values.pop(LAST_NAME.name))
+        return values
+
+
+def joined(cells: Sequence[Any], separator: str | None) -> Any:
+    """One cell out of several. A fault among them stays one."""
+    filled = [cell for cell in cells if not (says_nothing(cell) or is_nothing(cell))]
+    faults = [cell for cell in filled if isinstance(cell, Fault)]
+    if len(filled) < 2 or separator == FIRST or faults:
+        return next(iter(faults or filled or [cell for cell in cells if isinstance(cell, Fault)] or cells), None)
+    return str(separator).join(dict.fromkeys(map(cell_text, filled)))
+
+
+def full_name(first: Any, last: Any) -> Any:
+    """The first column may hold the last name already. A merged cell gives its value to each row."""
+    first, last = (cell.origin if isinstance(cell, Fault) and is_nothing(cell) else cell for cell in (first, last))
+    is_whole = isinstance(first, str) and isinstance(last, str) and " " in first and first.endswith(f" {last}")
+    return first if is_whole and head_key(last) else joined([first, last], " ")
 
 
 def read_table(content: bytes, columns: Columns) -> Table:
-    """Raises ValidationError for a file that cannot be read, is too long or holds nothing."""
+    """The best sheet alone; importers use ``sheets.read_sheets``.
+
+    Raises ValidationError for a file that cannot be read, is too long or holds nothing.
+    """
     with faults_told():
-        return book_table(content, columns) if content.startswith(BOOKS) else text_table(content, columns)
+        if not content.startswith(BOOKS):
+            return table_of(text_grid(content), columns)
+        book = Book(content)
+        if not book.sheets:
+            raise nothing()
+        name = max(book.sheets, key=lambda name: find_heads(book.rows(name, SEARCHED), columns)[1])
+        return table_of(book.grid(name), columns)
 
 
 @contextmanager
@@ -94,85 +146,85 @@ def faults_told() -> Iterator[None]:
         yield
     except csv.Error as error:
         text = _("A quotation mark in this text does not close. Save it as an Excel file (xlsx) and send that.")
+        if "field limit" in str(error):
+            text = _("A cell is far too long, or a quotation mark does not close. Save the file as xlsx and send that.")
         raise ValidationError(text, code="refused") from error
     except ValidationError:
         raise
     except Exception as error:  # the libraries raise whatever a damaged file makes them stumble over
         logger.warning("a list could not be read", exc_info=True)
-        raise ValidationError(_("The file is damaged. Save it again and send it."), code="refused") from error
+        raise damaged() from error
 
 
-def text_table(content: bytes, columns: Columns) -> Table:
-    rows = list(text_rows(decoded(content)))
-    place, _score = find_heads(rows, columns)
-    return table_of(rows, place, columns, {})
+def text_grid(content: bytes) -> Grid:
+    rows = text_rows(decoded(content))
+    if b"?" in content and not is_unicode(content):
+        rows = (tuple(Fault(LOST) if lost_letters(cell) else cell for cell in row) for row in rows)
+    return Grid([list(map(judged, row)) for row in rows], is_text=True)
 
 
-def book_table(content: bytes, columns: Columns) -> Table:
-    book = Book(content)
-    found = [(find_heads(book.rows(name, SEARCHED), columns), name) for name in book.sheets]
-    if not found:
-        raise nothing()
-    (place, _score), name = max(found, key=lambda one: one[0][1])
-    return table_of(list(book.rows(name)), place, columns, book.faults(name))
-
-
-def find_heads(rows: Iterable[Any], columns: Columns) -> tuple[int, tuple[int, int]]:
-    """The first row that names most columns; where none is known, the first with most texts. Its place and worth."""
-    best, worth = 0, (0, 0)
-    for place, row in enumerate(islice(rows, SEARCHED)):
-        texts = [cell for cell in row[:MAX_COLUMNS] if isinstance(cell, str) and not is_blank(cell) and len(cell) < 200]
-        known = {columns.named(text) for text in texts} - {None}
-        found = (len(known), len(texts))
-        if found[0] > worth[0] or (not found[0] and not worth[0] and found[1] > worth[1]):
-            best, worth = place, found
-    return best, worth
-
-
-def table_of(rows: list[Any], place: int, columns: Columns, faults: dict[tuple[int, int], Fault]) -> Table:
-    if len(rows) <= place or not any(not is_blank(cell) for cell in rows[place]):
-        raise nothing()
-    heads = heads_at(place, rows, faults)
-    if sum(bool(QUESTION_MARKS.fullmatch(head)) for head in heads) > len(heads) // 2:
+def table_of(grid: Grid, columns: Columns) -> Table:
+    rows, headings = grid.rows, find_headings(grid.rows, columns)
+    if any(is_lost(cell) for row in rows[: headings.last + 1] for cell in row):  # a title may have named the unit
         raise Fault(LOST).refusal()
-    table = Table(heads, [], place + 1)
-    while len(rows) > place + 1 and (why := why_under_heads(rows[place + 1])):
-        place += 1
-        table.passed.append((place + 1, why))
-        for at, cell in enumerate(rows[place][: len(heads)]):
-            heads[at] = with_unit(heads[at], cell)
-    table.names = columns.placed(heads)
-    width = len(heads)
-    if width > MAX_COLUMNS:
+    if not headings.texts:
+        raise nothing()
+    heads, last = headings.texts, headings.last
+    if len(heads) > MAX_COLUMNS:
         raise too_many_rows()
-    for number, row in enumerate(rows[place + 1 :], place + 2):
-        cells = tuple(faults.get((number - 1, at)) or judged(cell) for at, cell in enumerate(row[:width]))
-        keep(table, number, cells)
+    table = Table(heads, [], last + 1, hidden_columns=sorted(at for at in grid.hidden_columns if at < len(heads)))
+    for number, row in enumerate(rows[: headings.first], 1):
+        if title := " ".join(cell_text(cell) for cell in row if text_of(cell)):
+            table.titles.append((number, title[:400]))
+    while len(rows) > last + 1 and (why := why_under_heads(rows[last + 1])):
+        last += 1
+        table.passed.append((last + 1, why))
+        for at, cell in enumerate(rows[last][: len(heads)]):
+            heads[at] = with_unit(heads[at], cell)
+    table.place(columns, columns.arranged(heads, columns.candidates(heads)))
+    sort_rows(table, grid, last + 1)
     if not table.rows:
-        raise ValidationError(_("No row stands below the names of the columns."), code="refused")
+        raise ValidationError(_("No row stands below the names of the columns."), code="empty")
     if len(table.rows) > MAX_ROWS:
         raise too_many_rows()
+    table.overlong = overlong_rows(table, rows) if grid.is_text else []
     return table
 
 
-def heads_at(place: int, rows: list[Any], faults: dict[tuple[int, int], Fault]) -> list[str]:
-    heads = [normalise(cell_text(cell), one_line=True)[:80] for cell in rows[place]]
-    above = rows[place - 1] if place else []
-    for at, head in enumerate(heads[: len(above)]):  # a head over two rows stands in the upper one
-        if not head and getattr(faults.get((place, at)), "reason", None) is MERGED:
-            heads[at] = normalise(cell_text(above[at]), one_line=True)[:80]
-    while heads and not heads[-1]:
-        heads.pop()
-    return heads
+def sort_rows(table: Table, grid: Grid, start: int) -> None:
+    """Tell the records from the other rows."""
+    width, sorter = len(table.heads), RowSorter(table.heads, grid.rows[table.head_row - 1])
+    unnamed = [at for at, head in enumerate(table.heads) if not head]
+    for number, row in enumerate(grid.rows[start:], start + 1):
+        cells = tuple(row[:width])
+        kind, text = sorter.sort(cells)
+        if kind == RowSorter.RECORD:
+            table.rows.append((number, cells))
+            if number - 1 in grid.hidden_rows:
+                table.hidden_rows.append(number)
+        elif kind == RowSorter.BAND:
+            table.bands.append((number, text))
+        elif kind == RowSorter.REMARK:
+            table.titles.append((number, text))
+        elif kind != RowSorter.EMPTY:
+            table.passed.append((number, text))
+            table.totals += [(number, cells)] if kind == RowSorter.TOTAL else []
+        outside = [*row[width:], *(cells[at] for at in unnamed if at < len(cells) and kind == RowSorter.RECORD)]
+        if not all(map(is_nothing, outside)):
+            table.stray.append(number)
 
 
-def keep(table: Table, number: int, cells: tuple[Any, ...]) -> None:
-    """The row, unless nothing stands in it that could be read, or it is none of the list."""
-    if why := why_passed(cells, table.heads):
-        table.passed.append((number, why))
-    elif any(name != PASSED and not is_nothing(cell) for name, cell in zip(table.names, cells, strict=False)):
-        table.rows.append((number, cells))
+def overlong_rows(table: Table, rows: list[list[Any]]) -> list[int]:
+    """A separator inside a value without quotation marks shifts the cells. Some programs end every row with one."""
+    width = len(rows[table.head_row - 1])
+    usual = min(Counter(len(rows[number - 1]) for number, _cells in table.rows).most_common(1)[0][0], width + 1)
+    return [
+        number
+        for number, _cells in table.rows
+        if len(rows[number - 1]) > max(width, usual) or not all(map(is_blank, rows[number - 1][width:]))
+    ]
 
 
 def nothing() -> ValidationError:
-    return ValidationError(_("The file holds no list. A row must name the columns, the rows below it hold the values."))
+    text = _("The file holds no list. A row must name the columns, the rows below it hold the values.")
+    return ValidationError(text, code="empty")

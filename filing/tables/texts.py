@@ -3,6 +3,7 @@
 import codecs
 import csv
 import io
+import re
 from collections import Counter
 from collections.abc import Iterator
 from itertools import islice
@@ -16,6 +17,22 @@ SAMPLED = 50  # rows that show which sign parts the cells
 BYTE_ORDER_MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
 # What a Persian text may hold beside ASCII when Windows saved it in its own encoding.
 PERSIAN = set("آابپتثجچحخدذرزژسشصضطظعغفقکكگلمنوهيیئءأإؤةىًٌٍَُِّْ،؛؟«»“”‘’–—…•·\u200c\u200d\u200e\u200f\xa0×÷°±٪ـ")
+# What a Windows code page leaves of letters and digits that it lacks: «آوا? کارون», «پلاک ??». A link keeps its own.
+LOST_LETTERS = re.compile(r"\?\?|[^\x00-\x7f][\s\d]*\?|\?[\s\d]*[^\x00-\x7f]|\A[\W\d]*\?[\W\d]*\Z")
+
+
+def is_unicode(content: bytes) -> bool:
+    """False too for plain ASCII, which is what remains when every Persian letter is lost."""
+    try:
+        content.decode(encoding_of(content))
+    except UnicodeDecodeError:
+        return False
+    return not content.isascii()
+
+
+def lost_letters(text: str) -> bool:
+    """For a cell of a file that is not Unicode."""
+    return "?" in text and bool(LOST_LETTERS.search(text[:500]))
 
 
 def decoded(content: bytes) -> str:

@@ -2,6 +2,7 @@
 
 import datetime as dt
 from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -11,18 +12,21 @@ from django.utils.translation import gettext_lazy
 
 from council.importing.institutions import names_of
 from council.models import Institution
-from filing.importing.asking import Importer, Missing
+from filing.importing.asking import Answers, Checked, Importer, Missing
 from filing.importing.blank import BlankColumn, BlankSheet
 from filing.importing.lines import Line, words_of
 from filing.importing.records import PassedOver, Records, importer_of
+from filing.importing.values import moment_of
+from filing.tables.cells import cell_text
 from filing.tables.columns import Column
-from filing.tables.sheets import Kind
+from filing.tables.sheets import Kind, Sheet
 from market.models import Need
 from market.purchases.notice import capabilities_in, names_of_capability
+from market.services.needs import require_future
 from market.services.purchases import tell_purchase
 from members.models import Capability
 from persian.identifiers import canonical_code
-from persian.jalali import format_day
+from persian.jalali import format_moment
 
 COLUMNS = (
     Column(
@@ -30,6 +34,7 @@ COLUMNS = (
         gettext_lazy("Number in Setad"),
         ("شماره نیاز", "شماره فراخوان", "شماره مناقصه", "شماره استعلام", "شماره در ستاد", "Need number"),
         is_required=True,
+        is_per_row=True,
     ),
     Column(
         "title",
@@ -49,7 +54,10 @@ COLUMNS = (
         ("مهلت", "مهلت ارسال پاسخ", "آخرین مهلت", "مهلت ارسال پیشنهاد", "تاریخ پایان", "Deadline"),
         is_required=True,
     ),
-    Column("capabilities", gettext_lazy("Who can supply it"), ("توانایی‌ها", "توانایی", "رسته", "Capabilities")),
+    Column(
+        "capabilities", gettext_lazy("Who can supply it"), ("توانایی‌ها", "توانایی", "رسته", "Capabilities"), join="؛ "
+    ),
+    Column("hour", gettext_lazy("Time of the deadline"), ("ساعت", "ساعت مهلت", "ساعت پایان", "Time")),
     Column("city", gettext_lazy("City of delivery"), ("شهر", "محل تحویل", "شهر محل تحویل", "City")),
 )
 PURCHASES = Kind("purchases", gettext_lazy("State purchases"), COLUMNS)
@@ -63,52 +71,81 @@ LAST_MINUTE = dt.time(23, 59)
 
 def purchases_importer(by: Any, tellers: Sequence[Institution], *, key: str = "purchases") -> Importer:
     """``tellers``: in whose name the purchases may be told; of several one is chosen for the whole list."""
-    return importer_of(key, PURCHASES, lambda: records(by, tellers))
+    return importer_of(key, PURCHASES, partial(Purchases, by, tellers))
 
 
-def records(by: Any, tellers: Sequence[Institution]) -> Records:
-    """Two queries. What the firms know of already is passed over."""
-    named = {teller.key: teller for teller in tellers}
-    names, only = tuple((key, str(teller)) for key, teller in named.items()), "".join(named) if len(named) == 1 else ""
-    rows = {row.key: row for row in Capability.objects.all()}
-    choices = tuple((key, str(row)) for key, row in rows.items())
-    words = names_of(rows.values(), lambda row: (row.key, row.name, row.name_en, *names_of_capability(row)))
-    told = Need.objects.exclude(state=Need.State.WITHDRAWN).exclude(setad_number=None)
-    there = set(told.values_list("setad_number", flat=True))
+class Purchases(Records):
+    """What the firms know of already is passed over. A record is the unsaved tender with its capabilities."""
 
-    def read(line: Line) -> dict[str, Any]:
-        number = canonical_code(line.text("setad_number")) or ""
-        if number in there:
-            raise PassedOver
-        title, day = line.text("title"), line.day("deadline")
-        able = [rows[key] for key in line.several("capabilities", words, choices)] or capabilities_in(title)
-        if not able and not line.bad:
+    heads = tuple(column.title for column in COLUMNS if column.name != "hour")
+
+    def __init__(
+        self, by: Any, tellers: Sequence[Institution], sheets: list[Sheet], checked: Checked, answers: Answers
+    ) -> None:
+        super().__init__(sheets, checked, answers)
+        self.by, self.tellers = by, {teller.key: teller for teller in tellers}
+        self.names = tuple((key, str(teller)) for key, teller in self.tellers.items())
+        self.teller_words = words_of(self.names)
+        self.capabilities = {row.key: row for row in Capability.objects.all()}
+        self.choices = tuple((key, str(row)) for key, row in self.capabilities.items())
+        self.words = names_of(
+            self.capabilities.values(), lambda row: (row.key, row.name, row.name_en, *names_of_capability(row))
+        )
+        told = Need.objects.exclude(state=Need.State.WITHDRAWN).exclude(setad_number=None)
+        self.announced = set(told.values_list("setad_number", flat=True))
+        self.seen: set[str] = set()
+
+    def questions(self) -> tuple[Missing, ...]:
+        return () if len(self.tellers) < 2 else (Missing("institution", _("announced by"), self.names),)
+
+    def read(self, line: Line) -> tuple[Need, list[Capability]]:
+        line.refuse_merged("setad_number")
+        number, title = canonical_code(line.text("setad_number")) or "", line.text("title")
+        if number in self.announced:
+            raise PassedOver(_("This tender has already been announced."))
+        named = [self.capabilities[key] for key in line.several("capabilities", self.words, self.choices)]
+        able = named or capabilities_in(title)
+        if not able and not line.bad and not self.checked.unknown:
             line.refuse("capabilities", _("Say who can supply it: the title names no capability."))
-        return {
-            "setad_number": number,
-            "title": title,
-            "buyer_name": line.text("buyer_name"),
-            "city": line.text("city"),
-            "deadline": day and timezone.make_aware(dt.datetime.combine(day, LAST_MINUTE)),
-            "capabilities": able,
-            "institution": named.get(line.choice("institution", words_of(names), names) or only),
-        }
+        teller = line.choice("institution", self.teller_words, self.names, otherwise=None)
+        need = Need(
+            setad_number=number,
+            title=title,
+            text=title,
+            buyer_name=line.text("buyer_name"),
+            city=line.text("city"),
+            deadline=deadline_of(line),
+            institution=self.tellers.get("".join(self.tellers) if len(self.tellers) == 1 else teller),
+        )
+        return need, able
 
-    def write(capabilities: list[Capability], **facts: Any) -> Need:
-        if facts["institution"] is None:
+    def validate(self, line: Line, record: tuple[Need, list[Capability]]) -> None:
+        need = record[0]
+        if need.institution_id is None:
             raise ValidationError(_("The cluster has no host institution yet, in whose name purchases are told."))
-        return tell_purchase(need=Need(**facts), capabilities=capabilities, by=by)
+        if not need.setad_number:
+            raise ValidationError({"setad_number": _("Write the number that the purchase has in Setad.")})
+        if need.setad_number in self.seen:
+            raise ValidationError({"setad_number": _("An earlier row has the same number.")})
+        self.seen.add(need.setad_number)
+        need.full_clean(exclude=["number", "posted_by", *([] if need.title else ["text"])], validate_constraints=False)
+        require_future(need.deadline)
 
-    return Records(
-        read=read,
-        write=write,
-        heads=[column.title for column in COLUMNS],
-        once=() if len(tellers) < 2 else (Missing("institution", _("announced by"), names),),
-        shown=lambda row: [
-            row["setad_number"], row["title"], row["buyer_name"], format_day(row["deadline"]),
-            "، ".join(map(str, row["capabilities"])), row["city"],
-        ],
-    )  # fmt: skip
+    def shown(self, record: tuple[Need, list[Capability]]) -> list[str]:
+        need, able = record
+        suppliers = "، ".join(map(str, able))
+        return [need.setad_number, need.title, need.buyer_name, format_moment(need.deadline), suppliers, need.city]
+
+    def write(self, record: tuple[Need, list[Capability]]) -> Need:
+        return tell_purchase(need=record[0], capabilities=record[1], by=self.by)
+
+
+def deadline_of(line: Line) -> dt.datetime | None:
+    """At the time in the same cell or in a column of its own; without one, at the end of the day."""
+    day, time = line.read("deadline", moment_of) or (None, None)
+    if day and not time and line.has("hour"):
+        time = (line.read("hour", lambda cell: moment_of(f"{day} ساعت {cell_text(cell)}")) or (None, None))[1]
+    return timezone.make_aware(dt.datetime.combine(day, time or LAST_MINUTE)) if day else None
 
 
 def blank_purchases() -> BlankSheet:

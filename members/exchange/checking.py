@@ -1,21 +1,26 @@
 """A file's rows against everything that is true of a firm: each mistake with its row and column, none written.
 
 ``answers`` is what the person said about this file: ``columns`` {key of a head: column, '' for none}; ``words``
-{column: {word of the file: what it means, '' for nothing}}; ``values`` {column: value of all new firms that have none};
+{column: {word of the file: what it means, '' for nothing}}; ``values`` {column: value of all new firms that have none},
+with the answers about the file's layout;
 ``alike`` {row, or * for all others: "same" or "other"}; ``digits`` of a licence number; ``empties``: the blank cells
 that empty what is there, as "row:column", or True for all.
 """
 
 from collections import Counter
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from filing.tables.reading import Table, read_table
-from members.exchange.columns import COLUMNS, GIVEN_ONLY, LISTS, PAGE, REQUIRED, FirmColumns
+from filing.importing import asking
+from filing.importing.survey import shown_heads, survey
+from filing.tables.columns import FILE_ANSWER, LAST_NAME
+from filing.tables.limits import MAX_ROWS, too_many_rows
+from filing.tables.sheets import Sheet, read_sheets
+from members.exchange.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, LISTS, PAGE, REQUIRED, FirmColumns
 from members.exchange.licences import lost_zeros, pad_licences
 from members.exchange.rows import NUMBERS, Row, make_firm, read_row
 from members.exchange.standing import differs, find_standing, is_untouched
@@ -29,17 +34,17 @@ KNOWN_BY = {"name", "tracking_code", PAGE.name, *NUMBERS}
 
 @dataclass
 class Checked:
-    """``unread`` and ``passed``: columns and rows that say nothing for the import. ``spared``: how many blank cells
-    stand over values, ``sparing`` the first of them.
+    """``unread``: columns that say nothing for the import; ``layout``: all that is skipped, noted or asked about the
+    file. ``spared``: how many blank cells stand over values, ``sparing`` the first of them.
 
-    ``questions`` have to be answered first: see ``members.exchange.matching``. ``heads``: the columns of the file with
+    ``questions`` have to be answered first: see ``members.exchange.matching``. ``heads``: by sheet its columns with
     samples, ``given`` those of ours that it fills.
     """
 
     columns: FirmColumns
     heads: list[dict[str, Any]] = field(default_factory=list)
     unread: list[str] = field(default_factory=list)
-    passed: list[list[Any]] = field(default_factory=list)
+    layout: asking.Checked = field(default_factory=asking.Checked)
     rows: list[Row] = field(default_factory=list)
     problems: list[list[Any]] = field(default_factory=list)
     words: Counter[tuple[str, str]] = field(default_factory=Counter)  # unknown ones, by column
@@ -48,19 +53,24 @@ class Checked:
     spared: int = 0
     sparing: list[dict[str, Any]] = field(default_factory=list)
 
-    def refuse(self, number: int, name: str, refusal: ValidationError) -> None:
+    def refuse(self, row: Row, name: str, refusal: ValidationError) -> None:
         """``name``: of the column, '' when the whole row is meant. A word that can be explained is asked about."""
         for one in refusal.error_list:
             if one.code == "unknown":
                 self.words[name, one.params["text"]] += 1
             elif len(self.problems) < MOST_PROBLEMS:
                 head = self.columns.title(name) if name in self.columns.columns else ""
-                self.problems.append([number, head, one.messages[0]])
+                self.problems.append(problem(row.sheet, row.number, head, one.messages[0]))
 
     @property
     def counts(self) -> dict[str, int]:
         found = {action: sum(row.action == action for row in self.rows) for action in ("new", "changed", "unchanged")}
         return found | ({"spared": self.spared} if self.spared else {})
+
+
+def problem(sheet: str, row: int, head: str, reason: str) -> list[Any]:
+    """As a job stores it: the sheet comes last, and only where the file has several."""
+    return [row, head, reason, *filter(None, [sheet])]
 
 
 def check_file(
@@ -75,40 +85,58 @@ def check_file(
     Raises ValidationError when it cannot be read at all.
     """
     said = answers or {}
-    columns = FirmColumns(said.get("columns"), said.get("words"))
-    table = read_table(content, columns)
-    checked = Checked(columns, table.shown(), table.unread, [list(row) for row in table.passed])
-    checked.problems += [[table.head_row, head, _("This column stands twice.")] for head in table.doubled]
-    if not checked.problems and not KNOWN_BY & set(table.names):
+    checked, sheets = surveyed(content, said)
+    names = {name for sheet in sheets for name in sheet.table.names if name}
+    if checked.layout.missing and not checked.problems:
+        checked.questions = {"layout": [asdict(one) for one in checked.layout.missing]}
+    elif not checked.problems and not KNOWN_BY & names:
         checked.questions = {"missing": list(REQUIRED)}
     if checked.problems or checked.questions:
         return checked
-    total = len(table.rows)
-    for done, (number, cells) in enumerate(table.listed(), 1):
-        checked.rows.append(read_row(number, cells, columns, checked.refuse))
-        if done % EVERY == 0:
-            tell(done, total)
-    settle(checked, table, said)
+    total = sum(len(sheet.table.rows) for sheet in sheets)
+    for sheet in sheets:
+        for number, cells in sheet.table.listed():
+            checked.rows.append(row := read_row(number, cells, checked.columns, checked.refuse, sheet.name))
+            for word in row.left_out:
+                text = _("“%(text)s”: %(answer)s, as you chose.") % {"text": word[:80], "answer": asking.LEFT_OUT}
+                checked.layout.skipped.add(text, sheet.name, number)
+            if len(checked.rows) % EVERY == 0:
+                tell(len(checked.rows), total)
+    settle(checked, names, Row(sheets[0].table.head_row), said)
     tell(total, total)
     return checked
 
 
-def settle(checked: Checked, table: Table, said: dict[str, Any]) -> None:
+def surveyed(content: bytes, said: dict[str, Any]) -> tuple[Checked, list[Sheet]]:
+    answers = asking.Answers({LIST: said.get("columns") or {}}, said.get("values") or {})
+    found = read_sheets(content, [FIRMS], answers.heads)
+    checked = Checked(FirmColumns(said.get("columns"), said.get("words")))
+    sheets = survey(found, [FIRMS], answers, checked.layout)
+    if sum(len(sheet.table.rows) for sheet in sheets) > MAX_ROWS:
+        raise too_many_rows()
+    checked.heads, checked.unread = shown_heads(found), [head for sheet in sheets for head in sheet.table.unread]
+    checked.problems = [problem(*one) for one in checked.layout.problems]
+    if not any(sheet.table.rows for sheet in sheets) and checked.layout.is_good:
+        raise ValidationError(_("The file has nothing new to import."))
+    return checked, sheets
+
+
+def settle(checked: Checked, names: set[str], headings: Row, said: dict[str, Any]) -> None:
     """What is there, what is still to be asked, and what each row makes of it."""
     if said.get("digits"):
         pad_licences(checked.rows, said["digits"])
     doubtful = find_standing(checked.rows, said.get("alike", {}))
-    asked_about = {pair["row"] for pair in doubtful}
-    new = [row for row in checked.rows if row.there is None and row.number not in asked_about]
-    missing = fill_missing(new, checked, table, said.get("values"))
+    asked_about = {pair["key"] for pair in doubtful}
+    new = [row for row in checked.rows if row.there is None and row.key not in asked_about]
+    missing = fill_missing(new, checked, names, headings, said.get("values"))
     for row in checked.rows:
         emptied = emptied_by(row, checked, said.get("empties")) if row.there else ()
-        for name, reasons in make_firm(row, emptied, missing if row.number not in asked_about else REQUIRED).items():
-            checked.refuse(row.number, name, ValidationError(reasons))
+        for name, reasons in make_firm(row, emptied, missing if row.key not in asked_about else REQUIRED).items():
+            checked.refuse(row, name, ValidationError(reasons))
         if row.there:
             compare(row, checked)
     refuse_twins(checked)
-    checked.problems.sort(key=lambda problem: problem[0])
+    checked.problems.sort(key=lambda one: (one[3:], one[0]))
     if checked.problems:
         return
     checked.questions = {
@@ -123,28 +151,32 @@ def settle(checked: Checked, table: Table, said: dict[str, Any]) -> None:
     }
 
 
-def fill_missing(new: list[Row], checked: Checked, table: Table, values: dict[str, str] | None) -> list[str]:
+def fill_missing(
+    new: list[Row], checked: Checked, found: set[str], headings: Row, values: dict[str, str] | None
+) -> list[str]:
     """Gives new firms what was said for the whole list; gives the columns that some of them still lack.
 
-    ``values``: None while the person was asked nothing.
+    ``found``: the file's columns. ``values``: None while the person was asked nothing.
     """
-    common = {name: checked.columns.kinds[name].read(text) for name, text in (values or {}).items()}
+    said = {name: text for name, text in (values or {}).items() if not name.startswith(FILE_ANSWER)}
+    common = {name: checked.columns.kinds[name].read(text) for name, text in said.items()}
     for row in new:
         row.values = common | row.values
-    names = {*table.names, *common, *(["legal_kind"] if new else [])}  # which may follow from the number
+    names = {*found, *common, *(["legal_kind"] if new else [])}  # which may follow from the number
+    names |= {"contact_person"} if LAST_NAME.name in found else set()
     checked.given = tuple(name for name in COLUMNS if name in names and name not in GIVEN_ONLY)
-    missing = [name for name in REQUIRED if any(is_open(row, name, table) for row in new)]
+    missing = [name for name in REQUIRED if any(is_open(row, name, found) for row in new)]
     if not new or names & {*NUMBERS}:
         return missing
     if values is not None:
         text = _("Firms are known by this number, or by that of their guild licence. Add its column to the list.")
-        checked.refuse(table.head_row, NUMBERS[0], ValidationError(text))
+        checked.refuse(headings, NUMBERS[0], ValidationError(text))
     return [*missing, NUMBERS[0]]
 
 
-def is_open(row: Row, name: str, table: Table) -> bool:
+def is_open(row: Row, name: str, found: set[str]) -> bool:
     """A firm's kind follows from its number; its name is nothing to say once for all."""
-    if name == "legal_kind" or (name == "name" and name in table.names):
+    if name == "legal_kind" or (name == "name" and name in found):
         return False
     return name not in row.values and name not in row.bad
 
@@ -156,7 +188,7 @@ def emptied_by(row: Row, checked: Checked, empties: Any) -> list[str]:
         value = getattr(row.there, name)
         if not is_untouched(row.there) or not (value.all() if name in LISTS else value):
             continue
-        cell = f"{row.number}:{name}"
+        cell = f"{row.key}:{name}"
         if empties is True or cell in (empties or ()):
             emptied.append(name)
             continue
@@ -179,16 +211,20 @@ def words_asked(checked: Checked) -> list[dict[str, Any]]:
 
 def refuse_twins(checked: Checked) -> None:
     """One firm may stand once; an export may hold several with one number, such as one that left and came back."""
-    seen: dict[Any, int] = {}
+    seen: dict[Any, Row] = {}
     for row in checked.rows:
         name, number = row.identifier
         if number is None and not row.is_named:
             continue
         key = row.there.pk if row.there and row.is_named else (name, number)
         if key in seen:
-            text = _("The same number stands in row %(row)s too.") % {"row": localised(seen[key])}
-            checked.refuse(row.number, name, ValidationError(text))
-        seen.setdefault(key, row.number)
+            text = _("The same number stands in row %(row)s too.") % {"row": place_in_words(seen[key], row)}
+            checked.refuse(row, name, ValidationError(text))
+        seen.setdefault(key, row)
+
+
+def place_in_words(row: Row, seen_from: Row) -> str:
+    return localised(row.number) + ("" if row.sheet == seen_from.sheet else f" ({row.sheet})")
 
 
 def compare(row: Row, checked: Checked) -> None:
@@ -198,4 +234,4 @@ def compare(row: Row, checked: Checked) -> None:
     if different and not is_untouched(row.there):
         text = _("This firm is there already («%(state)s») with another value; change it on its own page.")
         for name in different:
-            checked.refuse(row.number, name, ValidationError(text % {"state": row.there.get_state_display()}))
+            checked.refuse(row, name, ValidationError(text % {"state": row.there.get_state_display()}))

@@ -1,14 +1,15 @@
 """The columns of firms in spreadsheets: what the portal and offices call them, and what their cells hold."""
 
 from copy import deepcopy
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
 from council.models import Section
-from filing.tables.columns import Column, Columns
-from members.exchange.kinds import Choice, Code, Flag, Lines, Names, PastDay, Plain, Size, Text, Year
+from filing.tables.columns import FIRST, LAST_NAME, Column, Columns
+from filing.tables.sheets import Kind
+from members.exchange.kinds import SEPARATOR, Choice, Code, Flag, Lines, Names, PastDay, Plain, Size, Text, Year
 from members.models import Capability, Firm
 
 LEGAL_WORDS = {
@@ -67,11 +68,11 @@ ALL = [
     ),
     column(
         "sections", _("Sections"), "بخش، حوزه فعالیت، زمینه فعالیت، حوزه، Section، Sector، Field of Activity",
-        Names(Section, "order"),
+        Names(Section, "order"), join=SEPARATOR,
     ),
     column(
         "capabilities", _("Capabilities"), "توانمندی، خدمات، محصولات و خدمات، Capability، Services",
-        Names(Capability, "key"),
+        Names(Capability, "key"), join=SEPARATOR,
     ),
     column(
         "about", _("What the firm does"), "درباره، درباره شرکت، معرفی، معرفی شرکت، شرح فعالیت، موضوع فعالیت، About، "
@@ -81,19 +82,20 @@ ALL = [
     column("website", _("Website"), "سایت، وب سایت، آدرس سایت، نشانی وب، تارنما، Site، Web، URL", Plain()),
     column(
         "public_phone", _("Telephone for customers"), "تلفن مشتریان، تلفن عمومی، تلفن فروشگاه، تلفن مغازه، "
-        "Public Phone، Shop Phone", Plain(),
+        "Public Phone، Shop Phone", Plain(), join=FIRST,
     ),
     column(
         "contact_person", _("Contact person"), "مدیر عامل، مدیرعامل/مسئول، نام مدیر، مدیر، نام مدیر عامل، رابط، "
-        "نام رابط، مسئول، نماینده، Contact، Contact Name، CEO، Manager",
+        "نام رابط، مسئول، نماینده، Contact، Contact Name، CEO، Manager", is_person=True,
     ),
     column(
         "contact_email", _("Contact e-mail"), "ایمیل، رایانامه، پست الکترونیک، پست الکترونیکی، آدرس ایمیل، "
-        "نشانی ایمیل، Email، Mail، Email Address", Plain(),
+        "نشانی ایمیل، Email، Mail، Email Address", Plain(), join=FIRST,
     ),
     column(
         "contact_phone", _("Contact phone"), "تلفن، شماره تلفن، شماره تماس، تلفن همراه، موبایل، شماره موبایل، همراه، "
         "شماره همراه، تلفن ثابت، تلفن شرکت، Phone، Phone No، Phone Number، Telephone، Tel، Mobile، Mobile No", Plain(),
+        join=FIRST,
     ),
     column("is_listed", _("Listed in the directory"), "درج در فهرست عمومی، نمایش در فهرست", Flag()),
     column("shows_sections", _("Sections are public"), kind=Flag()),
@@ -113,6 +115,8 @@ REQUIRED = tuple(one.name for one in ALL if one.is_required)
 GIVEN_ONLY = ("tracking_code", "state")  # stand in an export; an import reads past them
 LISTS = ("sections", "capabilities")
 PAGE = column("page", _("address of its page"), "slug")  # by which the public list names a firm
+# A list that only changes firms needs none of the columns that new firms require.
+FIRMS = Kind(LIST, _("Firms"), (*(replace(one, is_required=False) for one in ALL), PAGE, LAST_NAME))
 
 
 class FirmColumns(Columns):

@@ -11,19 +11,20 @@ from django.core.exceptions import ValidationError
 from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
-from filing.tables.cells import cell_text
+from filing.importing.values import day_of, split_names
+from filing.tables.cells import cell_text, says_nothing
 from members.models import Firm
 from persian.amounts import read_whole
 from persian.digits import to_latin
 from persian.identifiers import canonical_code
-from persian.jalali import format_day, parse_any_day, read_year, today, year_of
+from persian.jalali import format_day, read_year, today, year_of
 from persian.text import normalise, search_key
 
 SEPARATOR = "؛ "  # between the items of a list; a comma may stand in a name
-BETWEEN, COMMA = re.compile(r"[؛;|\n]"), re.compile("[،,]")
+BETWEEN = re.compile(r"[؛;|\n]")
 OTHERS = "*"
 YES, NO = "بله", "خیر"
-YES_WORDS = {"بله", "بلی", "آری", "yes", "true", "1"}
+YES_WORDS = {"بله", "بلی", "آری", "yes", "true", "1", "دارد", "✓", "✔"}
 NO_WORDS = {"خیر", "نه", "no", "false", "0", ""}
 SIZES = ((Firm.Size.MICRO, 10), (Firm.Size.SMALL, 50), (Firm.Size.MEDIUM, 151))  # below so many people
 
@@ -42,6 +43,10 @@ class Text:
 
     def learn(self, said: dict[str, str]) -> None:
         """What a person said that words of the file mean: {word, or * for all others: choice, '' for nothing}."""
+
+    def left_out(self, cell: Any) -> list[str]:
+        """The words of a cell that the person said mean nothing."""
+        return []
 
     def read(self, cell: Any) -> Any:
         return normalise(cell_text(cell), one_line=True)
@@ -71,11 +76,9 @@ class Year(Text):
     """A Jalali year, alone or as a whole day, which may be Gregorian."""
 
     def read(self, cell: Any) -> int | None:
-        if isinstance(cell, dt.date):
-            return year_of(cell)
         text = super().read(cell)
         try:
-            return year_of(parse_any_day(text))
+            return year_of(day) if (day := day_of(cell)) else None
         except ValueError:
             try:
                 return read_year(text)
@@ -87,15 +90,10 @@ class PastDay(Text):
     """A day of the past, Jalali or Gregorian by its year, typed or a date of the spreadsheet; written in Jalali."""
 
     def read(self, cell: Any) -> dt.date | None:
-        day: dt.date | None
-        if isinstance(cell, dt.date):
-            day = cell.date() if isinstance(cell, dt.datetime) else cell
-        else:
-            text = super().read(cell)
-            try:
-                day = parse_any_day(text) if text else None
-            except ValueError as error:
-                raise ValidationError(str(error)) from error
+        try:
+            day = day_of(cell)
+        except ValueError as error:
+            raise ValidationError(str(error)) from error
         if day and day > today():
             raise ValidationError(_("This day is still to come."))
         return day
@@ -137,6 +135,9 @@ class Choice(Text):
             allowed = "، ".join(str(label) for _value, label in self.choices)
             raise unknown(_("Only one of these can stand here: %(allowed)s."), text, allowed=allowed)
         return self.words.get(search_key(text), "")
+
+    def left_out(self, cell: Any) -> list[str]:
+        return [] if self.read(cell) else [cell_text(cell)]
 
     def write(self, value: Any) -> str:
         return str(dict(self.choices).get(value, value)).split(":")[0]
@@ -191,16 +192,18 @@ class Names(Text):
         self.known |= {search_key(word): self.known.get(search_key(key), []) for word, key in said.items()}
 
     def read(self, cell: Any) -> list[Any]:
-        names = [name for part in BETWEEN.split(cell_text(cell)) for name in self.parted(part)]
+        names = self.names_in(cell)
         strange = [name for name in names if search_key(name) not in self.known]
         if strange and OTHERS not in self.known:
             raise ValidationError([unknown(_("«%(text)s» is not in the list."), name) for name in strange])
         return [row for name in names for row in self.known.get(search_key(name), [])]
 
-    def parted(self, text: str) -> list[str]:
-        """Commas part names too, unless one stands in a name that is known."""
-        parts = [text] if search_key(text) in self.known else COMMA.split(text)
-        return [part.strip() for part in parts if part.strip()]
+    def names_in(self, cell: Any) -> list[str]:
+        names = split_names(cell_text(cell), lambda name: search_key(name) in self.known)
+        return [name for name in names if not says_nothing(name)]
+
+    def left_out(self, cell: Any) -> list[str]:
+        return [name for name in self.names_in(cell) if not self.known.get(search_key(name))]
 
     def write(self, value: Any) -> str:
         """``value``: the rows, or the manager that has them."""

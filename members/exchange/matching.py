@@ -6,9 +6,11 @@ from django.core.exceptions import ValidationError
 from django.http import HttpRequest, QueryDict
 from django.utils.translation import gettext as _
 
-from filing.importing.answering import take_answers
+from filing.importing.answering import LEAVE_OUT_REST, take_answers
 from filing.importing.asking import Answers, Changed, Checked, Missing, Unknown
+from filing.importing.findings import Findings
 from filing.importing.steps import shown
+from filing.tables.columns import FILE_ANSWER, LAST_NAME
 from members.exchange.columns import COLUMNS, GIVEN_ONLY, LIST, FirmColumns
 from members.models import ImportJob
 from members.services.imports import answer_import
@@ -17,6 +19,7 @@ from persian.numbers import number
 TYPED = ("city",)  # what one answer says for the whole list without a choice
 ANSWERS = ("same", "other")
 State = ImportJob.State
+MATCHED = COLUMNS | {LAST_NAME.name: LAST_NAME}  # what a column of the file can be
 
 
 def shown_job(job: ImportJob) -> dict[str, Any]:
@@ -24,28 +27,33 @@ def shown_job(job: ImportJob) -> dict[str, Any]:
     findings, is_matching = job.findings or {}, job.state == State.MATCHING
     checked = None
     if job.state == State.REFUSED:
-        checked = Checked(problems=[("", row, head, reason) for row, head, reason in job.problems])
+        checked = Checked(problems=[("".join(sheet), row, head, why) for row, head, why, *sheet in job.problems])
     elif is_matching:
         checked = asked(job)
     elif job.state in (State.READY, State.DONE):
         checked = previewed(job)
-    columns = [column for name, column in COLUMNS.items() if name not in GIVEN_ONLY]
-    heads = [{"number": 0, "name": "", "heads": findings["heads"]}] if findings.get("heads") else []
-    return shown(checked, columns, heads, is_matching=is_matching) | {
+    columns = [column for name, column in MATCHED.items() if name not in GIVEN_ONLY]
+    return shown(checked, columns, sheets_of(findings), is_matching=is_matching) | {
         "first_questions": "admin/members/import_firms.html",
         "questions": findings.get("questions", {}) if is_matching else {},
         "is_written": job.state == State.DONE,
         "unread": findings.get("unread", []),
-        "passed": findings.get("passed", []),
         "left": max(job.total - len(job.preview), 0) if job.preview else 0,
     }
+
+
+def sheets_of(findings: dict[str, Any]) -> list[dict[str, Any]]:
+    """A job that an earlier release checked has the columns of one sheet only."""
+    one = [{"number": 0, "name": "", "heads": findings["heads"]}] if findings.get("heads") else []
+    return findings.get("sheets") or one
 
 
 def asked(job: ImportJob) -> Checked:
     """The questions of ``members.exchange.checking`` with what can be chosen, and what was said before."""
     questions, said = (job.findings or {}).get("questions", {}), (job.answers or {}).get("values", {})
     columns, checked = FirmColumns(), Checked()
-    for name in dict.fromkeys([*questions.get("missing", []), *said]):
+    checked.missing = [Missing(**one) for one in questions.get("layout", [])]
+    for name in dict.fromkeys([*questions.get("missing", []), *(name for name in said if name in COLUMNS)]):
         choices = tuple(columns.kinds[name].offered())
         if choices:
             choices = (("", _("a column of the file says it")), *choices)
@@ -65,9 +73,19 @@ def asked(job: ImportJob) -> Checked:
 def previewed(job: ImportJob) -> Checked:
     """What a file would write, or wrote."""
     words = {"new": _("New firms"), "changed": _("Changed"), "unchanged": _("Unchanged")}
+    findings = job.findings or {}
+    skipped = Findings(findings.get("skipped", []))
+    if "skipped" not in findings:  # checked by an earlier release
+        for head in findings.get("unread", []):
+            skipped.add(_("Column “%(head)s”: not needed.") % {"head": head})
+        for row, why in findings.get("passed", []):
+            skipped.add(why, "", row)
     return Checked(
+        skipped=skipped,
+        warnings=Findings(findings.get("warnings", [])),
+        notes=findings.get("notes", []),
         figures=[(word, number(job.counts.get(name, 0))) for name, word in words.items()],
-        heads=[_("Row"), *(job.findings or {}).get("titles", [])],
+        heads=[_("Row"), *findings.get("titles", [])],
         rows=[[number(row["row"]), *map(cell_of, row.get("cells", []))] for row in job.preview],
     )
 
@@ -81,10 +99,11 @@ def answer(request: HttpRequest, job: ImportJob) -> None:
     findings, known, said = job.findings or {}, job.answers or {}, request.POST
     questions = findings.get("questions", {})
     answers = Answers({LIST: known.get("columns", {})}, known.get("values", {}), known.get("words", {}))
-    take_answers(said, answers, COLUMNS, [(LIST, {head["place"]: head["head"] for head in findings["heads"]})])
-    answers.values = {name: text for name, text in answers.values.items() if name in COLUMNS}
+    take_answers(said, answers, MATCHED, [(LIST, sheet["heads"]) for sheet in sheets_of(findings)])
+    kept = [name for name in answers.values if name in COLUMNS or name.startswith(FILE_ANSWER)]
+    answers.values = {name: answers.values[name] for name in kept}
     for group in questions.get("words", []):
-        if group["more"]:
+        if group["more"] and LEAVE_OUT_REST in said:
             answers.words.setdefault(group["column"], {})["*"] = ""  # they were too many to ask
     zeros = {"digits": int(said["digits"])} if said.get("digits", "").isdecimal() else {}
     if questions.get("zeros") and not zeros:
@@ -95,7 +114,7 @@ def answer(request: HttpRequest, job: ImportJob) -> None:
 
 def answers_alike(rows: list[dict[str, Any]], said: QueryDict) -> dict[str, str]:
     """{row: same or other}; what was said of all holds for those that have no answer of their own."""
-    keys = ["*", *(str(row["row"]) for row in rows)]
+    keys = ["*", *(str(row.get("key", row["row"])) for row in rows)]
     found = {key: said.get(f"alike-{key}", "") for key in keys}
     found = {key: text for key, text in found.items() if text in ANSWERS}
     if rows and "*" not in found and len(found) < len(rows):

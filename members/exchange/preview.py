@@ -13,9 +13,12 @@ PREVIEWED = 20
 def findings_of(checked: Checked) -> dict[str, Any]:
     """Beside the rows: what was passed over, and what is asked."""
     return {
-        "heads": checked.heads,
+        "heads": checked.heads[0]["heads"] if checked.heads else [],
+        "sheets": checked.heads,
         "unread": checked.unread,
-        "passed": checked.passed[:PREVIEWED],
+        "skipped": list(checked.layout.skipped),
+        "warnings": list(checked.layout.warnings),
+        "notes": checked.layout.notes,
         "titles": [checked.columns.title(name) for name in checked.given],
         "questions": checked.questions,
         "spared": checked.sparing,

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
-from filing.tables.cells import cell_text, says_nothing
+from filing.tables.cells import says_nothing
 from members.exchange.columns import GIVEN_ONLY, LISTS, PAGE, REQUIRED, FirmColumns
 from members.models import Firm
 
@@ -15,7 +15,7 @@ DEFAULTS = {field.name: field.get_default() for field in Firm._meta.fields}
 NUMBERS = ("national_id", "licence_number")
 Kind = Firm.LegalKind
 BLANK = Firm()  # of a row that was not looked at
-Refuse = Callable[[int, str, ValidationError], None]
+Refuse = Callable[["Row", str, ValidationError], None]
 
 
 @dataclass
@@ -41,6 +41,13 @@ class Row:
     lists: dict[str, list[Any]] = field(default_factory=dict)
     given: tuple[str, ...] = ()
     action: str = "new"
+    sheet: str = ""  # its name, where the file has several
+    left_out: list[str] = field(default_factory=list)  # words that mean nothing, as the person said
+
+    @property
+    def key(self) -> str:
+        """How answers name the row."""
+        return f"{self.number}@{self.sheet}" if self.sheet else str(self.number)
 
     @property
     def legal_kind(self) -> str:
@@ -59,9 +66,9 @@ class Row:
         return self.values.get("name", "")
 
 
-def read_row(number: int, cells: dict[str, Any], columns: FirmColumns, refuse: Refuse) -> Row:
+def read_row(number: int, cells: dict[str, Any], columns: FirmColumns, refuse: Refuse, sheet: str = "") -> Row:
     """Each cell as its column reads it."""
-    row = Row(number)
+    row = Row(number, sheet=sheet)
     for name, cell in cells.items():
         if name in GIVEN_ONLY or name == PAGE.name:
             continue
@@ -69,15 +76,16 @@ def read_row(number: int, cells: dict[str, Any], columns: FirmColumns, refuse: R
             value = None if says_nothing(cell) else columns.kinds[name].read(cell)
         except ValidationError as refusal:
             row.bad.add(name)
-            refuse(number, name, refusal)
+            refuse(row, name, refusal)
             continue
+        row.left_out += [] if value is None else columns.kinds[name].left_out(cell)
         if value in (None, "", []):
             row.blank.add(name)
         else:
             row.values[name] = value
     row.is_number = isinstance(cells.get("licence_number"), float)
-    row.code = cell_text(cells.get("tracking_code")).strip().upper()
-    row.page = cell_text(cells.get(PAGE.name)).strip("/ ").rpartition("/")[2]
+    code, page = (cell if isinstance(cell, str) else "" for cell in map(cells.get, ("tracking_code", PAGE.name)))
+    row.code, row.page = code.strip().upper(), page.strip("/ ").rpartition("/")[2]
     return row
 
 

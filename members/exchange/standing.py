@@ -30,11 +30,10 @@ def find_standing(rows: list[Row], said: dict[str, str]) -> list[dict[str, Any]]
             row.is_named = is_own(row, own)
             row.there = own if row.is_named else there.get(row.identifier)
         for row, firm in look_alike([row for row in some if row.there is None]):
-            answer = said.get(str(row.number)) or said.get("*")
+            answer = said.get(row.key) or said.get("*")
             if answer is None:
-                doubtful.append(
-                    {"row": row.number, "name": row.name, "there": str(firm), "number": identifier(firm)[1]}
-                )
+                facts = {"name": row.name, "there": str(firm), "number": identifier(firm)[1]}
+                doubtful.append({"row": row.number, "key": row.key} | facts)
             elif answer != SAME:
                 row.is_other = True
             else:

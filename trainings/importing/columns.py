@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as _
 
-from filing.tables.columns import Column
+from filing.tables.columns import FIRST, LAST_NAME, Column
 from trainings.importing.exported import EMAIL, MOBILE, STATE
 
 HEADS = {
@@ -25,14 +25,21 @@ COLUMNS = [
             "First Name",
             "Participant",
         ),
+        is_person=True,
     ),
-    Column("last_name", _("Last name"), ("نام خانوادگی", "فامیلی", "فامیل", "Surname", "Family Name")),
-    Column("contact", HEADS["contact"], ("شماره تماس", "تلفن تماس", "تماس", "تلفن", "Contact", "Phone")),
-    Column("email", EMAIL, ("رایانامه", "ایمیل", "آدرس ایمیل", "پست الکترونیک", "پست الکترونیکی", "Email", "Mail")),
+    LAST_NAME,
+    Column("contact", HEADS["contact"], ("شماره تماس", "تلفن تماس", "تماس", "تلفن", "Contact", "Phone"), join=FIRST),
+    Column(
+        "email",
+        EMAIL,
+        ("رایانامه", "ایمیل", "آدرس ایمیل", "پست الکترونیک", "پست الکترونیکی", "Email", "Mail"),
+        join=FIRST,
+    ),
     Column(
         "mobile",
         MOBILE,
         ("شماره همراه", "تلفن همراه", "موبایل", "شماره موبایل", "همراه", "شماره تلفن همراه", "Mobile", "Cell Phone"),
+        join=FIRST,
     ),
     Column(
         "firm_code",

@@ -8,6 +8,7 @@ from functools import partial
 from typing import Any
 
 from django.contrib.auth.decorators import permission_required
+from django.core.exceptions import ValidationError
 from django.db.models import Q
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
@@ -17,9 +18,10 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_safe
 
 from accounts.models import canonical_address
-from filing.importing.asking import Answers, Checked, Importer, Missing
+from filing.importing.asking import Answers, Checked, Importer, Missing, Written
 from filing.importing.lines import Line, lines_of
 from filing.importing.steps import import_steps
+from filing.tables.cells import cell_text
 from filing.tables.sheets import Kind, Sheet
 from members.exchange.lists import ENDINGS
 from members.exchange.sending import file_response
@@ -33,6 +35,7 @@ from trainings.importing.columns import COLUMNS, HEADS
 from trainings.importing.exported import is_export, is_gone
 from trainings.models import Course, Enrolment, Learner
 from trainings.services.batches import enrol_many, free_places, refusals
+from trainings.services.places import require_registration
 
 MOST_ROWS, LONGEST_NAME, MOST_NAMED = 5_000, 120, 10
 may_enrol = permission_required("trainings.enrol_learner", raise_exception=True)
@@ -64,10 +67,10 @@ def check(course: Course, sheets: list[Sheet], answers: Answers) -> Checked:
     if not {"full_name", "last_name"} & {name for sheet in sheets for name in sheet.table.names}:
         checked.missing = [Missing("full_name", HEADS["full_name"], is_column=True)]
         return checked
-    for sheet in sheets:
-        for head in sheet.table.doubled:
-            checked.refuse(sheet.name, sheet.table.head_row, head, [_("This column stands twice.")])
-    if checked.problems:
+    try:
+        require_registration(course, Enrolment.Door.IMPORT)
+    except ValidationError as refusal:
+        checked.refuse("", 0, "", refusal.messages)
         return checked
     people = [read_person(line) for sheet in sheets for line in lines_to_read(sheet, checked, answers)]
     find_firms(people, course)
@@ -88,21 +91,41 @@ def check(course: Course, sheets: list[Sheet], answers: Answers) -> Checked:
 
 def lines_to_read(sheet: Sheet, checked: Checked, answers: Answers) -> list[Line]:
     """Of a course's own export without those who are in it no more."""
-    lines = lines_of(sheet, checked, answers)
-    return [line for line in lines if not is_gone(line)] if is_export(sheet.table.heads) else list(lines)
+    lines = list(lines_of(sheet, checked, answers))
+    gone = {line.row for line in lines if is_gone(line)} if is_export(sheet.table.heads) else set()
+    if gone:
+        checked.skipped.add(_("The file says that this person has left the course."), sheet.name, *gone)
+    return [line for line in lines if line.row not in gone]
 
 
 def read_person(line: Line) -> Person:
     """A firm that was said for the whole list sends those alone who have no address."""
-    full_name = " ".join(filter(None, [line.text("full_name"), line.text("last_name")]))
+    full_name = line.text("full_name")
     if not full_name or len(full_name) > LONGEST_NAME:
         text = _("Write the name, with at most %(limit)s characters.")
         line.refuse("full_name", text % {"limit": localised(LONGEST_NAME)})
-    name = next((name for name in ("contact", "email", "mobile") if line.has(name)), "contact")
-    written = line.text(name)
-    address = line.read(name, lambda _cell: canonical_address(written)) if written else ""
-    code = line.text("firm_code") if line.has("firm_code") or not written else ""
-    return Person(line, full_name, address or "", (canonical_code(code) or "").upper())
+    columns = [name for name in ("contact", "email", "mobile") if line.has(name)]
+    code = line.text("firm_code") if line.has("firm_code") or not columns else ""
+    return Person(line, full_name, address_of(line, columns), (canonical_code(code) or "").upper())
+
+
+def address_of(line: Line, columns: list[str]) -> str:
+    """The first e-mail address or mobile number of these columns; a landline beside a mobile does no harm."""
+    errors: list[tuple[str, ValidationError]] = []
+    for name in columns:
+        try:
+            address = canonical_address(cell_text(line.cell(name)))
+        except ValidationError as refusal:
+            errors.append((name, refusal))
+            continue
+        text = _("A person is enrolled with one address, so that of “%(head)s” is not stored.")
+        for other in columns:
+            if other != name:
+                line.skip(text % {"head": line.head(other)})
+        return address
+    for name, error in errors[:1]:
+        line.refuse(name, *error.messages)
+    return ""
 
 
 def find_firms(people: list[Person], course: Course) -> None:
@@ -179,12 +202,12 @@ def known_learners(people: list[Person]) -> dict[Any, int]:
     return found | {(firm, name): pk for firm, name, pk in nameless.values_list("added_by_firm", "full_name", "pk")}
 
 
-def write(course: Course, by: Any, checked: Checked) -> str:
+def write(course: Course, by: Any, checked: Checked) -> Written:
     rows, already = enrol_many(course=course, people=checked.content, door=Enrolment.Door.IMPORT, by=by)
     placed = sum(row.state == Enrolment.State.CONFIRMED for row in rows)
     facts = {"placed": placed, "waiting": len(rows) - placed, "already": already}
     text = _("%(placed)s have a place, %(waiting)s are on the wait list, %(already)s were in the course already.")
-    return text % {name: localised(count) for name, count in facts.items()}
+    return Written(text % {name: localised(count) for name, count in facts.items()}, rows)
 
 
 @read_or_write

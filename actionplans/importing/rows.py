@@ -1,0 +1,119 @@
+"""Which rows of a file of plans count, which plan each belongs to, and which year."""
+
+import re
+from collections import Counter
+from dataclasses import dataclass, replace
+
+from django.utils.translation import gettext as _
+
+from actionplans.importing.columns import KINDS
+from actionplans.importing.periods import named_year
+from actionplans.importing.references import LABEL, named, year_said
+from filing.importing.asking import Answers, Checked
+from filing.importing.lines import Line, lines_of
+from filing.tables.cells import Fault, cell_text
+from filing.tables.columns import NUMBERING, SUMS, head_key
+from filing.tables.sheets import Sheet
+from persian.digits import localised
+from persian.text import plain
+
+ORDER = [kind.name for kind in KINDS]
+WHOLE_NUMBER, SUB_NUMBER = re.compile(r"(\d{1,3})[-.)]?"), re.compile(r"\d{1,3} ?[-–./٫_] ?\d{1,3}[-.)]?")
+FIGURES = {"amount", "weight", "plan_weight", "money_unit"}
+
+
+@dataclass(frozen=True)
+class PlanRow:
+    """``number`` and ``title``: of its plan, said by the row or inherited. ``is_plan``: it is the plan's own row."""
+
+    line: Line
+    number: int | None = None
+    title: str = ""
+    year: int | None = None
+    is_plan: bool = False
+
+
+def plan_rows(sheets: list[Sheet], checked: Checked, answers: Answers) -> list[PlanRow]:
+    """Sheets of plans first, so that the other sheets find them."""
+    rows: list[PlanRow] = []
+    for sheet in sorted(sheets, key=lambda sheet: ORDER.index(sheet.kind)):
+        numbers, above = outline_numbers(sheet), None
+        for line in lines_of(sheet, checked, answers):
+            if is_total(line):
+                line.skip(_("A total or subtotal."))
+            elif row := plan_row(line, numbers.get(line.row), above):
+                rows.append(above := row)
+    return rows
+
+
+def is_total(line: Line) -> bool:
+    """«جمع» in place of a title, figures without any text, or the year's own row in the portal's table."""
+    if line.sheet.kind == "outline":
+        return not line.has("plan_number")
+    texts = [head_key(line.text(name)) for name in ("activity", "plan_title") if line.has(name)]
+    said = set(filter(line.has, line.cells))
+    return any(text in SUMS for text in texts) or (bool(said) and said <= FIGURES)
+
+
+def outline_numbers(sheet: Sheet) -> dict[int, int]:
+    """In a list numbered 1, 1-1, 1-2, 2 without a column for plans: by row, the number of the plan that it is."""
+    table, numbering = sheet.table, set(map(head_key, NUMBERING))
+    if "plan_title" in table.names:
+        return {}
+    for place, (head, name) in enumerate(zip(table.heads, table.names, strict=True)):
+        if head_key(head) in numbering or name == "activity_number":
+            cells = {row: cells[place] for row, cells in table.rows if place < len(cells)}
+            texts = {row: plain(cell_text(cell)) for row, cell in cells.items() if not isinstance(cell, Fault)}
+            if any(map(SUB_NUMBER.fullmatch, texts.values())):
+                return {row: int(found[1]) for row, text in texts.items() if (found := WHOLE_NUMBER.fullmatch(text))}
+    return {}
+
+
+def plan_row(line: Line, outline_number: int | None, above: PlanRow | None) -> PlanRow | None:
+    """None, with a refusal, for a row that belongs to no plan."""
+    year, activity = year_said(line), line.text("activity")
+    number, title = named(line.text("plan_number"), line.text("plan_title"))
+    label = None if "plan_title" in line.cells else LABEL.fullmatch(activity)
+    if line.sheet.kind == "outline" and not line.has("activity_number"):
+        return PlanRow(line, number, activity, year, is_plan=True)
+    if label or outline_number:
+        own_number, title = named("", label["name"] if label else activity)
+        return PlanRow(line, own_number or outline_number, title, year, is_plan=True)
+    if number is not None or title:
+        is_same = above is not None and (above.number, above.title) == (number, title)
+        year = year or (above.year if above and is_same else None)
+        return PlanRow(line, number, title, year, is_plan=not activity and line.has("plan_title"))
+    if line.group and not (above and above.line.group == line.group):
+        return PlanRow(line, *named("", line.group), year)
+    if above is None:
+        line.refuse("plan_title", _("The row says of no plan. Write the plan's title in the first row of each."))
+        return None
+    return replace(above, line=line, year=year or above.year, is_plan=False)
+
+
+def rows_of_year(rows: list[PlanRow], year: int) -> list[PlanRow]:
+    """Of a file with several years: this year's rows, else the latest year's. The others are named.
+
+    A row's year is the one that it states, that of its sheet's name, or that in which all its days lie.
+    """
+    stated = [row.year or named_year(row.line.sheet.name) for row in rows]
+    by_days = [year_of_days([row.line], is_strict=True) for row in rows]
+    years = stated if any(stated) else by_days
+    counts = Counter(filter(None, years))
+    if len(counts) < 2:
+        return rows
+    chosen = year if year in counts else max(counts) if any(stated) else counts.most_common(1)[0][0]
+    text = _("It belongs to %(other)s; the rows of %(year)s are imported.")
+    for row, own in zip(rows, years, strict=True):
+        if own not in (None, chosen):
+            row.line.skip(text % {"other": localised(own), "year": localised(chosen)})
+    return [row for row, own in zip(rows, years, strict=True) if own in (None, chosen)]
+
+
+def year_of_days(lines: list[Line], *, is_strict: bool = False) -> int | None:
+    """The year in which most days lie, or all if ``is_strict``; None where no day names its year."""
+    said = [line.cells[name] for line in lines for name in ("start", "finish", "period") if line.has(name)]
+    if is_strict:  # a period may name two years
+        said += [part for cell in said if isinstance(cell, str) for part in re.findall(r"1[34]\d\d", plain(cell))]
+    years = Counter(filter(None, map(named_year, said)))
+    return years.most_common(1)[0][0] if years and not (is_strict and len(years) > 1) else None

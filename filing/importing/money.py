@@ -1,0 +1,241 @@
+"""Amounts of money in a file. Their unit is found in the cell, a unit column, the heading or a title, or is asked."""
+
+import re
+from bisect import bisect_left
+from dataclasses import dataclass
+from decimal import ROUND_HALF_UP, Decimal
+from itertools import accumulate
+from math import prod
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from filing.importing.asking import Answers, Checked, Missing
+from filing.importing.findings import place_of
+from filing.importing.lines import Line
+from filing.importing.values import PERCENT, quantity_of
+from filing.tables.cells import Fault, Figure, cell_text, says_nothing
+from filing.tables.columns import Column, question_key
+from filing.tables.sheets import Sheet
+from persian.amounts import AND, NOT_RIALS, PRICE_END, read_rials, read_scaled
+from persian.numbers import number, rial
+from persian.text import plain
+
+SCALES = {
+    "هزار": 10**3, "میلیون": 10**6, "ملیون": 10**6, "میلیارد": 10**9, "ملیارد": 10**9, "thousand": 10**3,
+    "million": 10**6, "billion": 10**9,
+}  # fmt: skip
+SCALE = re.compile("|".join(SCALES), re.IGNORECASE)
+CURRENCY = re.compile(r"\s*(?:(?P<rial>ریالی?|﷼|rials?|irr)|تومانی?|تومن|tomans?)\s*", re.IGNORECASE)
+# «م.ریال» may be millions or billions, «ده هزار ریال» an amount or a unit: neither is certain.
+UNIT = re.compile(
+    rf"(?P<amount>\d\s*)?(?:(?<![^\W\d_])|(?<=به))(?P<vague>(?:م|ه|ده|صد|[mkb]|mn|bn|'?000)[. ]*)?"
+    rf"(?P<scales>(?:(?:{SCALE.pattern})s?\s*(?:of )?)*)"
+    r"(?P<currency>ریالی?|﷼|rials?|irr|تومانی?|تومن|tomans?)?(?![^\W\d_])",
+    re.IGNORECASE,
+)
+FOREIGN = re.compile(r"[$€£]|\b(?:دلار|یورو|درهم|دینار|dollars?|euros?|usd|eur|aed)\b", re.IGNORECASE)
+UNITS = {
+    1: gettext_lazy("rials"),
+    10: gettext_lazy("tomans"),
+    10**3: gettext_lazy("thousands of rials"),
+    10**4: gettext_lazy("thousands of tomans"),
+    10**6: gettext_lazy("millions of rials"),
+    10**7: gettext_lazy("millions of tomans"),
+    10**9: gettext_lazy("billions of rials"),
+    10**10: gettext_lazy("billions of tomans"),
+}
+UNCLEAR = 0  # as a factor: a unit is named, but not which
+PLAUSIBLE = 100_000  # rials; a smaller amount was probably meant in a larger unit
+MOST_RIALS = 10**17
+MONEY_UNIT = Column(
+    "money_unit", gettext_lazy("Unit of the amount"), ("واحد پول", "واحد پولی", "واحد مبلغ", "واحد بودجه", "Currency")
+)
+
+
+def factors_in(text: str) -> set[int]:
+    """The rials in one of each unit that the text names. «۵۰۰ میلیون تومان» is an amount, and names none."""
+    factors = set()
+    for found in UNIT.finditer(re.sub(r"(?<!\d)1[34]\d\d(?!\d)", " ", plain(text))):
+        if (found["scales"] or found["currency"]) and not found["amount"]:
+            is_certain = found["currency"] and not found["vague"]
+            factors.add(scale_of(found["scales"]) * currency_of(found["currency"]) if is_certain else UNCLEAR)
+    return factors
+
+
+def scale_of(text: str) -> int:
+    return prod(SCALES[word.lower()] for word in SCALE.findall(text))
+
+
+def currency_of(text: str) -> int:
+    """1 for rials, 10 for tomans, 0 for neither."""
+    found = CURRENCY.search(text)
+    return 0 if found is None else 1 if found["rial"] else 10
+
+
+def currency_in(factor: int) -> int:
+    """Scales are powers of a thousand, so what is left over is the currency."""
+    return 10 if (len(str(factor)) - 1) % 3 == 1 else 1
+
+
+@dataclass(frozen=True)
+class Amount:
+    """A cell's number. ``is_scaled``: it was typed with its scale, «۱۲ میلیون»; ``factor``: typed with its unit."""
+
+    value: Decimal
+    is_scaled: bool = False
+    factor: int = 0
+
+
+def amount_of(cell: Any) -> Amount:
+    text = PRICE_END.sub("", plain(cell_text(cell)))
+    if FOREIGN.search(text):
+        raise ValidationError(_("Amounts in a foreign currency cannot be imported. Write them in rials."))
+    if not isinstance(cell, str):
+        value, unit = quantity_of(cell)
+        if value is None or unit == PERCENT:
+            raise ValidationError(NOT_RIALS)
+        return Amount(value)
+    bare, currency = CURRENCY.sub(" ", text).strip(), currency_of(text)
+    if SCALE.search(bare):
+        parts = [read_scaled(part, NOT_RIALS) for part in AND.split(re.sub("ملی(?=ون|ارد)", "میلی", bare))]
+        scales = [scale for _value, scale in parts]
+        if scales != sorted(set(scales), reverse=True):
+            raise ValidationError(NOT_RIALS)
+        return Amount(Decimal(sum(value for value, _scale in parts)), is_scaled=True, factor=currency)
+    value, unit = (read_rials(bare), "") if currency else quantity_of(bare)
+    if value is None or unit:
+        raise ValidationError(NOT_RIALS)
+    return Amount(Decimal(value), factor=currency)
+
+
+class Amounts:
+    """Reads one column of amounts on all sheets of a file. Call ``finish()`` after the last row."""
+
+    def __init__(self, sheets: list[Sheet], name: str, checked: Checked, answers: Answers) -> None:
+        self.name = name
+        self.columns = {id(one): AmountColumn(one, name, checked, answers) for one in sheets if name in one.table.names}
+
+    def read(self, line: Line, *, unit_column: str = MONEY_UNIT.name) -> int | None:
+        """Whole rials; None for an empty cell, a refused one, or while the unit is being asked."""
+        column = self.columns.get(id(line.sheet))
+        if column is None or not line.has(self.name):
+            return None
+        unit = line.text(unit_column) if line.has(unit_column) else ""
+        return line.read(self.name, lambda cell: column.rials(line, cell, unit))
+
+    def rule_out_tomans(self, sheet: Sheet) -> None:
+        """For a sheet whose amounts would be impossible in any unit larger than the rial."""
+        column = self.columns[id(sheet)]
+        if not column.stated and column.answer is None:
+            column.factor = 1
+
+    def finish(self) -> None:
+        for column in self.columns.values():
+            column.ask_or_explain()
+            column.compare_totals()
+
+
+class AmountColumn:
+    def __init__(self, sheet: Sheet, name: str, checked: Checked, answers: Answers) -> None:
+        table, self.sheet, self.checked = sheet.table, sheet, checked
+        self.place = table.names.index(name)
+        self.head = table.heads[self.place]
+        cells = [cells[self.place] for _number, cells in table.rows if self.place < len(cells)]
+        texts = [self.head, *(text for _number, text in table.titles)]
+        self.is_foreign = bool(FOREIGN.search(plain(self.head)))
+        self.stated = {factor for text in texts for factor in factors_in(text)}
+        formats = {cell.unit for cell in cells if isinstance(cell, Figure) and cell.unit and cell.scale == 1}
+        self.formats = {unit: factors_in(unit) or {UNCLEAR} for unit in formats}
+        shown = {factor for factors in self.formats.values() for factor in factors}
+        self.is_contradicted = bool(self.stated and shown - self.stated)
+        self.key = question_key("unit", self.head, str(sorted(self.stated | shown)), sheet.name)
+        self.answer = {str(factor): factor for factor in UNITS}.get(answers.values.get(self.key, ""))
+        certain = next(iter(self.stated)) if len(self.stated) == 1 and not self.is_contradicted else None
+        self.factor = self.answer or certain or None
+        self.unsettled: list[Decimal] = []
+        self.used: set[int] = set()
+        self.amounts: dict[int, int] = {}
+        self.refuse_changing_units()
+
+    def refuse_changing_units(self) -> None:
+        table = self.sheet.table
+        last = table.rows[-1][0] if table.rows else 0
+        for row, text in (*table.titles, *table.bands):
+            if table.head_row < row < last and factors_in(text) and len(self.stated | factors_in(text)) > 1:
+                reason = _("The unit changes within the table. Use one unit, or add a column for the unit.")
+                self.checked.refuse(self.sheet.name, row, self.head, [reason])
+
+    def rials(self, line: Line, cell: Any, unit: str) -> int | None:
+        if self.is_foreign or FOREIGN.search(unit):
+            raise ValidationError(_("Amounts in a foreign currency cannot be imported. Write them in rials."))
+        amount = amount_of(cell)
+        factor = amount.factor or self.factor_of(cell, unit)
+        if factor is None:
+            self.unsettled.append(amount.value)
+            return None
+        self.used |= set() if amount.factor else {factor}
+        exact = self.exact(cell, amount, factor)
+        if abs(exact) > MOST_RIALS:
+            raise ValidationError(_("This amount is too large. Check its unit."))
+        self.amounts[line.row] = whole = int(exact.to_integral_value(ROUND_HALF_UP))
+        if abs(exact - whole) > Decimal("0.001"):
+            line.warn(_("The amount has a fraction of a rial and is rounded. Check its unit."))
+        return whole
+
+    def factor_of(self, cell: Any, unit: str) -> int | None:
+        """Of a number without a typed unit; None where that is not certain."""
+        own = factors_in(unit)
+        if own and (len(own) > 1 or UNCLEAR in own or (self.stated and own != self.stated and not self.answer)):
+            raise ValidationError(_("The row's unit is unclear, or is not the one that the heading or title names."))
+        if not own and isinstance(cell, Figure) and not (self.answer or self.is_contradicted):
+            own = factors_in(cell.unit) - {UNCLEAR}
+            if cell.unit and cell.scale == 1 and len(own) != 1:
+                return None
+        return next(iter(own)) if len(own) == 1 else self.factor
+
+    @staticmethod
+    def exact(cell: Any, amount: Amount, factor: int) -> Decimal:
+        """A number that has its scale already, typed or by a format that divides it, takes only the currency."""
+        if isinstance(cell, Figure) and cell.scale > 1:
+            return amount.value * max(factor, cell.scale * currency_in(factor))
+        return amount.value * (currency_in(factor) if amount.is_scaled else factor)
+
+    def ask_or_explain(self) -> None:
+        place = place_of(self.sheet.name)
+        if self.unsettled:
+            first, is_plausible = self.unsettled[0], not self.stated and min(self.unsettled) >= PLAUSIBLE
+            example = _("%(unit)s: %(number)s is %(amount)s")
+            choices = tuple(
+                (str(factor), example % {"unit": unit, "number": number(first), "amount": rial(first * factor)})
+                for factor, unit in UNITS.items()
+            )
+            title = _("In which unit are the amounts under “%(head)s”?") % {"head": self.head}
+            self.checked.ask(Missing(self.key, title, choices, place, said="1" if is_plausible else ""))
+        for factor in sorted(self.used):
+            text = _("Amounts under “%(head)s” are read as %(unit)s: 1 is %(amount)s.")
+            text %= {"head": self.head, "unit": UNITS.get(factor, rial(factor)), "amount": rial(factor)}
+            self.checked.note(f"{place}: {text}" if place else text)
+
+    def compare_totals(self) -> None:
+        """A total of the file has to be the sum of all rows above it, or of those since an earlier total."""
+        rows = sorted(self.amounts)
+        sums, earlier = [0, *accumulate(self.amounts[row] for row in rows)], {0}
+        for row, cells in self.sheet.table.totals if len(self.used) == 1 else ():
+            total, above = self.total_in(cells), sums[bisect_left(rows, row)]
+            if total is not None and above - total not in earlier and total != sums[-1]:
+                text = _("The file's total is %(total)s, but the rows that were read above it sum to %(sum)s.")
+                self.checked.warnings.add(text % {"total": rial(total), "sum": rial(above)}, self.sheet.name, row)
+            earlier.add(above)
+
+    def total_in(self, cells: tuple[Any, ...]) -> int | None:
+        cell = cells[self.place] if self.place < len(cells) else None
+        if says_nothing(cell) or isinstance(cell, Fault):
+            return None
+        try:
+            amount = amount_of(cell)
+        except ValidationError:  # such as the word «جمع» itself
+            return None
+        return round(self.exact(cell, amount, amount.factor or next(iter(self.used))))
