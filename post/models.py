@@ -1,6 +1,7 @@
 """What is owed: every mail and SMS stands here, written in the same transaction as its cause, until it is delivered."""
 
 import datetime as dt
+from typing import Any
 
 from django.conf import settings
 from django.db import models
@@ -103,7 +104,7 @@ class Message(models.Model):
     sent_at = models.DateTimeField(_("sent at"), null=True, blank=True, editable=False)
     kind_name = models.CharField(_("kind"), max_length=60, blank=True, editable=False, db_default="")  # post.kinds
     about = models.CharField(_("what it concerns"), max_length=120, blank=True, editable=False, db_default="")
-    facts = models.JSONField(null=True, editable=False)  # IDs that the kind's check needs; never personal data
+    facts: Any = models.JSONField(null=True, editable=False)  # IDs that the kind's check needs; no personal data
     owner = optional_link(
         settings.AUTH_USER_MODEL, _("recipient"), on_delete=models.SET_NULL, related_name="+", editable=False
     )
