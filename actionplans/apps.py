@@ -10,7 +10,7 @@ class ActionplansConfig(AppConfig):
     def ready(self):
         from accounts import waiting
         from accounts.start import on_start
-        from actionplans import correcting, kinds, visits
+        from actionplans import correcting, data_checks, kinds, visits
         from actionplans import subjects as linked
         from actionplans.leading import letters, reading
         from actionplans.leading.start import word_awaited
@@ -18,8 +18,9 @@ class ActionplansConfig(AppConfig):
         from actionplans.planning import queues as planning
         from actionplans.queues import desks, waiting_items
         from actionplans.services import accept_fundings, run_plan_proposals
+        from actionplans.services.redating import follow_date
         from actionplans.services.undoing import undo_fundings, undo_plans
-        from council import effects, subjects
+        from council import effects, redating, subjects
         from filing import access, corrections
         from post import clock
 
@@ -27,8 +28,18 @@ class ActionplansConfig(AppConfig):
             corrections.register(kind)
         effects.register("plans", run_plan_proposals, kinds=kinds.plan_kinds(), undo=undo_plans)
         effects.register("accept_fundings", accept_fundings, kinds=[kinds.ACCEPT_FUNDING], undo=undo_fundings)
-        subjects.register("plans", describe=linked.describe_plans, move=linked.move_plans, order=10)
-        subjects.register("accept_fundings", describe=linked.describe_fundings, move=linked.move_fundings, order=20)
+        subjects.register(
+            "plans", describe=linked.describe_plans, move=linked.move_plans, hold=linked.hold_plans, order=10
+        )
+        subjects.register(
+            "accept_fundings",
+            describe=linked.describe_fundings,
+            move=linked.move_fundings,
+            hold=linked.hold_fundings,
+            order=20,
+        )
+        data_checks.register_checks()
+        redating.register("plans", follow_date)
         access.register("evidence", lambda user: Evidence.objects.visible_to(user).values("file_id"))
         access.register(
             "reports of lead institutions", lambda user: LeadReport.objects.visible_to(user).values("file_id")

@@ -25,6 +25,7 @@ from actionplans.facts import (
     YearFacts,
     YearFigures,
 )
+from persian.periods import has_ended
 
 __all__ = [
     "ActivityFacts",
@@ -137,7 +138,7 @@ def weighted_percent(baseline, lines, day, percent_of):
 
 def status_of(*, stopped_on, day, planned, verified):
     """The first rule that fits, on unrounded figures."""
-    if stopped_on is not None and day >= stopped_on:
+    if has_ended(day, stopped_on, end_included=False):
         return Status.STOPPED
     if verified == FULL:
         return Status.DONE

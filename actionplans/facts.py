@@ -168,6 +168,10 @@ class YearFigures:
     def has_roll_up(self):
         return self.planned is not None
 
+    @property
+    def has_verification(self):
+        return any(plan.has_verification for plan in self.plans)
+
 
 @dataclass(frozen=True)
 class Point:

@@ -89,6 +89,7 @@ class IndicatorForm(NumberedForm):
     class Meta:
         model = Indicator
         fields = "__all__"
+        help_texts = {"is_yearly": _("When the plan is copied to the next year, this indicator starts from zero.")}
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)

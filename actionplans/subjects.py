@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from actionplans.models import ActionPlan, Activity, Funding, Indicator, PlanProposal
 from actionplans.services.funding import held_all, tie
 from council import subjects
-from council.models import Decision
+from council.models import Decision, ProgramYear
 from council.subjects import Fact, Item
 from council.subjects.values import in_both_languages
 from persian.digits import localised
@@ -153,6 +153,13 @@ def indicator_item(row: Indicator) -> Item:
     return Item(f"indicator/{row.pk}", _("Indicator"), (row.title, row.title_en), facts)
 
 
+def hold_plans(decision: Decision) -> None:
+    """Lock in the order of the adoption: years, then plans. Every edit of a plan's rows takes one of the two."""
+    plans = ActionPlan.objects.filter(pk__in=decision.plan_proposals.values("plan"))
+    list(ProgramYear.objects.select_for_update().filter(pk__in=plans.values("year")).order_by("pk"))
+    list(plans.select_for_update(of=("self",)).order_by("number"))
+
+
 def move_plans(old: Decision, new: Decision, by: Any) -> None:
     PlanProposal.objects.filter(decision=old).update(decision=new)
 
@@ -173,6 +180,11 @@ def describe_fundings(decision: Decision) -> Iterator[Item]:
         kind = in_both_languages(CONTRIBUTIONS[row.kind])
         title = (row.subject or kind["fa"], row.subject_en or row.subject or kind["en"])
         yield Item(f"pledge/{row.pk}", _("Approve funding"), title, facts)
+
+
+def hold_fundings(decision: Decision) -> None:
+    list(ProgramYear.objects.select_for_update().filter(pk__in=decision.fundings.values("plan__year")).order_by("pk"))
+    held_all(decision=decision)
 
 
 def move_fundings(old: Decision, new: Decision, by: Any) -> None:

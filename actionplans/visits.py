@@ -7,13 +7,14 @@ from urllib.parse import urljoin
 
 from django.conf import settings
 from django.contrib.auth import get_user_model
+from django.db.models import Max
 from django.urls import reverse
 from django.utils import translation
 from django.utils.http import urlencode
 from django.utils.translation import gettext as _
 
-from accounts import roles
 from accounts.waiting import Kind, WaitingItem
+from actionplans.message_kinds import REMINDED, VISIT_DUE
 from actionplans.models import SupervisionVisit
 from actionplans.working_years import running_years
 from persian.digits import localised
@@ -22,7 +23,6 @@ from post.services import send_later
 from post.set_aside import do_each
 
 EVERY = 2  # Jalali months
-REMINDED = [roles.SUPERVISOR, roles.FACILITATOR]
 
 
 def months_after(day, months):
@@ -129,4 +129,8 @@ def remind(person, year, due_on):
             body=text % words,
             key=f"visit-due/{year.year}/{due_on.isoformat()}/{person.pk}",
             language=person.language,
+            kind=VISIT_DUE,
+            about=year,
+            facts={"newest_visit": year.visits.aggregate(last=Max("pk"))["last"] or 0},
+            owner=person,
         )

@@ -43,17 +43,22 @@ def panel(template, rows):
 State = YearEdition.State
 
 
+def years_without_edition():
+    """Closed years with no final annual report; one that was withdrawn does not count."""
+    frozen = YearEdition.objects.frozen().filter(year=OuterRef("pk"), taken_back__isnull=True)
+    return ProgramYear.objects.filter(~Exists(frozen), state=ProgramYear.State.CLOSED)
+
+
 def waiting_items(user):
     """Closed years without a frozen edition, and frozen editions that no decision publishes yet. A query each."""
     items = []
     if user.has_perm("editions.freeze_edition"):
-        frozen = YearEdition.objects.frozen().filter(year=OuterRef("pk"))
-        closed = ProgramYear.objects.filter(~Exists(frozen), state=ProgramYear.State.CLOSED).count()
+        closed, url = years_without_edition().count(), f"{reverse('admin:editions_years')}?waits=1"
         hint = _("A year ends in an edition that never changes.")
-        items.append(WaitingItem(closed, _("Closed years without an edition"), reverse("admin:editions_years"), hint))
+        items.append(WaitingItem(closed, _("Closed years without an edition"), url, hint))
     if user.has_perm("editions.propose_edition"):
         waits = YearEdition.objects.to_publish().count()
-        url = f"{reverse('admin:editions_yearedition_changelist')}?state__exact={State.FROZEN}"
+        url = f"{reverse('admin:editions_yearedition_changelist')}?waits=publish"
         items.append(
             WaitingItem(waits, _("Frozen editions to publish"), url, _("The council publishes them by a decision."))
         )

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Mapping
 from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.dateparse import parse_date
 from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan, PlanProposal, ProgressEntry, Verification
@@ -16,6 +17,7 @@ from notices.following.offers import news_of_sections
 from notices.following.subjects import Named, News, Subject
 from persian.digits import localised
 from persian.direction import reference
+from persian.jalali import format_day
 from reports.feeds import NOBODY, decided, verified, with_verdict
 
 Moment = dt.datetime
@@ -81,6 +83,10 @@ def decisions(plans: Mapping[int, str], since: Moment, until: Moment) -> Iterabl
         item = decided(row.decision)
         if not row.decision.is_confidential and since < item["at"] <= until:
             title = titles[Act(row.act)] % {"number": reference(row.decision.number)}
+            stops_on = parse_date(row.payload.get("stopped_on", ""))
+            if stops_on and stops_on > row.decision.adopted_on:
+                words = {"number": reference(row.decision.number), "day": format_day(stops_on)}
+                title = _("Decision %(number)s stops the plan from %(day)s") % words
             yield plans[row.plan_id], News(item["at"], title, item["text"], item["link"])
 
 

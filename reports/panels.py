@@ -126,6 +126,7 @@ def plan_line(plan, words):
         "year": words.digits(plan.year.year),
         "name": words.name(plan.title, plan.title_en),
         "state": plan.get_state_display(),
+        "coming_stop": plan.coming_stop,
         "is_sample": plan.is_sample,
     }
 

@@ -9,16 +9,17 @@ from accounts import roles
 
 
 class People:
-    """Names people by the seat they held on the day of the act, as the council's page does, or by their role."""
+    """Names people by the seat they held, and the name it bore, on the day of the act; otherwise by their role."""
 
-    def __init__(self, seats, groups, words):
-        self.seats, self.groups, self.words = seats, groups, words
+    def __init__(self, seats, groups, words, past_names=None):
+        self.seats, self.groups, self.words, self.past_names = seats, groups, words, past_names
 
     def who(self, user, moment):
         day = timezone.localdate(moment)
         for seat in self.seats.get(user, []):
-            if seat.valid_from <= day and (seat.valid_to is None or day <= seat.valid_to):
-                person = self.words.name(seat.person, seat.person_en)
+            if seat.is_in_force(day):
+                then = self.past_names and self.past_names.at(seat.pk, moment)
+                person = self.words.name(*(then or (seat.person, seat.person_en)))
                 comma = pgettext("between the items of a list", ", ")
                 return format_html("{}{}{}", person, comma, seat.get_role_display())
         return roles.WORDS.get(self.groups.get(user), _("portal account"))

@@ -20,6 +20,7 @@ from actionplans.models import (
     Verification,
 )
 from actionplans.money import day_of_money, plan_money
+from council import names
 from council.models import AgendaItem, Institution, Seat, Section, Statement
 from filing.corrections import Shown, corrections_of
 from ideas.models import Idea
@@ -56,6 +57,7 @@ class PlanRows:
     findings: list[Finding]
     money: tuple
     ideas: list[Idea]
+    past_names: object = None
 
     @property
     def plan(self):
@@ -71,7 +73,7 @@ class PlanRows:
 
 
 def read_plan(year, number, *, user, day=None, everything=False):
-    """The rows of a plan's page, None when there is no such plan for this user. 25 queries; one if none.
+    """The rows of a plan's page, None when there is no such plan for this user. 26 queries; one if none.
 
     At most ``REPORTS_SHOWN`` newest reports and those that count on the day are read, unless ``everything`` is asked.
     """
@@ -86,6 +88,7 @@ def read_plan(year, number, *, user, day=None, everything=False):
     verdicts = read_verdicts(shown)
     people = {row.recorded_by_id for row in [*entries, *readings]}
     people |= {verdict.by_id for rows in verdicts.values() for verdict in rows}
+    seats = read_seats(people)
     return PlanRows(
         progress=progress,
         siblings=read_siblings(year, user),
@@ -103,7 +106,8 @@ def read_plan(year, number, *, user, day=None, everything=False):
         verdicts=verdicts,
         evidence=read_evidence(shown),
         open_files=set(shown.of(Evidence.objects.visible_to(user)).values_list("pk", flat=True)),
-        seats=read_seats(people),
+        seats=seats,
+        past_names=names.of_seats([seat.pk for rows in seats.values() for seat in rows]),
         groups=read_groups(people),
         agenda=list(
             AgendaItem.objects.filter(meeting__year=year, meeting__source__isnull=False)

@@ -14,6 +14,7 @@ from actionplans.correcting import WORDS
 from actionplans.forms import PlanForm
 from actionplans.importing import views as importing
 from actionplans.models import ActionPlan, Activity
+from actionplans.models.plan_state import state_on
 from actionplans.planning import views as planning
 from actionplans.standing import closed_words
 from council.admin.base import ReadableHistoryAdmin
@@ -21,7 +22,17 @@ from council.models import ProgramYear
 from filing.versions import VersionedAdmin
 from persian.admin import DeclaredList, column
 from persian.digits import localised
+from persian.jalali import today
 from persian.numbers import two_places
+
+
+class CurrentStateFilter(admin.ChoicesFieldListFilter):
+    """Filters by the state that the list shows: today's."""
+
+    def queryset(self, request, queryset):
+        if not self.lookup_val:
+            return queryset
+        return queryset.alias(current=state_on(today())).filter(current__in=self.lookup_val)
 
 
 class PlanList(DeclaredList):
@@ -39,7 +50,7 @@ class ActionPlanAdmin(BallotLockMixin, VersionedAdmin, FigureAdminMixin, Readabl
     form = PlanForm
     list_display = ["shown_number", "title", "shown_year", "shown_state", "shown_weight", "year_sum", "lead"]
     list_display_links = ["shown_number", "title"]
-    list_filter = [program_year_filter("year"), "state", "pillar"]
+    list_filter = [program_year_filter("year"), ("state", CurrentStateFilter), "pillar"]
     list_select_related = ["year", "lead"]
     search_fields = ["title", "title_en"]
     inlines = [ActivityInline, IndicatorInline]
@@ -48,9 +59,9 @@ class ActionPlanAdmin(BallotLockMixin, VersionedAdmin, FigureAdminMixin, Readabl
     fieldsets = [
         (None, {"fields": [("year", "number", "weight"), "title", "title_en", "objective", "objective_en"]}),
         (_("Who and where from"), {"fields": ["pillar", "lead", "sections", "partners", "contact", "from_source"]}),
-        (_("Council"), {"fields": [("state", "approved_by"), ("stopped_by", "stopped_on")]}),
+        (_("Council"), {"fields": [("state_today", "approved_by"), ("stopped_by", "stopped_on")]}),
     ]
-    decided_fields = ["state", "approved_by", "stopped_by", "stopped_on"]
+    decided_fields = ["state_today", "approved_by", "stopped_by", "stopped_on"]
     own_pages = [
         path("<int:pk>/amend/", amending.plan_amend, name="actionplans_amend"),
         path("<int:pk>/stop/", amending.plan_stop, name="actionplans_stop"),
@@ -107,6 +118,10 @@ class ActionPlanAdmin(BallotLockMixin, VersionedAdmin, FigureAdminMixin, Readabl
 
     def has_propose_permission(self, request):
         return request.user.has_perm("actionplans.propose_plan")
+
+    @admin.display(description=_("state"))
+    def state_today(self, plan):
+        return plan.get_state_display()
 
     shown_number = column(_("number"), "number", localised)
     shown_year = column(_("year"), "year__year", localised)

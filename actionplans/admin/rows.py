@@ -56,8 +56,10 @@ class IndicatorInline(PlanRowInline):
         ("number", "title", "title_en"),
         ("level", "direction", "unit", "unit_en"),
         ("baseline_value", "baseline_on", "target", "measure"),
+        "is_yearly",
     ]
-    open_fields = ("measure",)  # how it is counted is no promise of the plan; the readings say where they come from
+    # How it is counted is no promise of the plan; the readings say where they come from.
+    open_fields = ("measure", "is_yearly")
 
 
 def sum_of_weights(formset):

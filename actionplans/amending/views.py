@@ -24,7 +24,7 @@ Act, State = PlanProposal.Act, ActionPlan.State
 def find_plan(pk, states):
     """A plan on which such an act is possible; 404 for every other one."""
     plan = get_object_or_404(ActionPlan.objects.select_related("year"), pk=pk)
-    if plan.state not in states:
+    if plan.current_state not in states:
         raise Http404
     return plan
 
@@ -48,6 +48,8 @@ def plan_amend(request, pk):
 def plan_stop(request, pk):
     """Put to a decision that a plan stops, with new weights of the others where the council wants them."""
     plan = find_plan(pk, {State.APPROVED, State.RUNNING})
+    if plan.stopped_on is not None:
+        raise Http404
     form = StopForm(request.POST or None, plan=plan, initial=asked(request))
     if request.method == "POST" and form.is_valid() and propose(request, form, Act.STOP):
         messages.success(request, _("The stop was proposed. It is in force once the decision is adopted."))

@@ -1,15 +1,18 @@
 """Files chosen on the progress desk are kept at once: no browser fills a file box again after an error in its row."""
 
-from django.core import signing
+import datetime as dt
+
 from django.core.exceptions import ValidationError
 from django.db.models import Q
 
+from accounts.links import PlainLink
 from actionplans.models import LeadReport
 from filing.models import StoredFile
 from filing.uploads import store_file
 
 KEPT_FOR = 24 * 60 * 60  # seconds that a chosen file waits for its row to be completed
 SALT = "actionplans.desks.kept"
+KEPT_FILE = PlainLink(SALT, dt.timedelta(seconds=KEPT_FOR))
 
 
 def keep_files(form, uploads, *, by):
@@ -24,7 +27,7 @@ def keep_files(form, uploads, *, by):
 
 def kept_token(file):
     """What the page carries for a file that waits for its row: signed, good for one day."""
-    return signing.dumps(str(file.pk), salt=SALT)
+    return KEPT_FILE.token(str(file.pk))
 
 
 def kept_files(tokens, *, by):
@@ -32,12 +35,7 @@ def kept_files(tokens, *, by):
 
     One's own, and those that lead institutions sent to who types the progress.
     """
-    wanted = []
-    for token in tokens:
-        try:
-            wanted.append(signing.loads(token, salt=SALT, max_age=KEPT_FOR))
-        except signing.BadSignature:
-            continue
+    wanted = [key for key in map(KEPT_FILE.key, tokens) if key]
     if not wanted:
         return []
     sent = LeadReport.objects.visible_to(by).filter(file__isnull=False).values("file")

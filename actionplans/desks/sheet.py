@@ -189,6 +189,7 @@ class Sheet:
         """The blocks after the filter. A row that somebody filled is always shown."""
         for block in self.blocks:
             is_here = self.part in ("", str(block.plan.number))
+            is_here = is_here and not (block.is_stopped and self.show == "returned")  # nothing can be corrected
             lines = [line for line in block.lines if line.is_tried or (is_here and self._is_wanted(line))]
             if lines:
                 yield block, lines

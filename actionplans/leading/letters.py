@@ -5,38 +5,47 @@ from collections import Counter, defaultdict
 from typing import Any
 
 from django.contrib.auth import get_user_model
-from django.db.models import Exists, OuterRef
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from actionplans.models import Activity, LeadReport
+from actionplans.leading.awaited import awaiting_word
+from actionplans.message_kinds import MONTHLY_REQUEST, PASSED_OVER
+from actionplans.models import LeadReport
 from council.documents.addresses import absolute
 from council.models import InstitutionAgent, Seat
 from persian.jalali import month_bounds, month_name, to_jalali, today
 from post.models import Message
-from post.services import letter, put, written
+from post.services import letter, send_letter, written
 from post.set_aside import write_letters
 
 JOB = "reports of lead institutions"
 LAST_DAYS = 5  # of a month: then its progress is gathered
 
 
-def letter_to(person: Any, template: str, subject: str, key: str, **context: Any) -> Message | None:
-    """In the language that is active. None for who cannot be reached, and for people of the sample."""
-    address = person.email or person.mobile
-    if not address or not person.is_active or person.is_sample:
-        return None
-    context |= {"person": person.full_name, "link": absolute("actionplans:own")}
-    return letter(address, f"actionplans/email/{template}", context, subject=subject, key=key)
+def can_be_written_to(person: Any) -> bool:
+    """Not people of the sample: their addresses are invented."""
+    return bool(person.get_username() and person.is_active and not person.is_sample)
+
+
+def greeting(person: Any) -> dict[str, str]:
+    return {"person": person.full_name, "link": absolute("actionplans:own")}
 
 
 def tell_passed_over(report: LeadReport) -> None:
     """One letter to who sent it, with the facilitator's answer."""
-    with translation.override(report.sent_by.language):
-        subject = _("Not taken over into the report: %(activity)s") % {"activity": report.activity}
-        made = letter_to(report.sent_by, "passed_over", subject, f"lead-report/{report.pk}", report=report)
-    if made is not None:
-        put(made)
+    person = report.sent_by
+    if can_be_written_to(person):
+        with translation.override(person.language):
+            send_letter(
+                person.get_username(),
+                "actionplans/email/passed_over",
+                greeting(person) | {"report": report},
+                subject=_("Not taken over into the report: %(activity)s") % {"activity": report.activity},
+                key=f"lead-report/{report.pk}",
+                kind=PASSED_OVER,
+                about=report,
+                owner=person,
+            )
 
 
 def ask_for_reports() -> None:
@@ -56,14 +65,6 @@ def ask_for_reports() -> None:
     write_letters(JOB, people, lambda person: monthly(person, missing[person.pk], counts[person.pk], month))
 
 
-def awaiting_word(day: dt.date, *, since: dt.date) -> Any:
-    """Activities under way that an institution leads, and of which it has sent no word since then."""
-    said = LeadReport.objects.filter(activity=OuterRef("pk"), sent_at__date__gte=since)
-    said = said.exclude(state=LeadReport.State.WITHDRAWN)
-    awaited = Activity.objects.unfinished(as_of=day).filter(start__lte=day, plan__lead__isnull=False)
-    return awaited.filter(~Exists(said))
-
-
 def people_to_ask(day: dt.date, *, since: dt.date) -> Counter[int]:
     """How many activities await word from each person, by the id of the account. Three queries at most."""
     by_institution = Counter(awaiting_word(day, since=since).order_by().values_list("plan__lead", flat=True))
@@ -80,8 +81,17 @@ def people_to_ask(day: dt.date, *, since: dt.date) -> Counter[int]:
 
 def monthly(person: Any, key: str, count: int, month: int) -> Message | None:
     """None for who types the progress of all plans anyway."""
-    if person.has_perm("actionplans.record_progress"):
+    if person.has_perm("actionplans.record_progress") or not can_be_written_to(person):
         return None
     with translation.override(person.language):
         subject = _("How far are the activities of your institution? %(month)s") % {"month": month_name(month)}
-        return letter_to(person, "lead_month", subject, key, count=count)
+        return letter(
+            person.get_username(),
+            "actionplans/email/lead_month",
+            greeting(person) | {"count": count},
+            subject=subject,
+            key=key,
+            kind=MONTHLY_REQUEST,
+            facts={"month": month},
+            owner=person,
+        )

@@ -39,7 +39,7 @@ class LedPlan:
 
 def own_pages(user: Any) -> list[Desk]:
     """The page, offered to who speaks for the lead of a plan of a running year. One query."""
-    plans = ActionPlan.objects.approved().filter(year__state=ProgramYear.State.RUNNING, stopped_by=None)
+    plans = ActionPlan.objects.approved().not_stopped(today()).filter(year__state=ProgramYear.State.RUNNING)
     led = plans.filter(lead__in=institutions_of(user).values("pk"))
     return [Desk(_("Plans of your institution"), reverse("actionplans:own"))] if led.exists() else []
 

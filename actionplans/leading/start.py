@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from accounts.start import Ask
-from actionplans.leading.letters import awaiting_word
+from actionplans.leading.awaited import awaiting_word
 from actionplans.models import institutions_of
 from persian.jalali import month_bounds, month_name, to_jalali, today
 from persian.numbers import number

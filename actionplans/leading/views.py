@@ -9,10 +9,12 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.cache import never_cache
 
+from accounts.closed_forms import closed_form
 from actionplans import services
 from actionplans.desks.attachments import keep_files, kept_token
 from actionplans.leading.forms import LeadForm
@@ -36,6 +38,15 @@ def own_plans(request: HttpRequest) -> HttpResponse:
     plans = led_plans(institutions, request.user)
     lines = [line for plan in plans for line in plan.lines()]
     forms = filled_forms(request, lines) if request.method == "POST" else []
+    if has_text_for_closed_rows(request, lines):
+        failed = send(request, forms)
+        reason = _(
+            "An activity that you wrote about no longer takes reports: it is complete, its plan was stopped or its "
+            "year was closed. What you wrote about it was not sent."
+        )
+        if failed:
+            reason = f"{reason} {_('Some of the other rows were incomplete and were not sent either.')}"
+        return closed_form(request, reason, back=reverse("actionplans:own"))
     if "withdraw" in request.POST:
         withdraw(request)
         if not forms:
@@ -52,6 +63,14 @@ def own_plans(request: HttpRequest) -> HttpResponse:
         messages.info(request, _("Nothing was typed, so nothing was sent."))
         return redirect("actionplans:own")
     return show(request, institutions, plans, forms)
+
+
+def has_text_for_closed_rows(request: HttpRequest, lines: list[Any]) -> bool:
+    """Whether something was typed for an activity that the page no longer lists."""
+    listed = {LeadForm(line=line).add_prefix("text") for line in lines} if request.POST else set()
+    return any(
+        name.endswith("-text") and name not in listed and str(text).strip() for name, text in request.POST.items()
+    )
 
 
 def filled_forms(request: HttpRequest, lines: list[Any]) -> list[LeadForm]:

@@ -28,7 +28,7 @@ ACTIVITY = files.columns(Activity, "title title_en? weight start? finish done_wh
 }
 INDICATOR = files.columns(
     Indicator, "measure? title title_en? level? unit unit_en? direction? baseline_value? baseline_on? target"
-)
+) | {"is_yearly?": files.flag}
 PLAN = files.columns(
     ActionPlan, "number title title_en? objective? objective_en? from_source? pillar? contact? weight"
 ) | {

@@ -1,7 +1,6 @@
 """Action plans with their activities and indicators: the draft that a decision turns into a baseline."""
 
 import datetime as dt
-from functools import cached_property
 
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
@@ -11,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from actionplans.arithmetic import baseline_in_force
+from actionplans.models.plan_state import PlanStateMixin, not_stopped, running
 from actionplans.models.undecided import undecided
 from council import subjects
 from council.models import Decision, Institution, ProgramYear, Section
@@ -18,15 +18,20 @@ from council.models.cluster import in_language
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link
 from persian.history import History
+from persian.jalali import today
 from persian.rules import always, once
 
 WEIGHT = {"max_digits": 5, "decimal_places": 2}
+COPY = {"on_delete": models.SET_NULL, "editable": False}
 
 
 class ActionPlanQuerySet(models.QuerySet):
     def approved(self):
         """Plans that stand on an adopted decision, whatever became of them since."""
         return self.filter(approved_by__isnull=False)
+
+    def not_stopped(self, day):
+        return self.filter(not_stopped(day))
 
     def proposable(self):
         """Drafts, and plans whose proposal came to nothing: no decision that is still open names them."""
@@ -49,7 +54,7 @@ class ActionPlanQuerySet(models.QuerySet):
         return self.approved()
 
 
-class ActionPlan(models.Model):
+class ActionPlan(PlanStateMixin, models.Model):
     class State(models.TextChoices):
         DRAFT = "draft", _("draft")
         PROPOSED = "proposed", _("proposed")
@@ -97,11 +102,12 @@ class ActionPlan(models.Model):
     approved_by = optional_link(Decision, _("approved by"), related_name="approved_plans", editable=False)
     stopped_by = optional_link(Decision, _("stopped by"), related_name="stopped_plans", editable=False)
     stopped_on = models.DateField(_("stopped on"), null=True, blank=True, editable=False)
+    copied_from = optional_link("self", _("copied from"), related_name="copies", **COPY)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = ActionPlanQuerySet.as_manager()
-    history = History(m2m_fields=[sections, partners])
+    history = History(m2m_fields=[sections, partners], excluded_fields=["copied_from"])
 
     class Meta:
         verbose_name = _("action plan")
@@ -140,15 +146,8 @@ class ActionPlan(models.Model):
         """Whether weights, dates and targets may still be edited without a decision."""
         return self.state in (self.State.DRAFT, self.State.PROPOSED)
 
-    @cached_property
-    def is_under_ballot(self):
-        """Whether the council is voting on this plan by mail, so that nothing of it may be edited. One query."""
-        return self.pk is not None and subjects.under_ballot(Q(plan_proposals__plan=self.pk)).exists()
-
-    def require_unlocked(self):
-        """Raises ValidationError while the council is voting on this plan by mail."""
-        if self.pk is not None:
-            subjects.require_unlocked(Q(plan_proposals__plan=self.pk))
+    def get_state_display(self):
+        return str(self.State(self.current_state).label)
 
     def clean(self):
         self.require_unlocked()
@@ -203,8 +202,8 @@ class ActivityQuerySet(models.QuerySet):
 
     def unfinished(self, *, as_of):
         """Activities of running plans that were not reported as complete up to the day."""
-        running = self.filter(plan__state=ActionPlan.State.RUNNING).in_newest_baseline()
-        return running.with_reported(as_of=as_of).filter(Q(reported__isnull=True) | Q(reported__lt=100))
+        rows = self.filter(running(as_of, "plan__")).in_newest_baseline()
+        return rows.with_reported(as_of=as_of).filter(Q(reported__isnull=True) | Q(reported__lt=100))
 
     def overdue(self, *, as_of):
         """Unfinished activities whose last day is over."""
@@ -221,7 +220,8 @@ class ActivityQuerySet(models.QuerySet):
         """Activities whose newest entry was returned: a corrected one is awaited, also once the year is closed."""
         entries = self.model._meta.get_field("entries").related_model.objects
         newest = entries.with_verdict().filter(activity=OuterRef("pk")).order_by("-pk").values("verdict")[:1]
-        reported = self.filter(plan__state__in=[ActionPlan.State.RUNNING, ActionPlan.State.CLOSED])
+        ended = Q(plan__state__in=[ActionPlan.State.CLOSED, ActionPlan.State.COMPLETED])
+        reported = self.filter(running(today(), "plan__") | ended).in_newest_baseline()
         return reported.alias(newest=Subquery(newest)).filter(newest="returned")
 
     def to_take_along(self):
@@ -358,9 +358,11 @@ class Indicator(models.Model):
     baseline_on = models.DateField(_("baseline date"), null=True, blank=True)
     target = models.DecimalField(_("target"), max_digits=18, decimal_places=2)
     measure = models.CharField(_("counted by the portal"), max_length=40, blank=True)
+    is_yearly = models.BooleanField(_("counted per year"), default=False, db_default=False)
+    copied_from = optional_link("self", _("copied from"), related_name="copies", **COPY)
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
-    history = History()
+    history = History(excluded_fields=["copied_from"])
 
     class Meta:
         verbose_name = _("indicator")

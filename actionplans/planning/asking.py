@@ -6,8 +6,9 @@ from decimal import Decimal
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from actionplans.models import ActionPlan, PlanProposal
+from actionplans.models import ActionPlan, Indicator, PlanProposal
 from actionplans.models.undecided import undecided
+from actionplans.next_indicators import is_reached
 from actionplans.services.weights import check_activity_weights
 from actionplans.shares import FULL, sum_of
 from council.models import ProgramYear
@@ -15,7 +16,7 @@ from persian.numbers import number
 
 
 def open_points(year: ProgramYear, plans: Sequence[ActionPlan]) -> list[str]:
-    """What still stands against approving these drafts together, in words; two queries and two for each plan."""
+    """What still stands against approving these drafts together, in words; three queries and two for each plan."""
     said = []
     for plan in plans:
         try:
@@ -24,11 +25,23 @@ def open_points(year: ProgramYear, plans: Sequence[ActionPlan]) -> list[str]:
             said += refusal.messages
         if not plan.weight:
             said.append(_("%(plan)s has no weight: it would count for nothing in the year.") % {"plan": plan})
+    said += reached_targets(plans)
     total = sum_with(year, plans)
     if total != FULL:
         text = _("With these plans the year sums to %(sum)s; the year is approved only when it sums to 100.")
         said.append(text % {"sum": number(total, 2)})
     return said
+
+
+def reached_targets(plans: Sequence[ActionPlan]) -> list[str]:
+    """One sentence for each indicator that starts at or beyond its target. One query."""
+    text = _("%(plan)s: “%(indicator)s” starts at %(start)s, so its target of %(target)s is already reached.")
+    rows = Indicator.objects.filter(plan__in=[plan.pk for plan in plans]).select_related("plan")
+    return [
+        text % {"plan": row.plan, "indicator": row, "start": number(row.baseline_value), "target": number(row.target)}
+        for row in rows.order_by("plan__number", "number")
+        if is_reached(row)
+    ]
 
 
 def weights_asked(year: ProgramYear) -> str:

@@ -10,7 +10,8 @@ from django.utils.translation import gettext as _
 from actionplans.leftovers import unfinished_activities
 from actionplans.models import ActionPlan
 from actionplans.planning.beginnings import kinds_for
-from actionplans.services.opening import take_along
+from actionplans.services.drafts import hold_open_year
+from actionplans.services.opening import copied_into, take_along
 from actionplans.taking_along import plans_of
 from council.models import ProgramYear
 
@@ -25,23 +26,24 @@ def offered(request: HttpRequest, year: ProgramYear) -> dict[str, Any]:
     before = year_before(year)
     left = {row.pk: row.standing for row in unfinished_activities(before)} if before else {}
     only = request.GET.get("only") == "unfinished"
-    taken = set(year.plans.values_list("title", flat=True))
+    is_copied = copied_into(year)
     plans = []
     for plan in plans_of(before) if before else []:
         activities = [
             {"row": row, "is_left": row.pk in left, "standing": left.get(row.pk), "ticked": row.pk in left or not only}
             for row in plan.activities.all()
         ]
-        is_open = plan.state != ActionPlan.State.STOPPED and plan.title not in taken
+        is_open = plan.state != ActionPlan.State.STOPPED and not is_copied(plan)
         ticked = is_open and (not only or any(one["is_left"] for one in activities))
-        plans.append({"row": plan, "activities": activities, "ticked": ticked, "is_there": plan.title in taken})
+        plans.append({"row": plan, "activities": activities, "ticked": ticked, "is_there": is_copied(plan)})
     kinds = {key: (kind.title, kind.rows()) for key, kind in kinds_for(request.user).items()}
     return {"before": before, "from_plans": plans, "only": only, "kinds": kinds}
 
 
 @transaction.atomic
 def begin(posted: QueryDict, year: ProgramYear, by: Any) -> int:
-    """Writes what was ticked. Gives the number of new drafts; raises ValidationError when nothing was."""
+    """Writes what was ticked. Gives the number of new drafts; raises ValidationError when nothing was ticked."""
+    year = hold_open_year(year)  # a second request waits here, and then finds what the first one made
     before = year_before(year)
     plans, rows = set(posted.getlist("plan")), set(posted.getlist("activity"))
     chosen = {
@@ -56,6 +58,6 @@ def begin(posted: QueryDict, year: ProgramYear, by: Any) -> int:
             if str(row.pk) in asked:
                 kind.take(row=row, year=year, by=by)
                 made += 1
-    if not made:
+    if not (chosen or any(any(posted.getlist(key)) for key in kinds_for(by))):
         raise ValidationError(_("Tick at least one plan, idea or gap."))
     return made

@@ -20,7 +20,7 @@ from actionplans.services.weights import spread_weights
 from council.models import Cluster, ProgramYear
 from filing.versions import TRIES, RowChanged
 from persian.desk import REFUSED, for_who_may, framed
-from persian.digits import localised
+from persian.digits import localised, sent_number
 from persian.refusals import refusal_in, refusal_told
 
 frame = framed(ActionPlan)
@@ -33,7 +33,8 @@ def planning(request: HttpRequest) -> HttpResponse:
         if not request.user.has_perm("council.add_programyear"):
             return redirect("admin:actionplans_planning")
         with refusal_told(request):
-            return redirect("admin:actionplans_begin", open_year(by=request.user).year)
+            expected = sent_number(request.POST.get("year", "")[:4])
+            return redirect("admin:actionplans_begin", open_year(by=request.user, expected=expected).year)
         return redirect("admin:actionplans_planning")
     year = ProgramYear.objects.filter(state=ProgramYear.State.PLANNING).order_by("-year").first()
     if year is not None and "open" not in request.GET:
@@ -60,7 +61,10 @@ def year_begin(request: HttpRequest, year: int) -> HttpResponse:
         with refusal_told(request):
             made = begin(request.POST, of_year, request.user)
             text = ngettext("%(count)s draft plan was made.", "%(count)s draft plans were made.", made)
-            messages.success(request, text % {"count": localised(made)})
+            if made:
+                messages.success(request, text % {"count": localised(made)})
+            else:
+                messages.info(request, _("The year already has these plans. Nothing was copied again."))
             return redirect("admin:actionplans_sheet", year)
         return redirect("admin:actionplans_begin", year)
     context = frame(request, title=_("Where does the year begin?"), year=of_year, **offered(request, of_year))

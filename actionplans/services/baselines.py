@@ -87,7 +87,7 @@ def amend_plan(*, proposal, by):
     A stopped plan keeps its activities: only its weight may change. Raises ValidationError.
     """
     plan, decision, payload = held_plan(proposal), adopted(proposal), proposal.payload
-    parts = {"weight"} if plan.state == State.STOPPED else AMEND_PARTS
+    parts = {"weight"} if plan.is_stopped_on(decision.adopted_on) else AMEND_PARTS
     check_parts(payload, parts)
     if plan.state not in (State.APPROVED, State.RUNNING, State.STOPPED):
         raise ValidationError(_("%(plan)s is not approved, so there is nothing to amend.") % {"plan": plan})

@@ -70,13 +70,25 @@ def closed_states(year: ProgramYear, plans: list[ActionPlan]) -> list[tuple[Acti
 
 
 def settle_closed(plan: ActionPlan, *, by: Any) -> None:
-    """A verdict that comes after the year was closed may complete its plan, or take that back."""
+    """A verdict or a corrected report that comes after the year was closed may complete its plan, or take that back."""
     if plan.year.state != State.CLOSED:
         return
     held = held_plans(plan.year, [Plan.COMPLETED, Plan.CLOSED], pk=plan.pk)
     for row, state in closed_states(plan.year, held):
         if row.state != state:
             move_plan(row, state, by=by)
+    if held:
+        settle_leftovers(plan, by=by)
+
+
+def settle_leftovers(plan: ActionPlan, *, by: Any) -> None:
+    """What became unfinished goes on in the next year; what became complete is left over no longer."""
+    unfinished = set(leftovers.unfinished_activities(plan.year).filter(plan=plan).values_list("pk", flat=True))
+    for activity in plan.activities.select_for_update(of=("self",)).order_by("number"):
+        if activity.pk not in unfinished:
+            say_after(activity, "", by=by)
+        elif not activity.after_year:
+            say_after(activity, AfterYear.GOES_ON, by=by)
 
 
 @transaction.atomic

@@ -1,5 +1,6 @@
 """Whole plans at once, as drafts of a year: out of a spreadsheet, or taken along from another year."""
 
+from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
@@ -16,7 +17,7 @@ from filing.services import record_change
 from filing.tables.columns import head_key
 from persian.digits import localised
 
-KEPT = frozenset({"id", "plan", "number", "row_version", "decision", "approved"})
+KEPT = frozenset({"id", "plan", "number", "row_version", "decision", "approved", "is_yearly"})
 KEPT_OF_PLAN = KEPT | {"year", "state", "is_sample"}
 
 
@@ -95,16 +96,19 @@ def replace_draft(plan: ActionPlan, draft: Draft, by: Any) -> ActionPlan:
 
 def merged(there: Iterable[Any], rows: list[Any], key: Callable[[Any], Any], *, keeps: bool = False) -> list[Any]:
     """Rows that are there take over the new values, others go unless one ``keeps`` them. Gives those that are new."""
-    new = {key(row): row for row in reversed(rows)}
+    new: dict[Any, deque[Any]] = defaultdict(deque)
+    for row in rows:
+        new[key(row)].append(row)
     for row in there if rows else ():
-        if (said := new.pop(key(row), None)) is not None:
-            take_over(row, said, KEPT)
+        if new[key(row)]:
+            take_over(row, new[key(row)].popleft(), KEPT)
         elif not keeps:
             try:
                 row.delete()
             except ProtectedError as error:
                 raise ValidationError(_("«%(row)s» has something behind it and stays.") % {"row": row}) from error
-    return [row for row in rows if any(row is one for one in new.values())]
+    left = {id(row) for queue in new.values() for row in queue}
+    return [row for row in rows if id(row) in left]
 
 
 def take_over(row: Any, said: Any, kept: frozenset[str]) -> None:

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from actionplans.leading.letters import tell_passed_over
 from actionplans.models import ActionPlan, Activity, LeadReport, ProgressEntry, institutions_of
-from actionplans.services.progress import hold_year
+from actionplans.services.year_rows import hold_year
 from filing.models import StoredFile
 from filing.services import move_row, record_change
 
@@ -29,7 +29,7 @@ def send_lead_report(*, activity: Activity, text: str, percent: Any, by: Any, fi
     plan = activity.plan
     if not institutions_of(by).filter(pk=plan.lead_id).exists():
         raise PermissionDenied(_("Only who speaks for the lead institution of a plan reports on it."))
-    if plan.state != ActionPlan.State.RUNNING:
+    if plan.current_state != ActionPlan.State.RUNNING:
         text = _("%(plan)s is %(state)s: the facilitator gathers no more reports on it.")
         raise ValidationError(text % {"plan": plan, "state": plan.get_state_display()}, code="not running")
     facts = {"institution": plan.lead, "text": text, "percent": percent, "file": file}

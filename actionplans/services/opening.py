@@ -1,6 +1,6 @@
 """The next programme year, and the plans that it takes along from the one before."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from decimal import Decimal
 from typing import Any
 
@@ -8,7 +8,8 @@ from django.db import transaction
 
 from actionplans.leftovers import unfinished_activities
 from actionplans.models import ActionPlan, Activity, Indicator
-from actionplans.services.drafts import Draft, write_drafts
+from actionplans.next_indicators import next_start
+from actionplans.services.drafts import Draft, hold_open_year, write_drafts
 from actionplans.shares import of_whole
 from council.models import Cluster, ProgramYear
 from filing.services import record_change
@@ -16,13 +17,18 @@ from persian.jalali import years_later
 
 OF_PLAN = ("title", "title_en", "objective", "objective_en", "from_source", "pillar", "lead", "contact", "is_sample")
 OF_ACTIVITY = ("title", "title_en", "profile", "done_when", "done_when_en")
-OF_INDICATOR = ("title", "title_en", "level", "unit", "unit_en", "direction", "target", "measure")
+OF_INDICATOR = ("title", "title_en", "level", "unit", "unit_en", "direction", "target", "measure", "is_yearly")
 
 
 @transaction.atomic
-def open_year(*, by: Any) -> ProgramYear:
-    """The year after the last one, in planning. Raises ValidationError when the programme has no further year."""
+def open_year(*, by: Any, expected: int | None = None) -> ProgramYear:
+    """The year after the last one, in planning. Raises ValidationError when the programme has no further year.
+
+    ``expected``: the year that the page offered. If it is open already, it is returned and no other is opened.
+    """
     cluster = Cluster.objects.select_for_update().first()  # of two at once one opens the year
+    if expected and (opened := ProgramYear.objects.filter(year=expected).first()):
+        return opened
     last = ProgramYear.objects.order_by("-year").first()
     number: Any = last.year + 1 if last else getattr(cluster, "first_year", None)
     year = ProgramYear(year=number, ordinal=last.ordinal + 1 if last else 1)
@@ -36,8 +42,10 @@ def open_year(*, by: Any) -> ProgramYear:
 def take_along(*, year: ProgramYear, chosen: Mapping[ActionPlan, Sequence[Activity]], by: Any) -> list[ActionPlan]:
     """Plans of an earlier year as drafts of this one, with these of their activities; days are moved with the year.
 
-    Weights keep their proportions and sum to 100. Indicators set out from what they reached. Money is pledged anew.
+    Weights keep their proportions and sum to 100. Indicators start at ``next_start``. Funding is not copied.
+    Idempotent: plans that the year already has are skipped. Returns the new drafts.
     """
+    is_copied = copied_into(hold_open_year(year))
     unfinished = {
         pk for old in {plan.year for plan in chosen} for pk in unfinished_activities(old).values_list("pk", flat=True)
     }
@@ -45,14 +53,24 @@ def take_along(*, year: ProgramYear, chosen: Mapping[ActionPlan, Sequence[Activi
     drafts = [
         copy_of(plan, weight, activities, year, unfinished)
         for (plan, activities), weight in zip(chosen.items(), weights, strict=True)
+        if not is_copied(plan)
     ]
     return write_drafts(year=year, drafts=drafts, by=by)
+
+
+def copied_into(year: ProgramYear) -> Callable[[ActionPlan], bool]:
+    """A test for whether the year already has a plan: as a copy, however it was renamed, or under the same title."""
+    rows = list(year.plans.values_list("copied_from", "title"))
+    sources, titles = {source for source, _title in rows}, {title for _source, title in rows}
+    return lambda plan: plan.pk in sources or plan.title in titles
 
 
 def copy_of(
     plan: ActionPlan, weight: Decimal, activities: Sequence[Activity], year: ProgramYear, unfinished: set[int]
 ) -> Draft:
-    copy = ActionPlan(number=plan.number, weight=weight, **{name: getattr(plan, name) for name in OF_PLAN})
+    copy = ActionPlan(
+        number=plan.number, copied_from=plan, weight=weight, **{name: getattr(plan, name) for name in OF_PLAN}
+    )
     later = year.year - plan.year.year
     copies = [
         Activity(
@@ -69,8 +87,6 @@ def copy_of(
 
 
 def next_indicator(row: Indicator) -> Indicator:
-    """It sets out from its newest reading that counts."""
-    newest = row.readings.counting().order_by("-as_of", "-pk").first()
-    reached = (newest.value, newest.as_of) if newest else (row.baseline_value, row.baseline_on)
+    value, day = next_start(row)
     values = {name: getattr(row, name) for name in OF_INDICATOR}
-    return Indicator(baseline_value=reached[0], baseline_on=reached[1], **values)
+    return Indicator(baseline_value=value, baseline_on=day, copied_from=row, **values)

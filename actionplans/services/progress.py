@@ -8,7 +8,8 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from actionplans.models import Activity, Evidence, Indicator, IndicatorReading, ProgressEntry
-from council.models import ProgramYear
+from actionplans.services.closing import settle_closed
+from actionplans.services.year_rows import hold_year
 from filing.models import StoredFile
 from filing.services import record_change
 from filing.uploads import store_file
@@ -59,7 +60,9 @@ def record_entry(
         **in_english,
         recorded_by=by,
     )
-    return save_recorded(entry, files, by)
+    save_recorded(entry, files, by)
+    settle_closed(activity.plan, by=by)
+    return entry
 
 
 @transaction.atomic
@@ -115,7 +118,3 @@ def stored(upload, by):
     except ValidationError as refusal:
         messages = [_("%(name)s: %(problem)s") % {"name": upload.name, "problem": text} for text in refusal.messages]
         raise ValidationError({"files": messages}) from refusal
-
-
-def hold_year(pk):
-    ProgramYear.objects.select_for_update(no_key=True).get(pk=pk)

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from django.core.exceptions import ValidationError
+from django.db.models import Max
 from django.utils.translation import gettext as _
 
 from actionplans.models import (
@@ -11,7 +12,6 @@ from actionplans.models import (
     Activity,
     Baseline,
     Funding,
-    Indicator,
     IndicatorReading,
     PlanProposal,
     ProgressEntry,
@@ -19,6 +19,7 @@ from actionplans.models import (
 from actionplans.models.plan import right_word
 from actionplans.services.baselines import WORDS, save_changed
 from actionplans.services.funding import APPROVED, PLEDGED, held_all
+from actionplans.services.redating import redate
 from actionplans.services.weights import check_plan_weights
 from council.models import Decision, ProgramYear
 from filing.services import move_row, record_change
@@ -45,6 +46,7 @@ def undo_plans(decision: Decision, by: Any, why: str) -> None:
     for year in years:
         if year.state != ProgramYear.State.PLANNING:
             require_balance(year)
+            restore_approval_day(year, decision, by, why)
 
 
 def refuse_later_baseline(plan: ActionPlan, decision: Decision) -> None:
@@ -66,6 +68,15 @@ def require_balance(year: Any) -> None:
         raise ValidationError(messages, code="approved") from refusal
 
 
+def restore_approval_day(year: Any, decision: Decision, by: Any, why: str) -> None:
+    """A year that is approved as of this decision's day is approved as of the last decision before it."""
+    if year.approved_on == decision.adopted_on:
+        earlier = Baseline.objects.filter(plan__year=year, in_force_on__lte=year.approved_on)
+        day = earlier.aggregate(day=Max("in_force_on"))["day"]
+        if day is not None and day != year.approved_on:
+            redate(year, "approved_on", day, by=by, why=why)
+
+
 def undo_approval(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None:
     if plan.approved_by_id != decision.pk:
         return
@@ -73,11 +84,16 @@ def undo_approval(plan: ActionPlan, decision: Decision, by: Any, why: str) -> No
     if entries.exists() or IndicatorReading.objects.filter(indicator__plan=plan).exists() or plan.visits.exists():
         text = _("Progress of %(plan)s is on record already. A later decision can stop it.")
         raise ValidationError(text % {"plan": plan}, code="reported")
+    funded = plan.fundings.approved().exclude(decision=decision).first()
+    later = plan.stopped_by or (funded and funded.decision)
+    if later:
+        text = _("Decision %(number)s changed %(plan)s since. Take that one back first.")
+        raise ValidationError(text % {"number": reference(later.number), "plan": plan}, code="later")
     move_row(plan, State.DRAFT, by=by, why=why, approved_by=None)
 
 
 def undo_change(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None:
-    """The draft rows follow the baseline that is in force again, as they followed the one that was taken back."""
+    """Restore the values that the decision changed, and no others: corrections made since then stay."""
     baseline = plan.baselines.order_by("-version").first()
     mine = Baseline.ever.filter(plan=plan, decision=decision).order_by("-version").first()
     if baseline is None or mine is None:
@@ -88,20 +104,47 @@ def undo_change(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None
     if reported is not None:
         text = _("Progress of «%(activity)s», which this decision added, is on record already.")
         raise ValidationError(text % {"activity": reported}, code="reported")
-    plan.weight = baseline.weight
-    then = plan.history.filter(history_date__lt=decision.recorded_at).order_by("-history_date").first()
-    for name in WORDS if then else ():
-        setattr(plan, name, getattr(then, name))
-    plan.row_version += 1
-    plan.save(update_fields=["weight", "row_version", *WORDS])
-    for activity in Activity.objects.filter(pk__in=before).select_related("plan__year"):
-        frozen = {name: getattr(before[activity.pk], name) for name in FROZEN}
-        titles = {name: right_word(activity.slips, name, frozen[name]) for name in ("title", "title_en")}
-        save_changed(activity, frozen | titles)
-    for target in baseline.targets.all():
-        save_changed(Indicator.objects.get(pk=target.indicator_id), {"target": target.target})
+    payload = decision.plan_proposals.get(plan=plan).payload
+    restore_plan(plan, decision, payload, baseline)
+    for values in payload.get("activities", []):
+        for activity in plan.activities.filter(pk__in=before, number=values.get("number") or 0):
+            restore_activity(activity, decision, values, before[activity.pk])
+    for target in baseline.targets.select_related("indicator"):
+        if str(target.indicator.number) in map(str, payload.get("targets", {})):
+            save_changed(target.indicator, {"target": target.target})
     old, now = f"baseline {mine.version}", f"baseline {baseline.version}"
     record_change(plan, by=by, old=old, new=now, why=why)
+
+
+def version_before(row: Any, decision: Decision) -> Any:
+    """The row as it was just before the decision was recorded, with the corrections made until then; or None."""
+    return row.history.filter(history_date__lt=decision.recorded_at).order_by("-history_date", "-history_id").first()
+
+
+def restore_plan(plan: ActionPlan, decision: Decision, payload: dict[str, Any], baseline: Baseline) -> None:
+    then = version_before(plan, decision) or getattr(baseline, "words", plan)
+    names = [name for name in WORDS if name in payload and payload[name] != getattr(then, name)]
+    for name in names:
+        setattr(plan, name, getattr(then, name))
+    plan.weight = baseline.weight
+    plan.row_version += 1
+    plan.save(update_fields=["weight", "row_version", *names])
+
+
+def restore_activity(activity: Activity, decision: Decision, changed: dict[str, Any], frozen: Any) -> None:
+    """``changed``: the activity's part of the amendment; ``frozen``: its row in the baseline that is in force again."""
+    then = version_before(activity, decision)
+    values = {name: getattr(frozen, name) for name in FROZEN if name in changed}
+    for name in ("title", "title_en") & values.keys():
+        values[name] = right_word((then or activity).slips, name, values[name])
+        if values[name] != getattr(frozen, name):  # the amendment may have dropped this correction
+            known = (activity.slips or {}).get(name, {}) | {getattr(frozen, name): values[name]}
+            activity.slips = (activity.slips or {}) | {name: known}
+    for name in ("done_when", "done_when_en"):  # staff may edit these at any time
+        if then and changed.get(name) == getattr(activity, name):
+            values[name] = getattr(then, name)
+    if values:
+        save_changed(activity, values)
 
 
 def undo_stop(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None:

@@ -3,6 +3,7 @@
 from django.db import transaction
 
 from actionplans.models import IndicatorReading, ProgressEntry, Verification
+from actionplans.next_indicators import following_copies, restart
 from actionplans.services.closing import settle_closed
 from actionplans.services.progress import RECORDED, hold_year
 from filing.services import record_change
@@ -55,7 +56,10 @@ def give_verdict(row, by, verification):
     verification.by = by
     verification.full_clean()
     before = row.verifications.order_by("-pk").values_list("verdict", flat=True).first()
+    copies = following_copies(row.indicator) if isinstance(row, IndicatorReading) else []
     verification.save(force_insert=True)
+    if copies:
+        restart(copies, row.indicator)
     record_change(row, by=by, old=before or RECORDED, new=verification.verdict, why=verification.reason)
     settle_closed(row.plan, by=by)
     return verification

@@ -17,6 +17,10 @@ def held_year(year: ProgramYear) -> ProgramYear:
     return ProgramYear.objects.select_for_update().get(pk=year.pk)
 
 
+def hold_year(pk: int) -> None:
+    ProgramYear.objects.select_for_update(no_key=True).get(pk=pk)
+
+
 def held_plans(year: ProgramYear, states: list[str], **which: Any) -> list[ActionPlan]:
     plans = list(year.plans.select_for_update().filter(state__in=states, **which).order_by("number"))
     for plan in plans:

@@ -13,6 +13,7 @@ from django.views.decorators.http import require_safe
 
 from council.models import ProgramYear
 from editions.freezing_jobs import begin_freezing
+from editions.kinds import years_without_edition
 from editions.models import EditionJob, EditionNote, YearEdition
 from editions.services import begin_edition, drop_edition, take_back_edition, write_note
 from editions.services.preparing import renewed
@@ -107,7 +108,8 @@ frame = framed(YearEdition)
 @permission_required("editions.view_yearedition", raise_exception=True)
 def edition_years(request):
     """Every programme year with its editions, newest first. Two queries beside the frame's."""
-    years = ProgramYear.objects.order_by("-year").prefetch_related("editions")
+    years = years_without_edition() if request.GET.get("waits") == "1" else ProgramYear.objects.all()
+    years = years.order_by("-year").prefetch_related("editions")
     context = frame(request, title=_("Yearly editions"), years=list(years), may_freeze=request.user.has_perm(FREEZE))
     return render(request, "admin/editions/years.html", context)
 

@@ -7,6 +7,7 @@ from django.urls import path
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.waiting import Queue, WaitsFilter
 from council.models import Decision
 from editions.admin.desk import ProposeForm, edition_prepare, edition_years
 from editions.models import YearEdition
@@ -63,10 +64,18 @@ def withdraw(request, decision, tied):
     messages.success(request, _("The edition was taken off the decision."))
 
 
+class ToPublishFilter(WaitsFilter):
+    queues = {
+        "publish": Queue(
+            "editions.propose_edition", YearEdition.objects.to_publish, gettext_lazy("Frozen editions to publish"), ""
+        )
+    }
+
+
 @admin.register(YearEdition)
 class YearEditionAdmin(ReadOnlyAdmin):
     list_display = ["shown_name", "state", "as_of", "frozen_at", "published_at", "shown_hash", "is_sample"]
-    list_filter = ["state", "is_sample"]
+    list_filter = [ToPublishFilter, "state", "is_sample"]
     list_select_related = ["year"]
     fields = [
         "shown_name", "state", "as_of", "erratum", "erratum_en", "sha256", "previous", "place", "seal", "frozen_at",

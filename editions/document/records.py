@@ -23,7 +23,7 @@ class Actors:
     def who(self, user, moment):
         on = timezone.localdate(moment)
         for seat in self.seats.get(user, []):
-            if seat.valid_from <= on and (seat.valid_to is None or on <= seat.valid_to):
+            if seat.is_in_force(on):
                 return {"seat": seat.role, "institution": seat.institution.key if seat.institution_id else None}
         return {"role": self.groups.get(user)}
 

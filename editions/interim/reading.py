@@ -13,14 +13,8 @@ Document = dict[str, Any]
 
 
 def state_document(year: ProgramYear, day: dt.date) -> Document:
-    """Some forty queries, whatever the size of the year. Nothing is written. ``in_english``: what no edition holds.
-
-    A plan that was stopped after the day was still at work on it.
-    """
+    """Some forty queries, whatever the size of the year. Nothing is written. ``in_english``: what no edition holds."""
     document = edition_document(YearEdition(year=year, number=0, as_of=day), no_chain)
-    for plan in document["plans"]:
-        if plan["stopped_on"] and plan["stopped_on"] > day.isoformat():
-            plan["stopped_by"] = plan["stopped_on"] = None
     document["in_english"] = reasons_in_english(year)
     return document
 

@@ -25,6 +25,8 @@ def baseline_faults(plans, year):
         for row in plan["baselines"]:
             said = (row["in_force_on"], row["decision"])
             now = versions.get((plan["number"], row["version"]))
+            if now and said[0] in slips.get((f"{plan['key']}/b{row['version']}", "in_force_on"), []):
+                said = (now[0], said[1])  # the date of its decision was corrected since
             yield from compared(f"baseline {row['version']} of plan {plan['key']}", said, now)
         in_force = plan["baseline"]
         yield from words_faults(plan, words.get((plan["number"], in_force)), slips)
@@ -68,8 +70,8 @@ def words_of(year):
 
 
 def slips_of(year):
-    """The values to which plans and activities of the year were corrected, by key and column."""
-    models = ("actionplans.actionplan", "actionplans.activity")
+    """The values to which plans, activities and baselines of the year were corrected, by key and column."""
+    models = ("actionplans.actionplan", "actionplans.activity", "actionplans.baseline")
     rows = ValueCorrection.objects.filter(model__in=models, object_key__startswith=f"{year.year}/")
     found = {}
     for row in rows:

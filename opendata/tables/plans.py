@@ -15,6 +15,7 @@ from actionplans.models import (
     Verification,
 )
 from actionplans.models.plan import right_word
+from actionplans.models.plan_state import state_on
 from opendata.fields import (
     ACTIVITY_KEY,
     DAY,
@@ -51,7 +52,9 @@ def plans():
     """Approved plans with weight and version of the baseline in force today."""
     in_force = Baseline.objects.filter(plan=OuterRef("pk"), in_force_on__lte=today()).order_by("-version")
     return ActionPlan.objects.visible_to(NOBODY).annotate(
-        approved_weight=Subquery(in_force.values("weight")[:1]), version=Subquery(in_force.values("version")[:1])
+        approved_weight=Subquery(in_force.values("weight")[:1]),
+        version=Subquery(in_force.values("version")[:1]),
+        state_today=state_on(today()),
     )
 
 
@@ -105,7 +108,7 @@ PLANS = Table(
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, "year__year"),
-        one_of("state", PLAN_STATES, gettext_noop("Only plans in this state.")),
+        one_of("state", PLAN_STATES, gettext_noop("Only plans in this state."), "state_today"),
         one_of("pillar", ActionPlan.Pillar, gettext_noop("Only plans of this pillar.")),
         Filter("lead", SLUG, gettext_noop("Only plans that this institution leads."), "fanni-herfei", "lead__key"),
     ),
@@ -116,6 +119,7 @@ PLANS = Table(
             "year": "year__year",
             "weight": "approved_weight",
             "baseline": "version",
+            "state": "state_today",
             "lead": "lead__key",
             "approved_by": "approved_by__number",
             "approved_on": "approved_by__adopted_on",

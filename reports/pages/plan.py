@@ -5,7 +5,6 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from actionplans.models import ActionPlan
 from actionplans.standing import word_of
 from reports.pages import charts
 from reports.pages.activities import activities, late
@@ -23,19 +22,17 @@ from reports.pages.words import Words, sentence, status_key
 from reports.pages.year import known_note
 from reports.people import People
 
-GOES_ON = (ActionPlan.State.APPROVED, ActionPlan.State.RUNNING)  # there will be news to follow
-
 
 def plan_context(rows):
     """The context of ``reports/plan_detail.html``. No query."""
     words, plan = Words(year=rows.plan.year.year), rows.plan
     addresses = Addresses(plan.year, rows.day)
-    people = People(rows.seats, rows.groups, words)
+    people = People(rows.seats, rows.groups, words, rows.past_names)
     context = {
         "room": "progress",
         "sample": plan.is_sample,
         "plan": plan,
-        "topic": f"plan-{plan.year.year}-{plan.number}" if plan.state in GOES_ON else "",
+        "topic": f"plan-{plan.year.year}-{plan.number}" if plan.is_in_progress else "",
         "number": words.digits(plan.number),
         "year": words.digits(plan.year.year),
         "year_url": addresses.progress(),

@@ -12,7 +12,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.arithmetic import FULL
-from actionplans.models import ActionPlan
 from reports.pages.addresses import decision_url, meeting_url
 from reports.pages.differences import baseline_changes, frozen_line
 from reports.pages.findings import finding_events
@@ -100,13 +99,14 @@ def decision_events(rows, words):
                 "source": decision.source,
             }
         )
-    if plan.state == ActionPlan.State.STOPPED:
+    if plan.stopped_on is not None:
+        title = _("To be stopped by decision {number}: {text}") if plan.coming_stop else None
         events.append(
             {
-                "kind": _("Stopped"),
+                "kind": _("Planned stop") if plan.coming_stop else _("Stopped"),
                 "date": plan.stopped_on,
                 "rank": 5,
-                "title": decision_title(_("Stopped by decision {number}: {text}"), plan.stopped_by, words),
+                "title": decision_title(title or _("Stopped by decision {number}: {text}"), plan.stopped_by, words),
                 "url": decision_url(plan.stopped_by.number),
                 "lines": [_("The reported and verified values stay as of that day; weight and planned curve remain.")],
                 "icon": "s-stop",

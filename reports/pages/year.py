@@ -59,10 +59,13 @@ def reported_source(rows):
 def summary(rows, words):
     """One sentence of progress and one of the plans, made from the figures."""
     figures = rows.progress.figures
-    progress = _(
+    text = _(
         "By %(day)s, %(verified)s percent of the year's work was verified by the technical supervisor; "
         "the plan called for %(planned)s percent."
-    ) % {
+    )
+    if not figures.has_verification:
+        text = _("By %(day)s, nothing had been verified yet; the plan called for %(planned)s percent.")
+    progress = text % {
         "day": words.day(rows.day),
         "verified": words.percent(figures.verified),
         "planned": words.percent(figures.planned),

@@ -6,13 +6,15 @@ from decimal import Decimal
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
-from django.utils import translation
+from django.utils import timezone, translation
 
 from actionplans import services
 from actionplans.models import ActionPlan, PlanProposal
 from council import subjects
 from council.models import Decision, Meeting
+from filing import data_checks
 from filing.corrections import correct
+from filing.services import record_change
 from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.build_ballots import by_mail, send
@@ -180,6 +182,9 @@ def test_what_was_proposed_to_a_cancelled_meeting_can_be_put_to_another(admin, d
     assert f"{plans_url}?plan={draft.pk}" in admin.get(page_of(draft)).text
     assert plans_url in admin.get(reverse("admin:actionplans_year", args=[1403])).text
     assert f"{money_url}?funding={stranded.pk}" in admin.get(page_of(stranded)).text
+    move_url = reverse("admin:council_agendaitem_move", args=[draft.proposals.get().decision.agenda_item_id])
+    assert [move_url in admin.get(page_of(row)).text for row in (draft, stranded)] == [True, True]
+    assert admin.get(move_url).status_code == 200
     assert list(admin.get(plans_url).context["form"].fields["decision"].queryset) == [later]
 
     admin.post(plans_url, {"decision": later.pk, "plans": [draft.pk]})
@@ -197,3 +202,40 @@ def test_a_plan_is_removed_from_its_proposal_once(admin, draft, stranded):
     assert "The plan was removed from the proposal." in first.text
     assert "no longer linked" in second.text
     assert (ActionPlan.objects.get().state, PlanProposal.objects.count()) == ("draft", 0)
+
+
+def test_a_plan_that_awaits_no_decision_is_listed_for_staff(draft, stranded):
+    assert [finding.key for finding in data_checks.open_findings("plans.stranded")] == [str(draft.pk)]
+
+
+def test_what_was_edited_during_an_earlier_ballot_is_listed_for_staff(draft, staff):
+    decision = by_mail()
+    raised, untouched = (build.funding(draft, pledged=400) for _one in range(2))
+    services.propose_plans(decision=decision, plans=[draft], by=staff)
+    for pledge in (raised, untouched):
+        services.propose_funding(funding=pledge, decision=decision, by=staff)
+    send(decision, staff)
+    record_change(decision, by=staff, old="proposed", new="sent by mail")
+    raised.refresh_from_db()
+    raised.pledged = 3600
+    raised.save()
+    draft.indicators.get().save()
+    Decision.objects.filter(pk=decision.pk).update(recorded_at=timezone.now())
+    build_plans.adopt(decision)
+    services.run_plan_proposals(decision, staff)
+    services.accept_fundings(decision, staff)
+
+    listed = [finding.key for finding in data_checks.open_findings("plans.changed_during_ballots")]
+
+    assert listed == [f"pledge/{raised.pk}", f"plan/{draft.pk}"]
+
+
+def test_a_year_is_not_closed_during_a_ballot_on_its_money(staff):
+    plan, decision = build_plans.running_plan(by=staff), by_mail()
+    services.propose_funding(funding=build.funding(plan), decision=decision, by=staff)
+    send(decision, staff)
+
+    with pytest.raises(ValidationError) as refusal:
+        services.close_year(year=plan.year, by=staff)
+
+    assert refusal.value.code == "proposed"

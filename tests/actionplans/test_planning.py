@@ -72,7 +72,7 @@ def test_plans_go_along_with_the_activities_that_were_ticked(desk, running):
     year = build_plans.planning_year(1404)
     done, left = running.activities.order_by("number")
     indicator = build.indicator(running, baseline_value=Decimal(10))
-    build.reading(indicator, Decimal(40), as_of=dt.date(2024, 9, 21))
+    build.reading(indicator, Decimal(40), verified=Decimal(40), as_of=dt.date(2024, 9, 21))
     page = desk.get(reverse("admin:actionplans_begin", args=[1404]), {"only": "unfinished"})
     [offered] = page.context["from_plans"]
     assert [(one["row"], one["is_left"], one["ticked"]) for one in offered["activities"]] == [

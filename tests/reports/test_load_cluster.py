@@ -53,6 +53,7 @@ def test_the_facts_of_the_source_are_loaded_and_nothing_else():
         "council.Cluster": 1,
         "council.Decision": 1,
         "council.DecisionWords": 1,
+        "council.HistoricalInstitution": 7,
         "council.HistoricalMeeting": 1,
         "council.Institution": 7,
         "council.Meeting": 1,

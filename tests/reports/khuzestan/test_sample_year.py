@@ -153,6 +153,7 @@ def test_nothing_reported_is_marked_and_everything_made_up_is():
 
     only_reported = {"council.ProgramYear"}
     both = {"council.Meeting", "council.HistoricalMeeting", "council.Decision", "council.Institution"}
+    both.add("council.HistoricalInstitution")
     assert {name for name, marks in marked.items() if marks == {False}} == only_reported
     assert {name for name, marks in marked.items() if marks == {True, False}} == both
     assert set(Institution.objects.values_list("is_sample", "is_reported")) == {(False, True), (True, False)}

@@ -1,0 +1,107 @@
+"""The dates that plans and years took from a decision follow when the decision's date is corrected."""
+
+import datetime as dt
+from collections.abc import Iterator
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db.models import Exists, Max, OuterRef
+from django.utils.translation import gettext as _
+
+from actionplans.models import ActionPlan, Baseline, Payment, PlanProposal
+from actionplans.services.weights import check_plan_weights
+from council.models import ProgramYear
+from council.redating import DateChange
+from filing.corrections import CORRECTED, write
+from filing.services import record_change
+from persian.digits import localised
+from persian.jalali import format_day
+
+
+def follow_date(change: DateChange) -> list[str]:
+    """Move baselines, stops and the approval of years. Returns one sentence for each change.
+
+    Raises ValidationError if the new date would put a plan's baselines out of order, lie outside its year, or leave
+    days on which the weights do not sum to 100.
+    """
+    meeting = change.decision.agenda_item.meeting
+    of_meeting = Baseline.objects.filter(decision__agenda_item__meeting=meeting)
+    touched = PlanProposal.objects.filter(decision__agenda_item__meeting=meeting).values("plan__year")
+    years = list(ProgramYear.objects.select_for_update().filter(pk__in=touched).order_by("pk"))
+    moved = list(move_baselines(change))
+    lines = [*moved, *move_stops(change), *early_payments(change)]
+    # A meeting's decisions are corrected one by one, and only the last leaves its years consistent.
+    if moved and not of_meeting.filter(in_force_on=change.old).exists():
+        for year in years:
+            if of_meeting.filter(plan__year=year).exists():
+                require_order(year)
+                lines += move_approval(year, change)
+    return lines
+
+
+def move_baselines(change: DateChange) -> Iterator[str]:
+    rows = Baseline.objects.filter(decision=change.decision).exclude(in_force_on=change.new)
+    for baseline in rows.select_related("plan__year"):
+        if change.new > baseline.plan.year.end:
+            text = _("The decision was taken after the end of the year %(year)s.")
+            raise ValidationError(text % {"year": localised(baseline.plan.year.year)})
+        write(baseline, "in_force_on", change.new, change.reason, change.by)
+        baseline.in_force_on = change.new
+        baseline.save(update_fields=["in_force_on"])
+        words = {"plan": baseline.plan, "version": localised(baseline.version), "day": format_day(change.new)}
+        yield _("Baseline %(version)s of %(plan)s is in force from %(day)s.") % words
+
+
+def move_stops(change: DateChange) -> Iterator[str]:
+    """A stop for which the council named a day keeps that day."""
+    named = change.decision.plan_proposals.filter(payload__has_key="stopped_on").values("plan")
+    plans = ActionPlan.objects.select_for_update(of=("self",)).filter(stopped_by=change.decision).exclude(pk__in=named)
+    for plan in plans.select_related("year").order_by("pk"):
+        if not plan.year.start <= change.new <= plan.year.end:
+            raise ValidationError(_("The day on which %(plan)s stops lies outside its year.") % {"plan": plan})
+        redate(plan, "stopped_on", change.new, by=change.by, why=change.reason)
+        yield _("%(plan)s is stopped from %(day)s.") % {"plan": plan, "day": format_day(change.new)}
+
+
+def early_payments(change: DateChange) -> Iterator[str]:
+    """A payment is a fact of its own and stays as it is, but staff should know."""
+    rows = Payment.objects.counting().filter(funding__decision=change.decision, paid_on__lt=change.new)
+    for payment in rows.select_related("funding__plan", "funding__institution").order_by("pk"):
+        text = _("The payment of %(day)s (%(funding)s) now precedes its decision. Check its date.")
+        yield text % {"day": format_day(payment.paid_on), "funding": payment.funding}
+
+
+def require_order(year: ProgramYear) -> None:
+    overtaken = Baseline.objects.filter(
+        plan=OuterRef("plan"), version__lt=OuterRef("version"), in_force_on__gt=OuterRef("in_force_on")
+    )
+    wrong = Baseline.objects.filter(Exists(overtaken), plan__year=year).select_related("plan", "decision").first()
+    if wrong is not None:
+        text = _(
+            "With this date, decision %(number)s would amend %(plan)s before the decision that it builds on. "
+            "Correct the date of the other meeting first."
+        )
+        raise ValidationError(text % {"number": localised(wrong.decision.number), "plan": wrong.plan}, code="order")
+
+
+def move_approval(year: Any, change: DateChange) -> list[str]:
+    """A year is approved as of the last decision that its approval rested on."""
+    if year.approved_on is None:
+        return []
+    day = year.approved_on
+    if change.old == day or change.old < day < change.new:
+        earlier = Baseline.objects.filter(plan__year=year, in_force_on__lte=day)
+        day = max(change.new, earlier.aggregate(day=Max("in_force_on"))["day"] or change.new)
+    check_plan_weights(year, approved_on=day, since=max(day, year.start))
+    if day == year.approved_on:
+        return []
+    redate(year, "approved_on", day, by=change.by, why=change.reason)
+    return [_("The year %(year)s is approved as of %(day)s.") % {"year": localised(year.year), "day": format_day(day)}]
+
+
+def redate(row: Any, name: str, day: dt.date, *, by: Any, why: str) -> None:
+    """Save another date in a plan or a year, with an audit entry."""
+    old = getattr(row, name)
+    setattr(row, name, day)
+    row.save(update_fields=[name])
+    record_change(row, by=by, old=row.state, new=CORRECTED, why=f"{name}: {old} → {day}. {why}")

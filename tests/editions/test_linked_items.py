@@ -1,0 +1,72 @@
+"""An annual report on a proposal, and a published one when a date is corrected afterwards."""
+
+import datetime as dt
+
+import pytest
+from django.urls import reverse
+
+from actionplans.models import Baseline
+from council import subjects
+from council.models import Meeting
+from editions.models import YearEdition
+from editions.services import propose_edition, take_back_edition
+from editions.verifying import faults
+from filing.corrections import write
+from tests import build
+from tests.editions import build_editions
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def edition(monkeypatch):
+    monkeypatch.setattr("editions.services.freezing.made_files", build_editions.cheap_files)
+    return build_editions.frozen()
+
+
+def test_it_is_described_by_its_checksum_and_moves_with_its_proposal(edition, staff):
+    old, new = build.decision(), build.decision()
+    propose_edition(edition=edition, decision=old, by=staff)
+    shown = subjects.snapshot(old)
+
+    subjects.move(old, new, staff)
+
+    assert edition.sha256 in str(shown)
+    assert (subjects.snapshot(old), subjects.snapshot(new), list(faults())) == ([], shown, [])
+
+
+def test_it_can_leave_a_cancelled_meeting(edition, staff):
+    old, new = build.decision(), build.decision()
+    propose_edition(edition=edition, decision=old, by=staff)
+    Meeting.objects.filter(pk=old.agenda_item.meeting_id).update(state=Meeting.State.CANCELLED)
+
+    propose_edition(edition=edition, decision=new, by=staff)
+    Meeting.objects.filter(pk=new.agenda_item.meeting_id).update(state=Meeting.State.CANCELLED)
+    take_back_edition(edition=edition, by=staff, why="اشتباه")
+
+    assert (YearEdition.objects.get().decision, list(faults())) == (None, [])
+
+
+def test_a_withdrawn_report_is_neither_counted_nor_listed_as_one_to_publish(client, edition, staff):
+    client.force_login(staff)
+
+    def listed():
+        page = client.get(reverse("admin:editions_yearedition_changelist"), {"waits": "publish"})
+        return page.context["cl"].result_count, len(
+            client.get(reverse("admin:editions_years"), {"waits": 1}).context["years"]
+        )
+
+    assert listed() == (1, 0)
+    take_back_edition(edition=edition, by=staff, why="اشتباه")
+    assert listed() == (0, 1)
+
+
+def test_it_stays_valid_when_the_date_of_a_baseline_is_corrected(edition, staff):
+    build_editions.publish(edition)
+    baseline, day = Baseline.objects.first(), dt.date(2024, 5, 10)
+
+    write(baseline, "in_force_on", day, "تاریخ نادرست", staff)
+    baseline.in_force_on = day
+    baseline.save()
+
+    assert (list(faults()), YearEdition.objects.get().document) == ([], edition.document)
