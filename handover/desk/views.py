@@ -3,7 +3,7 @@
 from django import forms
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.core.exceptions import PermissionDenied
+from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.closed_forms import closed_form
 from handover.models import Duty, NetworkOfficer
 from handover.public.reading import STATUS
 from handover.services import accept_duty, give_back_duty
@@ -92,9 +93,11 @@ def duty_give_back(request, number):
     duty = own_duty(request, number)
     form = ReasonForm(request.POST, duty=duty)
     if form.is_valid():
-        with refusal_told(request):
+        try:
             give_back_duty(duty=duty, by=request.user, why=form.cleaned_data["why"])
-            messages.success(request, _("«%(duty)s» went back; the giver reads your reason.") % {"duty": duty})
+        except ValidationError as refusal:
+            return closed_form(request, " ".join(refusal.messages), back=back(request, duty).url, form=form)
+        messages.success(request, _("«%(duty)s» went back; the giver reads your reason.") % {"duty": duty})
         return back(request, duty)
     if not Duty.objects.of_receiver(request.user, today()).filter(pk=duty.pk).exists():
         return back(request, duty)

@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 from council.models import Institution, Seat
 from council.models.cluster import in_language
 from members.models import Network
+from persian import periods
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
 from persian.rules import always, once
 
@@ -15,7 +16,7 @@ from persian.rules import always, once
 class NetworkOfficerQuerySet(models.QuerySet):
     def in_force(self, day):
         """Offices held on ``day``: both ends count."""
-        return self.filter(Q(valid_from__lte=day), Q(valid_to__isnull=True) | Q(valid_to__gte=day))
+        return self.filter(periods.in_force(day))
 
     def visible_to(self, user):
         """Who acts for a network is known to the desk and to the person."""

@@ -88,9 +88,8 @@ def undo_closing(decision, by, why):
     if RoleTransfer.objects.filter(at__gte=decision.recorded_at).exists():
         text = _("Roles were passed on since the transfer was closed, so it stays closed.")
         raise ValidationError(text, code="passed on")
-    closing.state, closing.closed_on, closing.snapshot = State.PROPOSED, None, {}
-    closing.save(update_fields=["state", "closed_on", "snapshot"])
-    record_change(closing, by=by, old=State.CLOSED, new=State.PROPOSED, why=why)
+    record_change(closing, by=by, old=State.CLOSED, new="withdrawn", why=why)
+    closing.delete()  # the database refuses to update a closed row, and a revoked decision is never adopted again
 
 
 def standing_on(day):

@@ -10,6 +10,7 @@ from council.models import Seat
 from filing.services import move_row, record_change
 from handover.models import Duty, HandoverClosing, NetworkOfficer
 from persian.jalali import today
+from persian.periods import in_force
 
 State = Duty.State
 TRANSFER = "handover.transfer_duty"
@@ -164,7 +165,7 @@ def require_networks_own(person, by):
 def end_offices(user):
     """Of a person whose data is removed: who is a number acts for nobody. See ``accounts.personal_data``."""
     day = today()
-    held = NetworkOfficer.objects.select_for_update().filter(user=user, valid_to__isnull=True)
+    held = NetworkOfficer.objects.select_for_update().filter(in_force(day, start=None, end_included=False), user=user)
     for officer in held:
         officer.valid_to = max(day, officer.valid_from)
         officer.save(update_fields=["valid_to"])
