@@ -8,13 +8,13 @@ class IdeasConfig(AppConfig):
     verbose_name = _("Ideas")
 
     def ready(self):
-        from accounts import personal_data, waiting
+        from accounts import address_changes, personal_data, waiting
         from accounts.start import on_start
         from actionplans.planning import beginnings
         from council import effects, subjects
         from council.panels import decision_panels, proposal_panels
         from filing import access, book_words
-        from ideas import kinds, queues
+        from ideas import kinds, links, queues
         from ideas.firm_desk.panel import firm_panel
         from ideas.firm_desk.panel import ideas as ideas_of_firm
         from ideas.models import IdeaAttachment
@@ -35,6 +35,7 @@ class IdeasConfig(AppConfig):
         subjects.register("ideas", describe=describe_ideas, move=move_ideas, move_item=move_shortlist, order=40)
         personal_data.register("ideas", erasing.erase_person)
         personal_data.register_addresses("ideas", erasing.addresses_of_ideas)
+        address_changes.register("ideas", links.follow_address)
         desk_panels.register(40, firm_panel)
         on_start.register(35, questions_asked)
         waiting.register(24, queues.waiting_items)

@@ -14,6 +14,7 @@ from council.models.cluster import in_language
 from persian.fields import NormalisedCharField, NormalisedTextField
 from persian.history import History
 from persian.pairs import shown
+from persian.periods import in_force, is_in_force
 from persian.rules import always
 
 QUESTIONS = ("feasibility", "effect", "cost", "fit")  # what a scorer answers, in this order everywhere
@@ -31,7 +32,7 @@ def weight_field(label):
 class IdeaCallQuerySet(models.QuerySet):
     def open_on(self, day):
         """Calls that can be answered on this day."""
-        return self.filter(opens_on__lte=day, closes_on__gte=day)
+        return self.filter(in_force(day, start="opens_on", end="closes_on"))
 
 
 class IdeaCall(models.Model):
@@ -98,7 +99,7 @@ class IdeaCall(models.Model):
         return {name: getattr(self, f"weight_{name}") for name in QUESTIONS}
 
     def is_open_on(self, day):
-        return self.opens_on <= day <= self.closes_on
+        return is_in_force(day, self.opens_on, self.closes_on)
 
     def clean(self):
         """The days are in order, the weights are a whole and stay what they were when somebody scored by them."""

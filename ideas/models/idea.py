@@ -201,6 +201,13 @@ class Idea(models.Model):
         return str(self.pk)
 
     @property
+    def decided_on(self):
+        """The day of the council's decision, which may be recorded later or corrected; else when staff decided."""
+        if self.decision_id:
+            return self.decision.adopted_on
+        return timezone.localdate(self.decided_at) if self.decided_at else None
+
+    @property
     def weights(self):
         """Percent by question: those of its call, else all the same."""
         return self.call.weights if self.call_id else EQUAL

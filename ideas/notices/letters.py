@@ -5,6 +5,8 @@ from django.utils.translation import gettext_lazy
 
 from council.documents.addresses import absolute
 from council.models import Cluster
+from ideas.links import submitters, token_for
+from ideas.message_kinds import PROGRESS
 from post.services import send_letter
 
 SUBJECTS = {
@@ -19,32 +21,22 @@ SUBJECTS = {
 def tell_submitter(idea, occasion):
     """One message to the person, or to each who acts for the firm now; none to who was removed. Gives how many.
 
-    A letter bears the tracking code, which is the submitter's key; the version makes its key, so that no step is told
-    twice.
+    Each carries its recipient's own link. The version is part of the key, so that no step is told twice.
     """
-    addresses = recipients(idea)
-    with translation.override(idea.language):
-        context = {
-            "occasion": occasion,
-            "idea": idea,
-            "url": absolute("ideas:track", idea.code),
-            "cluster": Cluster.objects.first(),
-        }
-        for place, address in enumerate(addresses):
+    people, cluster = submitters(idea), Cluster.objects.first()
+    for place, person in enumerate(people):
+        with translation.override(person.user.language if idea.firm_id and person.user else idea.language):
+            url = absolute("ideas:track", token_for(idea, person))
             send_letter(
-                address,
+                person.address,
                 "ideas/email/state",
-                context,
+                {"occasion": occasion, "idea": idea, "url": url, "cluster": cluster},
                 subject=SUBJECTS[occasion] % {"idea": idea.title},
                 key=f"idea/{idea.pk}/{occasion}/{idea.row_version}/{place}",
                 at_once=occasion == "submitted",
+                kind=PROGRESS,
+                about=idea,
+                facts={"occasion": occasion},
+                owner=person.user,
             )
-    return len(addresses)
-
-
-def recipients(idea):
-    """Addresses: the person's, or those of who acts for the firm now."""
-    if not idea.firm_id:
-        return [] if idea.is_removed else [idea.contact]
-    people = idea.firm.representatives.current().filter(user__is_active=True).select_related("user")
-    return [row.user.get_username() for row in people]
+    return len(people)

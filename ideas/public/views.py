@@ -35,8 +35,8 @@ def idea_list(request):
 
 def adopted():
     """What the council adopted, the newest first."""
-    rows = Idea.objects.public().select_related("firm").prefetch_related("sections")
-    return rows.order_by("-decided_at", "-pk")
+    rows = Idea.objects.public().select_related("firm", "decision").prefetch_related("sections")
+    return rows.order_by("-decision__adopted_on", "-decided_at", "-pk")
 
 
 @require_safe

@@ -5,11 +5,13 @@ from django.contrib import messages
 from django.contrib.auth.decorators import login_required, permission_required
 from django.core.paginator import Paginator
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from accounts.closed_forms import closed_form
 from ideas import services
 from ideas.models import QUESTIONS, Idea, IdeaScore
 from ideas.results import result_of
@@ -108,6 +110,9 @@ def scoring_idea(request, pk):
     if act == "conflict" and declaring.is_valid() and take_conflict(request, idea, declaring):
         return redirect("ideas:scoring_list")
     idea.refresh_from_db(fields=["state", "scored_at"])
+    if act and idea.state != Idea.State.SCREENED:
+        back, form = reverse("ideas:scoring_idea", args=[idea.pk]), declaring if act == "conflict" else scoring
+        return closed_form(request, _("Scoring of this idea has ended."), back=back, form=form, status=REFUSED)
     return idea_page(request, idea, own, scoring, declaring, status=REFUSED if act else 200)
 
 

@@ -12,6 +12,7 @@ from accounts.services import confirmed_addresses
 from council.documents.addresses import absolute
 from council.models import Cluster
 from filing.uploads import store_file
+from ideas.message_kinds import DRAFT_CODE
 from ideas.models import IdeaAttachment, IdeaDraft
 from members.models import Firm
 from persian.digits import localised
@@ -86,6 +87,8 @@ def send_code(*, draft):
             subject=_("The code for your idea"),
             key=f"idea-draft/{draft.pk}/{draft.code_sent_at.timestamp()}",
             secret_until=draft.code_sent_at + CODE_LIVES,
+            kind=DRAFT_CODE,
+            code=code,
         )
     return True
 

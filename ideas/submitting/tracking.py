@@ -2,21 +2,24 @@
 
 from django import forms
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.datastructures import MultiValueDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_safe
 
+from accounts.closed_forms import closed_form
+from accounts.links import LinkRefusedError, Refusal, refusal_page
 from actionplans.models import ActionPlan
 from council.models import Section
 from ideas import throttle
-from ideas.models import CODE_GROUPS, Idea, IdeaCall
+from ideas.links import TRACK, idea_with_code
+from ideas.models import Idea, IdeaCall
 from ideas.services.screening import answer_question
 from members.models import Firm
 from persian.choices import ManyRowsField
-from persian.codes import canonical_code
-from persian.desk import REFUSED
+from persian.desk import REFUSED, read_or_write
 from persian.forms import NormalisedCharField
 from persian.jalali import today
 from persian.refusals import refusal_in
@@ -55,6 +58,9 @@ class IdeaForm(forms.Form):
         queryset=IdeaCall.objects.none(),
         required=False,
         empty_label=gettext_lazy("No call: an idea of its own"),
+        error_messages={
+            "invalid_choice": gettext_lazy("This call has closed. Choose another one, or send the idea without a call.")
+        },
     )
     sections = ManyRowsField(
         label=gettext_lazy("Sections of the cluster that it is about"),
@@ -136,7 +142,6 @@ class AnswerForm(forms.Form):
     )
 
 
-ROWS = Idea.objects.select_related("call", "firm", "decision", "agenda_item__meeting__year", "plan__year")
 OWN_SHOWN = 50
 
 
@@ -149,32 +154,46 @@ def track_form(request):
     form = TrackForm(request.GET)
     if not form.is_valid():
         return form_page(request, form, status=REFUSED)
-    return found(request, form.cleaned_data["code"], form, lambda idea: redirect("ideas:track", idea.code))
-
-
-@never_cache
-@require_safe
-def track(request, code):
-    return found(request, code, TrackForm({"code": code}), lambda idea: track_page(request, idea, AnswerForm()))
-
-
-@never_cache
-@require_POST
-def track_answer(request, code):
-    """The submitter's answer to what was asked; of a firm's idea only who acts for the firm answers."""
-    return found(request, code, TrackForm({"code": code}), lambda idea: take_answer(request, idea))
-
-
-def found(request, typed, form, show):
-    """An unknown code and one that is no code get the same answer; only those are counted."""
     if not throttle.may(request, "guess", dry_run=True):
         return throttle.too_many(request)
-    code = canonical_code(typed, CODE_GROUPS)
-    idea = ROWS.filter(code=code).first() if code else None
-    if idea is None:
-        throttle.may(request, "guess")
-        return form_page(request, form, status=404, is_unknown=True)
-    return show(idea)
+    idea = idea_with_code(form.cleaned_data["code"])
+    return redirect("ideas:track", idea.code) if idea else unknown_code(request, form)
+
+
+@never_cache
+@read_or_write
+def track(request, code):
+    """``code``: a tracking code or a personal link. Visitors identify themselves by POST."""
+    if request.method == "POST":
+        return opened(request, code, lambda link: redirect("ideas:track", code))
+    return opened(request, code, lambda link: track_page(request, link, AnswerForm()))
+
+
+@never_cache
+@read_or_write
+def track_answer(request, code):
+    """The submitter's answer to what was asked; of a firm's idea only who acts for the firm answers."""
+    if request.method != "POST":  # after signing in, or entering a code, on the way here
+        return opened(request, code, lambda link: redirect("ideas:track", code))
+    return opened(request, code, lambda link: take_answer(request, link))
+
+
+def opened(request, token, show):
+    if not throttle.may(request, "guess", dry_run=True):
+        return throttle.too_many(request)
+    try:
+        link = TRACK.open(token, request)
+    except LinkRefusedError as refused:
+        if refused.reason in (Refusal.INVALID, Refusal.GONE):
+            return unknown_code(request, TrackForm({"code": token}))
+        return refusal_page(request, refused)
+    return show(link)
+
+
+def unknown_code(request, form):
+    """An unknown code and one that is no code get the same answer; only those are counted."""
+    throttle.may(request, "guess")
+    return form_page(request, form, status=404, is_unknown=True)
 
 
 def form_page(request, form, *, status=200, **context):
@@ -185,33 +204,31 @@ def form_page(request, form, *, status=200, **context):
     return render(request, "ideas/track_form.html", context, status=status)
 
 
-def take_answer(request, idea):
-    form = AnswerForm(request.POST)
+def take_answer(request, link):
+    idea, form = link.subject, AnswerForm(request.POST)
     if not throttle.may(request, "answer"):
         return throttle.too_many(request)
-    if not may_answer(request.user, idea):
-        form.add_error(None, _("Sign in as a representative of the firm to answer for it."))
+    here = reverse("ideas:track", args=[link.token])
+    if idea.state != Idea.State.ASKED:
+        return closed_form(request, _("Nothing is asked about this idea now."), back=here, form=form, status=REFUSED)
     if form.is_valid():
         with refusal_in(form):
-            by = request.user if request.user.is_authenticated else None
-            answer_question(idea=idea, answer=form.cleaned_data["answer"], by=by)
-            return redirect("ideas:track", idea.code)
-    return track_page(request, idea, form, status=REFUSED)
+            answer_question(idea=idea, answer=form.cleaned_data["answer"], by=link.user)
+            return redirect(here)
+    return track_page(request, link, form, status=REFUSED)
 
 
-def may_answer(user, idea):
-    return not idea.firm_id or Firm.objects.of(user).filter(pk=idea.firm_id).exists()
-
-
-def track_page(request, idea, form, *, status=200):
+def track_page(request, link, form, *, status=200):
     """The state with its dates. Five queries and the frame's one."""
+    idea = link.subject
     plans = ActionPlan.objects.visible_to(request.user).filter(pk=idea.plan_id)
     context = {
         "room": "ideas",
         "idea": idea,
         "form": form,
         "is_new": "sent" in request.GET,
-        "may_answer": idea.state == Idea.State.ASKED and may_answer(request.user, idea),
+        "may_answer": idea.state == Idea.State.ASKED,
+        "token": link.token,
         "plan": plans.select_related("year").first() if idea.plan_id else None,
         "meeting": idea.agenda_item.meeting if idea.agenda_item_id else None,
     }

@@ -1,5 +1,7 @@
 """The pages of the submission: begun with an address or an account, written, sent. Every POST keeps what was typed."""
 
+from functools import partial, wraps
+
 from django.contrib.auth.views import redirect_to_login
 from django.core.exceptions import ValidationError
 from django.http import Http404
@@ -8,9 +10,11 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.http import urlencode
 from django.utils.translation import get_language
+from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 
 from accounts import door
+from accounts.closed_forms import closed_form
 from accounts.drafts import KEPT_FOR, draft_token
 from ideas import throttle
 from ideas.models import IdeaDraft
@@ -25,7 +29,7 @@ from ideas.services.drafts import (
     send_code,
 )
 from ideas.services.submitting import submit_idea
-from ideas.submitting.tracking import bound_to, shown_of, typed_in
+from ideas.submitting.tracking import IdeaForm, bound_to, shown_of, typed_in
 from members.models import Firm
 from persian.desk import REFUSED, read_or_write
 from persian.digits import sent_number
@@ -50,12 +54,27 @@ def may_open(request, draft, *, by_link):
     return door.may_open(request, draft, by_link=by_link)
 
 
-with_draft = door.with_draft(
-    IdeaDraft.objects.select_related("firm", "idea", "user"),
-    sent_page=lambda draft: redirect("ideas:track", draft.idea.code),
-    closed_page=closed_page,
-    may_open=may_open,
-)
+def sent_page(request, draft):
+    """The idea's page. Text that was typed in another tab and is not part of the idea is shown instead of lost."""
+    url = reverse("ideas:track", args=[draft.idea.code])
+    form = IdeaForm(request.POST, has_firm=draft.firm_id is not None)
+    form.is_valid()
+    texts = ("title", "problem", "solution", "expected_effect")
+    if any(request.POST.get(name) and form.cleaned_data.get(name) != getattr(draft.idea, name) for name in texts):
+        return closed_form(
+            request, _("This idea has already been submitted. Your changes were not saved."), back=url, form=form
+        )
+    return redirect(url)
+
+
+def with_draft(view):
+    @wraps(view)
+    def answer(request, token):
+        rows = IdeaDraft.objects.select_related("firm", "idea", "user")
+        pages = {"sent_page": partial(sent_page, request), "closed_page": closed_page}
+        return door.with_draft(rows, may_open=may_open, **pages)(view)(request, token)
+
+    return answer
 
 
 def hold(request, draft):

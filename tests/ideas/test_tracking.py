@@ -68,4 +68,4 @@ def test_for_a_firm_only_its_representative_answers(client, firm_a, firm_b):
             browser.force_login(user)
         met[name] = browser.post(page, {"answer": "پاسخ"}).status_code
 
-    assert met == {"nobody": 422, "rival": 422, "own": 302}
+    assert met == {"nobody": 403, "rival": 403, "own": 302}

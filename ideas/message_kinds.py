@@ -1,0 +1,30 @@
+"""The kinds of message about ideas. All are private: they carry a key to the idea."""
+
+from django.utils.translation import gettext_lazy as _
+
+from ideas.links import find_idea, submitters
+from ideas.models import Idea
+from post import kinds
+from post.models import Message
+
+State = Idea.State
+TRUE_WHILE = {
+    "asked": {State.ASKED},
+    "adopted": {State.ADOPTED, State.CONVERTED},
+    "rejected": {State.REJECTED},
+    "reopened": {State.SHORTLISTED, State.SCORED},
+}
+
+
+def is_still_true(message: Message) -> bool:
+    """The idea is still where the message says, and the recipient still speaks for it."""
+    idea = find_idea(str(message.about_id))
+    if idea is None or idea.state not in TRUE_WHILE.get(message.facts["occasion"], State.values):
+        return False
+    return any(
+        person.address == message.to or (person.user and person.user == message.owner) for person in submitters(idea)
+    )
+
+
+DRAFT_CODE = kinds.register("ideas.draft", _("Code for submitting an idea"))
+PROGRESS = kinds.register("ideas.progress", _("Update on an idea"), check=is_still_true)
