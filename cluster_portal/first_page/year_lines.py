@@ -19,7 +19,7 @@ DESKS = [
 
 @dataclass(frozen=True)
 class YearLine:
-    """``verified`` in percent, ``behind`` in points; ``url`` is this person's desk."""
+    """``verified`` in percent, or None if nothing is; ``behind`` in points; ``url`` is this person's desk."""
 
     year: int
     verified: Any
@@ -39,7 +39,7 @@ def year_lines(user: Any) -> list[YearLine]:
     return [
         YearLine(
             year=progress.year.year,
-            verified=progress.figures.verified,
+            verified=progress.figures.verified if progress.figures.has_verification else None,
             behind=points_between(progress.figures.planned, progress.figures.verified),
             bar=bar(progress.figures),
             url=f"{reverse(page)}?year={progress.year.year}",
