@@ -140,10 +140,21 @@ def test_a_row_without_a_line_in_the_book_is_found(client):
     assert verdict(page(client, payload["code"])) == "altered"
 
 
-def test_a_certificate_of_another_installation_never_verifies(client, settings):
-    """Row, hash and line of the book are as they were issued there; only the place is another."""
+def test_a_certificate_stays_valid_when_the_portal_gets_a_new_host_name(client, settings):
     made = certificate()
     settings.SITE_URL = "https://other.example"
+
+    assert verdict(page(client, made.code)) == "valid"
+
+
+def test_a_certificate_of_another_installation_never_verifies(client):
+    """Its row and hash are as they were issued there, but this portal's audit log does not know it."""
+    ours = certificate()
+    payload = ours.payload | {"code": "K7Q2-M9XT-4RWB-7HJN-QZ3D", "host": "other.example"}
+    Certificate.objects.filter(pk=ours.pk).delete()
+    made = Certificate.objects.create(
+        enrolment=ours.enrolment, code=payload["code"], payload=payload, sha256=digest(payload)
+    )
 
     response = page(client, made.code)
     assert (response.status_code, verdict(response)) == (404, "foreign")

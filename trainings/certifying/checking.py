@@ -60,10 +60,10 @@ def verdict_on(certificate):
     payload = certificate.payload
     if not payload:
         return Verdict.REMOVED
-    if payload.get("host") != host():
-        return Verdict.FOREIGN
-    if payload.get("code") != certificate.code or digest(payload) != certificate.sha256 or not in_the_book(certificate):
-        return Verdict.ALTERED
+    is_intact = payload.get("code") == certificate.code and digest(payload) == certificate.sha256
+    if not (is_intact and in_the_book(certificate)):
+        # The audit log, not the host name, says who issued it: a portal may move.
+        return Verdict.FOREIGN if is_intact and payload.get("host") != host() else Verdict.ALTERED
     return Verdict.REVOKED if certificate.revoked_at else Verdict.VALID
 
 
