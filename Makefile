@@ -80,6 +80,7 @@ lock: ## pin the newest allowed versions with their hashes (needs uv)
 	@command -v uv >/dev/null || { echo "make lock needs uv: see https://docs.astral.sh/uv/." >&2; exit 1; }
 	uv pip compile --quiet --upgrade --no-strip-extras --generate-hashes --custom-compile-command "make lock" --no-emit-index-url --python-version 3.11 requirements.in -o requirements.txt
 	uv pip compile --quiet --upgrade --no-strip-extras --generate-hashes --custom-compile-command "make lock" --no-emit-index-url --python-version 3.11 requirements-dev.in -o requirements-dev.txt
+	uv pip compile --quiet --upgrade --no-strip-extras --generate-hashes --custom-compile-command "make lock" --no-emit-index-url --python-version 3.11 requirements-s3.in -o requirements-s3.txt
 
 audit: .venv/.installed-dev ## ask the public list of advisories about every pinned version (needs the network)
 	$(PYTHON) -m pip_audit --requirement requirements-dev.txt --disable-pip --require-hashes --strict

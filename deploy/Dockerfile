@@ -7,9 +7,9 @@ RUN apt-get update \
     && useradd --system --home-dir /srv/portal --shell /usr/sbin/nologin portal
 
 WORKDIR /srv/portal
-COPY requirements.txt ./
+COPY requirements.txt requirements-s3.txt ./
 COPY deploy/install.sh deploy/
-RUN deploy/install.sh requirements.txt
+RUN deploy/install.sh requirements.txt && deploy/install.sh requirements-s3.txt
 COPY . .
 RUN install --directory --owner=portal --group=portal media backups staticfiles
 

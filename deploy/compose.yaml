@@ -4,10 +4,8 @@
 name: cluster-portal
 
 x-portal: &portal
-  build:
-    context: ..
-    dockerfile: deploy/Dockerfile
   image: cluster-portal
+  pull_policy: never  # the service "prepare" builds it
   restart: unless-stopped
   env_file: ../.env
   environment: &environment
@@ -33,22 +31,26 @@ services:
       - database:/var/lib/postgresql/data
     networks: [inside]
     healthcheck:
-      test: [CMD, pg_isready, --username=portal]
+      test: [CMD, pg_isready, --host=127.0.0.1, --username=portal]  # the socket opens before TCP does
       interval: 5s
       retries: 20
 
   prepare:
     <<: *portal
+    build:
+      context: ..
+      dockerfile: deploy/Dockerfile
+    pull_policy: build
     command: [.venv/bin/python, manage.py, upgrade]
     restart: "no"
-    networks: [inside]
+    networks: [inside, outside]  # uploads may be in a bucket
     depends_on:
       database:
         condition: service_healthy
 
   web:
     <<: *portal
-    networks: [inside]
+    networks: [inside, outside]
     healthcheck:
       test: [CMD, .venv/bin/python, -c, "import urllib.request as r; r.urlopen('http://127.0.0.1:8000/healthz')"]
       interval: 10s
@@ -60,12 +62,15 @@ services:
 
   backup:
     <<: *portal
-    command: [sh, -c, "while :; do .venv/bin/python manage.py backup; sleep 86400; done"]
-    networks: [inside]
+    command: [sh, -c, "while :; do .venv/bin/python manage.py nightly; sleep 86400; done"]
+    networks: [inside, outside]
 
   watch:
     <<: *portal
     command: [sh, -c, "while :; do .venv/bin/python manage.py watch; sleep 60; done"]
+    environment:
+      <<: *environment
+      WATCH_FRONT: nginx
     networks: [inside, outside]
 
   nginx:

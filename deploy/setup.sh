@@ -35,8 +35,8 @@ fi
 
 say "The files of nginx and systemd"
 as_user deploy/install.sh requirements.txt
-if grep -q '^MEDIA_STORAGE_URL=s3:' .env; then
-    as_user .venv/bin/python -m pip install --quiet --disable-pip-version-check 'django-storages[s3]'
+if grep -q "^ *MEDIA_STORAGE_URL *= *[\"']\?s3:" .env; then
+    as_user deploy/install.sh requirements-s3.txt
 fi
 .venv/bin/python manage.py write_server_files
 systemctl daemon-reload
