@@ -1,14 +1,29 @@
 """The table of the cache, which can also be read from a database server that takes no writes."""
 
+import uuid
 from typing import Any
 
+from django.apps import apps
+from django.core.cache.backends.base import DEFAULT_TIMEOUT
 from django.core.cache.backends.db import DatabaseCache
+from django.utils import timezone
 
 from post.standby import is_reading_only
 
 
 class CacheTable(DatabaseCache):
     """Django's deletes what has expired as soon as somebody asks for it."""
+
+    def add(self, key: str, value: Any, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> bool:
+        """Raises the database's error if the row cannot be written.
+
+        Django returns False for that too, which a rate limit reads as "too many attempts".
+        """
+        is_added = super().add(key, value, timeout, version)
+        if not is_added and not self.has_key(key, version) and not is_reading_only():
+            rows = apps.get_model("accounts", "CacheRow").objects
+            rows.create(cache_key=f"write-probe:{uuid.uuid4()}", value="", expires=timezone.now()).delete()
+        return is_added
 
     def _base_delete_many(self, keys: Any) -> bool:
         return not is_reading_only() and super()._base_delete_many(keys)  # type: ignore[misc]  # not in the stubs

@@ -12,6 +12,7 @@ from django.utils.translation import override
 from django.views.decorators.cache import cache_control, never_cache
 from django.views.decorators.http import require_safe
 
+from cluster_portal.disk_space import is_database_disk_full
 from post import maintenance
 from post.pulse import last_sign
 from post.standby import is_reading_only
@@ -58,6 +59,8 @@ def readyz(request):
         sign = last_sign()
     except DatabaseError:
         return JsonResponse({"status": "unavailable", "database": "unreachable"}, status=503)
+    if is_database_disk_full():
+        return JsonResponse({"status": "unavailable", "database": "disk full"}, status=503)
     worker = {"worker": "silent" if sign is None or sign.is_silent else "ok", "worker_seen_at": sign and sign.at}
     return JsonResponse({"status": "ok", "database": "read-only" if is_reading_only() else "ok"} | worker)
 

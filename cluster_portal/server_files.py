@@ -17,7 +17,6 @@ from django.http.request import validate_host
 from django.template import Context, Engine
 
 from cluster_portal.checks import LOCAL_HOSTS
-from cluster_portal.upgrading.steps import checks
 from filing.places import IS_INSTALLED
 from members.services.drafts import MOST_DOCUMENTS  # the form that takes the most files at once
 
@@ -117,7 +116,6 @@ def machine(root: Path, user: str) -> dict[str, Any]:
         "env_file": os.environ.get("ENV_FILE", ""),
         "web": runpy.run_path(str(folder / "gunicorn.conf.py"))["bind"],
         "time_zone": settings.TIME_ZONE,
-        "checks": checks(),
     }
 
 

@@ -95,6 +95,7 @@ MIDDLEWARE = [
     "django.contrib.sessions.middleware.SessionMiddleware",
     "accounts.lasting.LastingSessionMiddleware",
     "cluster_portal.languages.LanguageMiddleware",
+    "post.middleware.OneClickUnsubscribeMiddleware",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
@@ -324,6 +325,7 @@ RETURNS_URL = env.str("RETURNS_URL", default="")  # the mailbox to which letters
 
 # Who notices: cluster_portal/watch ----------------------------------------------
 METRICS_TOKEN = env.str("METRICS_TOKEN", default="")  # without one there is no /metrics
+WATCH_FRONT = env.str("WATCH_FRONT", default="")  # host of the web server in front, if it is not this machine
 WATCH_EMAILS = env.words("WATCH_EMAILS", default=[])  # told beside the administrators
 WATCH_EMAIL = env.email_url("WATCH_EMAIL_URL") if env.str("WATCH_EMAIL_URL", default="") else {}
 WATCH_URL = env.str("WATCH_URL", default="")  # gets the same words by POST

@@ -18,6 +18,7 @@ from django.template import loader
 from django.views import defaults
 
 from accounts.kept.forms import read_form
+from cluster_portal import disk_space
 from filing.calling import COMMAND
 from filing.storage import StorageError
 from opendata.problems import problem
@@ -56,6 +57,8 @@ class AwayMiddleware:
 def server_error(request: HttpRequest) -> HttpResponse:
     """The handler of all that nobody caught. Django calls it while the exception is being handled."""
     error = sys.exc_info()[1]
+    if disk_space.is_disk_full(error):
+        return writing_is_paused(request, is_disk_full=True)
     if isinstance(error, StorageError):
         return unavailable(request, page="503_file.html")
     if was_for_writing(error):
@@ -70,14 +73,15 @@ def server_error(request: HttpRequest) -> HttpResponse:
     return unavailable(request)
 
 
-def writing_is_paused(request: HttpRequest) -> HttpResponse:
-    """No server takes writes, but one can be read: what was typed comes back, to be sent again."""
+def writing_is_paused(request: HttpRequest, *, is_disk_full: bool = False) -> HttpResponse:
+    """Nothing can be written, but the database can be read: what was typed comes back, to be sent again."""
     if request.path.startswith("/api/") or request.headers.get("Sec-Fetch-Mode", "navigate") != "navigate":
         return unavailable(request)
     is_ours = request.method == "POST" and getattr(request, "csrf_processing_done", False)
     try:
-        response = render(request, "503_paused.html", {"kept": read_form(request) if is_ours else None}, status=503)
-    except DatabaseError:
+        context = {"kept": read_form(request) if is_ours else None, "is_disk_full": is_disk_full}
+        response = render(request, "503_paused.html", context, status=503)
+    except (DatabaseError, OSError):
         return unavailable(request)
     response.headers["Retry-After"] = str(RETRY_AFTER)
     response.headers["Cache-Control"] = "no-store"

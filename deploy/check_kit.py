@@ -3,6 +3,7 @@
 One line a check; the exit status says whether all held. What this machine does not allow is called untried.
 """
 
+import email
 import hashlib
 import http.client
 import os
@@ -18,9 +19,10 @@ import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
+from email import policy
 from pathlib import Path
 
-from kit_machine import ADMINISTRATOR, HOST, ROOT, Machine, MachineError
+from kit_machine import ADMINISTRATOR, HOST, OPERATOR, ROOT, Machine, MachineError
 from kit_visitor import Answer, Visitor, pdf
 
 sys.path.append(str(ROOT))
@@ -58,6 +60,7 @@ class Checks:
         yield from (self.units, self.tls, self.health, self.silent_mail, self.large_files, self.slow_connections)
         yield from (self.one_address, self.signing_in, self.forged_address, self.worker_killed, self.full_disk)
         yield from (self.database_away, self.web_away, self.late_letters, self.secrets_in_the_log)
+        yield from (self.alert_for_the_copy, self.alert_for_the_web_process)
 
     def units(self) -> None:
         """systemd takes the units, and finds them well closed"""
@@ -269,6 +272,29 @@ class Checks:
         log = "".join(path.read_text() for path in (self.machine.folder / "var/log/nginx").iterdir())
         expect("/members/register/..." in log, "the log lacks the registration")
         expect(self.draft.rsplit("/", 1)[1] not in log, "the link of a draft stands in the log")
+
+    def alert_for_the_copy(self) -> None:
+        """without its second folder the nightly job still runs every check, and the monitor sends an alert"""
+        shutil.rmtree(self.machine.folder / "copy")
+        expect(self.machine.unit("backup").wait(300) == 1, "the nightly job did not fail")
+        expect("verify_editions: " in self.machine.log("backup"), "the checks did not run")
+        self.within(120, lambda: self.is_alerted("BACKUP_COPY"), "no alert came")
+
+    def alert_for_the_web_process(self) -> None:
+        """when the web process is dead behind a living nginx, the monitor sends an alert"""
+        advice = "systemctl restart cluster-portal-web"
+        expect(not self.is_alerted(advice), "the alert came while all was well")
+        self.machine.stop(self.machine.web)
+        try:
+            self.within(180, lambda: self.is_alerted(advice), "no alert came")
+        finally:
+            self.machine.start_web()
+
+    def is_alerted(self, words: str) -> bool:
+        """Run the monitor once; whether the operator has had an email with these words."""
+        self.machine.unit("watch").wait(120)
+        mails = [email.message_from_string(text, policy=policy.default) for to, text in self.letters if to == OPERATOR]
+        return any(words in mail.get_content() for mail in mails)
 
     def within(self, seconds: float, done: Callable[[], object], otherwise: str) -> None:
         end = time.monotonic() + seconds

@@ -24,6 +24,7 @@ ROOT = Path(__file__).resolve().parent.parent
 HOST = "portal.example"
 PASSWORD = secrets.token_urlsafe(16)
 ADMINISTRATOR = "administrator@portal.example"
+OPERATOR = "operator@portal.example"
 START_WITHIN = 120  # seconds, on a machine that is busy with other things
 MEDIA_BYTES = 64 * 1024 * 1024
 NGINX = """
@@ -87,7 +88,7 @@ class Machine:
 
     # The portal in its folder ------------------------------------------------------------------------------------
     def prepare(self) -> None:
-        for name in ("run", "var/log/nginx", "var/cache", "var/www/html", "media", "static", "backups"):
+        for name in ("run", "var/log/nginx", "var/cache", "var/www/html", "media", "static", "backups", "copy"):
             (self.folder / name).mkdir(parents=True)
         mount = ["mount", "-t", "tmpfs", "-o", f"size={MEDIA_BYTES},mode=755", "tmpfs", str(self.media)]
         self.has_small_disk = (
@@ -118,6 +119,8 @@ class Machine:
             "MEDIA_ROOT": str(self.media),
             "STATIC_ROOT": str(self.folder / "static"),
             "BACKUP_ROOT": str(self.folder / "backups"),
+            "BACKUP_COPY": str(self.folder / "copy"),
+            "WATCH_EMAILS": OPERATOR,
         }
         (self.folder / "env").write_text("".join(f"{name}={value}\n" for name, value in values.items()))
 

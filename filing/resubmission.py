@@ -100,7 +100,10 @@ class ResubmissionMiddleware:
         submission = submission_of(request)
         if submission is None:
             return None
-        submission.lock()
+        try:
+            submission.lock()
+        except DatabaseError:
+            return None  # the view meets the same error after the CSRF check, and the form is then offered again
         if response := submission.earlier_response():
             cache.delete(submission.lock_key)
             return response

@@ -85,7 +85,7 @@ def mail_server(talk: Talk) -> mail.MailServer:
     return mail.MailServer(name, port, security, user, talk.ask("mail_password") if user else "")
 
 
-def ask_sms(talk: Talk) -> Settings:
+def ask_sms(talk: Talk, site: Settings) -> Settings:
     provider = talk.ask("sms", "none")
     if provider == "none":
         return {"SMS_GATEWAY": ""}
@@ -98,7 +98,7 @@ def ask_sms(talk: Talk) -> Settings:
         for name in ("SMS_KEY", "SMS_USER", "SMS_SENDER", "SMS_CODE_TEMPLATE"):
             if name in needs or name == "SMS_SENDER" or provider == "own":
                 values[name] = talk.ask(name.lower(), may_be_empty=name not in needs)
-        return sms.send_test_sms(values, to=talk.ask("test_sms_to"))
+        return sms.send_test_sms(values, to=talk.ask("test_sms_to"), site=site["SITE_URL"])
 
     parts = ["sms_gateway", "sms_user", "sms_key", "sms_sender", "sms_code_template", "test_sms_to"]
     talk.until_it_works(attempt, parts, skip=_("go on with these answers, untried"))

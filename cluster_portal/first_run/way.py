@@ -77,7 +77,7 @@ def wants_change(talk: Talk, path: Path, text: str) -> bool:
 def ask_settings(talk: Talk) -> tuple[dict[str, str], Found]:
     site = steps.ask_site(talk)
     database, found = steps.ask_database(talk)
-    return site | database | steps.ask_mail(talk, site) | steps.ask_sms(talk), found
+    return site | database | steps.ask_mail(talk, site) | steps.ask_sms(talk, site), found
 
 
 def try_what_is_there(known: dict[str, str]) -> Found:

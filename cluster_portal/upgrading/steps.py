@@ -4,7 +4,7 @@ from collections.abc import Callable
 from io import StringIO
 from typing import NamedTuple
 
-from django.core.management import call_command, get_commands
+from django.core.management import CommandError, call_command, get_commands
 
 from council.services import freeze_missing
 from search.indexing import refresh_entries
@@ -33,6 +33,16 @@ def said_by(command: str, *options: str) -> str:
 def checks() -> list[str]:
     """The commands that compare what is stored with its hashes and with the book."""
     return sorted(name for name in get_commands() if name.startswith(("check_", "verify_")))
+
+
+def run_check(name: str) -> tuple[bool, str]:
+    """Whether the check passed, and what it printed. One that crashes has failed."""
+    try:
+        return True, said_by(name)
+    except (ComplaintError, CommandError) as complaint:
+        return False, str(complaint)
+    except Exception as error:  # noqa: BLE001  (the checks after it still have to run)
+        return False, f"{type(error).__name__}: {error}"
 
 
 def collect_static() -> str:

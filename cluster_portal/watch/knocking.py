@@ -1,7 +1,5 @@
 """Whether the programs beside the portal answer. Only the watcher asks them: no page waits for another server."""
 
-import socket
-import ssl
 import time
 from urllib.parse import urlsplit
 
@@ -10,9 +8,9 @@ from django.conf import settings
 from django.core.files.storage import default_storage
 from django.core.mail import get_connection
 
+from cluster_portal.watch.probes import connect_to_front, page_status
 from cluster_portal.watch.reading import LOOKS
-
-ANSWER_WITHIN = 10  # seconds
+from post import maintenance
 
 
 def knock_at_the_mail_server() -> None:
@@ -42,7 +40,7 @@ def knock_at_the_bucket() -> None:
 
 
 def knock_at_the_web_server() -> None:
-    """Connect to this machine as visitors do. One that never answered stands elsewhere, and is nobody's fault."""
+    """Connect to the front as visitors do. Unless WATCH_FRONT names it, one that never answered is elsewhere."""
     address = urlsplit(settings.SITE_URL)
     if address.scheme != "https":
         return
@@ -51,17 +49,21 @@ def knock_at_the_web_server() -> None:
     except (OSError, ValueError) as error:
         met = {"fault": type(error).__name__}
     with LOOKS.change() as kept:
-        if "web" in kept or not met["fault"]:
+        if "web" in kept or settings.WATCH_FRONT or not met["fault"]:
             kept["web"] = kept.get("web", {}) | met
 
 
 def certificate_end(port: int, name: str) -> float:
-    """Until when the certificate is valid that this machine shows by that name, whoever signed it."""
-    tls = ssl.create_default_context()
-    tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
-    with (
-        socket.create_connection(("127.0.0.1", port), ANSWER_WITHIN) as plain,
-        tls.wrap_socket(plain, server_hostname=name) as line,
-    ):
+    """Until when the certificate is valid that the front shows by that name, whoever signed it."""
+    with connect_to_front(port, name) as line:
         shown = line.getpeercert(binary_form=True) or b""
     return x509.load_der_x509_certificate(shown).not_valid_after_utc.timestamp()
+
+
+def probe_site() -> None:
+    """Fetch a page through the front, once there is a known one. During maintenance a 503 is what was asked for."""
+    if maintenance.is_resting() or not (settings.PLAIN_HTTP or "web" in LOOKS.read()):
+        return
+    status = page_status()
+    with LOOKS.change() as results:
+        results["page"] = {"at": time.time(), "status": status}

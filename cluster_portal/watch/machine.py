@@ -3,20 +3,21 @@
 import datetime as dt
 import shutil
 import time
+from http import HTTPStatus
 from pathlib import Path
 
 from django.conf import settings
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from cluster_portal.disk_space import database_folder, existing
 from cluster_portal.watch.reading import LOOKS, TWICE, Reading, Words, moment_of
 from filing.places import IS_INSTALLED
+from persian.digits import localised
 from persian.numbers import file_size
 
 TENTH, ENOUGH = 0.1, 10 * 1024**3  # of a disk's bytes
 CERTIFICATE_LEFT = dt.timedelta(days=14)  # Let's Encrypt's is renewed thirty days before its end
-LOCAL = {"", "localhost", "127.0.0.1", "::1"}
-DEBIAN_POSTGRES = Path("/var/lib/postgresql")
 
 
 def web_server() -> list[Reading]:
@@ -24,8 +25,8 @@ def web_server() -> list[Reading]:
     met = LOOKS.read().get("web")
     if not met:
         return []
-    left = met["certificate_ends"] - time.time()
-    return [
+    ends = met.get("certificate_ends")
+    found = [
         Reading(
             "web_server",
             _("Web server"),
@@ -35,20 +36,52 @@ def web_server() -> list[Reading]:
             command="nginx -t && systemctl restart nginx",
             figures={"web_server_up": int(not met["fault"])},
             patience=TWICE,
-        ),
+        )
+    ]
+    if ends is None:
+        return found
+    return [
+        *found,
         Reading(
             "certificate",
             _("Certificate of the website"),
-            lambda: gettext("Valid until %(moment)s.") % {"moment": moment_of(met["certificate_ends"])},
-            is_wrong=left < CERTIFICATE_LEFT.total_seconds(),
+            lambda: gettext("Valid until %(moment)s.") % {"moment": moment_of(ends)},
+            is_wrong=ends - time.time() < CERTIFICATE_LEFT.total_seconds(),
             advice=_(
                 "After that browsers let nobody in. Get a new one now and read what the command says: often port 80 "
                 "is no longer open. Where it was bought, buy the next."
             ),
             command="certbot renew" if IS_INSTALLED else f"{settings.BASE_DIR}/deploy/certificate.sh",
-            figures={"certificate_end_timestamp_seconds": met["certificate_ends"]},
+            figures={"certificate_end_timestamp_seconds": ends},
         ),
     ]
+
+
+def site() -> Reading:
+    """Whether a visitor got an uncached page when the monitor last asked for one."""
+    met = LOOKS.read().get("page")
+
+    def say() -> str:
+        if met is None:
+            return gettext("Not checked. If the web server runs on another machine, name it in WATCH_FRONT.")
+        if met["status"] == HTTPStatus.OK:
+            return gettext("A page opened at %(moment)s.") % {"moment": moment_of(met["at"])}
+        text = gettext("Error %(status)s at %(moment)s.") if met["status"] else gettext("No response at %(moment)s.")
+        return text % {"status": localised(met["status"]), "moment": moment_of(met["at"])}
+
+    is_up = met is not None and met["status"] == HTTPStatus.OK
+    return Reading(
+        "site",
+        _("Pages, as a visitor sees them"),
+        say,
+        is_wrong=met is not None and not is_up,
+        is_known=met is not None,
+        advice=_("Visitors get only cached pages and cannot send anything. Restart the web process and read its log."),
+        command="systemctl restart cluster-portal-web; journalctl --unit=cluster-portal-web --lines=50",
+        figures={"site_up": int(is_up)} if met else {},
+        patience=TWICE,
+        because=frozenset({"web_server", "database"}),
+    )
 
 
 def disks() -> list[Reading]:
@@ -80,17 +113,3 @@ def disk(name: str, title: Words, folder: Path, because: frozenset[str] = frozen
         figures={f'disk_free_bytes{{disk="{name}"}}': room.free, f'disk_size_bytes{{disk="{name}"}}': room.total},
         because=because,
     )
-
-
-def database_folder() -> Path | None:
-    """Of SQLite its file's; of a PostgreSQL on this machine Debian's. Other servers know their own disks."""
-    values = settings.DATABASES["default"]
-    if values["ENGINE"].endswith("sqlite3"):
-        return existing(Path(values["NAME"]).parent)
-    is_here = values["HOST"] in LOCAL or values["HOST"].startswith("/")
-    return DEBIAN_POSTGRES if is_here and DEBIAN_POSTGRES.is_dir() else None
-
-
-def existing(folder: Path) -> Path:
-    """The folder, or before its first use the one in which it will be made."""
-    return next(one for one in (folder, *folder.absolute().parents) if one.is_dir())

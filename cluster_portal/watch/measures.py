@@ -12,9 +12,12 @@ from django.utils.text import format_lazy
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from cluster_portal.disk_space import DEBIAN_POSTGRES, database_folder
 from cluster_portal.unavailable import lacks_its_tables
 from cluster_portal.watch import counting
-from cluster_portal.watch.machine import DEBIAN_POSTGRES, database_folder, disks, web_server
+from cluster_portal.watch.channels import channels
+from cluster_portal.watch.machine import disks, site, web_server
+from cluster_portal.watch.nightly import nightly_results
 from cluster_portal.watch.reading import HOUR, LOOKS, MINUTE, TWICE, Reading, Words, moment_of
 from cluster_portal.watch.shared import PROMOTE, bucket, standby
 from filing.backups.kept import last_backup
@@ -42,8 +45,10 @@ def read_all() -> list[Reading]:
         *of_tables(),
         maintained(),
         *web_server(),
+        site(),
         mail_server(),
         backup(),
+        *nightly_results(),
         *disks(),
         *bucket(),
         errors(),
@@ -56,7 +61,7 @@ def of_tables() -> list[Reading]:
     if maintenance.is_resting():
         return []
     try:
-        found = [measure() for measure in (worker, messages, codes, tasks)]
+        found = [measure() for measure in (worker, messages, codes, tasks)] + channels()
     except DatabaseError as error:
         return [database(error)]
     return [database(None), *found, *standby()]
@@ -232,6 +237,7 @@ def mail_server() -> Reading:
         _("Mail server"),
         say,
         is_wrong=bool(met.get("fault")),
+        is_known=bool(met),
         advice=_(
             "Codes and messages wait until it answers; nothing is lost. Look whether the server in EMAIL_URL runs "
             "and can be reached from the portal's machine."
@@ -260,6 +266,7 @@ def backup() -> Reading:
         _("Last backup"),
         say,
         is_wrong=is_old if last else not settings.DEMO,
+        is_known=last is not None,
         advice=_(
             "What is lost now is lost for good. Make one now and read what it says; then look why none is made every "
             "night."
@@ -314,7 +321,8 @@ def watcher() -> Reading:
         "watcher",
         _("Watcher"),
         say,
-        is_wrong=time.time() - at > WATCHER_SILENT and not (settings.DEMO and not at),
+        is_wrong=time.time() - at > WATCHER_SILENT and not (settings.PLAIN_HTTP and not at),
+        is_known=bool(at),
         advice=_("Nobody is told when something breaks. Have the watcher started again: it looks every minute."),
         command="systemctl enable --now cluster-portal-watch.timer",
         figures={"watcher_last_look_timestamp_seconds": at},

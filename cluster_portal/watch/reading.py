@@ -30,6 +30,7 @@ class Reading:
     url: Words = ""  # the desk's list of what is meant; lazy, because to know all addresses takes a second
     patience: float = 0  # seconds that it must last before anybody is told
     because: frozenset[str] = frozenset()  # other measures: while one of them is wrong, this follows from it
+    is_known: bool = True  # False: nothing was checked yet, so it is not shown as working
 
 
 def moment_of(seconds: float) -> str:

@@ -32,7 +32,8 @@ def watch(request: HttpRequest) -> HttpResponse:
     context = admin.site.each_context(request) | {
         "title": _("Is everything running?"),
         "wrong": [reading for reading in readings if reading.is_wrong],
-        "well": [reading for reading in readings if not reading.is_wrong],
+        "well": [reading for reading in readings if reading.is_known and not reading.is_wrong],
+        "unknown": [reading for reading in readings if not reading.is_known and not reading.is_wrong],
         "failed": worst(counting.ERRORS),
         "slow": worst(counting.SLOW_PAGES),
     }

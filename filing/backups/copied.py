@@ -13,6 +13,7 @@ class Copied(NamedTuple):
     migrations: list[str]
     uploads: set[str]  # the hashes of the files that its rows name
     rows: dict[str, int]  # by table
+    client_version: str = ""  # of pg_dump
 
 
 def read_copy(

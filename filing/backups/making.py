@@ -17,6 +17,7 @@ from filing.backups.archive import SETTINGS, Archive, written
 from filing.backups.copied import Copied
 from filing.backups.folders import give_name, own_folder
 from filing.backups.kept import Backup, copy_away, name_at, remove_outdated, time_of
+from filing.backups.results import COPY, record_result
 from filing.backups.settings_file import settings_in_use
 from filing.models import StoredFile
 from filing.storage import StorageError
@@ -42,7 +43,10 @@ def make_backup() -> Made:
     root = Path(settings.BACKUP_ROOT)
     with naming(root), own_folder(root) as folder:
         made = write_backup(root, folder)
-        made.faults.extend(copy_away(made.backup.place) + remove_outdated(root, time_of(made.backup.place)))
+        copy_faults = copy_away(made.backup.place)
+        if settings.BACKUP_COPY:
+            record_result(COPY, " ".join(copy_faults))
+        made.faults.extend(copy_faults + remove_outdated(root, time_of(made.backup.place)))
     return made
 
 
@@ -92,6 +96,7 @@ def fill(archive: Archive, folder: Path, begun: dt.datetime) -> tuple[Copied, li
             "time": begun.isoformat(),
             "engine": connection.vendor,
             "engine_version": copied.engine_version,
+            "client_version": copied.client_version,
             "migrations": copied.migrations,
             "rows": copied.rows,
         }

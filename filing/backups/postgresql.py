@@ -18,6 +18,7 @@ from filing.backups import BackupError
 from filing.backups.copied import Copied, count_rows, read_copy
 
 PART = "database.dump"
+NEW_SETTING_SINCE = 17
 FOLDERS = ("usr/lib/postgresql/*/bin", "usr/pgsql-*/bin")  # Debian's, Red Hat's; cron knows neither
 TABLES = "SELECT tablename FROM pg_tables WHERE schemaname = 'public'"
 # Who rests keeps connections open all the same: those are ended. Whoever works, or is another user, is not.
@@ -73,22 +74,51 @@ def copy(folder: Path) -> Copied:
         moment = living.execute("SELECT pg_export_snapshot()").fetchall()[0][0]
         version = major(living)
         options = ["--format=custom", "--no-owner", "--no-privileges", f"--snapshot={moment}", f"--file={file}"]
-        run(program("pg_dump", version), *options, database=living_name())
+        client = program("pg_dump", version)
+        run(client, *options, database=living_name())
         tables = [name for (name,) in living.execute(TABLES)]
-        return read_copy(file, str(version), living.execute, tables)
+        return read_copy(file, str(version), living.execute, tables)._replace(client_version=str(version_of(client)))
 
 
 def program(name: str, at_least: int) -> str:
-    """The oldest that is new enough: a dump by a newer one may not load into its own server."""
+    return clients(name, at_least)[0]
+
+
+def clients(name: str, at_least: int) -> list[str]:
+    """Those that can work with a server of this major version, oldest first. Raises BackupError if there is none."""
     paths = [str(path / name) for pattern in FOLDERS for path in Path("/").glob(pattern) if (path / name).exists()]
     found = {version_of(path): path for path in [shutil.which(name), *paths] if path}
-    fitting = sorted(version for version in found if version >= at_least)
+    fitting = sorted(version for version in found if fits(version, at_least))
     if fitting:
-        return found[fitting[0]]
+        return [found[version] for version in fitting]
     here = f"only that of {max(found)} is here" if found else "it is not installed"
     raise BackupError(
         f"{name} of PostgreSQL {at_least} is needed, and {here}: sudo apt install postgresql-client-{at_least}"
     )
+
+
+def fits(client: int, server: int) -> bool:
+    """From 17 on, clients send a setting (transaction_timeout) that older servers refuse, so no restore succeeds."""
+    return client >= server and (client < NEW_SETTING_SINCE or server >= NEW_SETTING_SINCE)
+
+
+def reader_of(dump: Path, server: int) -> str:
+    """A pg_restore that can read this dump and load it into the server. Raises BackupError if there is none."""
+    for path in clients("pg_restore", server):
+        listed = subprocess.run([path, "--list", dump], capture_output=True, text=True, check=False)  # noqa: S603
+        if listed.returncode == 0:
+            return path
+    raise BackupError(
+        f"No pg_restore here can load this backup into PostgreSQL {server}: {listed.stderr.strip()} If a newer pg_dump "
+        "made it, restore it into a server of that version, with that version's client."
+    )
+
+
+def require_restorable(dump: Path, engine_version: str) -> None:
+    with connected("postgres") as server:
+        if int(engine_version) > major(server):
+            raise BackupError(f"The backup is of PostgreSQL {engine_version}, and this server is {major(server)}.")
+        reader_of(dump, major(server))
 
 
 def version_of(path: str) -> int:
@@ -166,16 +196,14 @@ def refuse_while_used(server: psycopg.Connection[Any]) -> None:
 
 
 @contextmanager
-def loaded(copied: Path, _folder: Path, engine_version: str) -> Iterator[Loaded]:
+def loaded(copied: Path, _folder: Path, _engine_version: str) -> Iterator[Loaded]:
     name = name_beside("_restoring")
     with connected("postgres") as server:
-        if int(engine_version) > major(server):
-            raise BackupError(f"The backup is of PostgreSQL {engine_version}, and this server is {major(server)}.")
         drop(server, name)
         drop(server, former_name())
         create(server, name)
         try:
-            run(program("pg_restore", major(server)), "--exit-on-error", "--no-owner", str(copied), database=name)
+            run(reader_of(copied, major(server)), "--exit-on-error", "--no-owner", str(copied), database=name)
             yield Loaded(name)
         finally:
             drop(server, name)

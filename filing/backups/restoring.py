@@ -13,10 +13,11 @@ from django.core.files.storage import default_storage
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
-from filing.backups import BackupError
+from filing.backups import BackupError, postgresql
 from filing.backups.archive import FOREIGN, SETTINGS, UPLOADS, checked, parts
 from filing.backups.folders import own_folder
 from filing.backups.making import engine, naming, write_backup
+from filing.calling import COMMAND
 from filing.content import keep_bytes, sha256_of
 
 ENGINES = {"sqlite": "SQLite", "postgresql": "PostgreSQL"}
@@ -76,12 +77,17 @@ def fitting(file: Path, key: str, folder: Path) -> dict[str, Any]:
     manifest = checked(file, key, folder)
     theirs, ours = ENGINES[manifest["engine"]], ENGINES[connection.vendor]
     if theirs != ours:
-        raise BackupError(f"The backup is of {theirs}, and DATABASE_URL names {ours}. Name a database of {theirs}.")
+        way = f" Then `{COMMAND} move_to_postgresql` moves it." if ours == "PostgreSQL" else ""
+        raise BackupError(
+            f"The backup is of {theirs}, and DATABASE_URL names {ours}. Name a database of {theirs}.{way}"
+        )
     if is_newer(manifest["migrations"]):
         raise BackupError(
             f"The backup is of a newer release ({manifest['version']}) than the one installed here. "
             "Install that release, then restore."
         )
+    if connection.vendor == "postgresql":
+        postgresql.require_restorable(folder / postgresql.PART, manifest["engine_version"])
     return manifest
 
 

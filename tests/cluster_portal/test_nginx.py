@@ -15,6 +15,7 @@ import pytest
 from django.core.management import call_command
 
 from cluster_portal.watch.knocking import certificate_end
+from cluster_portal.watch.probes import page_status
 from tests.live import free_port
 
 HOST = "portal.example"
@@ -45,12 +46,16 @@ class Portal(ThreadingHTTPServer):
 
     def __init__(self):
         super().__init__(("127.0.0.1", 0), Page)
-        self.answer, self.asked = (200, PUBLIC), 0
+        self.answer, self.asked, self.is_blocked = (200, PUBLIC), 0, False
 
 
 class Page(BaseHTTPRequestHandler):
     def do_GET(self):
         self.server.asked += 1
+        if self.server.is_blocked:
+            self.server.is_blocked = False
+            self.rfile.read(1)  # until nginx gives up
+            return
         if self.server.answer is None:
             return
         status, headers = self.server.answer
@@ -131,6 +136,7 @@ def test_the_log_holds_no_code_and_nothing_that_was_searched_for(visit, tmp_path
         "/search/?q=Ali": "/search/",
         "/in/0123456789a/": "/in/0123456789a/",
         "/in/0123456789ab/": "/in/...",
+        "/s/Ab3dEf6hIj/": "/s/...",
     }
     for path in logged:
         visit(path)
@@ -146,6 +152,36 @@ def test_the_log_holds_only_what_the_portal_was_asked_also_in_vain(portal, visit
 
     assert visit("/members/", **SIGNED_IN) == 200  # the copy
     assert (portal.asked, paths_in_log(visit, tmp_path)) == (3, ["/members/"] * 3)
+
+
+def test_a_visitor_with_a_pending_message_gets_no_cached_page(portal, visit):
+    portal.answer = (200, {"Cache-Control": "public, s-maxage=3600"})
+    visit("/members/")
+
+    visit("/members/", Cookie="messages=sent")
+
+    assert portal.asked == 2
+
+
+def test_a_blocked_portal_gives_the_stale_copy_or_gets_a_second_chance(portal, visit):
+    portal.answer = (200, AT_ONCE_OLD)
+    visit("/")
+    portal.answer, found = (404, {}), []
+    for path in ("/", "/never-cached/"):
+        portal.is_blocked = True
+        found.append(visit(path))
+
+    assert found == [200, 404]
+
+
+def test_the_monitor_sees_a_dead_web_process_behind_a_living_nginx(portal, visit):
+    portal.answer = (200, {"Cache-Control": "no-store"})
+    alive = page_status()
+    portal.answer = None
+    dead = page_status()
+    visit.stop()
+
+    assert (alive, dead, page_status()) == (200, 503, 0)
 
 
 def paths_in_log(visit, root):

@@ -52,7 +52,7 @@ def test_what_the_manual_wants_compared_each_night_follows_the_backup(production
         r"^ExecStart=.*manage\.py (\w+)$", written()[1]["cluster-portal-backup.service"], re.MULTILINE
     )
 
-    assert commands == ["backup", "check_certificates", "check_files", "check_minutes", "verify_editions"]
+    assert commands == ["nightly"]
 
 
 def test_the_greatest_upload_is_told_once(production):

@@ -135,7 +135,12 @@ def test_it_says_one_line_and_only_its_owner_may_read_it(folder, settings, tmp_p
 
     newest = last_backup()
     assert capsys.readouterr().out.count("\n") == 1
-    assert sorted(path.name for path in folder.iterdir()) == [".lock", ".portal", newest.place.name]
+    assert sorted(path.name for path in folder.iterdir()) == [
+        ".lock",
+        ".portal",
+        ".result-backup_copy",
+        newest.place.name,
+    ]
     copied = tmp_path / "away" / newest.place.name
     assert copied.read_bytes() == newest.place.read_bytes()
     assert {stat.S_IMODE(path.stat().st_mode) for path in (newest.place, copied)} == {0o600}

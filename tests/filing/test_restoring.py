@@ -154,7 +154,7 @@ def test_the_command_puts_all_back_keeps_what_stood_there_and_checks_it(capsys, 
 
     assert f"What stood here before is in {former}." in said
     assert "check_files: 1 stored files are as they were sent." in said
-    assert said.endswith("All is restored and checked.\n")
+    assert said.endswith("are restored and checked.\nNow restart web and worker.\nUntil then, pages answer 503.\n")
 
 
 @pytest.mark.engines

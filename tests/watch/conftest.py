@@ -34,6 +34,7 @@ def web_server(monkeypatch):
         return found["ends"]
 
     monkeypatch.setattr(knocking, "certificate_end", certificate_end)
+    monkeypatch.setattr(knocking, "page_status", lambda: found.get("status", 200) if "ends" in found else 0)
     return found
 
 

@@ -11,8 +11,8 @@ from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
 
 from cluster_portal.upgrading import UpgradeError
-from cluster_portal.upgrading.processes import begin_anew
-from cluster_portal.upgrading.steps import ON_THE_TABLES, ComplaintError, checks, said_by
+from cluster_portal.upgrading.processes import BY_HAND, begin_anew
+from cluster_portal.upgrading.steps import ON_THE_TABLES, checks, run_check
 from cluster_portal.upgrading.way import QUIET_AFTER, alone, refuse_while_others_work
 from filing.backups import BackupError
 from filing.backups.making import engine
@@ -120,16 +120,17 @@ class Command(BaseCommand):
         """The pages come back first; every check follows, and those that complain say why."""
         if not settings.DEBUG and not (Path(settings.STATIC_ROOT) / "staticfiles.json").exists():
             call_command("collectstatic", interactive=False, verbosity=0)
-        self.stdout.write(begin_anew())
+        restart = begin_anew()
         complaints = [name for name in ("check", *checks()) if not self.passes(name)]
+        if not complaints:
+            self.stdout.write("The data are restored and checked.")
+        self.stdout.write(restart)
+        if restart.startswith(BY_HAND):
+            self.stdout.write("Until then, pages answer 503.")
         if complaints:
             raise CommandError(f"The data are restored, but these checks complain: {', '.join(complaints)}.")
-        self.stdout.write("All is restored and checked.")
 
     def passes(self, name: str) -> bool:
-        try:
-            self.stdout.write(f"{name}: {said_by(name)}")
-        except (CommandError, ComplaintError) as error:
-            self.stderr.write(f"{name}: {error}")
-            return False
-        return True
+        passed, output = run_check(name)
+        (self.stdout if passed else self.stderr).write(f"{name}: {output}")
+        return passed

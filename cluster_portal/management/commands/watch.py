@@ -5,7 +5,12 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandParser
 
-from cluster_portal.watch.knocking import knock_at_the_bucket, knock_at_the_mail_server, knock_at_the_web_server
+from cluster_portal.watch.knocking import (
+    knock_at_the_bucket,
+    knock_at_the_mail_server,
+    knock_at_the_web_server,
+    probe_site,
+)
 from cluster_portal.watch.letters import call, remember_people
 from cluster_portal.watch.looking import has_looked, notice
 from cluster_portal.watch.measures import read_all
@@ -26,11 +31,13 @@ class Command(BaseCommand):
         has_looked()
         knock_at_the_mail_server()
         knock_at_the_web_server()
+        probe_site()
         knock_at_the_bucket()
         remember_people()
         readings = read_all()
         for reading in readings if show else []:
-            self.stdout.write(f"{'WRONG' if reading.is_wrong else 'well '} {reading.title}: {reading.say()}")
+            verdict = "WRONG" if reading.is_wrong else "well " if reading.is_known else "?    "
+            self.stdout.write(f"{verdict} {reading.title}: {reading.say()}")
         if not notice(readings):
             self.stderr.write("Something changed, and nobody could be told.")
             raise SystemExit(1)
