@@ -67,7 +67,8 @@ class AnswerPartner(models.Model):
         ]
 
     def __str__(self) -> str:
-        return str(self.firm)
+        """Without firm or request: the admin lists what protects a network from deletion."""
+        return str(self.pk)
 
     @property
     def key(self) -> str:

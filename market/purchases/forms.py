@@ -97,12 +97,13 @@ class TenderCorrectionForm(PurchaseForm):
         super().__init__(data, initial=initial, institutions=Institution.objects.none())
         del self.fields["institution"], self.fields["notice"]
         self.fields["deadline"].help_text = _("Tehran time. It can move earlier or later.")
-        self.deadline = need.deadline
+        self.current_deadline = need.deadline
 
     def clean_deadline(self) -> Any:
         """It may be in the past. The form shows no seconds, so the same minute is no change."""
         deadline = self.cleaned_data["deadline"]
-        return self.deadline if deadline == self.deadline.replace(second=0, microsecond=0) else deadline
+        current = self.current_deadline
+        return current if deadline == current.replace(second=0, microsecond=0) else deadline
 
     def facts(self) -> dict[str, Any]:
         """A missing version counts as an outdated one."""
@@ -112,8 +113,9 @@ class TenderCorrectionForm(PurchaseForm):
     def accept_version(self, need: Need) -> None:
         """After the warning, saving again overwrites the other change knowingly."""
         data: Any = self.data
-        self.data = data.copy()
-        self.data["seen"] = str(need.row_version)
+        data = data.copy()
+        data["seen"] = str(need.row_version)
+        self.data = data
 
 
 def filled(data: QueryDict) -> QueryDict:

@@ -283,6 +283,14 @@ def test_the_admin_does_not_tell_who_bid_until_the_deadline(client, need, firms,
     assert named() == [["کارون", "دزفول"], ["کارون"], []]
 
 
+def test_the_page_that_deletes_a_network_names_no_partner_of_a_sealed_bid(client, need, firms, staff):
+    partner = ask_partner(bid(need, firms[0]), firms[1])
+    client.force_login(staff)
+
+    page = client.get(reverse("admin:members_network_delete", args=[partner.network_id]))
+    assert (len(page.context["protected"]), firms[1].name in page.text) == (1, False)
+
+
 def test_no_count_moves_with_a_bidder_s_membership_or_reach_before_the_deadline(client, need, firms, agent):
     before = notes(act(client, agent, need, "extend", text="یک"))
     bid(need, firms[0])
