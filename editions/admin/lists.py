@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.waiting import Queue, WaitsFilter
+from actionplans.forms import editable_proposals
 from council.models import Decision
 from editions.admin.desk import ProposeForm, edition_prepare, edition_years
 from editions.models import YearEdition
@@ -31,7 +32,7 @@ def edition_propose(request, pk):
         "decision": decision,
         "meeting": decision.agenda_item.meeting,
         "tied": tied,
-        "is_proposed": decision.state == Decision.State.PROPOSED,
+        "is_proposed": editable_proposals().filter(pk=decision.pk).exists(),
         "form": form,
     }
     return render(request, "admin/editions/propose.html", context, status=REFUSED if form.errors else 200)

@@ -6,6 +6,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path
 from django.utils.translation import gettext as _
 
+from actionplans.forms import editable_proposals
 from council.models import Decision
 from filing.admin import ReadOnlyAdmin
 from handover import services
@@ -34,7 +35,7 @@ def closing_propose(request, pk):
         "meeting": decision.agenda_item.meeting,
         "closing": closing,
         "seen": closing.version if closing else "",
-        "is_proposed": decision.state == Decision.State.PROPOSED,
+        "is_proposed": editable_proposals().filter(pk=decision.pk).exists(),
         "missing": missing_for(decision),
         "form": form,
     }

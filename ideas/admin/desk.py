@@ -9,7 +9,7 @@ from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext_lazy as _
 
-from council.models import Decision
+from actionplans.forms import editable_proposals
 from ideas import services
 from ideas.admin import forms
 from ideas.models import Idea
@@ -152,7 +152,7 @@ def read(request, idea, name, form):
         "files": list(idea.attachments.select_related("file")),
         "asked": [] if barred else list(asked),
         "proposals": list(idea.proposals.select_related("decision__agenda_item__meeting__year")),
-        "open_state": Decision.State.PROPOSED,
+        "editable": editable_proposals().filter(idea_proposals__idea=idea),
         "scores": scores,
         "result": result_of(scores, idea.weights),
         "barred": barred,

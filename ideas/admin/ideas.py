@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import waiting
-from actionplans.forms import FigureInput, ModelFigureField
+from actionplans.forms import FigureInput, ModelFigureField, editable_proposals
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
 from council.models import Decision
 from filing.admin import ReadOnlyAdmin
@@ -46,7 +46,7 @@ def ideas_propose(request, pk):
         "title": _("Put ideas to the council"),
         "decision": decision,
         "form": form,
-        "is_open": decision.state == Decision.State.PROPOSED,
+        "is_open": editable_proposals().filter(pk=decision.pk).exists(),
     }
     return render(request, "admin/ideas/propose.html", context, status=REFUSED if form.errors else 200)
 

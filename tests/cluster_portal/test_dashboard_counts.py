@@ -42,6 +42,7 @@ LENGTHS = {
     "admin:handover_board": lambda page, url: page["page"].paginator.count,
     "admin:members_returnround_change": lambda page, url: page["page"].paginator.count,
     "admin:members_review_queue": lambda page, url: page[url.fragment.removeprefix("h-")].paginator.count,
+    "council:desk": lambda page, url: len(page["rows"].actions),
     "handover:desk": lambda page, url: page["waiting"],
     "ideas:scoring_list": lambda page, url: len(page["waiting"]),
 }

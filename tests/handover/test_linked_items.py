@@ -105,3 +105,16 @@ def test_a_reason_for_a_duty_that_has_moved_on_is_shown_back(client):
     page = client.post(reverse("handover:give_back", args=[duty.number]), {"why": "دلیل بلند من"})
 
     assert (page.status_code, "دلیل بلند من" in page.text) == (409, True)
+
+
+def test_no_page_offers_to_link_more_during_the_ballot(client, staff):
+    decision = by_mail()
+    pages = {"handover_closing": "is_proposed", "editions_propose": "is_proposed", "ideas_propose": "is_open"}
+    client.force_login(staff)
+
+    def offered():
+        return [client.get(reverse(f"admin:{page}", args=[decision.pk])).context[flag] for page, flag in pages.items()]
+
+    assert offered() == [True] * 3
+    send(decision, staff)
+    assert offered() == [False] * 3
