@@ -1,5 +1,7 @@
 """The messages of the members app, and what must still hold when each is sent."""
 
+from typing import Any
+
 from django.utils.translation import gettext_lazy as _
 
 from members.models import (
@@ -16,12 +18,16 @@ from post import kinds
 from post.models import Message
 
 
+def fact(message: Message, name: str) -> Any:
+    return (message.facts or {})[name]
+
+
 def goes_to_the_firm(message: Message) -> bool:
-    return is_recipient(message.to, message.facts["firm"])
+    return is_recipient(message.to, fact(message, "firm"))
 
 
 def goes_to_a_member(message: Message) -> bool:
-    return is_recipient(message.to, message.facts["firm"], members_only=True)
+    return is_recipient(message.to, fact(message, "firm"), members_only=True)
 
 
 def invitation_is_open(message: Message) -> bool:
@@ -29,13 +35,13 @@ def invitation_is_open(message: Message) -> bool:
 
 
 def profile_is_unconfirmed(message: Message) -> bool:
-    firms = Firm.objects.filter(pk=message.about_id, confirmed_until=message.facts["until"])
+    firms = Firm.objects.filter(pk=message.about_id, confirmed_until=fact(message, "until"))
     return firms.exists() and goes_to_a_member(message)
 
 
 def survey_is_unanswered(message: Message) -> bool:
     survey = ReturnRound.objects.open().filter(pk=message.about_id).first()
-    if survey is None or FirmReturn.objects.filter(year=survey.year_id, firm=message.facts["firm"]).exists():
+    if survey is None or FirmReturn.objects.filter(year=survey.year_id, firm=fact(message, "firm")).exists():
         return False
     return goes_to_a_member(message)
 

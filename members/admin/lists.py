@@ -5,7 +5,8 @@ from django.utils.translation import gettext_lazy as _
 
 from council.admin.base import CouncilAdmin, TypedAdmin
 from filing.versions import VersionedAdmin, VersionedInlineMixin
-from members.models import Capability, JointAction, Network, NetworkMember, ReviewReason
+from members.models import Capability, Firm, JointAction, Network, NetworkMember, ReviewReason
+from members.services import publish_firms
 from persian.admin import column
 from persian.numbers import number
 
@@ -21,6 +22,12 @@ class CapabilityAdmin(CouncilAdmin, admin.ModelAdmin):
     fixed = ["key"]  # the key is what loaded data and addresses call it: it never changes
 
     shown_order = column(_("order"), "order", number)
+
+    def save_related(self, request, form, formsets, change):
+        """Directory entries hold a copy of a capability's names and of its place in the tree."""
+        super().save_related(request, form, formsets, change)
+        if change and form.changed_data:
+            publish_firms(Firm.objects.filter(entry__capabilities=form.instance).only("pk"))
 
 
 @admin.register(ReviewReason)

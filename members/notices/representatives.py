@@ -144,6 +144,6 @@ def ask_to_confirm(firm: Firm, user: User, occasion: str, *, is_over: bool) -> M
             key=key,
             kind=kinds.CONFIRMATION,
             about=firm,
-            facts={"firm": firm.pk, "until": firm.confirmed_until.isoformat()},
+            facts={"firm": firm.pk, "until": str(firm.confirmed_until)},
             owner=user,
         )

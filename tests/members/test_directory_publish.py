@@ -105,3 +105,17 @@ def test_without_the_extension_the_directory_is_still_made_and_the_log_says_so(m
 
 def test_the_search_index_is_there():
     assert search_index.make_search_index() is True
+
+
+def test_entries_follow_a_capability_that_staff_rename_or_move(client, staff):
+    branch, leaf = build_firms.capability("net", "شبکه"), build_firms.capability("web", "طراحی وب")
+    firm = build_firms.firm(capabilities=[leaf])
+    client.force_login(staff)
+
+    saved = client.post(
+        f"/admin/members/capability/{leaf.pk}/change/", {"name": "میزبانی", "parent": branch.pk, "order": "1"}
+    )
+
+    entry = DirectoryEntry.objects.get(firm=firm)
+    assert (saved.status_code, entry.capability_keys) == (302, [branch.pk, leaf.pk])
+    assert ("میزبانی" in entry.search_text, "طراحی" in entry.search_text) == (True, False)
