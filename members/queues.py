@@ -32,7 +32,7 @@ def firms_item(*, decides):
         }
     if ready and decides:
         hint = _("%(count)s checked, ready to be accepted.") % {"count": number(ready)} + f" {hint}"
-    url = f"{reverse('admin:members_review_queue')}#h-firms"
+    url = f"{reverse('admin:members_review_queue')}{'?unchecked=1' if ready and not decides else ''}#h-firms"
     return WaitingItem(len(waiting), _("Firms to review"), url, hint, kind=Kind.PERSON)
 
 

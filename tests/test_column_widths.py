@@ -151,6 +151,7 @@ COMPUTED = {
     "members.ExportJob.query": lambda: "a" * LONGEST_QUERY,
     "members.ExportJob.title": lambda: "a" * LONGEST_TITLE,
     "members.Network.sort_text": sorted_by("members.Network", "name"),
+    "members.PublishedReturn.cell": lambda: cell_of(range(LAST - 60, LAST), 10_000),
     "members.FirmReturn.cell": lambda: cell_of(range(LAST - 60, LAST), 10_000),
     "trainings.Course.slug": course_slug,
     "trainings.Course.sort_text": sorted_by("trainings.Course", "title"),

@@ -3,6 +3,7 @@
 from django.contrib import admin, messages
 from django.contrib.auth.decorators import permission_required
 from django.core.exceptions import PermissionDenied, ValidationError
+from django.db.models import Q
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
@@ -11,7 +12,7 @@ from django.views.decorators.http import require_safe
 
 from members.differences import diff_rows
 from members.directory.confirming import firms_to_ring
-from members.models import Firm, FirmChange
+from members.models import Firm, FirmChange, FirmReview
 from members.notices.representatives import outcome_of
 from members.reviewing import reading
 from members.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, ChangeForm, ReviewForm, StandingForm
@@ -74,6 +75,8 @@ def posted(request):
 def review_queue(request):
     """Applications, changes, and the firms to ring about their profile, the oldest first; each list in pages."""
     lists = {"firms": reading.firms_in_queue(), "changes": reading.changes_in_queue(), "to_ring": firms_to_ring()}
+    if "unchecked" in request.GET:  # the dashboard's count for reviewers who do not decide
+        lists["firms"] = lists["firms"].filter(Q(last_act__isnull=True) | ~Q(last_act=FirmReview.Act.CHECKED))
     context = frame(
         request,
         **{name: page_of(rows, ON_A_PAGE, request.GET.get(name)) for name, rows in lists.items()},
