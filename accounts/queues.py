@@ -34,7 +34,7 @@ def lost_messages(user):
         hint = _("Correct the cause, then send them again.")
     else:
         hint = _("An administrator can send them again.")
-    url = f"{reverse('admin:post_message_changelist')}?{urlencode({'state__exact': state})}"
+    url = f"{reverse('admin:post_message_changelist')}?waits=not-arrived"
     return WaitingItem(sum(counts.values()), _("Messages that did not arrive"), url, hint, urgent=True, kind=Kind.LATE)
 
 

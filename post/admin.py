@@ -10,7 +10,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 
-from persian.admin import ListedAdmin, column
+from persian.admin import ListedAdmin, choice_filter, column
 from persian.digits import localised
 from persian.direction import contact
 from persian.jalali import format_day, format_moment
@@ -20,6 +20,7 @@ from post.delivery import close, try_again
 from post.links import hide_links
 from post.models import Message, SetAside
 from post.privacy import error_for_staff
+from post.standing import undelivered
 
 
 class KindFilter(admin.SimpleListFilter):
@@ -31,6 +32,11 @@ class KindFilter(admin.SimpleListFilter):
 
     def queryset(self, request, queryset):
         return queryset.filter(kind_name=self.value()) if self.value() in kinds.registered() else queryset
+
+
+UndeliveredFilter = choice_filter(
+    _("needs attention"), "waits", {"not-arrived": (_("Messages that did not arrive"), undelivered)}
+)
 
 
 def when(message, moment):
@@ -45,7 +51,7 @@ class MessageAdmin(ListedAdmin):
     """No column is sorted, filtered or searched by what it hides."""
 
     list_display = ["shown_created", "shown_kind", "state", "channel", "shown_to", "shown_subject", "attempts"]
-    list_filter = ["state", "channel", KindFilter]
+    list_filter = [UndeliveredFilter, "state", "channel", KindFilter]
     search_fields = ["to", "subject", "key"]
     search_help_text = _("Private messages are not searched.")
     actions = ["send_again", "close"]

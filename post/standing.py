@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.apps import apps
-from django.db.models import Count, Min, Q, Value
+from django.db.models import Count, Min, Q, QuerySet, Value
 from django.utils import timezone
 
 from post.leases import FAILED
@@ -25,12 +25,16 @@ class Waiting:
     code_since: dt.datetime | None
 
 
-def not_arrived() -> dict[str, int]:
-    """Messages by state: given up, or tried in vain for more than an hour; then nobody may be taking anything."""
+def undelivered(rows: QuerySet[Message]) -> QuerySet[Message]:
+    """Given up, or tried in vain for more than an hour; then nobody may be taking anything."""
     # A void code and a letter to a removed person are empty: nobody can send them again.
     lost = Q(state=State.FAILED) & ~Q(body="") | Q(state=State.WAITING, attempts__gte=TRIES_IN_AN_HOUR)
-    rows = Message.objects.filter(lost, state__in=[State.FAILED, State.WAITING])  # by the index, not all that was sent
-    return dict(rows.order_by().values_list("state").annotate(Count("pk")))
+    return rows.filter(lost, state__in=[State.FAILED, State.WAITING])  # by the index, not all that was sent
+
+
+def not_arrived() -> dict[str, int]:
+    """How many are ``undelivered``, by state."""
+    return dict(undelivered(Message.objects.all()).order_by().values_list("state").annotate(Count("pk")))
 
 
 def waiting() -> Waiting:

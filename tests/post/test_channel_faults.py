@@ -7,6 +7,7 @@ import time_machine
 from django.utils import timezone, translation
 
 from cluster_portal.watch.channels import channels
+from cluster_portal.watch.measures import of_tables
 from post.delivery import came_back, deliver_due
 from post.gateways import Melipayamak
 from post.models import Message
@@ -119,6 +120,7 @@ def test_a_wrong_sms_key_raises_an_alert_and_loses_no_message(use):
         deliver_for(hours=96, every=360)
 
     assert (Message.objects.get().state, wrong()) == ("waiting", ["sms_delivery"])
+    assert "sms_delivery" in [reading.name for reading in of_tables() if reading.is_wrong]
 
 
 def test_five_messages_in_a_row_that_fail_for_good_raise_an_alert_until_one_leaves(use):
