@@ -15,6 +15,7 @@ from persian.history import History
 from persian.jalali import today
 from persian.pairs import shown
 from persian.rules import always, once
+from post.outcome import Outcome
 
 
 class MeetingQuerySet(models.QuerySet):
@@ -116,7 +117,7 @@ class Meeting(models.Model):
         return (self.agenda.aggregate(last=models.Max("order"))["last"] or 0) + 1
 
     shown_place = shown("place")
-    outcome = None  # post.outcome.Outcome of the messages that a service queued about this instance
+    outcome: Outcome | None = None  # the messages that a service queued about this instance
 
     @property
     def is_open(self):

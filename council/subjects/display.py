@@ -72,7 +72,7 @@ def shown_value(fact: Stored | None) -> str:
     value = fact["value"]
     match fact["type"]:
         case "text" | "choice":
-            return translated(fact.get("wording", value))
+            return translated(fact.get("wording") or value)
         case "day":
             return str(format_day(dt.date.fromisoformat(value)))
         case "money":
