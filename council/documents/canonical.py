@@ -9,6 +9,7 @@ import hashlib
 import json
 import unicodedata
 
+from django.db.models import F
 from django.utils import timezone
 
 from council.electorate import quorum_of
@@ -23,7 +24,7 @@ def minutes_document(meeting):
         Decision.objects.filter(agenda_item__meeting=meeting)
         .select_related("supersedes", "source", "revocation")
         .prefetch_related("votes__seat__institution")
-        .order_by("number", "pk")
+        .order_by(F("number").asc(nulls_last=True), "pk")
     )
     of_item = {}
     for decision in decisions:

@@ -54,6 +54,8 @@ def differences(frozen, live, at=""):
             if not is_living(name, at):
                 yield from differences(frozen.get(name, GONE), live.get(name, GONE), f"{at}.{name}".lstrip("."))
     elif isinstance(frozen, list) and isinstance(live, list):
+        if at.endswith(".decisions"):  # minutes confirmed on SQLite before format 2 have those without a number first
+            frozen, live = (sorted(rows, key=lambda row: row.get("number") is None) for rows in (frozen, live))
         if len(frozen) != len(live):
             yield f"{at}: {len(frozen)} were confirmed, {len(live)} are there"
         for place, pair in enumerate(zip(frozen, live, strict=False), 1):

@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from actionplans.models import Funding
 from council import effects, services, subjects
+from council.documents.canonical import minutes_document
 from council.documents.check import faults
 from council.models import AgendaItem, Decision, Meeting, Minutes, Seat
 from post.models import Message
@@ -197,6 +198,26 @@ def test_minutes_of_the_first_format_still_pass_the_check_and_open(monkeypatch):
 
     assert (Minutes.objects.get().document["format"], faults()) == (1, [])
     assert all("بودجه" in text for text in minutes_of(Client(), meeting))
+
+
+@pytest.mark.engines
+@pytest.mark.parametrize("step", [1, -1])
+def test_minutes_pass_the_check_whichever_engine_ordered_their_decisions(monkeypatch, step):
+    item = build.agenda_item(hold(meeting_in()))
+    build.decision(item, state="deferred")
+    services.adopt_decision(decision=build.decision(item, by_consensus=True), by=None)
+
+    def in_that_order(meeting):
+        document = minutes_document(meeting)
+        decisions = document["agenda"][0]["decisions"]
+        assert [one["state"] for one in decisions] == ["adopted", "deferred"]
+        decisions[:] = decisions[::step]
+        return document
+
+    monkeypatch.setattr("council.services.minutes.minutes_document", in_that_order)
+    publish(item.meeting)
+
+    assert faults() == []
 
 
 def test_who_is_recorded_as_absent_did_not_preside():
