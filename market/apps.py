@@ -1,6 +1,5 @@
 from django.apps import AppConfig
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import gettext_noop
 
 
 class MarketConfig(AppConfig):
@@ -8,93 +7,9 @@ class MarketConfig(AppConfig):
     verbose_name = _("Market")
 
     def ready(self):
-        self.register_findings()
-        self.register_cases()
-        self.register_requests()
-        self.register_privacy()
+        from market import registration
 
-    def register_findings(self):
-        from accounts import waiting
-        from actionplans.planning import beginnings
-        from council import effects, redating, subjects
-        from market.findings import queues as finding_queues
-        from market.findings.planning import beginning_of_plans
-        from market.services import finding_sync
-        from market.services.findings import settle_decided_plans
-        from post import clock
-
-        beginnings.register("gap", beginning_of_plans())
-        effects.register("findings", settle_decided_plans, undo=finding_sync.undo_decision)
-        subjects.register("findings", describe=None, move=None)
-        redating.register("findings", finding_sync.follow_date)
-        clock.register(gettext_noop("findings and their plans"), finding_sync.sync_findings)
-        waiting.register(23, finding_queues.waiting_items)
-        waiting.register_desks(45, finding_queues.desks)
-
-    def register_cases(self):
-        from accounts import waiting
-        from filing import access
-        from market import firm_export
-        from market.cases import firm_views as cases_own
-        from market.cases import queues as case_queues
-        from market.models import CaseEvidence
-        from market.services.case_figures import publish_nightly
-        from members.desk import export
-        from members.panels import desk_panels
-        from post import clock
-
-        access.register("papers of cases", lambda user: CaseEvidence.objects.visible_to(user).values("file_id"))
-        clock.register(gettext_noop("figures of cases"), publish_nightly)
-        desk_panels.register(40, cases_own.firm_panel)
-        waiting.register(24, case_queues.waiting_items)
-        waiting.register_desks(46, case_queues.desks)
-        waiting.register_own_pages(20, cases_own.own_pages)
-        export.register("cases", firm_export.cases)
-
-    def register_requests(self):
-        from accounts import waiting
-        from accounts.start import on_start
-        from filing import data_checks
-        from market import firm_export
-        from market.data_checks import CHECKS
-        from market.needs import matching as needs
-        from market.needs import start as needs_on_start
-        from market.needs.firm.views import firm_panel as needs_panel
-        from market.needs.mine.asked import questions_to
-        from market.services.needs import close_needs, write_letters
-        from members.desk import export
-        from members.panels import desk_panels
-        from members.start import firms_on_start
-        from post import clock
-
-        firms_on_start.register(10, needs_on_start.firm_parts)
-        on_start.register(30, needs_on_start.outcomes_owed)
-        clock.register(gettext_noop("needs past their deadline"), close_needs)
-        clock.register_work(gettext_noop("letters about needs"), write_letters)
-        desk_panels.register(30, needs_panel)
-        on_start.register(20, questions_to)
-        waiting.register(30, needs.waiting_items)
-        waiting.register_desks(50, needs.desks)
-        waiting.register_own_pages(10, needs.own_pages)
-        export.register("answers_to_needs", firm_export.answers)
-        export.register("joint_answers_to_needs", firm_export.joint_answers)
-        export.register("questions_about_needs", firm_export.questions)
-        for check in CHECKS:
-            data_checks.register(check)
-
-    def register_privacy(self):
-        from accounts import address_changes, personal_data
-        from filing import access, sealed
-        from market import uploads
-        from market.needs import erasing, files
-        from market.needs import sealed as sealed_rows
-        from post import clock
-
-        personal_data.register("needs", erasing.erase_person)
-        address_changes.register("needs", erasing.follow_address)
-        access.register("needs", files.need_files)
-        access.register("answers to needs", files.answer_files)
-        sealed.register("filing.StateChange", "bids", sealed_rows.audit_entries)
-        sealed.register("filing.StoredFile", "bids", sealed_rows.files)
-        sealed.register("market.NeedQuestion", "bids", sealed_rows.questions)
-        clock.register(gettext_noop("files of unsent bids"), uploads.remove_unsent_bid_files)
+        registration.register_findings()
+        registration.register_cases()
+        registration.register_requests()
+        registration.register_privacy()

@@ -22,6 +22,9 @@ from persian.pairs import shown
 from persian.periods import has_ended, in_force
 from persian.rules import always, once
 
+# Released name. Whether a plan is in force depends on its stop date, not on these states.
+LIVE = (ActionPlan.State.APPROVED, ActionPlan.State.RUNNING, ActionPlan.State.COMPLETED)
+
 
 class FindingQuerySet(models.QuerySet):
     def public(self):

@@ -1,0 +1,78 @@
+"""What the market registers with the apps below it. Imported once the models are loaded."""
+
+from django.utils.translation import gettext_noop
+
+from accounts import address_changes, personal_data, waiting
+from accounts.start import on_start
+from actionplans.planning import beginnings
+from council import effects, redating, subjects
+from filing import access, data_checks, sealed
+from market import firm_export, uploads
+from market.cases import firm_views as cases_own
+from market.cases import queues as case_queues
+from market.data_checks import CHECKS
+from market.findings import queues as finding_queues
+from market.findings.planning import beginning_of_plans
+from market.models import CaseEvidence
+from market.needs import erasing, files
+from market.needs import matching as needs
+from market.needs import sealed as sealed_rows
+from market.needs import start as needs_on_start
+from market.needs.firm.views import firm_panel as needs_panel
+from market.needs.mine.asked import questions_to
+from market.services import finding_sync
+from market.services.case_figures import publish_nightly
+from market.services.findings import settle_decided_plans
+from market.services.needs import close_needs, write_letters
+from members.desk import export
+from members.panels import desk_panels
+from members.start import firms_on_start
+from post import clock
+
+
+def register_findings() -> None:
+    beginnings.register("gap", beginning_of_plans())
+    effects.register("findings", settle_decided_plans, undo=finding_sync.undo_decision)
+    subjects.register("findings", describe=None, move=None)
+    redating.register("findings", finding_sync.follow_date)
+    clock.register(gettext_noop("findings and their plans"), finding_sync.sync_findings)
+    waiting.register(23, finding_queues.waiting_items)
+    waiting.register_desks(45, finding_queues.desks)
+
+
+def register_cases() -> None:
+    access.register("papers of cases", lambda user: CaseEvidence.objects.visible_to(user).values("file_id"))
+    clock.register(gettext_noop("figures of cases"), publish_nightly)
+    desk_panels.register(40, cases_own.firm_panel)
+    waiting.register(24, case_queues.waiting_items)
+    waiting.register_desks(46, case_queues.desks)
+    waiting.register_own_pages(20, cases_own.own_pages)
+    export.register("cases", firm_export.cases)
+
+
+def register_requests() -> None:
+    firms_on_start.register(10, needs_on_start.firm_parts)
+    on_start.register(30, needs_on_start.outcomes_owed)
+    clock.register(gettext_noop("needs past their deadline"), close_needs)
+    clock.register_work(gettext_noop("letters about needs"), write_letters)
+    desk_panels.register(30, needs_panel)
+    on_start.register(20, questions_to)
+    waiting.register(30, needs.waiting_items)
+    waiting.register_desks(50, needs.desks)
+    waiting.register_own_pages(10, needs.own_pages)
+    export.register("answers_to_needs", firm_export.answers)
+    export.register("joint_answers_to_needs", firm_export.joint_answers)
+    export.register("questions_about_needs", firm_export.questions)
+    for check in CHECKS:
+        data_checks.register(check)
+
+
+def register_privacy() -> None:
+    personal_data.register("needs", erasing.erase_person)
+    address_changes.register("needs", erasing.follow_address)
+    access.register("needs", files.need_files)
+    access.register("answers to needs", files.answer_files)
+    sealed.register("filing.StateChange", "bids", sealed_rows.audit_entries)
+    sealed.register("filing.StoredFile", "bids", sealed_rows.files)
+    sealed.register("market.NeedQuestion", "bids", sealed_rows.questions)
+    clock.register(gettext_noop("files of unsent bids"), uploads.remove_unsent_bid_files)
