@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from filing import access
 from filing.append_only import AppendOnlyQuerySet
 from filing.book_words import column_in_words, key_in_words, kind_in_words, state_in_words
-from persian.fields import NormalisedCharField, NormalisedTextField, user_link
+from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, user_link
 from persian.rules import always, once
 
 
@@ -201,3 +201,40 @@ class AcknowledgedFinding(models.Model):
     @property
     def key(self):
         return f"{self.check_name}/{self.pk}"
+
+
+class ImportBatch(models.Model):
+    """One accepted import, with what is needed to undo it (``filing.importing.undoing``).
+
+    ``kind`` names the importer and ``subject`` its course, year or job. ``created``: the ids of the new rows;
+    ``changed``: by id, what restores a row that was there before.
+    """
+
+    kind = models.CharField()
+    subject = models.CharField(blank=True)
+    file_name = models.CharField(_("file name"))
+    by = optional_link(settings.AUTH_USER_MODEL, _("by"), on_delete=models.SET_NULL, related_name="+")
+    at = models.DateTimeField(_("at"), default=timezone.now)
+    created = models.JSONField(default=list)
+    changed = models.JSONField(default=dict)
+    undone_at = models.DateTimeField(null=True, blank=True)
+    undone_by = optional_link(settings.AUTH_USER_MODEL, None, on_delete=models.SET_NULL, related_name="+")
+    undo_reason = NormalisedTextField(_("reason"), blank=True)
+
+    class Meta:
+        verbose_name = _("spreadsheet import")
+        verbose_name_plural = _("spreadsheet imports")
+        default_permissions = ()
+        ordering = ["-pk"]
+        constraints = [always(Q(undone_at__isnull=True) | ~Q(undo_reason=""), "importbatch_undone_has_reason")]
+
+    def __str__(self):
+        return self.file_name
+
+    @property
+    def key(self):
+        return str(self.pk)
+
+    @property
+    def row_ids(self):
+        return [*self.created, *map(int, self.changed)]

@@ -13,6 +13,7 @@ from actionplans.importing.columns import KINDS
 from actionplans.importing.plans import PlansOfFile, ReadPlan
 from actionplans.importing.settling import settle_days, settle_weights
 from actionplans.importing.showing import show
+from actionplans.importing.undo import UndoPlans, snapshot
 from actionplans.models import ActionPlan
 from actionplans.services.drafts import Draft, write_drafts
 from council.models import ProgramYear
@@ -33,9 +34,8 @@ COLUMN_OF_FUNDING = {"pledged": "amount", "kind": "funding_kind"}
 
 def plans_importer(year: ProgramYear, by: Any) -> Importer:
     """Plans out of a spreadsheet into drafts of this year."""
-    return Importer(
-        key="plans", kinds=KINDS, check=partial(check_plans, year=year), write=partial(write_plans, year=year, by=by)
-    )
+    write = partial(write_plans, year=year, by=by)
+    return Importer("plans", KINDS, partial(check_plans, year=year), write, UndoPlans(str(year.year)))
 
 
 def check_plans(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) -> Checked:
@@ -50,6 +50,7 @@ def check_plans(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) -> 
     settle_weights(plans, checked, file.bare)
     settle_days(plans, year, checked)
     plans = settle_existing(plans, year, answers, checked)
+    warn_of_new_numbers(plans, year)
     checked.content = [(plan, draft_of(plan)) for plan in plans]
     for plan, draft in checked.content:
         refuse_values(plan, draft)
@@ -98,6 +99,17 @@ def settle_existing(plans: list[ReadPlan], year: ProgramYear, answers: Answers, 
         else:
             plan.line.skip(_("“%(plan)s” stays as it is, as you chose.") % {"plan": old})
     return taken
+
+
+def warn_of_new_numbers(plans: list[ReadPlan], year: ProgramYear) -> None:
+    """Other lists refer to a plan by its number, so the person has to know when it gets another one."""
+    taken = set(ActionPlan.history.filter(year_id=year.pk).values_list("number", flat=True))
+    for plan in (plan for plan in plans if plan.there is None):
+        number = max(taken, default=0) + 1 if plan.number is None or plan.number in taken else plan.number
+        taken.add(number)
+        if plan.number not in (None, number):
+            text = _("The number %(number)s is or was in use in this year, so the plan gets %(new)s.")
+            plan.line.warn(text % {"number": localised(plan.number), "new": localised(number)})
 
 
 def complete(plan: ReadPlan, by_number: dict[int, ActionPlan]) -> None:
@@ -168,8 +180,11 @@ def refuse_row(line: Line, row: Any, columns: dict[str, str], exclude: list[str]
 
 
 def write_plans(checked: Checked, *, year: ProgramYear, by: Any) -> Written:
-    plans = write_drafts(year=year, drafts=[draft for _plan, draft in checked.content], by=by)
+    drafts = [draft for _plan, draft in checked.content]
+    replaced = {draft.there: snapshot(draft.there) for draft in drafts if draft.there}
+    plans = write_drafts(year=year, drafts=drafts, by=by)
     text = ngettext(
         "%(count)s plan stands in the year as a draft.", "%(count)s plans stand in the year as drafts.", len(plans)
     )
-    return Written(text % {"count": localised(len(plans))}, plans)
+    new = [plan for plan in plans if plan not in replaced]
+    return Written(text % {"count": localised(len(plans))}, new, list(replaced.items()))

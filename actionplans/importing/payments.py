@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy
 
 from actionplans.importing.columns import MONEY, PLAN
 from actionplans.importing.references import BY_PLAN, PlanIndex, reference_text, year_said
+from actionplans.importing.undo import UndoPayments
 from actionplans.models import Funding, Payment
 from actionplans.services import record_payment
 from council.importing.institutions import Institutions
@@ -59,7 +60,7 @@ IMPLAUSIBLE = 1000  # times smaller than what was approved
 
 
 def payments_importer(by: Any) -> Importer:
-    return importer_of("payments", PAYMENTS, partial(Payments, by), references=("funding",))
+    return importer_of("payments", PAYMENTS, partial(Payments, by), UndoPayments(), references=("funding",))
 
 
 def open_fundings() -> dict[str, Funding]:

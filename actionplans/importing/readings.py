@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy
 from actionplans.importing.columns import INDICATOR, PLAN, TITLES
 from actionplans.importing.quantities import figure_in
 from actionplans.importing.references import BY_PLAN, PlanIndex, reference_text, year_said
+from actionplans.importing.undo import UndoReadings
 from actionplans.models import Indicator, IndicatorReading
 from actionplans.services import record_reading
 from council.models import ProgramYear
@@ -48,7 +49,7 @@ FAR_OFF = 50  # times; a figure that is a hundred times off is still flagged at 
 
 
 def readings_importer(by: Any) -> Importer:
-    return importer_of("readings", READINGS, partial(Readings, by), references=("indicator",))
+    return importer_of("readings", READINGS, partial(Readings, by), UndoReadings(), references=("indicator",))
 
 
 def open_indicators() -> dict[str, Indicator]:

@@ -1,6 +1,7 @@
 """Seats of the council: who sits on it for whom, from when to when."""
 
 from collections import defaultdict
+from collections.abc import Iterator
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -8,11 +9,14 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext, pgettext_lazy
 
 from council.importing.institutions import Institutions
+from council.loading.removal import delete_with_history
 from council.models import Institution, Seat
 from filing.importing.asking import Answers, Checked, Importer, Missing
 from filing.importing.blank import BlankColumn, BlankSheet
 from filing.importing.lines import Line, words_of
 from filing.importing.records import PassedOver, Records, importer_of
+from filing.importing.undoing import Undo, dependents, lock_rows
+from filing.models import ImportBatch
 from filing.tables.cells import is_blank, says_nothing
 from filing.tables.columns import FIRST, LAST_NAME, Column, head_key
 from filing.tables.sheets import Kind, Sheet
@@ -51,7 +55,7 @@ VOTES = dict.fromkeys(map(head_key, NO), "no") | dict.fromkeys(map(head_key, YES
 
 
 def seats_importer() -> Importer:
-    return importer_of("seats", SEATS, Seats)
+    return importer_of("seats", SEATS, Seats, UndoSeats())
 
 
 class Seats(Records):
@@ -129,6 +133,20 @@ def at_the_same_time(seat: Seat, seats: dict[str, list[Seat]]) -> list[Seat]:
     """Those of the same person that overlap it."""
     others = seats[head_key(seat.person)] if seat.valid_from else []
     return [other for other in others if other.overlaps(seat.valid_from, seat.valid_to)]
+
+
+class UndoSeats(Undo):
+    kind = "seats"
+    effect = gettext_lazy("The seats are deleted, with any later edits to them.")
+
+    def lock(self, batch: ImportBatch) -> None:
+        lock_rows(Seat, batch.created)
+
+    def obstacles(self, batch: ImportBatch) -> Iterator[str]:
+        return dependents(Seat, batch.created)
+
+    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+        delete_with_history(Seat.objects.filter(pk__in=batch.created))
 
 
 def blank_seats() -> BlankSheet:

@@ -8,6 +8,7 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
 from filing.importing.findings import Findings
+from filing.importing.undoing import Undo
 from filing.tables.columns import Column
 from filing.tables.sheets import Kind, Sheet
 
@@ -131,6 +132,7 @@ class Importer:
     kinds: tuple[Kind, ...]
     check: Callable[[list[Sheet], Answers], Checked]
     write: Callable[[Checked], Written]
+    undo: Undo
     most: int = 2_000
     references: tuple[str, ...] = ()
 

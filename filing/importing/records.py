@@ -10,6 +10,7 @@ from django.utils.translation import ngettext
 
 from filing.importing.asking import Answers, Checked, Importer, Missing, Written
 from filing.importing.lines import Line, lines_of
+from filing.importing.undoing import Undo
 from filing.tables.sheets import Kind, Sheet
 from persian.digits import localised
 
@@ -56,8 +57,8 @@ class Records:
 Factory = Callable[[list[Sheet], Checked, Answers], Records]
 
 
-def importer_of(key: str, kind: Kind, factory: Factory, references: tuple[str, ...] = ()) -> Importer:
-    return Importer(key, (kind,), partial(check_records, factory), write_records, references=references)
+def importer_of(key: str, kind: Kind, factory: Factory, undo: Undo, references: tuple[str, ...] = ()) -> Importer:
+    return Importer(key, (kind,), partial(check_records, factory), write_records, undo, references=references)
 
 
 def check_records(factory: Factory, sheets: list[Sheet], answers: Answers) -> Checked:

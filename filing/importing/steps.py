@@ -20,8 +20,10 @@ from django.utils.translation import gettext_lazy
 
 from filing.importing.answering import take_answers
 from filing.importing.asking import Answers, Checked, Importer, Missing
+from filing.importing.history import history_context, requested_batch, undo_step
 from filing.importing.memory import recalled, remember
 from filing.importing.survey import shown_heads, survey
+from filing.importing.undoing import Undo, record_import
 from filing.services import claim_key
 from filing.tables.columns import FILE_ANSWER, Column
 from filing.tables.limits import ENDINGS, MAX_BYTES, refuse_hostile
@@ -58,6 +60,8 @@ def import_steps(
     request: HttpRequest, importer: Importer, *, done: Callable[[], str], template: str, **context: Any
 ) -> HttpResponse:
     """``done()``: the address after writing; ``template`` extends ``admin/filing/import.html``."""
+    if "undo" in request.GET:
+        return undo_page(request, importer.undo, template, admin.site.each_context(request) | context)
     form, sent, checked, is_matching = FileForm(), None, None, False
     if request.method == "POST" and "list" in request.POST:
         sent = reopened(request, importer)
@@ -76,6 +80,14 @@ def import_steps(
         if checked.is_good and request.POST.get("act") == "write" and written(request, importer, sent, checked):
             return redirect(done())
     return page(request, importer, form, sent, checked, is_matching, template, context)
+
+
+def undo_page(request: HttpRequest, undo: Undo, template: str, context: dict[str, Any]) -> HttpResponse:
+    """What undoing the import in ``?undo=`` would do, or what prevents it. Afterwards the importer's page again."""
+    step = undo_step(request, undo, requested_batch(request, undo))
+    if step is None:
+        return redirect(request.path)
+    return render(request, template, context | step, status=REFUSED if request.method == "POST" else 200)
 
 
 def opened(upload: Any, importer: Importer) -> Sent:
@@ -147,7 +159,11 @@ def written(request: HttpRequest, importer: Importer, sent: Sent, checked: Check
         with transaction.atomic():
             _key, is_first = claim_key(key=f"import-{sent.key}", action=f"import {importer.key}", user=request.user)
             if is_first:
-                messages.success(request, importer.write(checked).message)
+                done = importer.write(checked)
+                record_import(
+                    importer.undo, name=sent.name, by=request.user, created=done.created, changed=done.changed
+                )
+                messages.success(request, done.message)
     except ValidationError as refusal:
         messages.error(request, " ".join(refusal.messages))
         return False
@@ -173,6 +189,7 @@ def page(
         "unread": [head for table in tables for head in table.unread],
         "is_empty": checked is not None and not checked.rows,
     }
+    context |= {} if sent else history_context(request, importer.undo)
     is_refused = request.method == "POST" and (checked is None or bool(checked.problems))
     return render(request, template, context, status=REFUSED if is_refused else 200)
 

@@ -1,7 +1,7 @@
 """Purchases out of a list, such as the week's notices that a union gathers."""
 
 import datetime as dt
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Any
 
@@ -16,13 +16,16 @@ from filing.importing.asking import Answers, Checked, Importer, Missing
 from filing.importing.blank import BlankColumn, BlankSheet
 from filing.importing.lines import Line, words_of
 from filing.importing.records import PassedOver, Records, importer_of
+from filing.importing.undoing import Undo, lock_rows
 from filing.importing.values import moment_of
+from filing.models import ImportBatch
 from filing.tables.cells import cell_text
 from filing.tables.columns import Column
 from filing.tables.sheets import Kind, Sheet
 from market.models import Need
+from market.models.need import POST
 from market.purchases.notice import capabilities_in, names_of_capability
-from market.services.needs import require_future
+from market.services.needs import require_future, withdraw_need
 from market.services.purchases import tell_purchase
 from members.models import Capability
 from persian.identifiers import canonical_code
@@ -71,7 +74,7 @@ LAST_MINUTE = dt.time(23, 59)
 
 def purchases_importer(by: Any, tellers: Sequence[Institution], *, key: str = "purchases") -> Importer:
     """``tellers``: in whose name the purchases may be told; of several one is chosen for the whole list."""
-    return importer_of(key, PURCHASES, partial(Purchases, by, tellers))
+    return importer_of(key, PURCHASES, partial(Purchases, by, tellers), UndoPurchases(by, tellers))
 
 
 class Purchases(Records):
@@ -146,6 +149,37 @@ def deadline_of(line: Line) -> dt.datetime | None:
     if day and not time and line.has("hour"):
         time = (line.read("hour", lambda cell: moment_of(f"{day} ساعت {cell_text(cell)}")) or (None, None))[1]
     return timezone.make_aware(dt.datetime.combine(day, time or LAST_MINUTE)) if day else None
+
+
+class UndoPurchases(Undo):
+    """Staff see every import of tenders; a buyer sees their own, and undoes it while they act for its institution."""
+
+    kind = "purchases"
+    effect = gettext_lazy("Each tender is withdrawn with your reason, and the firms that heard of it are told.")
+
+    def __init__(self, user: Any, tellers: Sequence[Institution]) -> None:
+        super().__init__()
+        self.user, self.tellers = user, tellers
+
+    def batches(self, user: Any) -> Any:
+        return super().batches(user) if user.has_perm(POST) else super().batches(user).filter(by=user)
+
+    def rows(self, batch: ImportBatch) -> Any:
+        return Need.objects.filter(pk__in=batch.created).exclude(state=Need.State.WITHDRAWN).order_by("pk")
+
+    def lock(self, batch: ImportBatch) -> None:
+        lock_rows(Need, batch.created)
+
+    def obstacles(self, batch: ImportBatch) -> Iterator[str]:
+        for need in self.rows(batch).select_related("institution"):
+            if not (self.user.has_perm(POST) or need.institution in self.tellers):
+                yield _("You no longer act for “%(row)s”.") % {"row": need.institution}
+            elif not need.is_open:
+                yield _("The deadline of “%(row)s” is over.") % {"row": need}
+
+    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+        for need in self.rows(batch):
+            withdraw_need(need=need, by=by, why=reason)
 
 
 def blank_purchases() -> BlankSheet:

@@ -79,6 +79,8 @@ def by_number(identifiers: Iterable[tuple[str, str | None]]) -> dict[tuple[str, 
         firms = Firm.objects.filter(legal_kind=kind, **{f"{name}__in": numbers}).exclude(state=Firm.State.LEFT)
         for firm in full(firms.order_by("pk")) if numbers else []:
             key = identifier(firm)
+            if is_undone(firm):
+                continue
             if key not in found or found[key].state != Firm.State.ACTIVE:
                 found[key] = firm
     return found
@@ -105,7 +107,7 @@ def look_alike(rows: list[Row]) -> list[tuple[Row, Firm]]:
     padded = {"0" * zeros + licence for licence in licences for zeros in range(MOST_ZEROS + 1)}
     names = {match_key(row.name) for row in rows} - {""}
     found = Firm.objects.exclude(state=Firm.State.LEFT).filter(Q(match_key__in=names) | Q(licence_number__in=padded))
-    firms = list(full(found.order_by("-pk")))
+    firms = [firm for firm in full(found.order_by("-pk")) if not is_undone(firm)]
     by_licence = {bare(firm.licence_number): firm for firm in firms if firm.licence_number}
     by_name = {firm.match_key: firm for firm in firms}
     pairs = [
@@ -127,3 +129,10 @@ def is_untouched(firm: Firm) -> bool:
     """Imported, and nobody has looked at it since."""
     acts = {review.act for review in firm.reviews.all()}
     return firm.state == Firm.State.APPLIED and acts == {FirmReview.Act.IMPORTED}
+
+
+def is_undone(firm: Firm) -> bool:
+    """Its import was undone, so a corrected file brings it anew. A reviewer's rejection always has reasons."""
+    others = [review for review in firm.reviews.all() if review.act != FirmReview.Act.IMPORTED]
+    is_imported = len(others) < len(firm.reviews.all())
+    return firm.state == Firm.State.REJECTED and is_imported and len(others) == 1 and not others[0].reasons

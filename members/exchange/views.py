@@ -9,11 +9,12 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from filing.importing.steps import FileForm, file_facts
+from filing.importing.steps import FileForm, file_facts, undo_page
 from filing.services import claim_key
 from filing.tables.limits import MAX_ROWS
 from members.exchange.columns import COLUMNS
 from members.exchange.matching import answer, shown_job
+from members.exchange.undo import UndoFirms
 from members.models import ImportJob
 from members.services.imports import (
     answer_import,
@@ -66,6 +67,9 @@ def begin(request, upload):
 def import_job(request, pk):
     """How far a file is, what is wrong with it or what it would do; POST writes, drops or (staff) approves."""
     job = get_object_or_404(ImportJob.objects.visible_to(request.user).select_related("file", "by"), pk=pk)
+    undo = UndoFirms(str(job.pk))
+    if "undo" in request.GET:
+        return undo_page(request, undo, TEMPLATE, frame(request, title=_("Import of firms"), job=job))
     if request.method == "POST":
         take(request, job)
         return redirect("admin:members_importjob_change", job.pk)
@@ -75,6 +79,7 @@ def import_job(request, pk):
         title=_("Import of firms"),
         job=job,
         waiting=waiting,
+        written=undo.batches(request.user).first() if job.state == State.DONE else None,
         may_approve=waiting > 0 and request.user.has_perm("members.approve_firm"),
         states=State,
         **shown_job(job),

@@ -12,6 +12,7 @@ from simple_history.utils import bulk_update_with_history
 from filing.content import forget_content
 from filing.histories import begin_histories
 from filing.importing.memory import recalled, remember
+from filing.importing.undoing import record_import
 from filing.services import record_change, record_changes
 from filing.tables.limits import refuse_hostile
 from filing.uploads import store_list
@@ -20,6 +21,7 @@ from members.exchange import preview
 from members.exchange.checking import check_file
 from members.exchange.columns import LIST, LISTS
 from members.exchange.preview import findings_of, preview_of
+from members.exchange.undo import UndoFirms, former_values
 from members.matching import match_key
 from members.models import Firm, FirmReview, ImportJob
 from members.models.firm import CONFIRMED_FOR
@@ -139,7 +141,11 @@ def write(job, checked):
     changed = [row for row in checked.rows if row.action == "changed"]
     for start in range(0, len(new), AT_A_TIME):
         write_new(job, new[start : start + AT_A_TIME])
+    former = former_values(changed)
     write_changed(job, changed)
+    record_import(
+        UndoFirms(str(job.pk)), name=job.file.name, by=job.by, created=[row.firm for row in new], changed=former
+    )
     end(job, State.DONE, counts=checked.counts, problems=[], ended_at=timezone.now())
     record_change(job, by=job.by, old=State.WRITING, new=State.DONE)
 

@@ -75,6 +75,10 @@ class Wizard:
             imports.run_waiting()
             self.address = self.page.url
             self.page = self.client.get(self.address)
+        self.show(self.page)
+
+    def show(self, page):
+        self.page = page
         self.document = html.fromstring(self.page.text or "<p/>")
 
     def text(self, path="//main"):
@@ -136,7 +140,7 @@ def stored(importer):
         return [(one.plan.title, one.title, one.weight, jalali(one.start), jalali(one.finish)) for one in rows]
     rows, fields = {
         "readings": (IndicatorReading.objects.counting(), ("indicator__title", "value")),
-        "firms": (Firm.objects.all(), ("name", "national_id", "city", "contact_phone")),
+        "firms": (Firm.objects.filter(state=Firm.State.APPLIED), ("name", "national_id", "city", "contact_phone")),
         "people": (Enrolment.objects.exclude(state__in=Enrolment.OVER), ("learner__full_name", "learner__mobile")),
         "seats": (Seat.objects.all(), ("person", "role", "is_voting")),
         "purchases": (Need.objects.filter(state=Need.State.OPEN), ("setad_number", "deadline")),

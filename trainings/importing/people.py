@@ -33,6 +33,7 @@ from persian.identifiers import canonical_code
 from persian.text import search_key
 from trainings.importing.columns import COLUMNS, HEADS
 from trainings.importing.exported import is_export, is_gone
+from trainings.importing.undo import UndoEnrolments, correct_names, renamable
 from trainings.models import Course, Enrolment, Learner
 from trainings.services.batches import enrol_many, free_places, refusals
 from trainings.services.places import require_registration
@@ -51,6 +52,7 @@ class Person:
     code: str
     firm: Firm | None = None
     outcome: str = "place"  # or "wait", "already"
+    learner: int | None = None  # the id of the person that the portal knows already
 
     @property
     def key(self) -> Any:
@@ -59,7 +61,8 @@ class Person:
 
 def importer_of(course: Course, by: Any) -> Importer:
     kind = Kind("people", _("People"), tuple(COLUMNS))
-    return Importer("people", (kind,), partial(check, course), partial(write, course, by), MOST_ROWS)
+    undo = UndoEnrolments(course)
+    return Importer("people", (kind,), partial(check, course), partial(write, course, by), undo, MOST_ROWS)
 
 
 def check(course: Course, sheets: list[Sheet], answers: Answers) -> Checked:
@@ -79,6 +82,7 @@ def check(course: Course, sheets: list[Sheet], answers: Answers) -> Checked:
     if not checked.is_good:
         return checked
     look_ahead(people, course)
+    compare_names(people)
     checked.content = [{"full_name": one.full_name, "contact": one.contact, "firm": one.firm} for one in people]
     words = {"place": _("gets a place"), "wait": _("goes on the wait list"), "already": _("is in the course already")}
     titles = {"place": _("Get a place"), "wait": _("Go on the wait list"), "already": _("Are in the course already")}
@@ -181,7 +185,8 @@ def look_ahead(people: list[Person], course: Course) -> None:
     inside = set(course.enrolments.exclude(state__in=Enrolment.OVER).values_list("learner_id", flat=True))
     known, new = known_learners(people), []
     for one in people:
-        if known.get(one.contact or (one.firm and one.firm.pk, one.full_name)) in inside:
+        one.learner = known.get(one.contact or (one.firm and one.firm.pk, one.full_name))
+        if one.learner in inside:
             one.outcome = "already"
         else:
             new.append(one)
@@ -190,6 +195,15 @@ def look_ahead(people: list[Person], course: Course) -> None:
             one.line.refuse("firm_code", *refusal.messages)
     for one in new[free_places(course) :]:
         one.outcome = "wait"
+
+
+def compare_names(people: list[Person]) -> None:
+    """Somebody who is known keeps their name, so the preview says where the file has another one."""
+    ids = [one.learner for one in people if one.learner]
+    names, free = dict(Learner.objects.filter(pk__in=ids).values_list("pk", "full_name")), renamable(ids)
+    for one in people:
+        if one.learner and one.learner not in free and search_key(names[one.learner]) != search_key(one.full_name):
+            one.line.warn(_("The address belongs to somebody who is known under another name, which stays."))
 
 
 def known_learners(people: list[Person]) -> dict[Any, int]:
@@ -203,6 +217,7 @@ def known_learners(people: list[Person]) -> dict[Any, int]:
 
 
 def write(course: Course, by: Any, checked: Checked) -> Written:
+    correct_names({one["contact"]: one["full_name"] for one in checked.content if one["contact"]})
     rows, already = enrol_many(course=course, people=checked.content, door=Enrolment.Door.IMPORT, by=by)
     placed = sum(row.state == Enrolment.State.CONFIRMED for row in rows)
     facts = {"placed": placed, "waiting": len(rows) - placed, "already": already}

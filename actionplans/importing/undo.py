@@ -1,0 +1,160 @@
+"""Undoing imports of payments, readings and plans."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.core import serializers
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from actionplans.models import (
+    ActionPlan,
+    Activity,
+    Funding,
+    Indicator,
+    IndicatorReading,
+    MonthLock,
+    Payment,
+    Verification,
+)
+from actionplans.services import reverse_payment
+from actionplans.services.progress import RECORDED, hold_year
+from council.loading.removal import delete_with_history
+from council.models import ProgramYear
+from filing.importing.undoing import Undo, dependents, lock_rows
+from filing.models import ImportBatch
+from filing.services import record_changes
+from persian.digits import localised
+from persian.jalali import month_of_year, to_jalali
+
+PARTS: tuple[Any, ...] = (Activity, Indicator, Funding)
+Verdict = Verification.Verdict
+
+
+def closed_years(years: Any) -> Iterator[str]:
+    for year in ProgramYear.objects.filter(pk__in=years, state=ProgramYear.State.CLOSED):
+        yield _("The year %(year)s is closed.") % {"year": localised(year.year)}
+
+
+class UndoPayments(Undo):
+    kind = "payments"
+    effect = gettext_lazy("Each payment is reversed with your reason, which is public. It then counts in no sum.")
+    permission = "actionplans.reverse_payment"
+
+    def rows(self, batch: ImportBatch) -> Any:
+        return Payment.objects.counting().filter(pk__in=batch.created)
+
+    def obstacles(self, batch: ImportBatch) -> Iterator[str]:
+        return closed_years(self.rows(batch).values("funding__plan__year"))
+
+    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+        for payment in self.rows(batch).select_related("funding").order_by("funding", "pk"):
+            reverse_payment(payment=payment, reason=reason, by=by)
+
+
+class UndoReadings(Undo):
+    kind = "readings"
+    effect = gettext_lazy(
+        "Each reading is marked as returned with your reason, which is public. It then counts nowhere."
+    )
+
+    def rows(self, batch: ImportBatch) -> Any:
+        rows = IndicatorReading.objects.counting().filter(pk__in=batch.created)
+        return rows.select_related("indicator__plan__year").order_by("pk")
+
+    def lock(self, batch: ImportBatch) -> None:
+        for year in sorted(set(self.rows(batch).values_list("indicator__plan__year", flat=True))):
+            hold_year(year)
+        lock_rows(IndicatorReading, batch.created)
+
+    def obstacles(self, batch: ImportBatch) -> Iterator[str]:
+        rows = list(self.rows(batch))
+        yield from closed_years({row.plan.year_id for row in rows})
+        locked = {year: MonthLock.objects.locked_months(year) for year in {row.plan.year for row in rows}}
+        for row in rows:
+            year, month, _day = to_jalali(row.as_of)
+            if row.verdict == Verdict.VERIFIED:
+                yield _("The supervisor has verified “%(row)s”.") % {"row": row}
+            elif month in locked[row.plan.year]:
+                yield _("%(month)s is locked.") % {"month": month_of_year(year, month)}
+        yield from dependents(IndicatorReading, [row.pk for row in rows], own=[Verification])
+
+    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+        """Unlike a supervisor's verdict, this may be given by whoever recorded the readings: it confirms nothing."""
+        rows, why = list(self.rows(batch)), _("The import was undone: %(reason)s") % {"reason": reason}
+        for row in rows:
+            Verification(reading=row, verdict=Verdict.RETURNED, reason=why, by=by).save(force_insert=True)
+        record_changes(rows, by=by, old=RECORDED, new=Verdict.RETURNED, why_of=lambda _row: why)
+
+
+def snapshot(plan: ActionPlan) -> str:
+    """A draft with its parts, from which ``restore`` can put it back."""
+    parts = [row for model in PARTS for row in model.objects.filter(plan=plan)]
+    return serializers.serialize("json", [ActionPlan.objects.get(pk=plan.pk), *parts])
+
+
+def stored_in(text: str) -> list[Any]:
+    return list(serializers.deserialize("json", text, ignorenonexistent=True))
+
+
+class UndoPlans(Undo):
+    kind = "plans"
+    effect = gettext_lazy(
+        "New drafts are deleted, and drafts that the file replaced are restored. Later edits to them are lost too."
+    )
+
+    def lock(self, batch: ImportBatch) -> None:
+        hold_year(ProgramYear.objects.get(year=self.subject).pk)
+        lock_rows(ActionPlan, batch.row_ids)
+
+    def added_parts(self, batch: ImportBatch) -> dict[Any, list[int]]:
+        """By model, the activities, indicators and pledges that the plans did not have before."""
+        former = [one.object for text in batch.changed.values() for one in stored_in(text)]
+        return {
+            model: list(
+                model.objects.filter(plan__in=batch.row_ids)
+                .exclude(pk__in=[row.pk for row in former if isinstance(row, model)])
+                .values_list("pk", flat=True)
+            )
+            for model in PARTS
+        }
+
+    def obstacles(self, batch: ImportBatch) -> Iterator[str]:
+        plans = ActionPlan.objects.filter(pk__in=batch.row_ids)
+        yield from closed_years(plans.values("year"))
+        for plan in plans:
+            if not plan.is_draft or plan.is_under_ballot:
+                yield _("“%(row)s” has gone to the council.") % {"row": plan}
+        for funding in Funding.objects.filter(plan__in=plans, decision__isnull=False):
+            yield _("“%(row)s” has gone to the council.") % {"row": funding}
+        yield from dependents(ActionPlan, batch.created, own=PARTS)
+        for model, ids in self.added_parts(batch).items():
+            yield from dependents(model, ids)
+
+    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+        """The history goes too: that frees the numbers, which no decision names and a corrected file needs."""
+        for model, ids in self.added_parts(batch).items():
+            delete_with_history(model.objects.filter(pk__in=ids))
+        new = ActionPlan.objects.filter(pk__in=batch.created)
+        record_changes(list(new), by=by, old=ActionPlan.State.DRAFT, new="deleted", why_of=lambda _plan: reason)
+        delete_with_history(new)
+        for plan in ActionPlan.objects.filter(pk__in=list(batch.changed)):
+            restore(batch.changed[str(plan.pk)])
+
+
+def restore(text: str) -> None:
+    """Raises ValidationError if something that the draft referred to is gone."""
+    for stored in stored_in(text):
+        row, model = stored.object, type(stored.object)
+        version = model.objects.filter(pk=row.pk).values_list("row_version", flat=True).first()
+        row.row_version = max(row.row_version, version or 0) + 1
+        try:
+            row.clean_fields()
+        except ValidationError as error:
+            words = {"row": row.plan if model is Funding else row.title, "why": " ".join(error.messages)}
+            raise ValidationError(_("“%(row)s” cannot be restored: %(why)s") % words) from error
+        row.save()
+        for name, ids in stored.m2m_data.items():
+            links = getattr(row, name)
+            links.set(links.model.objects.filter(pk__in=ids))

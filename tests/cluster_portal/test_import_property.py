@@ -1,0 +1,31 @@
+"""However a known table is written, the import stores exactly that table, if need be after a question."""
+
+import random
+
+import pytest
+
+from tests.cluster_portal.importers import Wizard, pledges, stored
+from tests.cluster_portal.importing_fixtures import desk
+from tests.cluster_portal.random_lists import TABLES, RandomList
+
+__all__ = ["desk"]  # a fixture
+pytestmark = [pytest.mark.django_db, pytest.mark.sqlite]
+SEEDS = range(15)
+
+
+@pytest.mark.parametrize("importer", TABLES)
+def test_a_table_in_any_combination_of_forms_is_stored_exactly(desk, case, importer):
+    known = TABLES[importer]
+    for seed in SEEDS:
+        with case(seed=seed):
+            file = RandomList(known, random.Random(f"{importer} {seed}"))
+            wizard = Wizard(desk, importer, file.content(), f"list.{file.ending}")
+            truths = {"hidden": "omit"} | ({"unit": str(file.factor)} if file.unit_place == "nowhere" else {})
+            for _page in ("layout", "unit"):
+                if wizard.questions:
+                    assert all(name.startswith("value-file_") for name in wizard.questions), wizard.text()
+                    wizard.choose(*(truths[name.split("_")[1]] for name in wizard.questions))
+
+            wizard.press("write")
+
+            assert (stored(importer), tuple(pledges())) == (known.stored, known.pledges)
