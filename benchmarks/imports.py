@@ -2,7 +2,8 @@
 
 Run as ``python -m benchmarks.imports``, on a database of its own. Promised: 5,000 firms take at most 10 s of processor
 time and 100 MB of memory, and a row costs the same in a short list and in the longest one that is taken. Files beyond
-the limits are measured beside it, each in a process of its own: refused in under two seconds.
+the limits are measured beside it, each in a process of its own: refused in under two seconds. The previews of the
+other six importers are measured with 500 and 2,000 rows: a row costs the same in both.
 """
 
 import os
@@ -23,16 +24,27 @@ from django.core.management import call_command
 
 from accounts.models import User
 from accounts.roles import apply_roles
+from actionplans.importing.drafting import plans_importer
+from actionplans.importing.payments import payments_importer
+from actionplans.importing.readings import readings_importer
 from benchmarks.open_data import resident
-from council.models import Section
+from council.importing.seats import seats_importer
+from council.models import Institution, ProgramYear, Section
+from filing.importing.steps import check as check_list
+from filing.importing.steps import opened
 from filing.tables.limits import MAX_ROWS
+from market.purchases.importing import purchases_importer
 from members.exchange.checking import check_file
 from members.models import Capability, Firm, ImportJob
 from members.services import imports
+from tests.cluster_portal import importers as cluster
 from tests.members import test_import_limits as beyond
 from tests.members.build_sheets import HEADS, firm_row, xlsx
+from trainings.importing.people import importer_of
+from trainings.models import Course
 
 FEW, FIRMS = 1_250, 5_000
+SHORT, LONG = 500, 2_000
 SECONDS, MEGABYTES, GROWTH = 10, 100, 1.5
 GLANCE = 0.05
 EMAIL = "import@bench.example"
@@ -55,10 +67,44 @@ def main():
         print(f"{count:6} firms: {check:.1f} s of processor time to check, {write:.1f} s to write, +{memory:.0f} MB")
     for name in BEYOND:
         print(in_process("refuse", name).strip())
+    growths = [preview_growth(name, *parts) for name, parts in other_lists().items()]
     check, write, memory = found[FIRMS]
     a_row = {count: (check + write) / count for count, (check, write, _memory) in found.items()}
-    if check + write > SECONDS or memory > MEGABYTES or a_row[MAX_ROWS] > a_row[FEW] * GROWTH:
+    if check + write > SECONDS or memory > MEGABYTES or max(a_row[MAX_ROWS] / a_row[FEW], *growths) > GROWTH:
         sys.exit("The import costs more than was promised.")
+
+
+def other_lists():
+    """By name: the importer, its headings, and the row with a given number."""
+    cluster.build_cluster()
+    by, day = User.objects.get(email=EMAIL), "1403/10/05"
+    year, host = ProgramYear.objects.get(year=1404), [Institution.objects.get(key="towns")]
+    return {
+        "payments": (payments_importer(by), ["برنامه", "مبلغ (ریال)", "تاریخ"], lambda n: [7, 100_000 + n, day]),
+        "readings": (readings_importer(by), ["شاخص", "مقدار", "تاریخ"], lambda n: [cluster.TRAINED, n, day]),
+        "plans": (plans_importer(year, by), ["برنامه", "فعالیت"], lambda n: [f"بازار {n // 5}", f"کار {n}"]),
+        "seats": (seats_importer(), ["نام", "سمت", "از"], lambda n: [f"عضو {n}", "فعال خوشه", day]),
+        "people": (importer_of(Course.objects.get(), by), ["نام", "موبایل"], lambda n: [f"نفر {n}", f"0916{n:07}"]),
+        "tenders": (
+            purchases_importer(by, host),
+            ["شماره نیاز", "عنوان", "خریدار", "مهلت"],
+            lambda n: [f"1105{n:012}", "خرید رایانه", "شهرداری", "1450/10/20"],
+        ),
+    }
+
+
+def preview_growth(name, importer, heads, row_of):
+    """Prints the seconds of both previews; gives how much more a row costs in the longer list."""
+    spent = {}
+    for count in (1, SHORT, LONG):  # the first one warms up
+        upload = SimpleUploadedFile("list.xlsx", xlsx(map(row_of, range(count)), heads))
+        start = time.process_time()
+        checked = check_list(importer, opened(upload, importer))
+        spent[count] = time.process_time() - start
+        if not checked.is_good:
+            sys.exit(f"The list of {name} has no preview: {checked.problems[:3] or checked.missing}")
+    print(f"{name:>12}: a preview of {SHORT} rows takes {spent[SHORT]:.2f} s, of {LONG} rows {spent[LONG]:.2f} s")
+    return spent[LONG] / LONG / (spent[SHORT] / SHORT)
 
 
 def in_process(act, what):
