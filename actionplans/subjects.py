@@ -93,9 +93,9 @@ def amended_facts(plan: ActionPlan, proposal: PlanProposal) -> list[Fact]:
             facts.append(fact if any(texts) else subjects.choice(name, label, "none", "—", in_minutes=True))
     for row in plan.indicators.all():
         words = in_both_languages(_("new target of “%(indicator)s”"))
-        label = (words["fa"] % {"indicator": row.title}, words["en"] % {"indicator": row.title_en or row.title})
+        of_target = (words["fa"] % {"indicator": row.title}, words["en"] % {"indicator": row.title_en or row.title})
         target = new.get("targets", {}).get(str(row.number))
-        facts.append(subjects.number(f"target/{row.number}", label, target, in_minutes=True))
+        facts.append(subjects.number(f"target/{row.number}", of_target, target, in_minutes=True))
     if "activities" in new:
         facts.append(
             subjects.number("activities", _("activities after the change"), len(new["activities"]), in_minutes=True)
@@ -115,7 +115,8 @@ def amended_activities(current: Sequence[Activity], payload: list[dict[str, Any]
         return []
     known, items = {row.number: row for row in current}, []
     for place, values in enumerate(payload):
-        items.append(activity_item(known.pop(values.get("number", 0), None) or Activity(), values, place))
+        row = known.pop(values["number"]) if values.get("number") in known else Activity()
+        items.append(activity_item(row, values, place))
     return items + [
         Item(f"dropped/{row.pk}", _("Dropped activity"), (row.title, row.title_en)) for row in known.values()
     ]
