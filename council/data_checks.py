@@ -62,8 +62,8 @@ def items_without_owner() -> Iterator[Finding]:
     for item in ActionItem.objects.without_owner(today()).select_related("seat"):
         text = _("“%(item)s” is still open, but the seat of %(person)s has ended, so nobody is reminded of it.")
         problem = text % {"item": item, "person": item.seat.shown_person}
-        url = reverse("admin:council_actionitem_change", args=[item.pk])
-        yield Finding(str(item.pk), problem, url, _("Open the action item"))
+        url = f"{reverse('admin:council_actionitem_changelist')}?id__exact={item.pk}"
+        yield Finding(str(item.pk), problem, url, _("Reassign or close it"))
 
 
 def roles_without_seat() -> Iterator[Finding]:

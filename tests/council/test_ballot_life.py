@@ -11,7 +11,8 @@ from django.urls import reverse
 from accounts import waiting
 from accounts.models import User
 from council import services
-from council.models import Ballot, BallotPaper, Decision, Seat, SeatElection
+from council.loading.removal import remove_council
+from council.models import Ballot, BallotPaper, Decision, MailRule, Meeting, Seat, SeatElection
 from filing import data_checks
 from persian.digits import localised
 from post.delivery import deliver_due
@@ -330,3 +331,14 @@ def test_a_proposal_prepared_last_year_is_sent_in_this_one(seats, noon):
     vote("for", "for", "for")
 
     assert services.close_ballot(decision=decision, by=None).number == "1404/00-01"
+
+
+def test_a_ballot_among_sample_members_goes_with_the_sample(desk, decision):
+    desk.post(page(decision), {"step": "resend"})
+    for model in (Seat, Decision, MailRule):
+        model.objects.update(is_sample=True)
+    Meeting.rows.update(is_sample=True)
+
+    remove_council()
+
+    assert (Ballot.objects.count(), Message.objects.count()) == (0, 0)

@@ -102,6 +102,18 @@ def test_the_list_of_voters_keeps_the_names_of_its_day(client, chair):
     assert [first_voter(before), first_voter(after)] == [("عضو شماره 1", ["نام نخست"]), ("شخص دیگر", ["نام دوم"])]
 
 
+def test_a_reported_meeting_keeps_the_names_of_its_day(client):
+    institution = build.institution("first", "نام نخست")
+    meeting = build.meeting(state="published", source=build.source())
+    meeting.attendances.create(described_as="نماینده", institution=institution)
+    build.agenda_item(meeting).remarks.create(institution=institution, text="موافقیم")
+    change(institution, name="نام دوم")
+
+    page = client.get(reverse("council:meeting_detail", args=[meeting.key])).text
+
+    assert ("نام نخست" in page, "نام دوم" in page) == (True, False)
+
+
 def test_the_migration_recovers_a_former_name_from_confirmed_minutes(client, chair):
     change(chair, institution=build.institution("first", "نام نخست"))
     meeting = held_meeting(Seat.objects.all())
@@ -158,7 +170,7 @@ def task_of(seat):
     return services.add_action_item(meeting=held_meeting(), text="نامه بنویسد", seat=seat, due_on=today(), by=None)
 
 
-def test_what_an_ended_seat_leaves_behind_is_listed_from_the_day_after(council_member):
+def test_what_an_ended_seat_leaves_behind_is_listed_from_the_day_after(desk, council_member):
     seat = build.seat("زهرا", user=council_member, valid_to=today())
     item = task_of(seat)
     assert (found("items_without_owner"), found("roles_without_seat")) == ([], [])
@@ -166,6 +178,8 @@ def test_what_an_ended_seat_leaves_behind_is_listed_from_the_day_after(council_m
     change(seat, valid_to=today() - DAY)
 
     assert (found("items_without_owner"), found("roles_without_seat")) == ([str(item.pk)], [str(council_member.pk)])
+    [finding] = data_checks.open_findings("council.items_without_owner")
+    assert list(desk.get(finding.url).context["cl"].result_list) == [item]
 
 
 def test_a_queued_reminder_leaves_only_while_it_is_true(case):

@@ -1,0 +1,46 @@
+"""The pages of a ballot, of a corrected date and of the records to review, in a real browser."""
+
+import datetime as dt
+
+import pytest
+from django.urls import reverse
+
+from council import services
+from council.models import Ballot, BallotPaper, ProgramYear, Seat
+from council.signing import token_of
+from persian.jalali import format_day, today
+from tests import build
+from tests.council import voting_by_mail
+from tests.council.build_council import held_meeting, proposal
+
+
+@pytest.fixture
+def seats(db):
+    seats = voting_by_mail.members()
+    ProgramYear.objects.update(end=today() + dt.timedelta(days=30))
+    return seats
+
+
+def test_the_pages_of_a_ballot_are_accessible(look_over, seats, staff):
+    decision = voting_by_mail.proposal()
+    services.send_ballot(decision=decision, last_day=today() + dt.timedelta(days=7), by=None)
+    Seat.objects.filter(pk=seats[2].pk).update(valid_to=today() - dt.timedelta(days=1))
+    Ballot.objects.update(subject=None)
+
+    look_over(reverse("council:ballot_answer", args=[token_of(BallotPaper.objects.first())]), public=True)
+    look_over("/council/desk/", user=seats[0].user, public=True)
+    look_over(voting_by_mail.page(decision), reverse("admin:data_review"), user=staff)
+
+
+def test_the_preview_of_a_corrected_date_is_accessible(look_over, seats, staff):
+    build.rule()
+    meeting = held_meeting(seats)
+    services.adopt_decision(decision=proposal(meeting), by=None)
+
+    def preview(page):
+        page.locator("[name=held_on]").fill(format_day(meeting.held_on + dt.timedelta(days=1)))
+        page.locator("[name=reason]").fill("روز نادرست بود")
+        page.locator("#content-main button.primary").click()
+        page.wait_for_selector("button[name=confirm]")
+
+    look_over(reverse("admin:council_meeting_date", args=[meeting.pk]), user=staff, prepare=preview)
