@@ -4,6 +4,8 @@ Invitations, reminders and ballots carry links that act in a member's name, and 
 items, so staff read none of them in the outbox.
 """
 
+from typing import Any
+
 from django.utils.translation import gettext_lazy as _
 
 from council.calling.guests import Guest, people_on
@@ -15,12 +17,16 @@ from post import kinds
 from post.models import Message
 
 
+def facts_of(message: Message) -> dict[str, Any]:
+    return message.facts or {}
+
+
 def rows_invited_by(message: Message) -> list[Invitation]:
     """The recipient's rows, if the meeting still stands as the message says and this is their address."""
     meeting = Meeting.objects.filter(pk=message.about_id, state=Meeting.State.CALLED, held_on__gte=today()).first()
-    rows = [row for row in newest_rows(meeting) if row.round == message.facts["round"]] if meeting else []
+    rows = [row for row in newest_rows(meeting) if row.round == facts_of(message)["round"]] if meeting else []
     for guest in people_on(row.seat for row in rows):
-        if guest.address == message.to and any(seat.pk in message.facts["seats"] for seat in guest.seats):
+        if guest.address == message.to and any(seat.pk in facts_of(message)["seats"] for seat in guest.seats):
             return [row for row in rows if row.seat in guest.seats]
     return []
 
@@ -36,28 +42,28 @@ def is_still_expected(message: Message) -> bool:
 
 
 def is_not_invited_again(message: Message) -> bool:
-    later = Invitation.objects.filter(meeting=message.about_id, round__gt=message.facts["round"])
-    return not later.filter(seat__in=message.facts["seats"]).exists()
+    later = Invitation.objects.filter(meeting=message.about_id, round__gt=facts_of(message)["round"])
+    return not later.filter(seat__in=facts_of(message)["seats"]).exists()
 
 
 def is_still_their_address(message: Message) -> bool:
-    seats = Seat.objects.filter(pk__in=message.facts["seats"]).select_related("user").order_by("pk")
+    seats = Seat.objects.filter(pk__in=facts_of(message)["seats"]).select_related("user").order_by("pk")
     return any(guest.address == message.to for guest in people_on(seats))
 
 
 def can_still_vote(message: Message) -> bool:
     papers = BallotPaper.objects.select_related("ballot__decision", "seat__institution")
-    paper = papers.filter(pk=(message.facts or {}).get("paper")).first()
+    paper = papers.filter(pk=facts_of(message)["paper"]).first()
     guest = voter_of(paper).guest if paper and paper.ballot.takes_answers else None
     return guest is not None and guest.is_reached_at(message.to)
 
 
 def is_still_to_do(message: Message) -> bool:
     """The item is open and due on the day that the message names, and its reader still owns it."""
-    facts = message.facts or {}
-    items = ActionItem.objects.open().filter(pk=message.about_id, due_on=facts.get("due_on"), reported_at=None)
+    facts = facts_of(message)
+    items = ActionItem.objects.open().filter(pk=message.about_id, due_on=facts["due_on"], reported_at=None)
     item = items.first()
-    seat = Seat.objects.in_force(today()).select_related("user").filter(pk=facts.get("seat")).first()
+    seat = Seat.objects.in_force(today()).select_related("user").filter(pk=facts["seat"]).first()
     return item is not None and seat is not None and item.is_owned_by(seat) and Guest((seat,)).is_reached_at(message.to)
 
 
