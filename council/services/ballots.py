@@ -35,6 +35,7 @@ from persian.text import normalise
 from post.outcome import Outcome
 
 Choice = Vote.Choice
+write_to = ballot_messages.write_to  # its name in release 0.2.0
 
 
 def row_between(day: dt.date) -> Meeting:

@@ -75,12 +75,13 @@ def undo_elections(decision, by, why):
         if seat.user is not None and not seat.is_sample:
             tell_appointed(seat.user, lambda: _("Your appointment to the council was taken back."))
     for election in decision.seat_elections.filter(replaces__isnull=False).order_by("pk"):
-        resume_seat(election, decision, by=by, why=why)
+        resume_seat(election.replaces, decision, by=by, why=why)
 
 
-def resume_seat(election, decision, *, by, why):
+def resume_seat(seat, decision, *, by, why):
     """Give the replaced seat the end that it had before the decision, unless somebody has set another one since."""
-    seat = Seat.objects.select_for_update().get(pk=election.replaces_id)
+    election = decision.seat_elections.filter(replaces=seat).earliest("pk")
+    seat = Seat.objects.select_for_update().get(pk=seat.pk)
     if seat.valid_to not in ends_set_by(election, decision):
         return
     seat.valid_to = election.replaced_until
