@@ -62,7 +62,7 @@ def items_without_owner() -> Iterator[Finding]:
     for item in ActionItem.objects.without_owner(today()).select_related("seat"):
         text = _("“%(item)s” is still open, but the seat of %(person)s has ended, so nobody is reminded of it.")
         problem = text % {"item": item, "person": item.seat.shown_person}
-        url = f"{reverse('admin:council_actionitem_changelist')}?id__exact={item.pk}"
+        url = f"{reverse('admin:council_actionitem_changelist')}?due=unowned"
         yield Finding(str(item.pk), problem, url, _("Reassign or close it"))
 
 

@@ -26,6 +26,7 @@ DUE = {
     "open": (gettext_lazy("open"), lambda rows: rows.open()),
     "late": (gettext_lazy("open and overdue"), lambda rows: rows.overdue(today())),
     "ring": (gettext_lazy("open after three reminders: ring the owner"), lambda rows: rows.to_ring(today())),
+    "unowned": (gettext_lazy("open, and the owner's seat has ended"), lambda rows: rows.without_owner(today())),
     "reported": (gettext_lazy("open and reported as done"), lambda rows: rows.reported()),
 }
 DueFilter = choice_filter(gettext_lazy("due on"), "due", DUE)
