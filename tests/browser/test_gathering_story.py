@@ -51,7 +51,11 @@ def test_the_office_invites_a_section_and_sees_who_came(visit, facilitator, look
     press(firm, "main form .btn")
     assert "می‌آیید" in firm.inner_text("main")
 
-    desk.reload()
+    press(desk, "a[href$='/correct/']")
+    desk.fill("#id_place", "مرکز رشد دانشگاه")
+    press(desk, ".deskform__end button")
+    assert "مرکز رشد دانشگاه" in Message.objects.get(key__startswith="notice-changed/").body
+
     press(desk, "a[href$='/door/']")
     desk.fill("input[name^=came-]", "۲")
     desk.fill("#id_others", "۴")
@@ -59,4 +63,5 @@ def test_the_office_invites_a_section_and_sees_who_came(visit, facilitator, look
     assert "۲ نفر از آن‌ها و ۴ نفر دیگر آمدند" in desk.inner_text("#replies")
 
     number = Notice.objects.get().pk
-    look_over("/notices/", "/notices/new/", f"/notices/{number}/", f"/notices/{number}/door/", user=facilitator)
+    own = f"/notices/{number}/"
+    look_over("/notices/", "/notices/new/", own, f"{own}door/", f"{own}correct/", user=facilitator)
