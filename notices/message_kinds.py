@@ -70,7 +70,7 @@ CHANGE = kinds.register("notices.change", _("change of a notice"), check=is_chan
 CANCELLATION = kinds.register(
     "notices.cancellation", _("cancellation of a gathering or joint purchase"), check=acts_for_firm
 )
-REMINDER = kinds.register("notices.reminder", _("reminder of a gathering"), staff_readable=True, check=comes_tomorrow)
+REMINDER = kinds.register("notices.reminder", _("reminder of a gathering"), check=comes_tomorrow)
 ANSWERS_CLOSED = kinds.register("notices.answers_closed", _("answers to a joint purchase"), check=awaits_purchase)
 PURCHASE = kinds.register("notices.purchase", _("outcome of a joint purchase"), check=acts_for_firm)
 FOLLOW_CODE = kinds.register("notices.follow_code", _("code for a follower"), check=has_follower)

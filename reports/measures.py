@@ -10,9 +10,9 @@ to it. Staff record it as a reading, which the supervisor verifies; the yearly p
 
 from django.db.models import Count, DecimalField, Exists, FloatField, IntegerField, OuterRef, Q, Subquery, Sum, Value
 from django.db.models.fields.json import KT
-from django.db.models.functions import Cast, Round
+from django.db.models.functions import Cast, Coalesce, Round
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext
 
 from actionplans.measures import Measure
 from council.models.cluster import in_language
@@ -168,9 +168,11 @@ def of_answers(plan, first, last):
 
 
 def of_sizes(plan, first, last):
-    firms = Firm.objects.filter(state=Firm.State.ACTIVE, active_since__lte=last).order_by("size")
-    rows = firms.values_list("size").annotate(firms=Count("pk"))
-    return [_("Size"), _("Firms")], [[str(Firm.Size(size).label), count] for size, count in rows]
+    """By the size that the directory shows: two readings must not reveal the size of a new firm that hides it."""
+    firms = Firm.objects.filter(state=Firm.State.ACTIVE, active_since__lte=last).order_by()
+    rows = sorted(firms.values_list(Coalesce("entry__size", Value(""))).annotate(firms=Count("pk")))
+    labels = dict(Firm.Size.choices) | {"": pgettext("figure", "hidden")}
+    return [_("Size"), _("Firms")], [[str(labels[size]), count] for size, count in rows]
 
 
 def of_returns(plan, first, last):

@@ -247,6 +247,27 @@ def test_a_moved_course_is_told_without_staff_to_those_enrolled_waiting_and_invi
     assert after > before
 
 
+def test_a_course_that_is_postponed_on_its_first_day_has_not_begun(client, staff):
+    course = make.course("running", days=(0,))
+    client.force_login(staff)
+
+    client.post(page(course), typed(course, [(course.sessions.get(), day(9))]))
+
+    course.refresh_from_db()
+    assert (course.starts_on, course.state) == (day(9), "open")
+
+
+def test_an_offer_ends_with_the_first_day_when_the_course_is_brought_forward(client, staff):
+    course = make.course(days=(20,))
+    offer = make.enrolment(course, state="offered", offered_until=timezone.now() + dt.timedelta(days=9))
+    client.force_login(staff)
+
+    client.post(page(course), typed(course, [(course.sessions.get(), day(7))]))
+
+    offer.refresh_from_db()
+    assert timezone.localdate(offer.offered_until) == day(7)
+
+
 def test_a_cancelled_course_sends_nothing_queued_and_says_who_cannot_be_told(client, staff, firm, boss, sent):
     course = make.course(title="Nets", days=(2,))
     invite(course, firm, boss, "invited@example.org")

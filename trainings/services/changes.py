@@ -8,8 +8,9 @@ from django.db.models import Exists, F, OuterRef
 from django.utils import timezone
 
 from accounts.models import User
-from filing.services import record_change
+from filing.services import move_row, record_change
 from members.models import Firm
+from persian.jalali import today
 from post.outcome import Outcome
 from post.set_aside import do_each
 from trainings.models import Course, CourseTerms, Enrolment, EnrolmentRequest
@@ -17,6 +18,7 @@ from trainings.notices.details import changes_between
 from trainings.notices.invitations import tell_invited_of_change
 from trainings.notices.places import CHANGED, tell_many
 from trainings.notices.terms import open_invitations, terms_of, untold_of
+from trainings.services.offers import first_day
 from trainings.services.places import lock_course
 
 GRACE = dt.timedelta(minutes=10)  # for staff to finish their changes, or to undo a mistake, before people are told
@@ -51,6 +53,16 @@ def finish_change(course: Course, before: Before | None) -> None:
     if changes_between(before.terms.facts, terms.facts):
         version = max(stored.row_version, before.version + 1)
         Course.objects.filter(pk=course.pk).update(revised_at=terms.made_at, row_version=version)
+        follow_first_day(lock_course(course))
+
+
+def follow_first_day(course: Course) -> None:
+    """A course that was postponed before anybody attended has not begun, and no offer outlasts the first day."""
+    if course.starts_on is None or course.starts_on <= today():
+        return
+    if course.state == Course.State.RUNNING and not course.sessions.filter(attendances__isnull=False).exists():
+        move_row(course, Course.State.OPEN, by=None, why="postponed")
+    course.enrolments.filter(offered_until__gt=first_day(course)).update(offered_until=first_day(course))
 
 
 def tell_changes(*, course: Course, by: User) -> int:

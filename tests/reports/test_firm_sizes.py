@@ -1,0 +1,19 @@
+"""The evidence for the number of member firms shows only sizes that the firms made public."""
+
+import pytest
+from django.utils import translation
+
+from persian.jalali import today
+from reports.measures import of_sizes
+from tests.members import build_firms
+
+
+@pytest.mark.django_db
+def test_a_firm_that_hides_its_size_is_counted_without_it():
+    build_firms.firm(size="small")
+    build_firms.firm(size="medium", shows_size=False)
+
+    with translation.override("en"):
+        rows = of_sizes(None, today(), today())[1]
+
+    assert [(label.split()[0].lower(), count) for label, count in rows] == [("hidden", 1), ("small", 1)]
