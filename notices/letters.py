@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable
 from itertools import starmap
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Q
 from django.utils import translation
 from django.utils.formats import time_format
 from django.utils.translation import gettext as _
@@ -22,7 +22,7 @@ from persian.digits import localised
 from persian.jalali import format_day, today
 from persian.numbers import rial
 from post.audience import messages_about
-from post.models import Message
+from post.models import Message, MessageQuerySet
 from post.outcome import Outcome, can_reach, queue
 from post.services import Attachment, letter, written
 
@@ -40,7 +40,7 @@ DESCRIBING = (NEW, CHANGED, TOMORROW)  # messages that a correction or a cancell
 MOVING = {"held_on", "starts_at", "ends_at", "place"}
 
 
-def describing_messages(notice: Notice) -> QuerySet[Message]:
+def describing_messages(notice: Notice) -> MessageQuerySet:
     """Invitations, changes and reminders, including those of earlier releases."""
     legacy = Q(key__startswith=f"notice-{NEW}/{notice.pk}/") | Q(key__startswith=f"notice-{TOMORROW}/{notice.pk}/")
     return messages_about(notice, [KINDS[kind] for kind in DESCRIBING], legacy)

@@ -65,7 +65,7 @@ def still_follows(message: Message) -> bool:
     return follows.filter(topic__in=message.facts["topics"]).exists()
 
 
-INVITATION = kinds.register("notices.invitation", _("notice or invitation"), staff_readable=True, check=is_invited)
+INVITATION = kinds.register("notices.invitation", _("notice or invitation"), check=is_invited)
 CHANGE = kinds.register("notices.change", _("change of a notice"), check=is_change_current)
 CANCELLATION = kinds.register(
     "notices.cancellation", _("cancellation of a gathering or joint purchase"), check=acts_for_firm

@@ -1,6 +1,5 @@
 from django.apps import AppConfig
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import gettext_noop
 
 
 class TrainingsConfig(AppConfig):
@@ -22,10 +21,11 @@ class TrainingsConfig(AppConfig):
         from trainings.firm_desk.views import firm_panel
         from trainings.jobs import panels as jobs_panels
         from trainings.public.views import course_panels, institution_courses
+        from trainings.schedule import register_jobs
         from trainings.services import applications, bundles, learners
         from trainings.services.addresses import follow_address
 
-        self.schedule()
+        register_jobs()
         book_words.name_by("trainings.course", "slug", also=["trainings.enrolment"])
         access.register("bundles of certificates", bundles.bundles_visible_to)
         address_changes.register("learners", follow_address)
@@ -48,24 +48,3 @@ class TrainingsConfig(AppConfig):
         on_start.register(40, jobs_panels.outcomes_owed)
         waiting.register(22, queues.waiting_items)
         waiting.register_desks(40, queues.desks)
-
-    def schedule(self):
-        from post import clock
-        from trainings.asking import views as asking_clock
-        from trainings.certifying import jobs
-        from trainings.notices import reminders
-        from trainings.services import applications, bundles, courses, places, requests, vacancies
-        from trainings.services.changes import tell_due_changes
-
-        clock.register(gettext_noop("courses that begin"), courses.start_courses)
-        clock.register(gettext_noop("changes of courses"), tell_due_changes)
-        clock.register(gettext_noop("jobs of firms that left"), vacancies.follow_memberships)
-        clock.register(gettext_noop("offered places"), places.settle_courses)
-        clock.register(gettext_noop("requests for places"), requests.forget_requests)
-        clock.register(gettext_noop("reminders of courses"), reminders.remind)
-        clock.register(gettext_noop("questions to learners"), asking_clock.ask)
-        clock.register(gettext_noop("bundles of certificates"), bundles.forget_bundles)
-        clock.register_work(gettext_noop("certificates"), jobs.run_waiting)
-        clock.register(gettext_noop("jobs past their last day"), vacancies.ask_outcomes)
-        clock.register(gettext_noop("old applications"), applications.forget_applications)
-        clock.register_work(gettext_noop("letters about jobs"), vacancies.write_letters)

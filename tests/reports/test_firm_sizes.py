@@ -3,6 +3,7 @@
 import pytest
 from django.utils import translation
 
+from members.models import Firm
 from persian.jalali import today
 from reports.measures import of_sizes
 from tests.members import build_firms
@@ -15,5 +16,6 @@ def test_a_firm_that_hides_its_size_is_counted_without_it():
 
     with translation.override("en"):
         rows = of_sizes(None, today(), today())[1]
+        small = str(Firm.Size.SMALL.label)
 
-    assert [(label.split()[0].lower(), count) for label, count in rows] == [("hidden", 1), ("small", 1)]
+    assert rows == [["hidden", 1], [small, 1]]

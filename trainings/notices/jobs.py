@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Q
 from django.utils import translation
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
@@ -17,7 +17,7 @@ from members.recipients import Recipient
 from persian.jalali import format_day
 from persian.numbers import number
 from post.audience import Addressee, audience, messages_about
-from post.models import Message
+from post.models import Message, MessageQuerySet
 from post.outcome import Outcome, can_reach, queue
 from post.services import letter, send_letter
 from trainings import message_kinds as kinds
@@ -37,7 +37,7 @@ def update_prefix(vacancy: Vacancy) -> str:
     return f"vacancy-update/{vacancy.pk}/{revision_of(vacancy)}/"
 
 
-def messages_to_learners(vacancy: Vacancy) -> QuerySet[Message]:
+def messages_to_learners(vacancy: Vacancy) -> MessageQuerySet:
     return messages_about(vacancy, TO_LEARNERS, Q(key__startswith=f"vacancy/{vacancy.pk}/"))
 
 
