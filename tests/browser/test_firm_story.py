@@ -7,6 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from members.models import Firm, ReviewReason
+from members.services.snapshots import publish_due_snapshots
 from post.models import Message
 from tests import build
 from tests.browser.test_registration import PDF
@@ -123,7 +124,12 @@ def test_a_firm_is_asked_approved_found_renamed_and_counted(visit, as_person, of
     phone.select_option("[name=sales_band]", "1_to_10")
     press(phone, "#return button")
     phone.wait_for_selector(".notice--good")
-    assert "۱۳۰" in jobs(visitor)  # 115 and the 15 of the new return
+    publish_due_snapshots()
+    assert "۱۱۵" in jobs(visitor)  # one more firm moves nothing
+    for _number in range(4):
+        build_firms.firm_return(is_published=False, staff=10)
+    publish_due_snapshots()
+    assert "۱۷۰" in jobs(visitor)  # 115, the 15 of this firm and the 40 of the others
 
 
 def test_a_rejected_firm_reads_why_and_applies_again(as_person, offered, firm_a, staff):
