@@ -12,15 +12,19 @@ from django.db.migrations.recorder import MigrationRecorder
 # While these are applied the release before cannot write: a column has no default in the database, a constraint is new.
 # tests/releases/test_fitting.py finds them. One that gives columns another meaning is named here too.
 NEEDS_REST = {
+    "actionplans.0017_copies_and_corrected_dates",
     "council.0013_decisions_take_corrections",
     "council.0014_what_minutes_hold",
     "council.0020_decisions_by_mail",
+    "handover.0006_closing_follows_its_decision",
     "market.0007_state_purchases",
+    "market.0012_former_members_and_corrections",
     "members.0010_growth_of_the_same_firms",
     "post.0005_returned_letters",
     "post.0006_sms_gateways",
     "search.0006_everyday_words",
     "trainings.0007_places_with_their_terms",
+    "trainings.0016_replies_revisions_and_batches",
 }
 
 
