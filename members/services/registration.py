@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from accounts.drafts import AlreadySent
 from accounts.proof import give_up_claim, take_over
+from accounts.roles import FIRM_REPRESENTATIVE
 from accounts.services import open_account
 from council.documents.addresses import absolute
 from council.models import Cluster
@@ -22,6 +23,7 @@ from members.services.people import represent
 from members.services.states import lock_firm, move_firm
 from post.services import send_letter
 
+__all__ = ["FIRM_REPRESENTATIVE", "represent"]  # callers of an earlier release find them here
 State, Act = Firm.State, FirmReview.Act
 RESERVED_SLUGS = {"register", "desk", "networks", "confirm", "firms.csv"}  # see members/urls.py
 FIELDS = Firm.TOLD
