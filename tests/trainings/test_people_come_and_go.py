@@ -13,7 +13,6 @@ from django.utils import timezone
 from icalendar import Calendar
 
 from members.models import Firm, Representative
-from persian.jalali import format_day
 from persian.numbers import rial
 from post.delivery import deliver_due
 from post.models import Message
@@ -28,9 +27,7 @@ from tests.trainings.course_forms import day, page, typed
 from trainings.links import feedback_token, invitation_token, learner_token
 from trainings.models import Application, Learner
 from trainings.notices.reminders import remind
-from trainings.services import vacancies
 from trainings.services.addresses import correct_address
-from trainings.services.applications import send_application
 from trainings.services.changes import GRACE, tell_due_changes
 from trainings.services.courses import cancel_course
 from trainings.services.enrolling import enrol_person
@@ -48,12 +45,10 @@ def cluster(db):
 
 @pytest.fixture
 def sent(mailoutbox):
-    """Runs the background jobs and returns the (mailbox, subject) of each email that left since the last call."""
+    """Delivers the outbox and returns the (mailbox, subject) of each email that left since the last call."""
 
     def run():
         mailoutbox.clear()
-        vacancies.follow_memberships()
-        vacancies.write_letters()
         deliver_due(channels=["mail"])
         return sorted((mail.to[0].partition("@")[0], mail.subject) for mail in mailoutbox)
 
@@ -312,94 +307,3 @@ def test_the_sms_and_the_confirmation_page_of_a_paid_course_name_the_fee(client)
 
     assert rial(5_000_000) in enrolling.last_message().body
     assert [words in client.get(code_page).text for words in (rial(5_000_000), "در محل")] == [True, True]
-
-
-# Jobs --------------------------------------------------------------------------
-@pytest.fixture
-def job(firm, sent):
-    """A vacancy with an applicant, a learner who was told of it, and one whose message has not left yet."""
-    made = build_jobs.vacancy(firm, title="Intern")
-    build_jobs.application(made, "applicant@example.org", language="en")
-    for name in ("told", "unsent"):
-        build_jobs.graduate(email=f"{name}@example.org", language="en")
-    vacancies.write_letters()
-    Message.objects.filter(to="told@example.org").update(state="sent", sent_at=timezone.now())
-    return made
-
-
-def job_page(name, job):
-    return reverse(f"trainings:{name}", args=[job.number])
-
-
-def test_applicants_and_those_told_hear_once_that_a_job_has_closed(client, job, boss, sent):
-    client.force_login(boss)
-
-    for taken_on in (1, 2):
-        client.post(job_page("job_close", job), {"taken_on": taken_on})
-
-    assert sent() == [("applicant", "No longer offered: Intern"), ("told", "No longer offered: Intern")]
-
-
-def test_who_was_taken_on_is_told_that_instead(client, job, boss, sent):
-    client.force_login(boss)
-    hired = build_jobs.application(job, "told@example.org", language="en", shows_courses=True)
-
-    client.post(job_page("job_close", job), {"taken_on": 1, "people": [hired.pk]})
-
-    assert sent() == [("applicant", "No longer offered: Intern"), ("told", "You were taken on: Intern")]
-
-
-def job_form(job, **changes):
-    job.refresh_from_db()
-    values = {name: getattr(job, name) for name in ("kind", "title", "city", "places", "text", "row_version")}
-    return values | {"capability": job.capability_id, "last_day": format_day(job.last_day, "numeric")} | changes
-
-
-def test_a_changed_job_is_told_once_and_an_unsent_message_is_replaced(client, job, boss, sent):
-    client.force_login(boss)
-
-    client.post(job_page("job_edit", job), job_form(job, title="Trainee"))
-    assert sent() == [
-        ("applicant", "Changed: Trainee"),
-        ("told", "Changed: Trainee"),
-        ("unsent", "Internship: Trainee"),
-    ]
-
-    client.post(job_page("job_edit", job), job_form(job, capability=build_firms.capability("other", "دیگر").pk))
-    assert sent() == []
-
-
-def test_the_job_of_a_suspended_firm_is_announced_as_off_and_as_back(job, firm, sent):
-    set_state(firm, "suspended")
-    assert sent() == [("applicant", "No longer offered: Intern"), ("told", "No longer offered: Intern")]
-    assert sent() == []
-
-    set_state(firm, "active")
-    assert sent() == [("applicant", "Changed: Intern"), ("told", "Changed: Intern"), ("unsent", "Internship: Intern")]
-
-
-def test_a_suspended_firm_is_not_asked_for_the_outcome(firm, sent):
-    build_jobs.vacancy(firm, ends_in=-1)
-    vacancies.ask_outcomes()
-
-    set_state(firm, "suspended")
-
-    assert sent() == []
-
-
-def test_a_queued_application_does_not_reach_a_colleague_who_has_left(firm, boss, sent):
-    build_firms.representative(firm, build.user(email="stays@example.org"))
-    send_application(application=build_jobs.application(build_jobs.vacancy(firm), sent_at=None))
-
-    Representative.objects.filter(user=boss).update(left_at=timezone.now())
-
-    assert [name for name, _subject in sent()] == ["sara", "stays"]
-
-
-def test_an_edit_of_a_job_that_a_colleague_has_closed_shows_what_was_typed(client, job, boss):
-    client.force_login(boss)
-    vacancies.close_vacancy(vacancy=job, taken_on=0, from_course=0, by=boss)
-
-    response = client.post(job_page("job_edit", job), job_form(job, text="Typed words"))
-
-    assert (response.status_code, "Typed words" in response.text) == (409, True)
