@@ -1,6 +1,7 @@
 """Every column holds whatever the code computes for it: PostgreSQL refuses a text that is longer than its column."""
 
 import datetime as dt
+import uuid
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -29,7 +30,7 @@ from members.services.exports import LONGEST_QUERY, LONGEST_TITLE
 from members.services.registration import new_code, slug_for
 from persian.codes import random_code
 from persian.text import search_key, sort_key
-from post import clock
+from post import clock, kinds
 from post.gateways.answers import SENTENCES
 from post.models import Message
 from post.pulse import WORKER
@@ -121,6 +122,10 @@ COMPUTED = {
     "post.Message.attachment_name": lambda: f"{'a' * 80}.ics",
     "post.Message.attachment_type": lambda: "text/calendar; method=REQUEST; charset=utf-8",
     "post.Message.kind": lambda: "code",
+    "post.Message.kind_name": lambda: longest_of(kinds.registered()),
+    "post.Message.about": lambda: f"{longest_model()}/{uuid.UUID(int=0)}",
+    "post.Message.author_address": lambda: EMAIL,
+    "post.Message.reply_to": lambda: EMAIL,
     "post.Message.provider_id": lambda: f"Melipayamak {LAST}",
     "post.Message.sent_as": lambda: SHA256[:32],
     "post.SignOfLife.name": lambda: WORKER,
@@ -167,6 +172,10 @@ COMPUTED = {
     "handover.RoleTransfer.group": lambda: "a" * Group._meta.get_field("name").max_length,
     "notices.Follow.topic": lambda: f"needs-{'a' * Capability._meta.get_field('key').max_length}",
     "handover.Criterion.counted": lambda: longest_of(one.key for one in measures.general()),
+    "trainings.EnrolmentRequest.invited_as": lambda: EMAIL,
+    "notices.Notice.corrected": lambda: " ".join(
+        column.name for column in apps.get_model("notices.Notice")._meta.fields if column.editable
+    ),
     "notices.Notice.bought": lambda: typed("notices.Notice", "bought"),
     "search.SearchEntry.code": course_slug,
     "search.PortalPage.name": lambda: longest_of(page.name for page in known_pages()),

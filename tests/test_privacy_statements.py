@@ -1,0 +1,174 @@
+"""What pages promise to keep private is planted in the database, and then looked for at every address of the portal."""
+
+import io
+import zipfile
+from contextlib import suppress
+from dataclasses import dataclass
+
+import pytest
+from django.apps import apps
+from django.conf import settings
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import transaction
+from django.test import Client
+from django.urls import reverse
+
+from filing.models import StoredFile
+from filing.uploads import store_file
+from members.models import Firm, FirmReview
+from members.services.directory import publish_firms
+from members.services.enquiries import write_to_firm
+from persian.digits import to_latin
+from search.pages import refresh_pages
+from tests import build
+from tests.addresses import address, admin_model, named_addresses
+from tests.handover.test_export import exported
+from tests.papers import PDF
+from tests.world import make_world
+from trainings.models import Application
+
+pytestmark = [pytest.mark.django_db, pytest.mark.long, pytest.mark.sqlite]
+
+
+@dataclass(frozen=True)
+class Promise:
+    """A sentence that users read, and the columns that it is about."""
+
+    statement: str
+    model: str
+    columns: str
+
+    @property
+    def markers(self):
+        return {column: f"zq{self.model.lower().split('.')[1][:8]}{column.replace('_', '')}" for column in self.names}
+
+    @property
+    def names(self):
+        return self.columns.split()
+
+
+NOT_PUBLIC = [
+    Promise("Address and contacts (never public)", "members.Firm", "address contact_person contact_email"),
+    Promise("working notes (never public)", "council.AgendaItem", "notes"),
+    Promise("e-mail address for invitations (never public)", "council.Seat", "email"),
+    Promise("Your address is never public.", "ideas.Idea", "contact"),
+    Promise("Nothing of a firm without its consent, nothing of a person", "trainings.Learner", "email"),
+    Promise("whom firms can ask (only member firms see it)", "market.Need", "contact"),
+    Promise("Names and papers stay with the staff who check.", "market.ProcurementCase", "text note"),
+]
+NOT_FOR_STAFF = [
+    Promise("Only this firm reads it.", "members.Enquiry", "name contact text"),
+    Promise("Only the people of who offers it read this", "trainings.Application", "full_name contact text"),
+]
+PERSONAL_PAGES = {"trainings:job_apply_code"}  # its random ID is known to the applicant only
+CV, REVIEW_NOTE, POSTAL_CODE = "zqresume", "zqreviewnote", "6135700777"
+NOTES_OF_STAFF = {
+    REVIEW_NOTE,
+    NOT_PUBLIC[-1].markers["note"],
+}  # “the firm does not see it”, “the filer does not see it”
+
+
+def value_for(column, marker, row):
+    return f"{marker}{str(row.pk)[:8]}@example.org" if column in {"email", "contact", "contact_email"} else marker
+
+
+@pytest.fixture(scope="module", autouse=True)
+def media(tmp_path_factory):
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(settings, "MEDIA_ROOT", tmp_path_factory.mktemp("media"))
+        yield
+
+
+@pytest.fixture(scope="module")
+def world(media, shared_cast):
+    made = make_world(shared_cast)
+    firm = Firm.objects.get(tracking_code=made["tracking"])
+    typed = NOT_FOR_STAFF[0].markers
+    write_to_firm(firm=firm, name=typed["name"], contact=f"{typed['contact']}@example.org", text=typed["text"])
+    for promise in NOT_PUBLIC + NOT_FOR_STAFF:
+        rows = apps.get_model(promise.model).objects.all()
+        assert rows, promise.model
+        for row in rows:
+            values = {column: value_for(column, marker, row) for column, marker in promise.markers.items()}
+            rows.filter(pk=row.pk).update(**values)
+    Application.objects.update(file=store_file(SimpleUploadedFile(f"{CV}.pdf", PDF + CV.encode()), by=None))
+    Firm.objects.update(postal_code=POSTAL_CODE)
+    FirmReview.objects.create(firm=firm, round=1, act="asked", message="-", note=REVIEW_NOTE, by=shared_cast["staff"])
+    publish_firms(list(Firm.objects.all()))
+    refresh_pages()
+    return made
+
+
+def text_in(content):
+    """With the parts of a ZIP, which is also what spreadsheets and Word files are."""
+    if not zipfile.is_zipfile(io.BytesIO(content)):
+        return to_latin(content.decode(errors="replace")).lower()
+    with zipfile.ZipFile(io.BytesIO(content)) as archive:
+        return " ".join(text_in(archive.read(name)) for name in archive.namelist())
+
+
+def paths_for(world, user):
+    """Every address without a personal link. In the admin also the newest rows of each list, and every file."""
+    for name, parameters in named_addresses().items():
+        is_admin = name.startswith("admin:")
+        if name.startswith("unnamed") or {"token", "code"} & set(parameters) or name in PERSONAL_PAGES:
+            continue
+        if is_admin and (not (user and user.is_staff) or name.endswith(("_add", "_delete"))):
+            continue
+        with suppress(LookupError):  # the access test fails for an address without a row
+            yield address(name, parameters, world)
+        if is_admin and name.endswith("_change") and parameters == ["object_id"]:
+            yield from (reverse(name, args=[row.pk]) for row in admin_model(name).objects.order_by("-pk")[:3])
+    yield from (reverse("filing:file", args=[pk]) for pk in StoredFile.objects.values_list("pk", flat=True))
+
+
+def found_by(user, world, markers):
+    """Each marker that this person can read, with a page that shows it."""
+    client, found = Client(), {}
+    if user:
+        client.force_login(user)
+    for path in paths_for(world, user):
+        with transaction.atomic():
+            response = client.get(path)
+            text = text_in(b"".join(response.streaming_content) if response.streaming else response.content)
+            transaction.set_rollback(True)
+        found |= {marker: path for marker in markers if marker in text}
+    return found
+
+
+def markers_of(promises):
+    return {marker for promise in promises for marker in promise.markers.values()}
+
+
+FOR_STAFF = {REVIEW_NOTE, POSTAL_CODE, *markers_of(NOT_PUBLIC)}
+FOR_THE_FIRM = {CV, *markers_of(NOT_FOR_STAFF)}
+FOR_MEMBERS = markers_of(promise for promise in NOT_PUBLIC if promise.model == "market.Need")
+
+
+def test_nothing_private_reaches_the_public(world):
+    assert found_by(None, world, FOR_STAFF | FOR_THE_FIRM) == {}
+
+
+def test_nothing_private_reaches_another_firm(world, shared_cast):
+    assert found_by(shared_cast["firm_b"], world, (FOR_STAFF | FOR_THE_FIRM) - FOR_MEMBERS) == {}
+
+
+def test_somebody_with_every_permission_reads_what_is_for_staff_and_no_enquiry_or_application(world):
+    """This also shows that the search finds each value where it is."""
+    found = found_by(build.user(is_staff=True, is_superuser=True), world, FOR_STAFF | FOR_THE_FIRM)
+
+    assert {marker: path for marker, path in found.items() if marker in FOR_THE_FIRM} == {}
+    assert set(found) == FOR_STAFF
+
+
+def test_the_firm_reads_its_enquiries_and_applications_and_no_note_of_staff(world, shared_cast):
+    assert set(found_by(shared_cast["firm_a"], world, FOR_THE_FIRM | NOTES_OF_STAFF)) == FOR_THE_FIRM
+
+
+def test_the_export_of_everything_holds_no_enquiry_application_or_private_message(world, shared_cast):
+    _job, pack = exported(shared_cast["administrator"])
+    with pack:
+        text = " ".join(text_in(pack.read(name)) for name in pack.namelist())
+
+    assert [marker for marker in FOR_THE_FIRM if marker in text] == []
+    assert [marker for marker in FOR_STAFF if marker not in text] == []
