@@ -7,11 +7,11 @@ from typing import Any
 
 from django.contrib.auth import get_user_model
 from django.db import transaction
-from django.db.models import Q, QuerySet
+from django.db.models import Q
 from django.utils import translation
 
 from post.kinds import Kind
-from post.models import Message, reference_to
+from post.models import Message, MessageQuerySet, reference_to
 from post.outcome import Outcome, queue
 from post.services import written
 
@@ -33,7 +33,7 @@ class Addressee:
     identity: str
 
 
-def messages_about(about: Any, kinds: Iterable[Kind], legacy: Q | None = None) -> QuerySet[Message]:
+def messages_about(about: Any, kinds: Iterable[Kind], legacy: Q | None = None) -> MessageQuerySet:
     """``legacy`` selects, by their keys, the messages that were queued before messages named their subject."""
     wanted = Q(about=reference_to(about), kind_name__in=[kind.name for kind in kinds])
     return Message.objects.filter(wanted | (legacy & Q(kind_name="")) if legacy else wanted)

@@ -203,7 +203,7 @@ def computed_columns():
     for model in apps.get_models():
         if model._meta.app_label in ROOMS and not model.__name__.startswith("Historical"):
             for column in model._meta.local_concrete_fields:
-                is_text = isinstance(column, models.CharField) and not column.choices
+                is_text = isinstance(column, models.CharField) and column.max_length and not column.choices
                 if str(column) in COMPUTED or (is_text and (not column.editable or type(column) is models.CharField)):
                     yield column
 
