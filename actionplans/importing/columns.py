@@ -108,6 +108,7 @@ INDICATOR = {
         "indicator",
         _("Indicator"),
         ("شاخص ارزیابی", "عنوان شاخص", "نام شاخص", "شاخص عملکرد", "شاخص کلیدی", "KPI", "Indicator Title"),
+        may_name_a_sum=True,
         is_per_row=True,
     ),
     "unit": Column("unit", _("Unit"), ("واحد سنجش", "واحد اندازه‌گیری", "واحد شاخص")),

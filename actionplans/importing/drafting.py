@@ -47,6 +47,7 @@ def check_plans(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) -> 
     file = PlansOfFile(checked, answers, year.year)
     plans = file.read(sheets)
     settle_payer(file, checked, answers)
+    explain_weights(sheets, checked)
     settle_weights(plans, checked, file.bare)
     settle_days(plans, year, checked)
     plans = settle_existing(plans, year, answers, checked)
@@ -58,6 +59,17 @@ def check_plans(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) -> 
     if checked.is_good:
         show(checked, [draft for _plan, draft in checked.content])
     return checked
+
+
+def explain_weights(sheets: list[Sheet], checked: Checked) -> None:
+    """A sheet's only column of weights may not say whose they are."""
+    for sheet in sheets:
+        table = sheet.table
+        if "activity" in table.names and "plan_weight" in table.names and "weight" not in table.names:
+            head = table.heads[table.names.index("plan_weight")]
+            if table.columns.named(head) != "plan_weight":
+                text = _("“%(head)s” stands before the activities, so it is read as the weight of the plan.")
+                checked.warnings.add(text % {"head": head}, sheet.name)
 
 
 def settle_payer(file: PlansOfFile, checked: Checked, answers: Answers) -> None:

@@ -113,7 +113,7 @@ class PlansOfFile:
 
     def weight(self, line: Line, name: str, of: str) -> Decimal | None:
         weight = line.percent(name) if line.has(name) else None
-        if weight is not None and line.quantity(name)[1] == PERCENT:
+        if weight is not None and line.quantity(name, is_percent=True)[1] == PERCENT:
             self.bare.discard(of)
         return weight
 

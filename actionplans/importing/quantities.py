@@ -21,7 +21,7 @@ PERIODS = re.compile(r"سال|ماه|روز|days?")  # in a heading they say whe
 
 def figure_in(line: Line, name: str, unit: str, *, other_names: tuple[str, ...] = ()) -> Decimal | None:
     """The number of a column in this unit, with two decimals. ``other_names``: what the unit is called too."""
-    value, own = line.quantity(name)
+    value, own = line.quantity(name, is_percent=kind_of(unit) == "percent")
     if value is None:
         return None
     cell, around = line.cells.get(name), unit_around(line, name, unit)

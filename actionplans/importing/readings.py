@@ -32,7 +32,13 @@ COLUMNS = (
     PLAN["year"],
     PLAN["plan_number"],
     PLAN["plan_title"],
-    Column("indicator", gettext_lazy("Indicator"), (*INDICATOR["indicator"].others, *TITLES), is_required=True),
+    Column(
+        "indicator",
+        gettext_lazy("Indicator"),
+        (*INDICATOR["indicator"].others, *TITLES),
+        is_required=True,
+        may_name_a_sum=True,
+    ),
     Column("as_of", gettext_lazy("As of"), ("تاریخ", "در تاریخ", "تاریخ سنجش", "تاریخ اندازه‌گیری", "روز", "Date")),
     Column(
         "value",

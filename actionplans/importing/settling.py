@@ -35,6 +35,9 @@ def settle_weights(plans: list[ReadPlan], checked: Checked, bare: Collection[str
         weights = [activity.weight for activity in activities]
         is_unsaid = bool(activities) and not any(weights)
         alike += is_unsaid
+        for line, activity in () if is_unsaid else plan.activities:
+            if activity.weight is None:
+                line.warn(_("The activity has no weight, and gets 0."))
         settled = equal(len(activities)) if is_unsaid else of_a_plan(weights, plan.weight)
         for activity, weight in zip(activities, settled, strict=True):
             activity.weight = weight

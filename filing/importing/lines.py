@@ -90,12 +90,12 @@ class Line:
     def day(self, name: str) -> dt.date | None:
         return self.read(name, day_of)
 
-    def quantity(self, name: str) -> tuple[Decimal | None, str]:
-        return self.read(name, quantity_of) or (None, "")
+    def quantity(self, name: str, *, is_percent: bool = False) -> tuple[Decimal | None, str]:
+        return self.read(name, lambda cell: quantity_of(cell, is_percent=is_percent)) or (None, "")
 
     def percent(self, name: str) -> Decimal | None:
         """With six decimals, so that the shares of a formula can be rounded together."""
-        value, unit = self.quantity(name)
+        value, unit = self.quantity(name, is_percent=True)
         if value is not None and (unit not in ("", PERCENT) or abs(value) >= 10**6):
             self.refuse(name, _("Write a percent, such as 25."))
             return None

@@ -47,6 +47,7 @@ UNITS = {
     10**9: gettext_lazy("billions of rials"),
     10**10: gettext_lazy("billions of tomans"),
 }
+THOUSANDS = re.compile(r"\d{1,3}\.000")  # no decimals where single rials or tomans are counted
 UNCLEAR = 0  # as a factor: a unit is named, but not which
 PLAUSIBLE = 100_000  # rials; a smaller amount was probably meant in a larger unit
 MOST_RIALS = 10**17
@@ -171,7 +172,8 @@ class AmountColumn:
     def rials(self, line: Line, cell: Any, unit: str) -> int | None:
         if self.is_foreign or FOREIGN.search(unit):
             raise ValidationError(_("Amounts in a foreign currency cannot be imported. Write them in rials."))
-        amount = amount_of(cell)
+        is_grouped = isinstance(cell, str) and self.factor in (1, 10) and not unit and THOUSANDS.fullmatch(plain(cell))
+        amount = amount_of(plain(cell).replace(".", "") if is_grouped else cell)
         factor = amount.factor or self.factor_of(cell, unit)
         if factor is None:
             self.unsettled.append(amount.value)

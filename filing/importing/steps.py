@@ -48,7 +48,7 @@ class Sent:
     sheets: list[Sheet]
     answers: Answers
     key: str
-    name: str
+    name: str = ""
 
     def sealed(self, request: HttpRequest, importer: Importer) -> str:
         sheets = [[one.kind, one.name, packed_table(one.table), one.is_doubtful, one.unread] for one in self.sheets]

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from filing.importing.asking import Answers, Checked, Missing
 from filing.importing.findings import place_of
+from filing.importing.money import factors_in
 from filing.tables.cells import cell_text, says_nothing
 from filing.tables.columns import FIRST, PASSED, Columns, head_key, question_key
 from filing.tables.extras import is_nothing
@@ -75,7 +76,8 @@ def account_for_columns(sheet: Sheet, checked: Checked) -> None:
             text = _("Column “%(head)s”: “%(other)s” is read in its place.")
             checked.skipped.add(text % {"head": head, "other": table.heads[placement.outranked[place]]}, sheet.name)
         elif name is None:
-            checked.skipped.add(_("Column “%(head)s”: the portal has no field for it.") % {"head": head}, sheet.name)
+            findings = checked.warnings if factors_in(head) else checked.skipped  # amounts are seldom a side note
+            findings.add(_("Column “%(head)s”: the portal has no field for it.") % {"head": head}, sheet.name)
         elif name == PASSED and head:
             checked.skipped.add(_("Column “%(head)s”: not needed.") % {"head": head}, sheet.name)
         elif name != PASSED and place in table.hidden_columns:

@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from filing.tables.cells import Figure, cell_text
+from filing.tables.cells import FULL_WIDTH, Figure, cell_text
 from persian.amounts import ONE_POINT, read_number, unclear
 from persian.jalali import parse_any_day
 from persian.text import plain
@@ -24,6 +24,7 @@ HOUR = re.compile(r"(?:تا )?ساعت ?(?P<hour>\d{1,2}) ?(?P<half>صبح|عص�
 PERCENT = "%"
 PERCENT_WORDS = re.compile(r"[%٪]|درصد|per ?cent", re.IGNORECASE)
 QUANTITY = re.compile(r"(?P<before>[%٪]?) ?(?P<number>[-+−]?\d(?:[\d٬،,'’ .٫/]*\d)?) ?(?P<unit>[^\d]*)")
+DECIMAL_COMMA = re.compile(r"[-+−]?\d+[,،]\d\d?")
 SEPARATOR = re.compile(r"(\s*[؛;|\n،,•]\s*|\s+(?:و|and|&)\s+|\s*[/+\\]\s*|\s*[-–—]\s*)", re.IGNORECASE)
 CLEAR_SEPARATOR = re.compile(r"[؛;|\n،,•]")
 LONGEST_NAME = 8  # parts
@@ -61,19 +62,24 @@ def day_of(cell: Any) -> dt.date | None:
     return moment_of(cell)[0]
 
 
-def quantity_of(cell: Any) -> tuple[Decimal | None, str]:
-    """The number and the unit beside it: «۲۳۱ نفر», «85%», or what the cell's format shows. Percent is ``%``."""
+def quantity_of(cell: Any, *, is_percent: bool = False) -> tuple[Decimal | None, str]:
+    """The number and the unit beside it: «۲۳۱ نفر», «85%», or what the cell's format shows. Percent is ``%``.
+
+    ``33.333`` could be thousands and is refused, unless it ``is_percent``.
+    """
     if isinstance(cell, Figure):
         return cell.value, unit_key(cell.unit)
     if isinstance(cell, int | float) and not isinstance(cell, bool):
         return Decimal(f"{cell:.15g}"), ""
-    text = plain(cell_text(cell))
+    text = plain(cell_text(cell)).translate(FULL_WIDTH)
     found = QUANTITY.fullmatch(text) if len(text) < 100 else None
     if found is None:
         return read_number(text), ""
     unit = unit_key(found["before"] + found["unit"])
-    if ONE_POINT.fullmatch(found["number"]) and unit != PERCENT:
+    if ONE_POINT.fullmatch(found["number"]) and unit != PERCENT and not is_percent:
         raise unclear(found["number"])
+    if DECIMAL_COMMA.fullmatch(found["number"]):
+        raise ValidationError(_("Write decimals with a point, such as 62.5, and not with a comma."), code="invalid")
     if unit and unit != PERCENT and not re.fullmatch(r"[^\W\d][\w ()/.]*|[﷼$€£]", unit):
         raise ValidationError(_("Enter a number with at most two decimals."), code="invalid")
     return read_number(found["number"], places=20), unit

@@ -29,6 +29,7 @@ QUESTION_MARKS = re.compile(r"[?\s]*\?\?[?\s]*")
 TEXT_GUARD = re.compile(r'="([^"]*)"')  # how programs keep Excel from turning a code into a number
 # A replacement character, a question mark inside a Persian word, or UTF-8 that was opened as Windows-1252 or -1256.
 GARBLED = re.compile(r"\ufffd|[ء-ی]\?+[ء-ی]|(?:[ØÙÚÛ][^\x00-\x7f]){2}|[طظ][§¨±³¯„…†‡ˆ][طظغع]")
+FULL_WIDTH = {code: code - 0xFEE0 for code in range(0xFF01, 0xFF5F)}  # to ASCII; some keyboards write them
 NO_SIGNS = "\u200c\u200e\u200f\ufeff \t\r\n\u00a0-–—−ـ_"
 NONE = {"ندارد", "نداریم", "نامشخص", "نامعلوم", "هیچ", "فاقد", "ندارم", "none", "n/a", "null", "unknown"}
 OLDEST_YEAR = 1600  # of a day that is Gregorian

@@ -50,6 +50,7 @@ class Column:
     ``join``: the separator between the values of several columns that fit it, or FIRST; None asks which is meant.
     ``is_per_row``: each row needs its own value, so neither a merged cell nor one answer counts for several rows.
     ``is_person``: a last name is added to it. ``is_month``: its heading may name a year.
+    ``may_name_a_sum``: a value such as «مجموع فروش» does not make its row a total.
     """
 
     name: str
@@ -60,6 +61,7 @@ class Column:
     is_per_row: bool = False
     is_person: bool = False
     is_month: bool = False
+    may_name_a_sum: bool = False
 
     def titles(self) -> Iterable[str]:
         yield self.name

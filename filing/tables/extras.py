@@ -2,7 +2,7 @@
 
 import datetime as dt
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from typing import Any
 
 from django.utils.translation import gettext as _
@@ -19,10 +19,13 @@ UNIT = re.compile(
     re.IGNORECASE,
 )
 # These are matched against ``search_key``, which has no accents and a space for a ZWNJ.
-TOTAL = re.compile(r"(?:جمع(?: ?کل)?|مجموع|سرجمع|(?:grand |sub[ -]?)?totals?|sum)\b(?! (?:اوری|بندی|سپاری|خوانی|up))")
+TOTAL = re.compile(
+    r"(?:جمع(?: ?کل)?|مجموع|سرجمع|(?:grand |sub[ -]?)?totals?|sum)\b(?! (?:اوری|بندی|سپاری|خوانی|کردن|up))"
+)
 PLAIN_TOTAL = re.compile(rf"{TOTAL.pattern}(?: (?:کل|جزء?|برنامه|پروژه|طرح|plan|project))?[\d :]*")
 AMOUNT_IN_WORDS = re.compile(r".*(?:ریال|تومان|درصد|نفر|rials?|tomans?)\)?")
 DAY = re.compile(r"\d{2,4}[-/.]\d{1,2}[-/.]\d{1,4}")
+NOT_A_NAME = re.compile(r"[\d@]")
 SIGNATURE = re.compile(
     r"(?:(?:محل|مهر و|نام و|نام و نام خانوادگی و) )*امضا[ءی]?"
     r"(?: و (?:مهر|تاریخ)| (?:مدیر|رییس|دبیر|عامل|مسوول|مسیول|ناظر|کارشناس|حسابدار|مدرس).*)? ?(?::.*)?"
@@ -46,12 +49,14 @@ class RowSorter:
 
     RECORD, EMPTY, TOTAL, BAND, REMARK, OTHER = range(6)
 
-    def __init__(self, heads: list[str], head_cells: Sequence[Any]) -> None:
+    def __init__(self, heads: list[str], head_cells: Sequence[Any], free_text: Collection[int] = ()) -> None:
+        """``free_text``: the columns in which «مجموع …» may be a name, such as that of an indicator."""
+        self.free_text = free_text
         self.heads, self.head_cells = heads, [cell for cell in head_cells if not is_nothing(cell)]
         numbering = set(map(head_key, NUMBERING))
         self.numbering = {at for at, head in enumerate(heads) if head_key(head) in numbering}
         self.above: tuple[Any, ...] = ()
-        self.is_signed = False
+        self.signed: set[int] = set()  # where the row above has the labels of signatures
 
     def sort(self, cells: tuple[Any, ...]) -> tuple[int, str]:
         """The kind of the row, and the text of a band or remark, or the reason why it is skipped."""
@@ -64,8 +69,9 @@ class RowSorter:
         if labels and self.is_total(cells, filled, words):
             return self.TOTAL, _("A total or subtotal.")
         is_labelled = bool(labels) and bool(SIGNATURE.fullmatch(search_key(words[0])))
-        self.is_signed = (self.is_signed or is_labelled) and len(words) == len(filled)
-        if self.is_signed:
+        is_below_labels = self.signed.issuperset(places) and not NOT_A_NAME.search(" ".join(words))
+        self.signed = set(places) if is_labelled else set()
+        if (is_labelled or is_below_labels) and len(words) == len(filled):
             return self.OTHER, _("Signatures.")
         if (len(filled) > 1 and filled == self.head_cells) or is_heads(cells, self.heads):
             return self.OTHER, _("The headings are repeated.")
@@ -80,6 +86,8 @@ class RowSorter:
         """«جمع …» beside numbers. Other words make it a record, unless a subtotal repeats those of the row above."""
         label = next((word for word in words if TOTAL.match(search_key(word))), None)
         if label is None or any(isinstance(one, dt.date) or DAY.fullmatch(plain(str(one))) for one in filled):
+            return False
+        if cells.index(label) in self.free_text and not PLAIN_TOTAL.fullmatch(search_key(label)):
             return False
         others = [word for word in words if word is not label and not AMOUNT_IN_WORDS.fullmatch(search_key(word))]
         is_plain = bool(PLAIN_TOTAL.fullmatch(search_key(label))) and any(map(is_nothing, cells))

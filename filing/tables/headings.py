@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from itertools import islice, zip_longest
 from typing import Any
 
-from filing.tables.cells import LOST, Fault, cell_text, is_blank, is_merged
+from filing.tables.cells import FULL_WIDTH, LOST, Fault, cell_text, is_blank, is_merged
 from filing.tables.columns import Columns
 from filing.tables.limits import MAX_COLUMNS
 from persian.text import normalise
@@ -59,7 +59,7 @@ def find_headings(rows: Sequence[Sequence[Any]], columns: Columns) -> Headings:
 
 
 def text_of(cell: Any) -> str:
-    return "" if isinstance(cell, Fault) else normalise(cell_text(cell), one_line=True)[:LONGEST]
+    return "" if isinstance(cell, Fault) else normalise(cell_text(cell), one_line=True)[:LONGEST].translate(FULL_WIDTH)
 
 
 def continues_above(row: Sequence[Any]) -> bool:
@@ -69,6 +69,8 @@ def continues_above(row: Sequence[Any]) -> bool:
 def is_upper_row(upper: Sequence[Any], row: Sequence[Any], columns: Columns) -> bool:
     """Whether the row above the headings is one of them, and not a title."""
     pairs = [(text, text_of(below)) for cell, below in zip_longest(upper, row) if (text := text_of(cell))]
+    if not continues_above(row) and any(":" in text for text, _below in pairs):  # «برنامه: …», «تاریخ: …»
+        return False
     if continues_above(row) or any(columns.named(text) and not below for text, below in pairs):
         return True
     return len(pairs) > 1 and any(map(is_merged, upper)) and any(columns.named(text) for text, _below in pairs)

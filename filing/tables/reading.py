@@ -193,7 +193,9 @@ def table_of(grid: Grid, columns: Columns) -> Table:
 
 def sort_rows(table: Table, grid: Grid, start: int) -> None:
     """Tell the records from the other rows."""
-    width, sorter = len(table.heads), RowSorter(table.heads, grid.rows[table.head_row - 1])
+    columns = table.columns.columns
+    free_text = {at for at, name in enumerate(table.names) if name in columns and columns[name].may_name_a_sum}
+    width, sorter = len(table.heads), RowSorter(table.heads, grid.rows[table.head_row - 1], free_text)
     unnamed = [at for at, head in enumerate(table.heads) if not head]
     for number, row in enumerate(grid.rows[start:], start + 1):
         cells = tuple(row[:width])

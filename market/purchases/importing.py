@@ -117,9 +117,10 @@ class Purchases(Records):
             text=title,
             buyer_name=line.text("buyer_name"),
             city=line.text("city"),
-            deadline=deadline_of(line),
             institution=self.tellers.get("".join(self.tellers) if len(self.tellers) == 1 else teller),
         )
+        if deadline := deadline_of(line):  # else ``validate`` asks for it
+            need.deadline = deadline
         return need, able
 
     def validate(self, line: Line, record: tuple[Need, list[Capability]]) -> None:

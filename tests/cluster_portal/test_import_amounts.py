@@ -7,6 +7,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from actionplans.models import Indicator
 from filing.models import ListWord
 from tests import build
 from tests.actionplans import build_money
@@ -67,7 +68,9 @@ def test_the_unit_is_found_wherever_the_file_states_it(desk, case):
         "title": [["صورت پرداخت‌های سال ۱۴۰۳"], ["(مبالغ به میلیون ریال)"], HEADS, paid(120), paid(45.5, TOWNS)],
         "footnote": [HEADS, paid(120), paid("۴۵/۵", TOWNS), ["* ارقام به میلیون ریال است."]],
         "heading": [[*HEADS[:2], "مبلغ به هزار تومان", "تاریخ"], paid("12,000"), paid(4550, TOWNS)],
+        "full-width brackets": [[*HEADS[:2], "مبلغ（میلیون ریال）", "تاریخ"], paid(120), paid("４５．５", TOWNS)],
         "column": [[*HEADS, "واحد"], [*paid(12), "میلیون تومان"], [*paid(45_500, TOWNS), "هزار ریال"]],
+        "points": [["به تومان"], HEADS, paid("12.000.000"), paid("4.550.000", TOWNS)],
         "typed": [HEADS, paid("۱۲ میلیون تومان"), paid("۴۵٬۵۰۰٬۰۰۰ ریال", TOWNS)],
         "typed scale": [["به میلیون ریال"], HEADS, paid("۱۲۰ میلیون"), paid("۴۵ میلیون و ۵۰۰ هزار", TOWNS)],
         "format": [HEADS, *(paid(Formatted(one, millions, f"{one} میلیون ریال")) for one in (120, 45.5))],
@@ -99,8 +102,13 @@ def test_a_unit_that_is_not_certain_is_asked_without_a_default(desk, case):
             assert amounts(wizard.choose("1000000")) == [120_000_000]
 
 
+def test_one_point_parts_thousands_of_rials(desk):
+    assert amounts(Wizard(desk, "payments", [IN_RIALS, paid("250.000")])) == [250_000]
+
+
 def test_what_cannot_be_converted_is_refused_at_its_row(desk, case):
     files = {
+        "a decimal comma": [["به میلیون ریال"], HEADS, paid("45,5")],
         "dollars": [IN_RIALS, paid(Formatted(120, '"$"#,##0', ""))],
         "thousands or decimals": [["به میلیون ریال"], HEADS, paid("1.500")],
         "another unit in the row": [[*IN_RIALS, "واحد"], [*paid(120), "تومان"]],
@@ -193,6 +201,13 @@ def test_a_reading_in_another_unit_is_converted_refused_or_flagged(desk):
     assert [line[:6] for line in wizard.items("warnings")] == ["ردیف ۲", "ردیف ۳"]
     assert wizard.accept() == [("فروش", 3000), (SATISFIED, Decimal("0.85"))]
     assert [row for row, *_rest in Wizard(desk, "readings", [READINGS, [TRAINED, percent(77), DAY]]).problems] == [2]
+
+
+def test_an_indicator_that_is_called_a_sum_is_no_total(desk):
+    build.indicator(Indicator.objects.get(title=TRAINED).plan, title="مجموع فراگیران")
+    wizard = Wizard(desk, "readings", [READINGS[:2], ["مجموع فراگیران", 90], ["جمع", 90]])
+
+    assert wizard.press("answer", {"value-as_of": DAY}).accept() == [("مجموع فراگیران", 90)]
 
 
 def test_a_number_under_indicator_counts_within_its_plan_only(desk):

@@ -18,7 +18,7 @@ def test_a_table_in_any_combination_of_forms_is_stored_exactly(desk, case, impor
     known = TABLES[importer]
     for seed in SEEDS:
         with case(seed=seed):
-            file = RandomList(known, random.Random(f"{importer} {seed}"))
+            file = RandomList(known, random.Random(f"{importer} {seed}"))  # noqa: S311  (the same lists at every run)
             wizard = Wizard(desk, importer, file.content(), f"list.{file.ending}")
             truths = {"hidden": "omit"} | ({"unit": str(file.factor)} if file.unit_place == "nowhere" else {})
             for _page in ("layout", "unit"):

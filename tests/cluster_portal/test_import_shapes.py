@@ -6,6 +6,7 @@ import struct
 import pytest
 
 from actionplans.models import ActionPlan, Indicator
+from council.models import ProgramYear
 from market.models import Need
 from members.models import Firm
 from persian.typed_days import MONTHS_FA
@@ -15,6 +16,8 @@ from tests.filing.office_files import old_office, open_document
 from tests.filing.sheets import text
 from tests.filing.workbooks import WRITERS, Formatted, Page, as_ods, as_xlsx, percent
 from tests.members.test_import_limits import repacked
+from trainings.models import Course
+from trainings.services.learners import learner_of
 
 __all__ = ["desk"]  # a fixture
 pytestmark = pytest.mark.django_db
@@ -52,6 +55,11 @@ SHAPES = {
     "a sheet per plan": [
         Page([HEADS[1:], FAIR[1:], CATALOGUE[1:]], MARKET), Page([HEADS[1:], AGREEMENT[1:]], TRAINING)
     ],
+    "a plan in the title of each sheet": [
+        Page([["برنامه:", MARKET], HEADS[1:], FAIR[1:], CATALOGUE[1:]], "1", merged=["B1:D1"]),
+        Page([[f"برنامه ۲: {TRAINING}"], HEADS[1:], AGREEMENT[1:]], "2"),
+    ],
+    "weights with three decimals": [Page([HEADS, *([*one[:2], f"{one[2]}.000", *one[3:]] for one in PLANS)])],
     "months as columns": [Page([[*HEADS[:3], *MONTHS_FA], *GANTT])],
     "numbered months": [
         Page([[*HEADS[:3], "زمان‌بندی (ماه)"], [None] * 3 + [*range(1, 13)], *GANTT], merged=["A1:A2", "D1:O1"])
@@ -130,6 +138,18 @@ def test_rows_of_another_year_are_named_and_not_written(desk, case):
             wizard = Wizard(desk, "plans", rows)
             assert [line[:6] for line in wizard.items("skipped")] == ["ردیف ۵"]
             assert (wizard.accept(), len(drafts())) == (PLANS, 2)
+
+
+def test_what_may_be_meant_otherwise_in_a_file_of_plans_is_a_warning(desk, case):
+    files = {
+        "whose weight": [["برنامه", "وزن", "فعالیت"], [MARKET, 50, "الف"], [MARKET, 50, "ب"]],
+        "no weight": [HEADS[:3], [MARKET, "الف", 100], [MARKET, "ب"]],
+        "unknown amounts": [[*HEADS[:2], "سهم بنگاه‌ها （میلیون ریال）"], [MARKET, "الف", 100]],
+        "months with a gap": [[*HEADS[:2], "مهر", "آبان", "آذر"], [MARKET, "الف", "×", None, "×"]],
+    }
+    for name, rows in files.items():
+        with case(file=name):
+            assert len(Wizard(desk, "plans", rows).items("warnings")) == 1
 
 
 def test_two_weights_for_one_plan_are_refused(desk):
@@ -238,6 +258,32 @@ def test_people_are_enrolled_by_whichever_address_they_have(desk, case):
     for name, content in files.items():
         with case(name=name):
             assert Wizard(desk, "people", content, name).accept() == [("سارا کریمی", "+989161112233")]
+
+
+def test_people_below_the_signatures_of_a_page_are_still_read(desk):
+    rows = [["نام", "ایمیل"], ["سارا", "sara@example.org"], ["امضای مدرس:", "مهر و امضا"], ["رضا", "reza@example.org"]]
+
+    assert [name for name, _mobile in Wizard(desk, "people", rows).accept()] == ["سارا", "رضا"]
+
+
+def test_a_known_person_keeps_their_name_and_the_preview_says_so(desk):
+    learner_of(full_name="مینا موسوی", contact="09161112233")
+
+    assert len(Wizard(desk, "people", [["نام", "موبایل"], ["سارا", "09161112233"]]).items("warnings")) == 1
+
+
+def test_a_closed_course_or_year_is_refused_by_the_preview(desk):
+    Course.objects.update(state=Course.State.CLOSED)
+    ProgramYear.objects.filter(year=1404).update(state=ProgramYear.State.CLOSED, approved_on=dt.date(2025, 4, 1))
+
+    assert len(Wizard(desk, "people", [["نام", "موبایل"], ["سارا", "09161112233"]]).problems) == 1
+    assert len(Wizard(desk, "plans", [HEADS, *PLANS]).problems) == 1
+
+
+def test_a_plan_that_cannot_keep_its_number_says_so(desk):
+    Wizard(desk, "plans", [HEADS[:2], [f"۱. {MARKET}", "الف"]]).accept()
+
+    assert len(Wizard(desk, "plans", [HEADS[:2], [f"۱. {TRAINING}", "ب"]]).items("warnings")) == 1
 
 
 def test_seats_get_full_names_and_a_vote_only_where_the_file_or_the_person_says_so(desk):
