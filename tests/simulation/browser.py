@@ -8,13 +8,14 @@ from urllib.parse import urljoin, urlsplit
 from django.conf import settings
 from django.contrib.sessions.models import Session
 from django.test import Client
-from django.utils import timezone
+from django.utils import timezone, translation
 from lxml import html
 
 from tests.council.pdf_text import text_of
 
 ERRORS = (
     "//*[contains(@class, 'error') and not(contains(@class, 'form-row'))]"
+    " | //*[@class='err']"
     " | //*[contains(@class, 'messages')]/*[contains(@class, 'notice--bad')] | //*[contains(@class, 'notice bad')]"
 )
 
@@ -46,7 +47,8 @@ class Browser:
         self.before_request()
         self.sign_in()
         url = url.removeprefix(settings.SITE_URL).partition("#")[0]
-        response = getattr(self.client, method)(url, data, **headers)
+        with translation.override(translation.get_language()):  # a request leaves its own language active
+            response = getattr(self.client, method)(url, data, **headers)
         assert response.status_code < 500, f"{method.upper()} {url} answers {response.status_code}"
         if follow and response.status_code in {301, 302, 303}:
             target = urljoin(url, response["Location"]).removeprefix(settings.SITE_URL)

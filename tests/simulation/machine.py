@@ -108,6 +108,7 @@ class Simulation(RuleBasedStateMachine):
     """One history, in a transaction that is rolled back at its end."""
 
     starts_at = dt.datetime(2025, 4, 5, 6, 0, tzinfo=dt.UTC)
+    language = settings.LANGUAGE_CODE  # of reverse() and of refusals
     history_length = 150
     seeds = (1, 2)  # the histories of `make test`
 
@@ -185,7 +186,7 @@ class Simulation(RuleBasedStateMachine):
     def watching(self, name, check=None):
         began = process_time()
         try:
-            with translation.override(settings.LANGUAGE_CODE):
+            with translation.override(self.language):
                 yield
             self.errors.raise_first()
         except Exception as cause:
