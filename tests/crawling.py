@@ -21,7 +21,7 @@ from tests.asked_of import AskedOf, would_reply
 from tests.statements import part
 from tests.walking import links_of, name_of
 
-LETTER = {200: "o", 302: ">", 400: "b", 403: "x", 404: "n", 405: "m", 422: "r"}
+LETTER = {200: "o", 302: ">", 400: "b", 403: "x", 404: "n", 405: "m", 409: "c", 422: "r"}
 MEANS = {
     "o": "answered",
     ">": "sent elsewhere",
@@ -31,6 +31,7 @@ MEANS = {
     "m": "method not allowed",
     "b": "bad request",
     "r": "refused with its form",
+    "c": "told that its subject is closed",
 }
 UNASKED = "."
 OF_ALL_ROLES = 3  # so many questions are put to one address: they are answered alike to whoever may see it

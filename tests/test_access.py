@@ -44,7 +44,7 @@ OUTSIDERS = {"anonymous": ["fa", "en"], "pending_firm": ["en"], "firm_a": ["fa"]
 HEAD = """\
 # Who reaches what. One row per named address; one letter per role, for GET and for an empty POST.
 # o: answered, >: sent elsewhere, s: sent to sign in, x: forbidden, n: not found, m: method not allowed, b: bad request,
-# r: the form came back with its refusal
+# r: the form came back with its refusal, c: its subject is closed
 # roles, in this order: anonymous, pending firm, firm A, firm B, council member, supervisor, facilitator, staff,
 # administrator
 """

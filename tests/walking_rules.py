@@ -57,7 +57,9 @@ WITH_MORE_ROWS = {
 STORY_ON_THE_DESK = re.compile(r"admin:(ideas_idea|market_procurementcase|\w+job|members_returnround|post_setaside)_")
 # accounts:login asks for the address, then offers a code, a password and a new one.
 OTHER_DOOR = {"account_login", "account_request_login_code", "account_reset_password"}
-EXPECTED = BY_LETTER | AFTER_AN_ACT | WITH_MORE_ROWS | OTHER_DOOR
+# Linked only while an agenda item is unfinished, or while there is a record to review.
+WHEN_NEEDED = {"admin:council_agendaitem_move", "admin:data_review"}
+EXPECTED = BY_LETTER | AFTER_AN_ACT | WITH_MORE_ROWS | OTHER_DOOR | WHEN_NEEDED
 
 
 def unreached(may, reached):

@@ -110,6 +110,7 @@ def make_world(cast):
         "filing:file pk": Evidence.objects.get().file_id,
         "admin:actionplans_amend pk": plan.pk,
         "admin:actionplans_stop pk": plan.pk,
+        "admin:actionplans_withdraw pk": plan.pk,
         "mfa_edit_webauthn pk": passkey.pk,
         "mfa_remove_webauthn pk": passkey.pk,
         "council:ballot_answer token": ballot_token(BallotPaper.objects.latest("pk")),
