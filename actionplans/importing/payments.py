@@ -158,14 +158,15 @@ class Payments(Records):
         if facts in self.seen:
             line.warn(_("An earlier row has the same commitment, amount and day. Both are imported."))
         self.seen.add(facts)
-        return Payment(funding=funding, amount=amount, paid_on=day, note=line.text("note"))
+        said = {"amount": amount, "paid_on": day}  # ``validate`` refuses what is missing
+        return Payment(funding=funding, note=line.text("note"), **said)
 
     def finish(self) -> None:
         self.amounts.finish()
 
     def validate(self, line: Line, record: Payment) -> None:
         record.full_clean(exclude=["funding", "recorded_by"], validate_unique=False, validate_constraints=False)
-        funding = record.funding
+        funding: Any = record.funding  # approved, and annotated with what is paid
         left = funding.approved - funding.paid - self.paid[funding.pk]
         if record.amount > left:
             text = _("With the rows above it, this is more than what is left of the approved amount. Left: %(left)s.")

@@ -17,7 +17,7 @@ from filing.importing.asking import Answers, Checked
 from filing.importing.lines import Line
 from filing.importing.money import MONEY_UNIT, PLAUSIBLE, Amounts
 from filing.importing.values import PERCENT
-from filing.tables.cells import cell_text, says_nothing
+from filing.tables.cells import Fault, cell_text, says_nothing
 from filing.tables.columns import head_key
 from filing.tables.sheets import Sheet
 from persian.jalali import month_bounds
@@ -160,7 +160,9 @@ class PlansOfFile:
         months: set[int] = set()
         for name in line.cells.keys() & MONTH_COLUMNS.keys():
             cell = line.merged[name].origin if name in line.merged else line.cells[name]
-            if not says_nothing(cell) and line.read(name, lambda _own, cell=cell: cell_text(cell)) not in NO_MARK:
+            if isinstance(cell, Fault):
+                line.refuse(name, *cell.refusal().messages)
+            elif not says_nothing(cell) and cell_text(cell) not in NO_MARK:
                 months.update(MONTH_COLUMNS[name])
         if not months:
             return NEVER
@@ -172,13 +174,10 @@ class PlansOfFile:
         values = {"level": self.words.level(line), "direction": self.words.direction(line)}
         unit = line.text("unit") or line.quantity("target")[1] or unit_around(line, "target", "")
         unit = _("percent") if unit == PERCENT else unit
-        return Indicator(
-            title=line.text("indicator"),
-            unit=unit,
-            baseline_value=figure_in(line, "from_value", unit) or 0,
-            target=figure_in(line, "target", unit),
-            **{name: value for name, value in values.items() if value},
-        )
+        baseline, target = (figure_in(line, name, unit) for name in ("from_value", "target"))
+        figures = {"baseline_value": baseline or 0, "target": target}
+        chosen = {name: value for name, value in values.items() if value}
+        return Indicator(title=line.text("indicator"), unit=unit, **figures, **chosen)
 
     def add_funding(self, line: Line, plan: ReadPlan, amount: int) -> None:
         """Who pays is said by the row, or by one answer for the whole list."""

@@ -95,7 +95,7 @@ class Indicators:
         fitting = self.by_natural_key.get(plain(said)) or self.by_name.get(head_key(said), set())
         if number or title:
             plans = self.plans.find(number, title, year_said(line), None)
-            fitting = {row for row in fitting or self.by_number.get(plain(said), ()) if row.plan in plans}
+            fitting = {row for row in fitting or self.by_number.get(plain(said), set()) if row.plan in plans}
         fitting = {row for row in fitting if row.plan.year.year == year} or fitting  # else its day is refused
         if len(fitting) == 1:
             return next(iter(fitting))
@@ -136,7 +136,8 @@ class Readings(Records):
         if subject in self.seen:
             line.warn(_("An earlier row has another value for the same indicator and day. The later one counts."))
         self.seen[subject] = value
-        return IndicatorReading(indicator=indicator, as_of=day, value=value, note=line.text("note"))
+        said = {"as_of": day, "value": value}  # ``validate`` refuses what is missing
+        return IndicatorReading(indicator=indicator, note=line.text("note"), **said)
 
     def validate(self, line: Line, record: IndicatorReading) -> None:
         record.full_clean(exclude=["indicator", "recorded_by"], validate_unique=False)

@@ -42,7 +42,7 @@ def place_of(sheet: str, rows: Iterable[int] = ()) -> str:
 
 
 def runs_of(numbers: list[int]) -> str:
-    texts = []
+    texts: list[str] = []
     for _offset, pairs in groupby(enumerate(numbers), lambda pair: pair[1] - pair[0]):
         run = [localised(number) for _index, number in pairs]
         texts += run if len(run) < 3 else [_("%(first)s to %(last)s") % {"first": run[0], "last": run[-1]}]

@@ -106,10 +106,10 @@ def amount_of(cell: Any) -> Amount:
         if scales != sorted(set(scales), reverse=True):
             raise ValidationError(NOT_RIALS)
         return Amount(Decimal(sum(value for value, _scale in parts)), is_scaled=True, factor=currency)
-    value, unit = (read_rials(bare), "") if currency else quantity_of(bare)
-    if value is None or unit:
+    typed, unit = (read_rials(bare), "") if currency else quantity_of(bare)
+    if typed is None or unit:
         raise ValidationError(NOT_RIALS)
-    return Amount(Decimal(value), factor=currency)
+    return Amount(Decimal(typed), factor=currency)
 
 
 class Amounts:

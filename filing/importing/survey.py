@@ -67,8 +67,8 @@ def account_for_columns(sheet: Sheet, checked: Checked) -> None:
     table, placement = sheet.table, sheet.table.placement
     for head in table.doubled:
         checked.refuse(sheet.name, table.head_row, head, [_("This column stands twice.")])
-    for key, (name, places) in placement.rivals.items():
-        title = _("Several columns could be “%(field)s”. Which one is?") % {"field": table.columns.title(name)}
+    for key, (field, places) in placement.rivals.items():
+        title = _("Several columns could be “%(field)s”. Which one is?") % {"field": table.columns.title(field)}
         labels = [f"{table.heads[at]}: {_(', ').join(table.samples(at))}" for at in places]
         checked.ask(Missing(key, title, tuple((str(index), label) for index, label in enumerate(labels))))
     for place, (head, name) in enumerate(zip(table.heads, table.names, strict=True)):

@@ -116,13 +116,14 @@ def dependents(model: Any, ids: Sequence[int], own: Collection[Any] = ()) -> Ite
     for relation in model._meta.get_fields(include_hidden=True):
         if not isinstance(relation, models.ManyToOneRel) or relation.related_model in own:
             continue
-        other, name = relation.related_model, relation.field.name
+        other: Any = relation.related_model
+        name = relation.field.name
         is_own_list = other._meta.auto_created is model
         if is_own_list or relation.on_delete is models.DO_NOTHING:  # the latter are its history
             continue
         text = _("“%(row)s” is used in: %(what)s.")
         what = (other._meta.auto_created or other)._meta.verbose_name_plural
         for chunk in in_chunks(ids):
-            used = models.QuerySet(other).filter(**{f"{name}__in": chunk}).values(name)
+            used: Any = models.QuerySet(other).filter(**{f"{name}__in": chunk}).values(name)
             for row in model.objects.filter(pk__in=used)[:MOST_OBSTACLES]:
                 yield text % {"row": row, "what": what}

@@ -97,7 +97,8 @@ def split_names(text: str, is_known: Callable[[str], bool]) -> list[str]:
     """
     if is_known(text):
         return [text]
-    pieces, names, start, is_open = SEPARATOR.split(text), [], 0, False
+    names: list[str] = []
+    pieces, start, is_open = SEPARATOR.split(text), 0, False
     while start < len(pieces):
         ends = range(min(len(pieces), start + 2 * LONGEST_NAME - 1), start, -2)
         known = next((end for end in ends if pieces[start] and is_known("".join(pieces[start:end]))), None)

@@ -62,7 +62,8 @@ def sheet_parts(archive: zipfile.ZipFile) -> dict[str, str]:
 
 def cell_formats(archive: zipfile.ZipFile) -> dict[str, NumberFormat]:
     """XLSX: the formats that change what a number means, by the index of the cell style."""
-    codes, styles, is_cell_style = {str(number): code for number, code in BUILT_IN.items()}, [], False
+    styles: list[str] = []
+    codes, is_cell_style = {str(number): code for number, code in BUILT_IN.items()}, False
     with suppress(KeyError):  # a workbook may have no styles
         for name, attributes in elements(archive, "xl/styles.xml"):
             if name == "numFmt" and not styles:
