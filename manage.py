@@ -6,11 +6,14 @@ import gc
 import os
 import sys
 
+import django
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import execute_from_command_line
+from django.utils import translation
 
 from cluster_portal.call_stack import call_with_room
 from cluster_portal.version import portal_version
+from persian.terminal import command_language
 
 
 def main():
@@ -27,6 +30,9 @@ def main():
         from cluster_portal.first_run.start import prepare_setup  # noqa: PLC0415  (there are no settings yet)
 
         prepare_setup(words)
+    if words[1:2] in (["createsuperuser"], ["changepassword"]):  # Django's own commands that ask in translated words
+        django.setup()
+        translation.activate(command_language())
     if words[1:2] not in (["worker"], ["runserver"]):  # these run for long
         gc.set_threshold(20_000)  # look for garbage less often: loading the portal leaves little
     atexit.register(gc.freeze)  # and not at all at the end

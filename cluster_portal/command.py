@@ -18,7 +18,7 @@ from django.core.exceptions import ImproperlyConfigured
 from cluster_portal.version import portal_version
 from filing.env_file import read_text, values_in, with_values
 from filing.places import PROGRAM, data_folder, settings_path
-from persian.terminal import terminal_language
+from persian.terminal import command_language
 
 SERVERS = {
     "demo": "The portal with its sample year on this machine, until Ctrl-C.",
@@ -53,7 +53,7 @@ def main() -> None:
 
 def go_to(folder: Path) -> None:
     """Processes that are started from here find the folder by its variable, and relative names by standing in it."""
-    _ = words_of(terminal_language())
+    _ = words_of(command_language())
     place = folder.expanduser().resolve()
     if not place.is_dir():
         raise FolderError(_("There is no folder %(folder)s: make it first, or name another.") % {"folder": place})
@@ -105,7 +105,7 @@ def has_settings() -> bool:
 def no_settings() -> str:
     from filing.calling import COMMAND  # noqa: PLC0415  (it names the folder, which is chosen by now)
 
-    _ = words_of(terminal_language())
+    _ = words_of(command_language())
     words = _("There are no settings in %(folder)s yet. This command asks for them: %(command)s")
     return words % {"folder": data_folder(), "command": f"{COMMAND} setup"}
 
@@ -113,7 +113,7 @@ def no_settings() -> str:
 def serve(words: list[str]) -> None:
     """The demo with all its processes, or the pages alone as a server needs them."""
     parser = ArgumentParser(prog=f"cluster-portal {words[0]}", description=SERVERS[words[0]])
-    parser.add_argument("--port", help="where it answers on this machine (default: PORT, or else 8000)")
+    parser.add_argument("--port", help="the port on this machine (default: PORT, a local SITE_URL's, or 8000)")
     port = parser.parse_args(words[1:]).port
     if port is not None:
         os.environ["PORT"] = port

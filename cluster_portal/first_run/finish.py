@@ -7,10 +7,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import CommandError
 from django.db import transaction
-from django.utils.translation import get_language
+from django.utils.translation import get_language, override
 from django.utils.translation import gettext as _
 
 from accounts.models import User, canonical
@@ -35,7 +36,8 @@ def finish(told: dict[str, Any], say: Callable[[str], Any]) -> None:
     """Each part may be done again. Raises CommandError."""
     say(_("The database is made ready; this takes a minute."))
     try:
-        upgrade(lambda _line: None)
+        with override(settings.LANGUAGE_CODE):  # what it stores must not depend on the operator's language
+            upgrade(lambda _line: None)
     except UpgradeError as error:
         raise CommandError(str(error)) from error
     if told["administrator"]:

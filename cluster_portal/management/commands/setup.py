@@ -12,7 +12,7 @@ from cluster_portal.first_run.finish import finish
 from cluster_portal.first_run.questions import QUESTIONS, SECRETS
 from cluster_portal.first_run.way import go_through
 from filing.backups.settings_file import values_in
-from persian.terminal import terminal_language
+from persian.terminal import command_language
 
 LANGUAGES = {"1": "fa", "۱": "fa", "fa": "fa", "2": "en", "۲": "en", "en": "en"}
 EPILOG = f"""\
@@ -81,7 +81,7 @@ def secrets_given(file: Path | None) -> dict[str, str]:
 
 def chosen_language(*, is_asking: bool) -> str:
     """Asked in both, because nobody has said yet which one they read."""
-    default = terminal_language() or "fa"
+    default = command_language()
     while is_asking:
         try:
             typed = (

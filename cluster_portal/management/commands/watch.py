@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.conf import settings
-from django.core.management.base import BaseCommand, CommandParser
+from django.core.management.base import CommandParser
 
 from cluster_portal.watch.knocking import (
     knock_at_the_bucket,
@@ -14,10 +14,11 @@ from cluster_portal.watch.knocking import (
 from cluster_portal.watch.letters import call, remember_people
 from cluster_portal.watch.looking import has_looked, notice
 from cluster_portal.watch.measures import read_all
+from persian.commands import TranslatedCommand
 from post.patience import PAGES, limit_waits
 
 
-class Command(BaseCommand):
+class Command(TranslatedCommand):
     help = "Look once at everything that may stand still, and write to the administrators when that changed."
 
     requires_system_checks = []  # the other commands do them; this one begins every minute
@@ -38,7 +39,7 @@ class Command(BaseCommand):
         for reading in readings if show else []:
             verdict = "WRONG" if reading.is_wrong else "well " if reading.is_known else "?    "
             self.stdout.write(f"{verdict} {reading.title}: {reading.say()}")
-        if not notice(readings):
+        if not self.in_portal_language(lambda: notice(readings)):
             self.stderr.write("Something changed, and nobody could be told.")
             raise SystemExit(1)
         if settings.WATCH_PING_URL:

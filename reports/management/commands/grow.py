@@ -4,21 +4,23 @@ from time import monotonic
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
 from council.loading import DataFileError
 from council.models import Cluster
 from filing.places import brought_along
+from persian.commands import TranslatedCommand
 from persian.digits import localised
 from reports.growing import KINDS, grow
 from reports.loading import load_cluster
 
 SAMPLE = Path("samples/khuzestan/reported.toml")
+REFUSALS = (ValidationError, DataFileError)
 USUAL = {"firms": 100_000, "decisions": 27_000, "enrolments": 100_000, "entries": 1_000_000}
 
 
-class Command(BaseCommand):
+class Command(TranslatedCommand):
     help = (
         "Fill a database with as much sample data as a large cluster may collect, to measure the portal by. Only where "
         "nothing but the sample is kept; an empty database gets the sample first."
@@ -32,9 +34,9 @@ class Command(BaseCommand):
         started = monotonic()
         try:
             if not Cluster.objects.exists():
-                load_cluster(brought_along(SAMPLE), with_sample=True)
-            there = grow({kind: options[kind] for kind in KINDS})
-        except (ValidationError, DataFileError) as error:
+                self.in_portal_language(lambda: load_cluster(brought_along(SAMPLE), with_sample=True), *REFUSALS)
+            there = self.in_portal_language(lambda: grow({kind: options[kind] for kind in KINDS}), *REFUSALS)
+        except REFUSALS as error:
             raise CommandError("\n".join(getattr(error, "messages", [str(error)]))) from error
         if options["verbosity"]:
             for kind, number in there.items():

@@ -2,21 +2,22 @@ from pathlib import Path
 from shlex import quote
 
 from django.core.exceptions import ValidationError
-from django.core.management.base import BaseCommand, CommandError
-from django.utils import translation
+from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
 from council.loading import DataFileError
 from filing.calling import COMMAND
 from filing.places import brought_along
 from filing.statistics import count_rows_anew
+from persian.commands import TranslatedCommand
 from persian.digits import localised
-from persian.terminal import terminal_language
 from reports.loading import load_cluster
 from reports.own_cluster import template_text, write_new
 
+REFUSALS = (DataFileError, ValidationError)
 
-class Command(BaseCommand):
+
+class Command(TranslatedCommand):
     help = (
         "Load a cluster from its data file (docs/cluster-file.md), or write a template of one to fill in; "
         "with --sample also the sample year."
@@ -26,20 +27,14 @@ class Command(BaseCommand):
         parser.add_argument("file", nargs="?", help="such as samples/khuzestan/reported.toml")
         parser.add_argument("--sample", action="store_true", help="load sample-*.toml and sample accounts (demo only)")
         parser.add_argument("--template", metavar="NEW_FILE", help="write a commented template there, and load nothing")
-        parser.add_argument("--language", choices=["fa", "en"], help="of template and errors; else the terminal's")
-
-    def run_from_argv(self, argv):
-        with translation.override(terminal_language() or translation.get_language()):
-            super().run_from_argv(argv)
 
     def handle(self, *args, **options):
-        with translation.override(options["language"] or translation.get_language()):
-            if options["template"]:
-                self.write_template(Path(options["template"]))
-            elif options["file"]:
-                self.load(brought_along(Path(options["file"])), options)
-            else:
-                raise CommandError(_("Name the file of your cluster, or write one: load_cluster --template FILE"))
+        if options["template"]:
+            self.write_template(Path(options["template"]))
+        elif options["file"]:
+            self.load(brought_along(Path(options["file"])), options)
+        else:
+            raise CommandError(_("Name the file of your cluster, or write one: load_cluster --template FILE"))
 
     def write_template(self, path):
         try:
@@ -58,7 +53,7 @@ class Command(BaseCommand):
     def load(self, path, options):
         """A second run changes nothing. A password that was made up here is printed in any case: it is kept nowhere."""
         try:
-            loaded = load_cluster(path, with_sample=options["sample"])
+            loaded = self.in_portal_language(lambda: load_cluster(path, with_sample=options["sample"]), *REFUSALS)
         except DataFileError as error:
             raise CommandError(f"{_('Nothing was loaded.')}\n{error.with_lines(path.parent)}") from error
         except ValidationError as error:

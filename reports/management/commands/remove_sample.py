@@ -1,13 +1,14 @@
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
+from persian.commands import TranslatedCommand
 from persian.digits import localised
 from reports.loading import SampleInUseError, remove_sample
 
 WORD = "remove"
 
 
-class Command(BaseCommand):
+class Command(TranslatedCommand):
     help = "Take the sample away: all its rows, files and accounts, in one transaction. For administrators."
 
     def add_arguments(self, parser):
@@ -17,7 +18,7 @@ class Command(BaseCommand):
         if not options["yes"]:
             self.confirm()
         try:
-            counts = remove_sample()
+            counts = self.in_portal_language(remove_sample, SampleInUseError)
         except SampleInUseError as error:
             raise CommandError(_("Nothing was removed.") + "\n" + str(error)) from error
         names = ("plans", "files", "accounts", "emptied")
