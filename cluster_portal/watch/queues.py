@@ -7,8 +7,9 @@ from django.utils.translation import gettext as _
 
 from accounts.waiting import Desk, Kind, WaitingItem
 from cluster_portal.watch.looking import notice
-from cluster_portal.watch.machine import disks, web_server
+from cluster_portal.watch.machine import disks, site, web_server
 from cluster_portal.watch.measures import backup, errors, mail_server, slow_pages, watcher
+from cluster_portal.watch.nightly import nightly_results
 
 MAY_LOOK = "post.view_setaside"  # who reads what the clock could not do
 
@@ -22,11 +23,8 @@ def waiting_items(user: Any) -> list[WaitingItem]:
     """What is wrong and stands in no other queue of that page. No query."""
     if not user.has_perm(MAY_LOOK):
         return []
-    wrong = [
-        reading
-        for reading in [*web_server(), mail_server(), backup(), *disks(), errors(), slow_pages()]
-        if reading.is_wrong
-    ]
+    readings = [*web_server(), site(), mail_server(), backup(), *nightly_results(), *disks(), errors(), slow_pages()]
+    wrong = [reading for reading in readings if reading.is_wrong]
     hint = " · ".join(f"{reading.title}: {reading.say()}" for reading in wrong) or _(
         "Mail server, backup, disks, error pages."
     )

@@ -15,7 +15,8 @@ from cluster_portal import disk_space
 from cluster_portal.upgrading.steps import checks
 from cluster_portal.watch import measures
 from council.management.commands import check_minutes
-from filing.backups.results import last_result
+from filing.backups.results import last_result, record_result
+from filing.management.commands import backup
 from post import maintenance
 from tests import build
 from tests.page_forms import form_with
@@ -93,6 +94,42 @@ def test_a_failed_check_stops_no_other_and_raises_its_own_alert(healthy, minutes
         "check_minutes": True
     }
     assert alerts() == ["بررسی شبانه check_minutes"]
+
+
+def test_a_backup_that_crashes_stops_no_check(monkeypatch):
+    def crash():
+        raise OperationalError("database is locked")
+
+    monkeypatch.setattr(backup, "make_backup", crash)
+    errors = StringIO()
+
+    with pytest.raises(CommandError, match=r"Failed: backup\.$"):
+        call_command("nightly", stdout=StringIO(), stderr=errors)
+
+    assert errors.getvalue() == "OperationalError: database is locked\n"
+    assert [name for name in checks() if last_result(name) is None] == []
+
+
+def test_the_dashboard_shows_a_failed_copy_and_a_failed_check(client, healthy, settings, tmp_path):
+    settings.BACKUP_COPY = str(tmp_path / "unmounted")
+    client.force_login(healthy)
+    titles = ["Second copy of the backup", "Nightly check check_files"]
+    assert [title for title in titles if title in client.get("/en/admin/").text] == []
+
+    record_result("backup_copy", "no such folder")
+    record_result("check_files", "missing")
+
+    assert [title for title in titles if title in client.get("/en/admin/").text] == titles
+
+
+def test_the_operators_language_changes_what_is_printed_and_no_alert(healthy):
+    record_result("check_files", "missing")
+    output = StringIO()
+
+    call_command("watch", show=True, language="en", stdout=output)
+
+    assert "WRONG Nightly check check_files: Failed at" in output.getvalue()
+    assert alerts() == ["بررسی شبانه check_files"]
 
 
 def test_what_was_never_checked_is_not_listed_as_working(client, staff, settings):

@@ -28,7 +28,7 @@ class Command(BaseCommand):
     def back_up(self) -> bool:
         try:
             call_command("backup", stdout=self.stdout)
-        except CommandError as error:
-            self.stderr.write(str(error))
+        except Exception as error:  # noqa: BLE001  (the checks still have to run)
+            self.stderr.write(str(error) if isinstance(error, CommandError) else f"{type(error).__name__}: {error}")
             return False
         return True
