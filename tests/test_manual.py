@@ -1,0 +1,73 @@
+"""The manual lists every setting, command and option, and what it refers to exists."""
+
+import re
+
+from django.core.management import BaseCommand, get_commands, load_command_class
+
+from cluster_portal.command import SERVERS
+from cluster_portal.upgrading.steps import checks
+from cluster_portal.upgrading.tables import rooms
+from tests.test_house import ROOT, read, variables_read_by_settings
+
+PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]
+READ_OUTSIDE_SETTINGS = ["gunicorn.conf.py", "filing/places.py", "accounts/loading.py"]
+OPTION = re.compile(r"`(--[a-z-]+)")
+
+
+def table_under(heading):
+    """The rows of the reference's table under this heading, as lists of cells."""
+    section = read("docs/reference.md").partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+    return [line.strip("| ").split(" | ") for line in section.splitlines() if line.startswith("| `")]
+
+
+def options_of(command):
+    """Those that ``--help`` shows."""
+    parser = command.create_parser("manage.py", "command")
+    return set(re.findall(r"^  (?:-\w(?: \S+)?, )?(--[a-z-]+)", parser.format_help(), re.MULTILINE))
+
+
+def test_the_table_of_settings_is_complete():
+    listed = [name for row in table_under("Settings") for name in re.findall(r"`(\w+)`", row[0])]
+    others = {name for path in READ_OUTSIDE_SETTINGS for name in re.findall(r"environ\.get\(.(\w+)", read(path))}
+
+    assert sorted(listed) == sorted(variables_read_by_settings() | others)
+
+
+def test_the_table_of_commands_is_complete_with_every_option():
+    listed = {row[0].strip("`").split()[0]: set(OPTION.findall(" ".join(row[2:]))) for row in table_under("Commands")}
+    common = options_of(BaseCommand())
+    own = {name: load_command_class(app, name) for name, app in get_commands().items() if app in rooms()}
+    expected = {name: options_of(command) - common for name, command in own.items()}
+    expected["migrate"] = set()  # its options are Django's
+    expected |= dict.fromkeys(SERVERS, {"--port"})
+
+    assert listed == expected
+    assert set(re.findall(r'add_argument\("(--[a-z-]+)', read("cluster_portal/command.py"))) == {"--folder", "--port"}
+    assert "`--folder" in read("docs/reference.md")
+
+
+def test_the_table_of_checks_is_complete():
+    assert [row[0].strip("`") for row in table_under("Checks")] == checks()
+
+
+def anchors_in(path):
+    headings = re.findall(r"^#+ (.+)", path.read_text(encoding="utf-8"), re.MULTILINE)
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+def test_links_to_sections_lead_to_a_heading():
+    links = [
+        (page.parent / target if target else page, anchor)
+        for page in PAGES
+        for target, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#([^)]+)\)", page.read_text(encoding="utf-8"))
+    ]
+
+    assert len(links) > 20
+    assert [f"{path.name}#{anchor}" for path, anchor in links if anchor not in anchors_in(path)] == []
+
+
+def test_the_tests_that_the_security_page_names_exist():
+    named = re.findall(r"`(tests/[^`]+)`", read("docs/security.md"))
+
+    assert len(named) > 50
+    assert [path for path in named if not (ROOT / path).exists()] == []
