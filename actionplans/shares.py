@@ -5,14 +5,7 @@ from decimal import Decimal
 
 from persian.numbers import largest_remainder
 
-FULL, ONE, NEAR = Decimal(100), Decimal(1), Decimal("0.05")
-
-
-def in_percent(weights: Sequence[Decimal | None], sums: Sequence[Decimal]) -> list[Decimal | None]:
-    """«۲۵٪» of a spreadsheet comes as 0.25: so where no weight is above one and their ``sums`` are about one."""
-    known = [weight for weight in weights if weight]
-    are_parts = known and max(known) <= ONE and all(abs(total - ONE) <= NEAR for total in sums if total)
-    return [weight * 100 if weight is not None and are_parts else weight for weight in weights]
+FULL = Decimal(100)
 
 
 def rounded(weights: Sequence[Decimal]) -> list[Decimal]:

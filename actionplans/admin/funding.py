@@ -129,9 +129,8 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
     import_permission = "actionplans.add_payment"
     import_title = _("Payments from a spreadsheet")
     import_about = _(
-        "A row for each payment: the plan and the institution that pays, the amount and the day. Amounts are in rials, "
-        "unless the head of the column says otherwise, such as “million rials”. What is recorded already is passed "
-        "over."
+        "A row for each payment: the plan and the institution that pays, the amount and the day. Name the unit in the "
+        "heading or a title, such as “million rials”; otherwise you are asked. What is recorded already is skipped."
     )
     import_help = "money"
 
