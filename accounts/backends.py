@@ -1,7 +1,10 @@
-"""Sign-in by e-mail address or mobile number."""
+"""Sign-in by e-mail address or mobile number, and the permissions of the roles that are in force."""
 
 from django.contrib.auth import get_user_model
 from django.contrib.auth.backends import ModelBackend
+from django.contrib.auth.models import Permission
+
+from accounts.role_terms import memberships_in_force
 
 
 class IdentifierBackend(ModelBackend):
@@ -17,3 +20,11 @@ class IdentifierBackend(ModelBackend):
             get_user_model()().set_password(password)  # the same work as for a known name, so that time tells nothing
             return None
         return user if user.check_password(password) and self.user_can_authenticate(user) else None
+
+    def get_group_permissions(self, user_obj, obj=None):
+        """A role that has lapsed gives no permissions. One query; ``get_all_permissions`` caches the result."""
+        if not user_obj.is_active or user_obj.is_anonymous or user_obj.is_superuser or obj is not None:
+            return super().get_group_permissions(user_obj, obj)
+        groups = memberships_in_force().filter(user=user_obj.pk).values("group")
+        names = Permission.objects.filter(group__in=groups).values_list("content_type__app_label", "codename")
+        return {f"{app}.{codename}" for app, codename in names.order_by()}

@@ -68,6 +68,12 @@ class UserChangeForm(MobileHintMixin, DjangoUserChangeForm):
         fields = "__all__"
         field_classes = {"groups": RoleField}
         widgets = {"groups": forms.CheckboxSelectMultiple}
+        help_texts = {
+            "groups": _(
+                "The role “council member” gives no access after the person's seat has ended. For somebody who never"
+                " had a seat, it lasts until you remove it."
+            )
+        }
 
 
 class PasswordByAdministratorForm(AdminPasswordChangeForm):

@@ -67,11 +67,18 @@ def items_without_owner() -> Iterator[Finding]:
 
 
 def roles_without_seat() -> Iterator[Finding]:
-    """An administrator gives the role, so it does not end with the seat."""
+    """The role lapses when a seat ends, but not when the seat is deleted or given to another account."""
     seated = Seat.objects.overlapping(today()).filter(user__isnull=False).values("user")
-    people = get_user_model().objects.filter(is_active=True, groups__name=roles.COUNCIL_MEMBER, seats__isnull=False)
-    for person in people.exclude(pk__in=seated).distinct().order_by("pk"):
-        text = _("%(person)s no longer holds a seat, but can still read the council's drafts and confidential papers.")
+    ever_seated = Seat.history.filter(user_id__isnull=False).values("user_id")
+    people = get_user_model().objects.filter(is_active=True, groups__name=roles.COUNCIL_MEMBER, pk__in=ever_seated)
+    lapsed = {row["user"] for row in Seat.objects.former_holders(today())}
+    has_lapsed = _(
+        "The seat of %(person)s has ended, and with it their access as a council member. If they still hold a seat,"
+        " link it to their account."
+    )
+    goes_on = _("%(person)s no longer holds a seat, but can still read the council's drafts and confidential papers.")
+    for person in people.exclude(pk__in=seated).order_by("pk"):
+        text = has_lapsed if person.pk in lapsed else goes_on
         url = reverse("admin:accounts_user_change", args=[person.pk])
         yield Finding(str(person.pk), text % {"person": person}, url, _("Remove the role"))
 
@@ -97,7 +104,7 @@ CHECKS = [
     ),
     DataCheck(
         "council.roles_without_seat",
-        gettext_lazy("Former council members with access"),
+        gettext_lazy("Former council members who still have the role"),
         "accounts.change_user",
         roles_without_seat,
     ),

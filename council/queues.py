@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 
 from accounts import roles
 from accounts.waiting import Kind, WaitingItem, desks_of
+from council.desk.reading import seats_of
 from council.models import ActionItem, Decision, Meeting
 from council.papers import missing_papers, next_meeting
 from persian.jalali import format_day, today
@@ -105,9 +106,9 @@ def meetings_with(state):
 
 
 def landing(user):
-    """A member of the council with no other role works on the member's own desk. One query."""
+    """A member of the council with no other role works on the member's own desk, which needs a seat. Two queries."""
     is_member_only = set(user.groups.values_list("name", flat=True)) == {roles.COUNCIL_MEMBER}
-    return reverse("council:desk") if is_member_only else None
+    return reverse("council:desk") if is_member_only and seats_of(user).exists() else None
 
 
 def desks(user):

@@ -5,13 +5,15 @@ from typing import Any
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from accounts import address_changes, waiting
+from accounts import address_changes, role_terms, roles, waiting
 from council import data_checks, erasing, redating, subjects
 from council.desk.reading import seats_of
 from council.elections import describe_elections
+from council.models import Seat
 from council.services.elections import follow_date, move_elections
 from council.voters import open_papers
 from filing.data_checks import register as register_check
+from persian.jalali import today
 
 
 def ballots_to_vote_in(user: Any) -> list[waiting.WaitingItem]:
@@ -26,6 +28,7 @@ def register() -> None:
     subjects.register("elections", describe=describe_elections, move=move_elections, order=90)
     waiting.register(11, ballots_to_vote_in)
     address_changes.register("seats", erasing.follow_address)
+    role_terms.register(roles.COUNCIL_MEMBER, lambda: Seat.objects.former_holders(today()))
     redating.register("seats", follow_date)
     for check in data_checks.CHECKS:
         register_check(check)

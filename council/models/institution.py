@@ -73,6 +73,11 @@ class SeatQuerySet(models.QuerySet):
         """Seats held on any day from ``first`` to ``last`` (None: until further notice)."""
         return self.filter(periods.in_force_between(first, last or dt.date.max))
 
+    def former_holders(self, day):
+        """The keys of the accounts that held a seat before ``day`` and hold none on it."""
+        linked = self.filter(user__isnull=False)
+        return linked.filter(valid_to__lt=day).exclude(user__in=linked.in_force(day).values("user")).values("user")
+
     def voting(self):
         """Seats that make the electorate: voting ones, without alternates (an alternate sits in for a member)."""
         return self.filter(is_voting=True, alternate_for__isnull=True)

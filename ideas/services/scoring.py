@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.invitations import tell_appointed
+from accounts.role_terms import memberships_in_force
 from filing.services import record_change, record_changes
 from ideas.models import QUESTIONS, Idea, IdeaScore
 from ideas.services.conflicts import conflict_of, refuse_conflict
@@ -22,7 +23,8 @@ ASKED, GIVEN, CONFLICT, DROPPED = "asked", "scored", "conflict of interest", "no
 def scorers():
     """Everybody who may score ideas by their role, by name."""
     may = Permission.objects.filter(content_type__app_label="ideas", codename="score_idea")
-    which = Q(groups__permissions__in=may) | Q(user_permissions__in=may)
+    by_role = memberships_in_force().filter(group__permissions__in=may).values("user")
+    which = Q(pk__in=by_role) | Q(user_permissions__in=may)
     return get_user_model().objects.filter(which, is_active=True).distinct().order_by("full_name", "pk")
 
 

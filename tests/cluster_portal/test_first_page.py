@@ -166,6 +166,7 @@ def test_what_cannot_be_found_says_what_to_do(client, facilitator):
 
 
 def test_a_member_of_the_council_lands_on_the_members_desk(council_member, facilitator, supervisor):
+    build.seat("زهرا", user=council_member)
     assert waiting.landing_for(council_member) == reverse("council:desk")
     assert waiting.landing_for(facilitator) == waiting.landing_for(supervisor) == reverse("admin:index")
 
