@@ -106,7 +106,7 @@ def take(request, decision, form):
     act, why = request.POST.get("act"), form.cleaned_data["why"]
     try:
         if act == ADOPT:
-            told = {"why": why, "votes": form.votes, "shown": request.POST.get("shown")}
+            told = {"why": why, "votes": form.votes, "shown": request.POST.get("shown") or as_shown(decision)}
             decision = services.adopt_decision(decision=decision, by=request.user, **told)
         elif act in ACTS:
             decision = services.settle_decision(

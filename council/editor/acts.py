@@ -159,16 +159,12 @@ def decide(verb, line, posted, by):
 
 
 def shown_at_vote(line, posted):
-    """What this page showed of a proposal, with what was typed into it. Refuses wording that somebody else changed.
-
-    None for a page from before linked items were shown.
-    """
+    """What this page showed of a proposal, with what was typed into it. Refuses wording that somebody else changed."""
     base = read_base(posted.get(BASE, ""))
     wording = [line.cells[name] for name in ("text", "text_en", "supersedes") if name in line.cells]
     if any(is_outdated(cell, posted, base) for cell in wording):
         raise changed_meanwhile()
-    subject = posted.get(f"shown-{line.decision.pk}")
-    return None if subject is None else as_shown(line.decision, subject)
+    return as_shown(line.decision, posted.get(f"shown-{line.decision.pk}"))
 
 
 # The capture line ------------------------------------------------------------

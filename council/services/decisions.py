@@ -54,10 +54,13 @@ def adopt_decision(*, decision, by, why="", votes=None, shown=None):
     return decision
 
 
-def as_shown(decision, subject):
-    """A fingerprint of a proposal's wording and of ``subject``, the fingerprint of its linked items."""
+def as_shown(decision, subject=None):
+    """A fingerprint of a proposal's wording and of ``subject``, the fingerprint of its linked items.
+
+    Without ``subject`` no linked items were shown, so a proposal that has some is refused.
+    """
     wording = repr((decision.text, decision.text_en, decision.supersedes_id))
-    return f"{hashlib.sha256(wording.encode()).hexdigest()[:16]}.{subject}"
+    return f"{hashlib.sha256(wording.encode()).hexdigest()[:16]}.{subject or subjects.fingerprint([])}"
 
 
 def require_as_shown(decision, shown):

@@ -1,12 +1,12 @@
 """Two meetings decide on one plan, or on one seat, at once: one wins, the other is told why."""
 
 from concurrent.futures import ThreadPoolExecutor
-from functools import partial
 
 import pytest
 from django.urls import reverse
 
 from actionplans.models import ActionPlan, PlanProposal
+from council import subjects
 from council.models import Decision, Seat, SeatElection
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
@@ -15,16 +15,17 @@ pytestmark = pytest.mark.race
 ROUNDS = 5
 
 
-def adopt(session, decision):
+def adopt(session, decision, shown):
     board = reverse("admin:council_meeting_board", args=[decision.agenda_item.meeting_id])
-    return session.post(board, {"act": f"adopt-{decision.pk}", "base": "{}"}).status
+    return session.post(board, {"act": f"adopt-{decision.pk}", "base": "{}", f"shown-{decision.pk}": shown}).status
 
 
 def race(portal, people, decisions):
     """Every decision adopted at the same moment, each by a session of its own; gives the answers in order."""
     sessions = [portal.session(person) for person in people]
+    shown = [subjects.fingerprint(subjects.snapshot(decision)) for decision in decisions]
     with ThreadPoolExecutor(len(decisions)) as crowd:
-        return list(crowd.map(partial(adopt), sessions, decisions))
+        return list(crowd.map(adopt, sessions, decisions, shown))
 
 
 def two_proposals(seats):
