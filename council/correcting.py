@@ -2,6 +2,7 @@
 errors in a decision. What a decision means changes by a later decision only.
 """
 
+import datetime as dt
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -59,13 +60,10 @@ def refuse_decision(decision: Decision) -> None:
         raise ValidationError(_("A source reports this decision: it stands as the source has it."), code="reported")
 
 
-def date_decisions(meeting: Any, correction: ValueCorrection, by: Any) -> None:
-    """The decisions of a meeting are of its day, also of the corrected one. Raises ValidationError for another year."""
+def date_decisions(meeting: Any, correction: ValueCorrection, by: Any) -> list[str]:
+    """What follows from a corrected date, a sentence each. Raises ValidationError for a date it cannot have had."""
     if correction.field != "held_on":
-        return
+        return []
     if meeting.held_on > today():
         raise ValidationError({"held_on": _("The day of the meeting lies in the future.")})
-    if not meeting.year.start <= meeting.held_on <= meeting.year.end:
-        text = _("The day lies outside the year of the meeting's number. Only a day of that year can be a slip.")
-        raise ValidationError({"held_on": text})
-    meeting_dates.date_decisions(meeting, correction.reason, by)
+    return meeting_dates.follow_date(meeting, dt.date.fromisoformat(correction.former), correction.reason, by)

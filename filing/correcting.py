@@ -5,13 +5,13 @@ from typing import Any
 from django import forms
 from django.contrib import admin, messages
 from django.core.exceptions import PermissionDenied
-from django.db import models
+from django.db import models, transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from filing.corrections import Correctable, correct, corrections_of, find
+from filing.corrections import Correctable, as_text, correct_with_consequences, corrections_of, find
 from persian.admin import JalaliModelAdmin
 from persian.desk import read_or_write
 from persian.forms import NormalisedCharField
@@ -20,7 +20,10 @@ from persian.refusals import refusal_in
 
 @read_or_write
 def correct_row(request: HttpRequest, label: str, pk: int) -> HttpResponse:
-    """The values as they stand; those that are changed are corrected, with the reason."""
+    """The values as they stand; those that are changed are corrected, with the reason.
+
+    A correction that has consequences is saved only by the button under its own preview.
+    """
     kind = find(label)
     if kind is None:
         raise Http404
@@ -28,18 +31,26 @@ def correct_row(request: HttpRequest, label: str, pk: int) -> HttpResponse:
         raise PermissionDenied
     row = get_object_or_404(kind.model, pk=pk)
     form = form_of(kind)(request.POST or None, initial={name: getattr(row, name) for name in kind.fields})
+    preview: list[str] = []
+    previewed = ""
     if request.method == "POST" and form.is_valid():
         values = {name: form.cleaned_data[name] for name in kind.fields}
-        with refusal_in(form, at_fields=True):
-            corrected = correct(row=row, values=values, reason=form.cleaned_data["reason"], by=request.user)
-            messages.success(request, _("The right value stands in its place, and the correction beside it."))
-            return redirect(kind.page(corrected))
+        previewed = "|".join(map(as_text, values.values()))
+        with refusal_in(form, at_fields=True), transaction.atomic():
+            reason = form.cleaned_data["reason"]
+            corrected, preview = correct_with_consequences(row=row, values=values, reason=reason, by=request.user)
+            if not preview or request.POST.get("confirm") == previewed:
+                messages.success(request, _("The right value stands in its place, and the correction beside it."))
+                return redirect(kind.page(corrected))
+            transaction.set_rollback(True)
     context = admin.site.each_context(request) | {
         "opts": kind.model._meta,
         "title": _("Correct a slip"),
         "row": row,
         "back": kind.page(row),
         "form": form,
+        "preview": preview,
+        "previewed": previewed,
         "corrections": corrections_of(row),
     }
     return render(request, "admin/filing/correct.html", context)

@@ -27,7 +27,8 @@ CORRECTED = "corrected"
 @dataclass(frozen=True)
 class Correctable:
     """``hold(pk)``: the row, locked as its room does it. ``refuse(row)``: raises ValidationError while it is no slip to
-    correct here. ``follow(row, correction, by)``: what else says the same. ``page(row)``: where the person goes on.
+    correct here. ``follow(row, correction, by)``: updates what else says the same, and may return a sentence for
+    each consequence, which the page shows before it saves. ``page(row)``: where the person goes on.
     """
 
     model: type[models.Model]
@@ -36,7 +37,7 @@ class Correctable:
     hold: Callable[[int], Any]
     refuse: Callable[[Any], None]
     page: Callable[[Any], str]
-    follow: Callable[[Any, ValueCorrection, Any], None] = lambda row, correction, by: None
+    follow: Callable[[Any, ValueCorrection, Any], list[str] | None] = lambda row, correction, by: None
 
 
 @dataclass(frozen=True)
@@ -61,9 +62,14 @@ def find(label: str) -> Correctable | None:
     return _kinds.get(label)
 
 
-@transaction.atomic
 def correct(*, row: Any, values: dict[str, Any], reason: str, by: Any) -> Any:
-    """Put the right values in their place; what did not change is left alone. Raises ValidationError, by field.
+    """Put the right values in their place; what did not change is left alone. Raises ValidationError, by field."""
+    return correct_with_consequences(row=row, values=values, reason=reason, by=by)[0]
+
+
+@transaction.atomic
+def correct_with_consequences(*, row: Any, values: dict[str, Any], reason: str, by: Any) -> tuple[Any, list[str]]:
+    """``correct``, returning the corrected row and a sentence for each consequence.
 
     The rows are written before the values, because the database changes what is frozen for a correction only.
     """
@@ -79,9 +85,7 @@ def correct(*, row: Any, values: dict[str, Any], reason: str, by: Any) -> Any:
     held.clean_fields(exclude=[field.name for field in held._meta.fields if field.name not in changed])
     held.clean()
     held.save(update_fields=list(changed))
-    for correction in corrections:
-        kind.follow(held, correction, by)
-    return held
+    return held, [line for correction in corrections for line in kind.follow(held, correction, by) or ()]
 
 
 def write(row: Any, name: str, value: Any, reason: str, by: Any) -> ValueCorrection:

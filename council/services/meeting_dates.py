@@ -1,5 +1,6 @@
 """Correcting the date of a meeting that was held, with everything that follows from it."""
 
+import copy
 import datetime as dt
 from collections.abc import Iterator
 from typing import Any
@@ -34,16 +35,23 @@ def correct_meeting_date(*, meeting: Meeting, held_on: dt.date, reason: str, by:
     require_possible(meeting, held_on)
     if not reason:
         raise ValidationError({"reason": _("Say why this is corrected.")})
-    old, before = meeting.held_on, quorum_of(meeting)
-    decisions = Decision.objects.adopted().filter(agenda_item__meeting=meeting).select_related("agenda_item")
-    had_quorum = [decision for decision in decisions.order_by("pk") if has_quorum(meeting, decision)]
-    seats_before = set(Seat.objects.in_force(old))
+    old = meeting.held_on
     if meeting.state == State.PUBLISHED:
         write(meeting, "held_on", held_on, reason, by)
     else:
         why = f"held_on: {old} → {held_on}. {reason}"
         record_change(meeting, by=by, old=meeting.state, new=CORRECTED, why=why)
     meeting.held_on = held_on
+    return follow_date(meeting, old, reason, by)
+
+
+def follow_date(meeting: Meeting, old: dt.date, reason: str, by: Any) -> list[str]:
+    """Save the locked meeting's new date and update what follows from it. Returns a sentence for each consequence."""
+    earlier = copy.copy(meeting)
+    earlier.held_on = old
+    before, seats_before = quorum_of(earlier), set(Seat.objects.in_force(old))
+    decisions = Decision.objects.adopted().filter(agenda_item__meeting=meeting).select_related("agenda_item")
+    had_quorum = [decision for decision in decisions.order_by("pk") if has_quorum(earlier, decision)]
     lines = list(move_to_its_year(meeting))
     meeting.row_version += 1
     meeting.save(update_fields=["held_on", "year", "number", "row_version"])

@@ -12,6 +12,7 @@ from filing.models import ValueCorrection
 from persian.jalali import format_day
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
+from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 DAY = dt.timedelta(days=1)
@@ -92,8 +93,16 @@ def test_seats_follow_on_both_pages_that_correct_a_published_meeting(desk, meeti
 
     correct(desk, meeting)
     assert days() == (RIGHT,) * 4
+    general = reverse("admin:filing_correct", args=["council.meeting", meeting.pk])
     values = {"held_on": format_day(RIGHT + DAY), "place": meeting.place, "reason": "باز هم نادرست بود"}
-    desk.post(reverse("admin:filing_correct", args=["council.meeting", meeting.pk]), values)
+    shown, count = desk.post(general, values), ValueCorrection.objects.count()
+    assert shown.context["preview"] == preview(desk, meeting, RIGHT + DAY).context["preview"]
+    assert (shown.context["preview"][1] in shown.text, days(), count) == (True, (RIGHT,) * 4, 2)
+
+    confirmed = form_with(shown, "confirm")
+    desk.post(general, confirmed | {"held_on": format_day(RIGHT + 2 * DAY)})
+    assert days() == (RIGHT,) * 4
+    desk.post(general, confirmed)
     assert (days(), faults()) == ((RIGHT + DAY,) * 4, [])
 
 

@@ -58,7 +58,8 @@ def test_the_day_of_published_minutes_is_corrected_with_that_of_its_decisions(cl
         "reason": "روز نادرست نوشته شده بود",
     }
 
-    assert client.post(page(meeting), values).status_code == 302
+    previewed = client.post(page(meeting), values).context["previewed"]
+    assert client.post(page(meeting), values | {"confirm": previewed}).status_code == 302
 
     meeting.refresh_from_db()
     decision.refresh_from_db()
