@@ -18,7 +18,9 @@ FROZEN = YearEdition.State.FROZEN
 
 def describe_editions(decision: Decision) -> Iterator[subjects.Item]:
     """The report cannot change once it is final, and its checksum identifies the whole document. One query."""
-    for row in decision.editions.filter(state=FROZEN).select_related("year").defer("document"):
+    is_adopted = decision.state == Decision.State.ADOPTED
+    rows = decision.editions.exclude(state=FROZEN) if is_adopted else decision.editions.filter(state=FROZEN)
+    for row in rows.select_related("year").defer("document"):
         facts = [
             subjects.day("as_of", _("figures for"), row.as_of, in_minutes=True),
             subjects.text("erratum", _("what is corrected and why"), row.erratum, row.erratum_en),

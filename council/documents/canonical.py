@@ -12,6 +12,7 @@ import unicodedata
 from django.db.models import F
 from django.utils import timezone
 
+from council import subjects
 from council.electorate import quorum_of
 from council.models import ActionItem, Attendance, Decision, MeetingFile
 
@@ -19,9 +20,14 @@ FORMAT = 2  # 2: the snapshot of an adopted decision lists what it approved
 
 
 def minutes_document(meeting):
-    """The document of a meeting as its rows stand now. At most fourteen queries, whatever the size of the meeting."""
+    """The document of a meeting as its rows stand now.
+
+    At most fourteen queries, whatever the size of the meeting, and a few for each decision that has linked items but no
+    stored list of them.
+    """
     decisions = (
         Decision.objects.filter(agenda_item__meeting=meeting)
+        .annotate(has_links=subjects.has_links())
         .select_related("supersedes", "source", "revocation")
         .prefetch_related("votes__seat__institution")
         .order_by(F("number").asc(nulls_last=True), "pk")
@@ -142,6 +148,8 @@ def decision_facts(decision):
             for elector in decision.snapshot["electors"]
         ]
     }
+    if approved := subjects.reconstructed(decision):
+        snapshot["reconstructed"] = approved
     return {
         "number": decision.number,
         "state": decision.state,

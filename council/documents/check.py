@@ -10,7 +10,8 @@ from filing.models import StateChange
 SETTLED = (Meeting.State.CONFIRMED, Meeting.State.PUBLISHED)
 # What goes on living after the minutes: how far an action item is, what an institution is called today; the quorum is
 # derived from the attendance, which is compared, and from seats and rules, which keep their own history.
-LIVING = {"due_on", "state", "name", "name_en", "person_en"}
+# A "reconstructed" list of approved items was read from rows of other apps, which may be renamed or corrected.
+LIVING = {"due_on", "state", "name", "name_en", "person_en", "reconstructed"}
 GONE = "missing"
 
 
@@ -35,7 +36,7 @@ def faults_of(minutes):
     if minutes.meeting.state not in SETTLED:
         yield f"the meeting is «{minutes.meeting.state}», although its minutes were confirmed"
     document = in_nfc(with_corrections(minutes.document, slips_of(minutes.meeting, minutes.document)))
-    # Decisions that were adopted before format 2 list nothing, so their rows still give the document of format 1.
+    # Format 2 only adds the lists of approved items, so the rows still give a document of format 1.
     as_confirmed = {"format": 1} if document.get("format") == 1 else {}
     yield from differences(document, minutes_document(minutes.meeting) | as_confirmed)
 

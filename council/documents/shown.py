@@ -170,14 +170,14 @@ def decision_words(decision):
     if words["is_closed"]:
         words["vote"] = revoked_words(decision)
         return words | {"text": closed_words(until), "is_persian": False, "by_name": [], "approved": []}
-    text = in_language(decision["text"], decision["text_en"])
+    text, snapshot = in_language(decision["text"], decision["text_en"]), decision["snapshot"] or {}
     return words | {
         "text": text,
         "is_persian": text == decision["text"],
         "vote": _("; ").join(part for part in (vote_words(decision), revoked_words(decision)) if part),
         "reason": decision.get("reason", ""),
         "by_name": named_votes(decision),
-        "approved": [str(item) for item in subjects.display((decision["snapshot"] or {}).get("approved"))],
+        "approved": [str(item) for item in subjects.display(snapshot.get("approved") or snapshot.get("reconstructed"))],
         "confidential": closed_words(until) if is_confidential(until) else "",
     }
 

@@ -43,10 +43,10 @@ def register(
 ) -> None:
     """Register the subject of the effect ``name``. Called in ``AppConfig.ready()``.
 
-    ``describe(decision)`` yields the items of a proposal that is not adopted yet. ``move(old, new, by)`` links them to
-    the proposal that continues it, and ``move_item(old, new, by)`` does so for what is linked to its agenda item. An
-    effect that has no linked items of its own passes None. ``hold(decision)`` locks the rows that ``describe`` reads,
-    so that no edit gets in between comparing them and adopting.
+    ``describe(decision)`` yields the items of a proposal, or those that an adopted decision approved.
+    ``move(old, new, by)`` links them to the proposal that continues it, and ``move_item(old, new, by)`` does so for
+    what is linked to its agenda item. An effect that has no linked items of its own passes None. ``hold(decision)``
+    locks the rows that ``describe`` reads, so that no edit gets in between comparing them and adopting.
     """
     _subjects[name] = Subject(describe, move, move_item, hold, order)
 
@@ -90,6 +90,16 @@ def for_minutes(items: Snapshot) -> Snapshot:
         }
         for item in items
     ]
+
+
+def reconstructed(decision: Decision) -> Snapshot:
+    """What a decision approved that was adopted before the list was stored with it (release 0.2.0); otherwise empty.
+
+    No query if the decision is annotated with ``has_links=False``.
+    """
+    if not decision.snapshot or "approved" in decision.snapshot or not getattr(decision, "has_links", True):
+        return []
+    return for_minutes(snapshot(decision)) if decision.is_in_force else []
 
 
 def fact_for_minutes(fact: Stored) -> Stored:

@@ -70,7 +70,8 @@ def proposals_of(item, user):
 @register.filter
 def approved_items(decision):
     """What an adopted decision approved; nothing while it is confidential to this reader."""
-    return subjects.display((decision.shown_snapshot or {}).get("approved"))
+    snapshot = decision.shown_snapshot
+    return subjects.display(snapshot.get("approved") or subjects.reconstructed(decision)) if snapshot else []
 
 
 @register.filter

@@ -6,11 +6,12 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from actionplans.models import Funding
+from actionplans.models import ActionPlan, Funding
 from council import effects, services, subjects
 from council.documents.canonical import minutes_document
 from council.documents.check import faults
 from council.models import AgendaItem, Decision, Meeting, Minutes, Seat
+from council.templatetags.council import approved_items
 from post.models import Message
 from tests import build
 from tests.council.build_minutes import FAR, rich_meeting
@@ -166,6 +167,18 @@ def test_the_admin_page_adopts_nothing_that_it_did_not_show(desk, facilitator, c
     assert approvals()[0] == approved_by(decision)[0]
 
 
+def test_an_adoption_from_a_page_that_showed_no_linked_items_shows_them_first(desk, facilitator):
+    meeting = hold(meeting_in())
+    decision = proposal_at(meeting, facilitator, by_consensus=True)
+    decide = reverse("admin:council_decision_decide", args=[decision.pk])
+
+    in_editor = send(desk, meeting, act=f"adopt-{decision.pk}")
+    on_its_page = desk.post(decide, {"act": "adopted", "by_consensus": "on"})
+
+    assert (named_in(in_editor.text + on_its_page.text), approvals()) == ([True] * 3, NOTHING_APPROVED)
+    assert (in_editor.status_code, len(on_its_page.context["form"].non_field_errors())) == (422, 1)
+
+
 def minutes_of(client, meeting):
     page, pdf, word = (
         client.get(reverse(f"council:{name}", args=[meeting.key]))
@@ -188,6 +201,24 @@ def test_the_minutes_list_what_was_approved_unless_it_is_confidential(desk, faci
     assert named_in(minutes_of(desk, meeting)[0]) == [True] * 3
     document = Minutes.objects.get().document
     assert (document["format"], "نام بعدی" in json.dumps(document, ensure_ascii=False), faults()) == (2, False, [])
+
+
+@pytest.mark.parametrize("until", [None, FAR])
+def test_minutes_confirmed_after_the_upgrade_list_what_was_adopted_before_it(desk, facilitator, monkeypatch, until):
+    meeting = hold(meeting_in())
+    with monkeypatch.context() as release_before:
+        release_before.setattr("council.subjects.for_minutes", lambda items: [])
+        adopt(desk, proposal_at(meeting, facilitator, confidential_until=until))
+    assert "approved" not in Decision.objects.get().snapshot
+    ActionPlan.objects.update(title="عنوان بعدی", weight=37)
+
+    in_editor = approved_items(Decision.objects.get().open_to_members())
+    publish(meeting)
+    Funding.objects.update(subject="نام بعدی")
+
+    page, _pdf, word = minutes_of(Client(), meeting)
+    assert (named_in(page), named_in(word), faults()) == ([until is None] * 3, [until is None] * 3, [])
+    assert [(item.title, "۵۰" in str(item)) for item in in_editor[:2]] == [(title, True) for title in PLANS]
 
 
 def test_minutes_of_the_first_format_still_pass_the_check_and_open(monkeypatch):

@@ -35,6 +35,12 @@ def test_it_is_described_by_its_checksum_and_moves_with_its_proposal(edition, st
     assert (subjects.snapshot(old), subjects.snapshot(new), list(faults())) == ([], shown, [])
 
 
+def test_the_decision_that_published_it_still_describes_it(edition):
+    build_editions.publish(edition)
+
+    assert edition.sha256 in str(subjects.snapshot(YearEdition.objects.get().decision))
+
+
 def test_it_can_leave_a_cancelled_meeting(edition, staff):
     old, new = build.decision(), build.decision()
     propose_edition(edition=edition, decision=old, by=staff)
