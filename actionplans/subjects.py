@@ -4,11 +4,13 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils.dateparse import parse_date
 from django.utils.translation import gettext_lazy as _
 
-from actionplans.models import ActionPlan, Activity, Funding, Indicator, PlanProposal
+from actionplans.models import ActionPlan, Activity, Baseline, Funding, Indicator, PlanProposal
+from actionplans.models.undecided import still_held
+from actionplans.services.baselines import WORDS
 from actionplans.services.funding import held_all, tie
 from council import subjects
 from council.models import Decision, ProgramYear
@@ -28,14 +30,19 @@ CONTRIBUTIONS: dict[str, Any] = {
 }
 
 
+def held_plans(decision: Decision) -> QuerySet[PlanProposal]:
+    waiting = ~Q(act=Act.APPROVE) | Q(plan__state=ActionPlan.State.PROPOSED)
+    return still_held(decision, decision.plan_proposals.all(), "plan", waiting=waiting)
+
+
 def describe_plans(decision: Decision) -> Iterator[Item]:
     """Each plan with everything that adopting the proposal would freeze or change. At most six queries."""
-    rows = decision.plan_proposals.select_related("plan__year", "plan__lead").order_by(
-        "plan__year__year", "plan__number"
-    )
+    rows = held_plans(decision).select_related("plan__year", "plan__lead").order_by("plan__year__year", "plan__number")
     proposals = list(rows.prefetch_related("plan__sections", "plan__partners", "plan__indicators"))
     if not proposals:
         return
+    if decision.state == Decision.State.ADOPTED:
+        rewind_to_baselines([proposal.plan for proposal in proposals], decision)
     activities = activities_by_plan([proposal.plan_id for proposal in proposals])
     for proposal in proposals:
         plan = proposal.plan
@@ -49,6 +56,16 @@ def describe_plans(decision: Decision) -> Iterator[Item]:
         number = subjects.choice("number", _("number"), plan.key, plan_number(plan), in_minutes=True)
         title = (plan.title, plan.title_en)
         yield Item(f"{proposal.act}/{plan.pk}", ACTIONS[proposal.act], title, [number, *facts], parts)
+
+
+def rewind_to_baselines(plans: Sequence[ActionPlan], decision: Decision) -> None:
+    """Give the loaded plans the weight and wording that the decision froze; later ones may have amended them."""
+    by_key = {plan.pk: plan for plan in plans}
+    for baseline in Baseline.objects.filter(decision=decision, plan__in=by_key).select_related("words"):
+        plan = by_key[baseline.plan_id]
+        plan.weight = baseline.weight
+        for name in WORDS:
+            setattr(plan, name, getattr(getattr(baseline, "words", plan), name))
 
 
 def plan_number(plan: ActionPlan) -> tuple[str, str]:
@@ -162,7 +179,7 @@ def hold_plans(decision: Decision) -> None:
 
 
 def move_plans(old: Decision, new: Decision, by: Any) -> None:
-    PlanProposal.objects.filter(decision=old).update(decision=new)
+    held_plans(old).update(decision=new)
 
 
 def describe_fundings(decision: Decision) -> Iterator[Item]:

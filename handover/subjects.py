@@ -3,8 +3,10 @@
 from collections.abc import Iterator
 from typing import Any
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from actionplans.models.undecided import still_held
 from council import subjects
 from council.models import Decision
 from council.redating import DateChange
@@ -16,9 +18,13 @@ from persian.jalali import format_day
 State = HandoverClosing.State
 
 
+def held_closing(decision: Decision) -> QuerySet[HandoverClosing]:
+    return still_held(decision, HandoverClosing.objects.filter(decision=decision))
+
+
 def describe_closing(decision: Decision) -> Iterator[subjects.Item]:
     """The stated exception, and the criteria against which the handover is closed. At most two queries."""
-    closing = HandoverClosing.objects.filter(decision=decision, state=State.PROPOSED).first()
+    closing = held_closing(decision).first()
     if closing is not None:
         facts = [
             subjects.text("exception", _("the exception that the decision states"), closing.exception, in_minutes=True)
@@ -38,7 +44,7 @@ def criterion_item(row: Criterion) -> subjects.Item:
 
 
 def move_closing(old: Decision, new: Decision, by: Any) -> None:
-    HandoverClosing.objects.filter(decision=old, state=State.PROPOSED).update(decision=new)
+    held_closing(old).update(decision=new)
 
 
 def follow_date(change: DateChange) -> Iterator[str]:

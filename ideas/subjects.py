@@ -3,9 +3,10 @@
 from collections.abc import Iterator
 from typing import Any
 
-from django.db.models import F
+from django.db.models import F, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from actionplans.models.undecided import still_held
 from council import subjects
 from council.models import AgendaItem, Decision
 from ideas.models import Idea, IdeaProposal
@@ -14,12 +15,16 @@ from persian.digits import localised
 ACTIONS: dict[str, Any] = {IdeaProposal.Act.ADOPT: _("Adopt idea"), IdeaProposal.Act.REJECT: _("Decline idea")}
 
 
+def held_ideas(decision: Decision) -> QuerySet[IdeaProposal]:
+    return still_held(decision, decision.idea_proposals.all(), "idea", waiting=Q(idea__state=Idea.State.SHORTLISTED))
+
+
 def describe_ideas(decision: Decision) -> Iterator[subjects.Item]:
     """Each idea in full, without its submitter. One query.
 
     Titles are printed in the public minutes. A declined idea is never public, so its number takes the title's place.
     """
-    for proposal in decision.idea_proposals.select_related("idea").order_by("idea_id"):
+    for proposal in held_ideas(decision).select_related("idea").order_by("idea_id"):
         idea, is_adopted = proposal.idea, proposal.act == IdeaProposal.Act.ADOPT
         facts = [
             subjects.text("title", _("title of the idea"), "" if is_adopted else idea.title),
@@ -33,9 +38,9 @@ def describe_ideas(decision: Decision) -> Iterator[subjects.Item]:
 
 
 def move_ideas(old: Decision, new: Decision, by: Any) -> None:
-    linked = Idea.objects.filter(pk__in=old.idea_proposals.values("idea"), state=Idea.State.SHORTLISTED)
+    linked = Idea.objects.filter(pk__in=held_ideas(old).values("idea"), state=Idea.State.SHORTLISTED)
     linked.update(agenda_item=new.agenda_item, row_version=F("row_version") + 1)
-    IdeaProposal.objects.filter(decision=old).update(decision=new)
+    held_ideas(old).update(decision=new)
 
 
 def move_shortlist(old: AgendaItem, new: AgendaItem, by: Any) -> None:

@@ -1,6 +1,8 @@
 """Whether a proposal still holds its linked items. Once it does not, they may be proposed elsewhere."""
 
-from django.db.models import Q
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from council.models import Decision, Meeting
 
@@ -17,3 +19,15 @@ def is_undecided(decision: Decision | None) -> bool:
     if decision is None or decision.state != Decision.State.PROPOSED:
         return False
     return decision.agenda_item.meeting.state in NOT_CANCELLED
+
+
+def still_held(decision: Decision, links: QuerySet[Any], *same: str, waiting: Q | None = None) -> QuerySet[Any]:
+    """Those of a proposal's ``links`` that would go with it to another vote.
+
+    A rejected proposal keeps every link as history. It no longer holds an item that a newer link names (``same``: the
+    fields that identify the item), or that has stopped ``waiting`` for a decision.
+    """
+    if decision.state != Decision.State.REJECTED:
+        return links
+    newer = links.model.objects.filter(pk__gt=OuterRef("pk"), **{name: OuterRef(name) for name in same})
+    return links.filter(~Exists(newer), waiting or Q())

@@ -17,8 +17,9 @@ from django.views.decorators.http import require_http_methods, require_POST
 from council import effects, services, subjects
 from council.admin.pages import frame
 from council.ballot_messages import shown_subject
-from council.models import Ballot, BallotPaper, Decision, MailRule, Meeting, Vote
+from council.models import AgendaItem, Ballot, BallotPaper, Decision, MailRule, Meeting, Vote
 from council.services import ballots
+from council.services.moving import BALLOT_ENDED
 from council.voters import backdated_changes, voters_of
 from filing.rehearsing import rehearse
 from persian.desk import REFUSED
@@ -110,6 +111,8 @@ def ballot_detail(request: HttpRequest, object_id: int) -> HttpResponse:
         with refusal_in(form, at_fields=True):
             return redirect("admin:council_decision_ballot", take_step(request, decision, step, form).pk)
     ballot: Ballot | None = getattr(decision, "ballot", None)
+    has_ended = decision.state in BALLOT_ENDED
+    unfinished = AgendaItem.objects.unfinished().filter(pk=decision.agenda_item_id)
     context = frame(
         request,
         Decision,
@@ -121,7 +124,9 @@ def ballot_detail(request: HttpRequest, object_id: int) -> HttpResponse:
         refused=form,
         votes=Vote.Choice.choices,
         ties=[(kind.label, kind.add_url(decision)) for kind in effects.kinds().values() if kind.add_url],
-        successor=ballots.successor_of(decision) if decision.state == Decision.State.WITHDRAWN else None,
+        has_ended=has_ended,
+        may_move=request.user.has_perm("council.add_agendaitem") and unfinished.exists(),
+        successor=ballots.successor_of(decision) if has_ended else None,
     )
     if ballot:
         context |= progress_of(ballot, request.user)

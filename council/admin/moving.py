@@ -66,7 +66,7 @@ def item_move(request: HttpRequest, object_id: int) -> HttpResponse:
     if can_move and form.is_valid():
         with refusal_in(form, at_fields=True):
             return move(request, item, form, is_repair=bool(left_behind))
-    proposals = left_behind or item.decisions.undecided().order_by("pk")
+    proposals = left_behind or item.decisions.movable().order_by("pk")
     context = frame(
         request,
         AgendaItem,

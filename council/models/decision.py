@@ -53,6 +53,12 @@ class DecisionQuerySet(models.QuerySet):
         """Proposals that the council may still decide on, at their meeting or at another one."""
         return self.filter(state__in=[Decision.State.PROPOSED, Decision.State.DEFERRED])
 
+    def movable(self):
+        """Proposals that can go to another meeting: undecided ones, and those of a withdrawn or failed ballot."""
+        undecided = Q(state__in=[Decision.State.PROPOSED, Decision.State.DEFERRED], ballot__isnull=True)
+        ended = Q(state__in=[Decision.State.WITHDRAWN, Decision.State.REJECTED])
+        return self.filter(undecided | (ended & Q(agenda_item__meeting__number=Meeting.BETWEEN)))
+
     def waiting(self):
         """What the council is to decide on still; the proposals of a cancelled meeting wait for nobody.
 

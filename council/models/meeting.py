@@ -165,15 +165,15 @@ class AgendaItemQuerySet(models.QuerySet):
     def unfinished(self):
         """Items that can go to another meeting and have not: postponed, never reached, or with an undecided proposal.
 
-        Adds ``has_undecided``.
+        Adds ``has_undecided``. A proposal by mail counts before it is sent, and once it is withdrawn or has failed.
         """
         decisions = self._decisions().filter(agenda_item=OuterRef("pk"))
         state = self.model.State
+        not_dealt_with = Q(state=state.POSTPONED) | Q(~Exists(decisions), state=state.OPEN)
         return (
-            self.annotate(has_undecided=Exists(decisions.undecided()))
-            .filter(Q(has_undecided=True) | Q(state=state.POSTPONED) | Q(~Exists(decisions), state=state.OPEN))
+            self.annotate(has_undecided=Exists(decisions.movable()))
+            .filter(Q(has_undecided=True) | (not_dealt_with & ~Q(meeting__number=Meeting.BETWEEN)))
             .filter(~Exists(self.model.objects.filter(carried_from=OuterRef("pk"))))
-            .exclude(meeting__number=Meeting.BETWEEN)
         )
 
 

@@ -27,6 +27,7 @@ from council.models import (
 from council.services.agendas import next_order
 from council.services.decisions import freeze, require_proposed, settle_decision
 from council.services.locks import hold_meeting, lock, raise_version
+from council.services.moving import BALLOT_ENDED, move_unfinished
 from council.voters import Voter, backdated_changes, describe_elector, elector_of, voter_of, voters_of, voting_seats
 from filing.services import record_change
 from persian.jalali import format_day, today
@@ -165,30 +166,25 @@ def withdraw_ballot(*, decision: Decision, why: str, by: Any) -> Outcome:
 
 
 def successor_of(decision: Decision) -> Decision | None:
-    """The proposal that was prepared from a withdrawn one."""
-    return Decision.objects.filter(agenda_item__carried_from=decision.agenda_item_id).order_by("pk").first()
+    """The proposal that continues a withdrawn or failed one, by mail or at a meeting."""
+    thread = AgendaItem.objects.filter(pk=decision.agenda_item_id).values("thread")
+    return Decision.objects.filter(agenda_item__thread__in=thread, pk__gt=decision.pk).order_by("pk").first()
 
 
 @transaction.atomic
 def propose_again_by_mail(*, decision: Decision, by: Any) -> Decision:
-    """A new, unsent proposal from a withdrawn one, with its text, confidentiality and linked items.
+    """A new, unsent proposal from a withdrawn or failed one, with its text, confidentiality and linked items.
 
     Idempotent: a repeated call returns the same proposal. Raises ValidationError.
     """
     meeting, old = lock(decision, while_asked=True)
-    if not meeting.is_between or old.state != Decision.State.WITHDRAWN:
-        raise ValidationError(_("Only a withdrawn ballot can be prepared again."))
-    if existing := successor_of(old):
-        return existing
-    new = propose_by_mail(title=old.agenda_item.title, text=old.text, text_en=old.text_en)
-    item = new.agenda_item
-    item.title_en, item.carried_from = old.agenda_item.title_en, old.agenda_item
-    item.save(update_fields=["title_en", "carried_from"])
-    new.confidential_until, new.supersedes = old.confidential_until, old.supersedes
-    new.save(update_fields=["confidential_until", "supersedes"])
-    subjects.move(old, new, by)
-    subjects.move_item(old.agenda_item, item, by)
-    record_change(new, by=by, old="", new=new.state, why=f"copy of {old.key}")
+    if not meeting.is_between or old.state not in BALLOT_ENDED:
+        raise ValidationError(_("Only a withdrawn or failed ballot can be prepared again."))
+    if not old.agenda_item.continuation:
+        move_unfinished(old.agenda_item, hold_meeting(row_between(today())), by=by)
+    new = successor_of(old)
+    if new is None or not new.agenda_item.meeting.is_between:
+        raise ValidationError(_("This agenda item has been moved or dealt with already."), code="moved")
     return new
 
 

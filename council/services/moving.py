@@ -1,6 +1,6 @@
 """Moving an agenda item to another meeting, with its proposals, their linked items, its files and its confidentiality.
 
-Deferral, a second call and a cancelled meeting all end here.
+Deferral, a second call, a cancelled meeting and a withdrawn or failed ballot all end here.
 """
 
 from collections.abc import Iterable
@@ -17,6 +17,7 @@ from council.services.locks import SETTLED, hold_meeting, raise_version, require
 from filing.services import record_change
 
 MOVED = "moved to another meeting"
+BALLOT_ENDED = (Decision.State.WITHDRAWN, Decision.State.REJECTED)  # such a proposal stays, with its votes
 NOT_VOTED_ON = {
     "state": Decision.State.PROPOSED,
     "reason": None,
@@ -43,15 +44,19 @@ def move_to_meeting(*, item: AgendaItem, meeting: Meeting, by: Any, is_second_ca
     discussion and the views stay in the earlier minutes. Raises ValidationError, also if the item was moved already.
     """
     hold_meetings([item.meeting_id, meeting.pk])
-    meeting = require_target(meeting, item)
+    return move_unfinished(item, require_target(meeting, item), by=by, is_second_call=is_second_call)
+
+
+def move_unfinished(item: AgendaItem, meeting: Meeting, *, by: Any, is_second_call: bool = False) -> AgendaItem:
+    """The move itself, with both meetings locked. ``meeting`` may be the row for decisions by mail."""
     found = AgendaItem.objects.unfinished().select_related("meeting__year").filter(pk=item.pk).first()
     if found is None:
         raise ValidationError(_("This agenda item has been moved or dealt with already."), code="moved")
     was_discussed = found.meeting.state in Meeting.AFTER and not is_second_call
     new = continue_item(found, meeting, text="" if was_discussed else found.text, by=by)
-    for proposal in found.decisions.undecided().select_for_update(of=("self",)).order_by("pk"):
+    for proposal in found.decisions.movable().select_for_update(of=("self",)).order_by("pk"):
         is_in_minutes = found.meeting.state in SETTLED or (was_discussed and proposal.state == Decision.State.DEFERRED)
-        if is_in_minutes:
+        if is_in_minutes or proposal.state in BALLOT_ENDED:
             subjects.move(proposal, copy_proposal(proposal, new), by)
         else:
             Vote.objects.filter(decision=proposal).delete()
@@ -113,6 +118,7 @@ def left_for(meeting: Meeting, before: Meeting | None) -> QuerySet[AgendaItem]:
     waiting = (recent | (Q(has_undecided=True) & (cancelled | held))) & Q(meeting__is_sample=meeting.is_sample)
     items = AgendaItem.objects.unfinished().filter(waiting | Q(meeting=before) if before else waiting)
     items = items.exclude(state=AgendaItem.State.WITHDRAWN).exclude(meeting=meeting)
+    items = items.exclude(meeting__number=Meeting.BETWEEN)
     found: QuerySet[AgendaItem] = items.order_by("meeting__held_on", "meeting", "order", "pk")
     return found
 

@@ -36,6 +36,17 @@ def test_it_is_described_with_its_criteria_and_moves_with_its_proposal(staff):
     assert (subjects.snapshot(old), subjects.snapshot(new)) == ([], shown)
 
 
+def test_a_rejected_proposal_does_not_take_it_from_a_newer_one(staff):
+    rejected, newer, again = build.decision(), build.decision(), build.decision()
+    services.propose_closing(decision=rejected, by=staff)
+    Decision.objects.filter(pk=rejected.pk).update(state="rejected")
+    services.propose_closing(decision=newer, by=staff)
+
+    subjects.move(Decision.objects.get(pk=rejected.pk), again, staff)
+
+    assert [len(subjects.snapshot(one)) for one in (newer, again)] == [1, 0]
+
+
 def test_it_can_leave_a_cancelled_meeting(staff):
     old, new = build.decision(), build.decision()
     services.propose_closing(decision=old, by=staff)
