@@ -5,6 +5,7 @@ from decimal import Decimal
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.core.exceptions import PermissionDenied
+from django.db.models import Exists, OuterRef
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -15,7 +16,8 @@ from django.views.decorators.http import require_POST, require_safe
 
 from actionplans import services
 from actionplans.forms import WeightsForm
-from actionplans.models import ActionPlan
+from actionplans.models import ActionPlan, PlanProposal
+from actionplans.models.undecided import undecided
 from actionplans.standing import closed_words
 from council.models import ProgramYear
 from persian.desk import for_who_may, framed
@@ -44,7 +46,8 @@ frame = framed(ActionPlan)
 def year_board(request, year):
     """The plans of a year with state and weight, the sums, and the year's next step."""
     year = get_object_or_404(ProgramYear, year=year)
-    plans = list(year.plans.select_related("lead").order_by("number"))
+    awaits_decision = Exists(PlanProposal.objects.filter(undecided(), plan=OuterRef("pk")))
+    plans = list(year.plans.annotate(awaits_decision=awaits_decision).select_related("lead").order_by("number"))
     act = NEXT_ACT.get(year.state)
     words = closed_words(plans)
     for plan in plans:

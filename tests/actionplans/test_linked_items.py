@@ -194,6 +194,19 @@ def test_what_was_proposed_to_a_cancelled_meeting_can_be_put_to_another(admin, d
     assert list(later.fundings.all()) == [stranded]
 
 
+def test_the_year_board_offers_no_second_change_while_one_awaits_a_decision(admin, staff):
+    plan, decision = build_plans.running_plan(by=staff), build.decision()
+    services.propose_plans(decision=decision, plans=[plan], act=Act.AMEND, payload={"title": "نو"}, by=staff)
+
+    def offered():
+        board = admin.get(reverse("admin:actionplans_year", args=[plan.year.year])).text
+        return [reverse(f"admin:actionplans_{act}", args=[plan.pk]) in board for act in ("amend", "stop")]
+
+    assert offered() == [False, False]
+    Decision.objects.filter(pk=decision.pk).update(state="rejected")
+    assert offered() == [True, True]
+
+
 def test_a_plan_is_removed_from_its_proposal_once(admin, draft, stranded):
     url, form = reverse("admin:actionplans_withdraw", args=[draft.pk]), form_with(admin.get(page_of(draft)), "decision")
 
