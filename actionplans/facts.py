@@ -169,6 +169,10 @@ class YearFigures:
         return self.planned is not None
 
     @property
+    def has_report(self):
+        return any(plan.has_report for plan in self.plans)
+
+    @property
     def has_verification(self):
         return any(plan.has_verification for plan in self.plans)
 

@@ -28,12 +28,15 @@ class Glance:
     status: str
     is_sample: bool
     is_persian: bool  # the name, on a page in English
+    has_verification: bool = True
 
     @property
     def sentence(self):
         """All of it as one sentence, for who does not see it."""
         told = _("no figures yet")
-        if self.bar:
+        if self.bar and not self.has_verification:
+            told = _("nothing verified yet, planned %(planned)s percent") % self.figures
+        elif self.bar:
             told = _("verified %(verified)s percent, planned %(planned)s percent, %(day)s") % self.figures
         sample = _("Sample") if self.is_sample else ""
         return " · ".join(filter(None, [self.title, self.name, told, sample]))
@@ -82,6 +85,7 @@ def plan_glance(year, number):
 
 
 def glance(figures, words, day, **facts):
-    shown = {kind: words.percent(getattr(figures, kind)) for kind in KINDS} if figures else {}
+    shown = words.percents(figures) if figures else {}
     bar = {kind: geometry(getattr(figures, kind)) for kind in KINDS} if figures else None
+    facts["has_verification"] = bool(figures and figures.has_verification)
     return Glance(day=words.day(day), figures=shown | {"day": words.day(day)}, bar=bar, **facts)

@@ -30,7 +30,7 @@ def card(row, addresses, words):
         "word": word_of(plan, figures, row.day),
         "bar": bar(figures),
         "next": next_line(row, words),
-        "figures": three(figures, words),
+        "figures": words.percents(figures),
     }
 
 
@@ -43,15 +43,6 @@ def draft_card(row, addresses, words):
         "url": addresses.plan(plan.number),
         "lead": words.name(plan.lead.name, plan.lead.name_en) if plan.lead else "",
         "draft": plan.get_state_display(),
-    }
-
-
-def three(figures, words):
-    """The three percents of a plan as text; a dash where nothing was recorded."""
-    return {
-        "planned": words.percent(figures.planned),
-        "reported": words.percent(figures.reported if figures.has_report else None),
-        "verified": words.percent(figures.verified if figures.has_verification else None),
     }
 
 

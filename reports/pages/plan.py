@@ -10,7 +10,7 @@ from reports.pages import charts
 from reports.pages.activities import activities, late
 from reports.pages.addresses import Addresses, as_of_form, decision_url, meeting_number, meeting_url, open_graph
 from reports.pages.badge import plan_embedding
-from reports.pages.cards import bar, next_line, three
+from reports.pages.cards import bar, next_line
 from reports.pages.findings import finding_rows
 from reports.pages.indicators import indicator_rows
 from reports.pages.money import plan_money
@@ -118,10 +118,10 @@ def figures(rows, addresses, people, words):
             "Planned %(planned)s, reported %(reported)s, verified %(verified)s percent. "
             "All numbers stand in the table below the chart."
         )
-        % {kind: words.percent(getattr(made, kind)) for kind in ("planned", "reported", "verified")},
+        % words.percents(made),
         "status": status_key(made.status),
         "status_word": word_of(rows.plan, made, rows.day),
-        "hero": three(made, words) | {"bar": bar(made)},
+        "hero": words.percents(made) | {"bar": bar(made)},
         "gap": sentence(words.gap(made.verified, made.planned)),
         "who": verifier(rows, people, addresses, words),
         "known": known_note(progress, words),

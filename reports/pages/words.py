@@ -73,6 +73,14 @@ class Words:
         """With one decimal, rounded only here; a dash when there is nothing."""
         return percent(value, self.language)
 
+    def percents(self, figures):
+        """The three percents of a plan or a year; a dash where nothing was recorded, which is not the same as zero."""
+        return {
+            "planned": self.percent(figures.planned),
+            "reported": self.percent(figures.reported if figures.has_report else None),
+            "verified": self.percent(figures.verified if figures.has_verification else None),
+        }
+
     def figure(self, value):
         """As many decimals as it has: weights, targets, readings."""
         return number(value, None, self.language)

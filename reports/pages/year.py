@@ -102,10 +102,8 @@ def known_note(progress, words):
 
 
 def hero(figures, words):
-    return {
-        "verified": words.percent(figures.verified),
-        "reported": words.percent(figures.reported),
-        "planned": words.percent(figures.planned),
+    return words.percents(figures) | {
+        "is_unverified": not figures.has_verification,
         "gap": words.gap(figures.verified, figures.planned),
         "bar": {kind: geometry(getattr(figures, kind)) for kind in KINDS},
     }

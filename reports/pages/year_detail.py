@@ -78,7 +78,7 @@ def ranked(rows: YearRows, addresses: Addresses, words: Words) -> list[Block]:
             plan
             | {
                 "bar": {kind: geometry(getattr(figures, kind)) for kind in sums.KINDS},
-                "verified": words.percent(figures.verified),
+                "verified": words.percents(figures)["verified"],
                 "share": share["verified"]["share"] if share else "",
                 "weight": words.figure(figures.weight),
                 "key": figures.status,

@@ -88,7 +88,7 @@ def gantt(in_force: list[Any], rows: YearRows, words: Words) -> dict[str, Any] |
         label = _("From %(first)s to %(last)s; %(verified)s percent verified") % {
             "first": words.short_day(first),
             "last": words.short_day(last),
-            "verified": words.percent(row.figures.verified),
+            "verified": words.percents(row.figures)["verified"],
         }
         lines.append(
             bars

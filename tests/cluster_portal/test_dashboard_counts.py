@@ -132,9 +132,11 @@ def test_a_year_without_a_verification_says_so(client, facilitator):
     client.force_login(facilitator)
 
     def said():
-        pages = [client.get(url).text for url in ("/en/admin/", "/en/progress/1403/")]
-        return ["Nothing verified yet" in pages[0], "nothing had been verified yet" in pages[1]]
+        dashboard, year = (client.get(url) for url in ("/en/admin/", "/en/progress/1403/"))
+        badges = [client.get(f"/en/progress/1403/{path}badge.svg") for path in ("", f"plans/{plan.number}/")]
+        words = ["Nothing verified yet" in page.text for page in (dashboard, year, *badges)]
+        return {*words, "nothing had been verified yet" in year.text}, year.context["hero"]["verified"]
 
-    assert said() == [True, True]
+    assert said() == ({True}, "—")
     build.verification(entry, percent=Decimal(0))
-    assert said() == [False, False]
+    assert said() == ({False}, "0.0")

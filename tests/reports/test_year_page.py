@@ -32,7 +32,7 @@ def test_the_plans_stand_once_the_furthest_behind_first_with_reason_and_share(cl
 
     assert [node.text for node in plans.all("li", class_="rank")] == [
         "۱. برنامه یکم عقب‌تر از برنامه ۱۵٫۰ درصد تأییدشده سهم از سال: ۹٫۰ از ۶۰ نماینده معرفی نشد. (گزارش ۳۱ تیر)",
-        "۲. برنامه دوم شروع‌نشده ۰٫۰ درصد تأییدشده سهم از سال: — از ۴۰",
+        "۲. برنامه دوم شروع‌نشده — درصد تأییدشده سهم از سال: — از ۴۰",
     ]
     assert plans.one("p", class_="rank--sum").text == "جمع سهم‌ها ۹٫۰ از ۱۰۰"
     assert ("گزارش ۳۱ تیر", f"/progress/1403/plans/1/?as_of=1403-06-31#entry-{made.waiting.pk}") in plans.links()
