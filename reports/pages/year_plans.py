@@ -85,10 +85,13 @@ def gantt(in_force: list[Any], rows: YearRows, words: Words) -> dict[str, Any] |
     lines = []
     for row in in_force:
         bars, first, last = charts.plan_bars(axis, row.figures, rows.day)
-        label = _("From %(first)s to %(last)s; %(verified)s percent verified") % {
+        text = _("From %(first)s to %(last)s; %(verified)s percent verified")
+        if not row.figures.has_verification:
+            text = _("From %(first)s to %(last)s; nothing verified yet")
+        label = text % {
             "first": words.short_day(first),
             "last": words.short_day(last),
-            "verified": words.percents(row.figures)["verified"],
+            "verified": words.percent(row.figures.verified),
         }
         lines.append(
             bars

@@ -184,7 +184,7 @@ def test_from_a_council_decision_to_the_public_yearly_page(desks, visit):
 
     visitor = visit().page
     visitor.goto("/progress/1403/")
-    assert figures(visitor) == ["۰٫۰", "۱۰۰٫۰", "۵٫۵"]
+    assert figures(visitor) == ["—", "۱۰۰٫۰", "۵٫۵"]
     decide(supervisor, second, "v")
     visitor.goto("/progress/1403/")
     assert figures(visitor) == ["۵٫۵", "۱۰۰٫۰", "۵٫۵"]
@@ -195,7 +195,7 @@ def test_from_a_council_decision_to_the_public_yearly_page(desks, visit):
     visitor.fill("#as_of", "۱۴۰۳/۰۵/۳۱")
     visitor.locator("#asof button").click()
     visitor.wait_for_url(re.compile("as_of="))
-    assert figures(visitor) == ["۰٫۰", "۴۲٫۳", "۰٫۰"]
+    assert figures(visitor) == ["—", "۴۲٫۳", "—"]
 
 
 def figures(page):
