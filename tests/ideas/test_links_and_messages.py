@@ -135,6 +135,20 @@ def test_ideas_are_described_without_their_submitter_and_move_with_their_proposa
     assert set(new.agenda_item.ideas.all()) == {adopted, declined, waiting}
 
 
+def test_a_rejected_proposal_takes_along_only_the_ideas_that_still_wait_for_it(staff):
+    waiting, elsewhere, dropped = (build_ideas.idea("shortlisted") for _idea in range(3))
+    rejected, other, again = build.decision(), build.decision(), build.decision()
+    services.propose_ideas(decision=rejected, ideas=[waiting, elsewhere, dropped], act="adopt", by=staff)
+    rejected.state = "rejected"
+    rejected.save()
+    services.propose_ideas(decision=other, ideas=[elsewhere], act="adopt", by=staff)
+    services.leave_shortlist(idea=dropped, by=staff)
+
+    subjects.move(rejected, again, staff)
+
+    assert [row.idea for row in again.idea_proposals.all()] == list(again.agenda_item.ideas.all()) == [waiting]
+
+
 def test_an_idea_on_a_cancelled_meeting_can_be_proposed_again(staff):
     idea, old, new = build_ideas.idea("shortlisted"), build.decision(), build.decision()
     services.propose_ideas(decision=old, ideas=[idea], act="adopt", by=staff)
