@@ -39,7 +39,7 @@ def test_the_table_of_commands_is_complete_with_every_option():
     own = {name: load_command_class(app, name) for name, app in get_commands().items() if app in rooms()}
     expected = {name: options_of(command) - common for name, command in own.items()}
     expected["migrate"] = set()  # its options are Django's
-    expected |= dict.fromkeys(SERVERS, {"--port"})
+    expected |= {name: {"--port"} for name in SERVERS}
 
     assert listed == expected
     assert set(re.findall(r'add_argument\("(--[a-z-]+)', read("cluster_portal/command.py"))) == {"--folder", "--port"}

@@ -136,7 +136,7 @@ def test_the_package_asks_for_the_libraries_of_the_checkout(wheel, program):
     assert {str(one).lower() for one in asked if not one.marker} == {
         str(Requirement(line)).lower() for line in wanted if line
     }
-    assert [str(one) for one in asked if one.marker] == ['django-storages[s3]; extra == "s3"']
+    assert [str(one) for one in asked if one.marker] == ['django-storages[s3]>=1.14; extra == "s3"']
 
 
 def test_the_command_says_in_both_languages_what_comes_next(program, tmp_path):
@@ -234,7 +234,7 @@ def test_the_installed_command_sets_up_a_portal_of_ones_own(program, django_db_s
 
     assert done.returncode == 0, done.stdout + done.stderr
     assert [to for to, _text in mail.letters] == ["me@example.ir"]
-    assert provider.asked[-1][0] == "/key/verify/lookup.json"
+    assert [asked[0] for asked in provider.asked[-2:]] == ["/key/verify/lookup.json", "/key/sms/send.json"]
     assert (folder / ".env").stat().st_mode & 0o777 == 0o600
     assert {"staticfiles", "media"} <= {path.name for path in folder.iterdir()}
     with begun(program, "serve", "--port", str(port), folder=folder, log=tmp_path / "log") as process:

@@ -63,7 +63,7 @@ def test_all_questions_lead_to_a_portal_that_serves(tmp_path):
     assert "Nobody answers on port 1: check the port" in done.stdout
     assert "The SMS provider does not take the name or the key" in done.stdout
     assert [to for to, _text in mail.letters] == ["me@example.ir"]
-    assert provider.asked[-1][0] == "/right/verify/lookup.json"
+    assert [asked[0] for asked in provider.asked[-2:]] == ["/right/verify/lookup.json", "/right/sms/send.json"]
     assert PASSWORD not in done.stdout
     user, cluster = User.objects.get(email="admin@example.ir"), Cluster.objects.get()
     assert (user.check_password(PASSWORD), user.is_superuser, user.full_name) == (True, True, "مدیر")
