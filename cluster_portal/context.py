@@ -24,7 +24,7 @@ from post.standby import is_reading_only
 class Portal:
     """The variable ``portal`` of every template.
 
-    ``demo``, ``keeps_messages``, ``staff_second_factor``, ``has_sms``, ``version``, ``language``,
+    ``demo``, ``keeps_messages``, ``prints_mail``, ``staff_second_factor``, ``has_sms``, ``version``, ``language``,
     ``other_language`` and ``today`` cost nothing.
     ``cluster`` and ``sample`` share one query: the cluster's row with its host institution, whether any sample content
     is loaded, and whether anything was reported by a source.
@@ -37,6 +37,7 @@ class Portal:
         self.demo = settings.DEMO
         # A portal of one's own on this machine may have a mail server all the same.
         self.keeps_messages = settings.DEMO and settings.EMAIL_BACKEND != "django.core.mail.backends.smtp.EmailBackend"
+        self.prints_mail = settings.PLAIN_HTTP and settings.EMAIL_BACKEND.endswith("console.EmailBackend")
         self.staff_second_factor = settings.STAFF_SECOND_FACTOR
         self.has_sms = can_send_sms()
         self.version = portal_version()
