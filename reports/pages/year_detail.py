@@ -123,7 +123,7 @@ def month_rows(rows: YearRows, addresses: Addresses, words: Words) -> Iterator[B
             "url": f"{addresses.path}?as_of={format_day(point.day, 'iso')}" if point.day <= last else "",
             "is_day": point.day == rows.day,
             "bar": {kind: geometry(value) for kind, value in known.items()} | {"planned": geometry(point.planned)},
-            "verified": words.percent(point.verified),
+            "verified": words.percent(point.verified if rows.progress.figures.has_verification else None),
             "planned": words.percent(point.planned),
         }
 
