@@ -3,10 +3,13 @@
 The totals move when a batch of changes enters in which five firms move every figure that moves. A row of the tables
 follows when five of its own firms have changed since it was last published, and only if no combination of everything
 ever published for that year would then be about one firm. Until then it keeps its earlier figures.
+
+Amounts of money move separately. Most firms export nothing and others know it, so a zero hides nobody: it does not
+count as a change, and a firm's amount waits while its other answers enter.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import pairwise
 from typing import Any
@@ -16,7 +19,9 @@ from members.batching import LEAST_CHANGED, releasable
 from members.models import ReturnRound
 from members.suppression import LEAST_FIRMS, narrowest, reduced
 
-FIGURES = range(len(MEASURES) - 1)  # positions in ``amounts``; the last one only marks sample firms
+PEOPLE = [MEASURES.index(name) for name in ("firms", *GROWING)]  # positions in ``amounts``
+MONEY = [MEASURES.index(name) for name in ("exports", "local_sales")]
+NOTHING = (0,) * len(MEASURES)
 TOTAL = "total"
 Moves = dict[str, list[int]]
 
@@ -41,6 +46,7 @@ class Snapshot:
 
     ``rows`` holds the table rows that are shown and ``moves`` the numbers of the snapshots in which each was published.
     Both are None in an opening snapshot (an upgrade, loaded data), whose tables follow from ``sums`` alone.
+    ``money_moves``: the same for each amount of money, by its name.
     ``growth_basis``: the numbers of this year's and the previous year's snapshot that ``growth`` was worked out from.
     """
 
@@ -49,6 +55,7 @@ class Snapshot:
     sums: dict[str, list[int]] = field(default_factory=dict)
     rows: dict[str, list[int]] | None = None
     moves: Moves | None = None
+    money_moves: dict[str, Moves] = field(default_factory=dict)
     growth: list[int] = field(default_factory=list)
     growth_basis: list[int] = field(default_factory=lambda: [0, 0])
 
@@ -75,13 +82,25 @@ def section_order(return_round: ReturnRound) -> tuple[int, ...]:
 
 
 def next_batch(published: dict[int, Version], filed: Iterable[Version]) -> list[Version]:
-    """Those of the filed answers that may enter the totals now. ``published``: what counts so far, by firm."""
+    """What of the filed answers may enter the totals now. ``published``: what counts so far, by firm."""
+    filed, before = list(filed), {firm: version.amounts for firm, version in published.items()}
 
     def figures_moved(new: Version) -> list[int]:
-        old = published.get(new.firm)
-        return [place for place in FIGURES if old is None or old.amounts[place] != new.amounts[place]]
+        return [place for place in PEOPLE if new.firm not in before or before[new.firm][place] != new.amounts[place]]
 
-    return releasable(filed, cells=figures_moved, source=lambda version: version.firm)
+    batch = {new.firm: replace(published[new.firm], first=new.first) for new in filed if new.firm in published}
+    for new in releasable(filed, cells=figures_moved, source=lambda version: version.firm):
+        batch[new.firm] = replace(new, amounts=_taking(new.amounts, MONEY, before.get(new.firm, NOTHING)))
+    for place in MONEY:
+        changes = [new for new in filed if new.firm in batch and new.amounts[place] != batch[new.firm].amounts[place]]
+        for new in changes if len(changes) >= LEAST_CHANGED else ():
+            batch[new.firm] = replace(batch[new.firm], amounts=_taking(batch[new.firm].amounts, [place], new.amounts))
+    return [version for firm, version in batch.items() if version.amounts != before.get(firm)]
+
+
+def _taking(amounts: Sequence[int], positions: list[int], other: Sequence[int]) -> tuple[int, ...]:
+    """``amounts``, with the figures of ``other`` in these positions."""
+    return tuple(other[place] if place in positions else amount for place, amount in enumerate(amounts))
 
 
 def sums_of(versions: Iterable[Version], number: int) -> dict[str, list[int]]:
@@ -97,7 +116,8 @@ def with_explicit_rows(snapshot: Snapshot, section_ids: tuple[int, ...]) -> Snap
     if snapshot.rows is not None:
         return snapshot
     rows = _rows_that_may_be_shown(snapshot.sums, section_ids)
-    return replace(snapshot, rows=rows, moves={name: [snapshot.number] for name in rows})
+    moves = {name: [snapshot.number] for name in rows}
+    return replace(snapshot, rows=rows, moves=moves, money_moves={MEASURES[place]: moves for place in MONEY})
 
 
 def with_rows_moved(snapshot: Snapshot, versions: list[Version], section_ids: tuple[int, ...]) -> Snapshot:
@@ -120,10 +140,29 @@ def with_rows_moved(snapshot: Snapshot, versions: list[Version], section_ids: tu
     all_are_safe = not due or not _reveals_a_firm(versions, places, plus(due), now)
     for name in due:
         if all_are_safe or not _reveals_a_firm(versions, places, plus([name]), now):
-            rows[name], moves = wanted[name], plus([name])
+            rows[name], moves = list(_taking(wanted[name], MONEY, rows.get(name, NOTHING))), plus([name])
     filled = {name for cell in snapshot.sums for name in places[cell]}
     rows = {name: amounts for name, amounts in rows.items() if amounts[0] or name not in filled}  # no outdated zeros
-    return replace(snapshot, rows=rows, moves=moves)
+    snapshot = replace(snapshot, rows=rows, moves=moves)
+    for place in MONEY:
+        moving = {name: wanted[name] for name in due if name in rows and moves[name][-1] == now}
+        snapshot = _with_money_moved(snapshot, moving, place, [one for one in versions if one.amounts[place]], places)
+    return snapshot
+
+
+def _with_money_moved(
+    snapshot: Snapshot, wanted: dict[str, list[int]], place: int, reported: list[Version], places: dict[str, set[str]]
+) -> Snapshot:
+    """Bring one amount of money up to date in the ``wanted`` rows. ``reported``: the answers that have one."""
+    rows, moves, now = dict(snapshot.rows or {}), snapshot.money_moves.get(MEASURES[place], {}), snapshot.number
+    for name, amounts in wanted.items():
+        inside = [version for version in reported if name in places[version.cell]]
+        if name in moves and not _five_changed(*(_answers(inside, at, [place]) for at in (moves[name][-1], now))):
+            continue
+        after = moves | {name: [*moves.get(name, []), now]}
+        if amounts[place] == rows[name][place] or not _reveals_a_firm(reported, places, after, now, [place]):
+            rows[name], moves = list(_taking(rows[name], [place], amounts)), after
+    return replace(snapshot, rows=rows, money_moves=snapshot.money_moves | {MEASURES[place]: moves})
 
 
 def with_growth_moved(
@@ -133,9 +172,8 @@ def with_growth_moved(
 
     def differences(own_number: int, earlier_number: int) -> dict[int, tuple[int, ...]]:
         later, former = _answers(versions, own_number), _answers(earlier, earlier_number)
-        positions = [MEASURES.index(name) for name in GROWING]
         both = later.keys() & former.keys()
-        return {firm: (1, *(later[firm][place] - former[firm][place] for place in positions)) for firm in both}
+        return {firm: (1, *(later[firm][place] - former[firm][place] for place in PEOPLE[1:])) for firm in both}
 
     basis = [snapshot.number, before.number]
     old, new = differences(*snapshot.growth_basis), differences(*basis)
@@ -144,8 +182,8 @@ def with_growth_moved(
     return replace(snapshot, growth=[sum(column) for column in zip(*new.values(), strict=True)], growth_basis=basis)
 
 
-def _answers(versions: list[Version], number: int) -> dict[int, tuple[int, ...]]:
-    return {version.firm: version.amounts[:-1] for version in versions if version.counts_in(number)}
+def _answers(versions: list[Version], number: int, figures: Sequence[int] = PEOPLE) -> dict[int, tuple[int, ...]]:
+    return {one.firm: tuple(one.amounts[place] for place in figures) for one in versions if one.counts_in(number)}
 
 
 def _five_changed(old: dict[int, tuple[int, ...]], new: dict[int, tuple[int, ...]]) -> bool:
@@ -169,7 +207,9 @@ def _rows_that_may_be_shown(sums: dict[str, list[int]], section_ids: tuple[int, 
     return {f"{table}/{key}": [getattr(row, name) for name in MEASURES] for table, key, row in cells if row is not None}
 
 
-def _reveals_a_firm(versions: list[Version], places: dict[str, set[str]], moves: Moves, now: int) -> bool:
+def _reveals_a_firm(
+    versions: list[Version], places: dict[str, set[str]], moves: Moves, now: int, figures: Sequence[int] = PEOPLE[1:]
+) -> bool:
     """Whether the totals and rows of all snapshots, added or subtracted in any way, isolate a firm's figure.
 
     Each step from one publication of a row to the next is an equation whose unknowns are the firms' answers.
@@ -186,7 +226,7 @@ def _reveals_a_firm(versions: list[Version], places: dict[str, set[str]], moves:
             columns[key] = [
                 (name in inside) * (version.counts_in(new) - version.counts_in(old)) for name, old, new in steps
             ]
-    systems = {_unknowns(versions, columns, place) for place in FIGURES[1:]}
+    systems = {_unknowns(versions, columns, place) for place in figures}
     return any(_isolates_a_firm(list(system)) for system in systems)
 
 

@@ -83,10 +83,15 @@ def headline(total, before, growth, words):
     return {
         "filed": firms_words(total.firms, words),
         **{name: words.figure(getattr(total, name)) for name in PEOPLE},
-        **{name: {"words": rial_in_words(amount), "exact": rial(amount)} for name, amount in money.items()},
+        **{name: {"words": rial_in_words(amount), "exact": exact_amount(amount)} for name, amount in money.items()},
         "changes": grown,
         "notes": grown | {name: "; ".join(filter(None, (part, grown.get(name)))) for name, part in shares.items()},
     }
+
+
+def exact_amount(amount):
+    """A sum of money stays at zero until five firms have reported an amount."""
+    return rial(amount) if amount else _("Fewer than five firms reported an amount")
 
 
 def changes(total, before, growth, words):

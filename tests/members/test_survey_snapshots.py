@@ -119,6 +119,39 @@ def test_each_figure_needs_five_firms_of_its_own(client, next_day):
     assert (total.staff, total.exports) == (70, 0)
 
 
+def test_exports_wait_for_five_exporters_while_their_people_count_at_once(client, next_day):
+    def total():
+        return client.get("/en/progress/1403/firms.csv").content.decode().splitlines()[1].split(",")[2:8]
+
+    answer(10, 10, 10, 10)
+    answer(10, exports=777)
+    next_day()
+    assert total() == ["5", "50", "5", "5", "0", "0"]
+    assert "Fewer than five firms reported an amount" in client.get("/en/progress/1403/firms/").text
+
+    answer(10, 10, 10, 10, exports=1000)
+    answer(10)
+    next_day()
+    assert total() == ["10", "100", "10", "10", "4777", "0"]
+
+    answer(10, 10, 10, 10)
+    answer(10, exports=55)
+    next_day()
+    assert total() == ["15", "150", "15", "15", "4777", "0"]
+
+
+@pytest.mark.parametrize(("micro_exporters", "expected"), [(1, [0, 0]), (3, [300, 5000])])
+def test_no_row_of_the_annual_report_gives_away_the_only_exporter_of_a_size(next_day, micro_exporters, expected):
+    answer(*[5] * micro_exporters, exports=100)
+    answer(5, 5)
+    answer(20, 20, 20, 20, 20, exports=1000)
+
+    next_day()
+
+    micro, small = (row["sums"] for row in firm_facts(type(build.year()).objects.get(year=1403))["sizes"][:2])
+    assert ([micro["exports"], small["exports"]], small["staff"]) == (expected, 100)
+
+
 def test_a_row_waits_for_five_of_its_own_firms(client, next_day):
     answer(5, 5, 5, 20, 20, 20)
     next_day()
