@@ -10,6 +10,7 @@ class MembersConfig(AppConfig):
     def ready(self):
         from accounts import address_changes, personal_data, waiting
         from accounts.start import on_start
+        from council import section_changes
         from filing import access
         from members import erasing
         from members.addresses import follow_address
@@ -22,6 +23,7 @@ class MembersConfig(AppConfig):
         from members.queues import desks, waiting_items
         from members.return_queues import waiting_items as return_items
         from members.services import exports
+        from members.services.directory import republishing
         from members.services.drafts import forget_drafts
         from members.services.imports import forget_files, run_waiting
         from members.services.snapshots import publish_due_snapshots
@@ -43,6 +45,7 @@ class MembersConfig(AppConfig):
         personal_data.register("firms", erasing.erase_person)
         personal_data.register_addresses("firms", erasing.addresses_written_to)
         address_changes.register("firms", follow_address)
+        section_changes.register("directory", lambda ids: republishing(sections__in=ids))
         waiting.register(15, waiting_items)
         waiting.register(27, return_items)
         waiting.register_desks(30, desks)

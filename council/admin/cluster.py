@@ -3,6 +3,7 @@
 from django.contrib import admin
 from django.utils.translation import gettext_lazy as _
 
+from council import section_changes
 from council.admin.base import CouncilAdmin
 from council.models import Cluster, ProgramYear, Section, Source, Statement
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
@@ -47,6 +48,18 @@ class SectionAdmin(CouncilAdmin, admin.ModelAdmin):
     search_fields = ["name", "name_en"]
 
     shown_order = column(_("order"), "order", localised)
+
+    def save_model(self, request, obj, form, change):
+        with section_changes.changing([obj] if change and form.changed_data else []):
+            super().save_model(request, obj, form, change)
+
+    def delete_model(self, request, obj):
+        with section_changes.changing([obj]):
+            super().delete_model(request, obj)
+
+    def delete_queryset(self, request, queryset):
+        with section_changes.changing(queryset):
+            super().delete_queryset(request, queryset)
 
 
 @admin.register(ProgramYear)

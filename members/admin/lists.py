@@ -7,6 +7,7 @@ from council.admin.base import CouncilAdmin, TypedAdmin
 from filing.versions import VersionedAdmin, VersionedInlineMixin
 from members.models import Capability, Firm, JointAction, Network, NetworkMember, ReviewReason
 from members.services import publish_firms
+from members.services.directory import republishing
 from persian.admin import column
 from persian.numbers import number
 
@@ -28,6 +29,14 @@ class CapabilityAdmin(CouncilAdmin, admin.ModelAdmin):
         super().save_related(request, form, formsets, change)
         if change and form.changed_data:
             publish_firms(Firm.objects.filter(entry__capabilities=form.instance).only("pk"))
+
+    def delete_model(self, request, obj):
+        with republishing(capabilities=obj):
+            super().delete_model(request, obj)
+
+    def delete_queryset(self, request, queryset):
+        with republishing(capabilities__in=queryset):
+            super().delete_queryset(request, queryset)
 
 
 @admin.register(ReviewReason)

@@ -1,6 +1,7 @@
 """Writing the public directory: the one place where a firm's consents decide what the public can find."""
 
 from collections import Counter
+from contextlib import contextmanager
 from itertools import product
 
 from django.db import transaction
@@ -48,6 +49,14 @@ def publish_firms(firms, *, anew=False):
     for start in range(0, len(keys), AT_A_TIME):
         changes.update(write_entries(keys[start : start + AT_A_TIME], capabilities, anew))
     add_to_counts(changes)
+
+
+@contextmanager
+def republishing(**lookups):
+    """Around a change of rows that directory entries copy. They are found first: a deletion removes the links."""
+    firms = list(Firm.objects.filter(pk__in=DirectoryEntry.objects.filter(**lookups).values("pk")).only("pk"))
+    yield
+    publish_firms(firms)
 
 
 def write_entries(keys, capabilities, anew):
@@ -147,7 +156,7 @@ def cells_of(entry):
 def rebuild_directory():
     """Make every entry, every count and the search index anew; gives the number of listed firms.
 
-    As after a change of a capability's name, or once the database has learnt to index parts of words.
+    For example once the database has learnt to index parts of words.
 
     Batches of their own transactions, so that firms can be changed in between.
     """

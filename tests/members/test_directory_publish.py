@@ -11,6 +11,8 @@ from members.models import DirectoryCell, DirectoryEntry, Firm
 from members.services import publish_firm, publish_firms
 from members.services.directory import cells_of
 from persian import trigrams
+from persian.text import search_key
+from tests import build
 from tests.members import build_firms
 from tests.members.test_directory_entry import counted
 
@@ -119,3 +121,31 @@ def test_entries_follow_a_capability_that_staff_rename_or_move(client, staff):
     entry = DirectoryEntry.objects.get(firm=firm)
     assert (saved.status_code, entry.capability_keys) == (302, [branch.pk, leaf.pk])
     assert ("میزبانی" in entry.search_text, "طراحی" in entry.search_text) == (True, False)
+
+
+def test_entries_follow_a_sector_that_staff_rename(client):
+    sector = build_firms.section()
+    firm = build_firms.firm(sections=[sector])
+    client.force_login(build.user(is_staff=True, is_superuser=True))
+
+    saved = client.post(f"/admin/council/section/{sector.pk}/change/", {"order": sector.order, "name": "رباتیک"})
+
+    text = DirectoryEntry.objects.get(firm=firm).search_text
+    assert (saved.status_code, "رباتیک" in text, search_key(sector.name) in text) == (302, True, False)
+
+
+@pytest.mark.parametrize("is_bulk", [False, True])
+@pytest.mark.parametrize("model", ["council/section", "members/capability"])
+def test_entries_and_counts_follow_a_sector_or_capability_that_staff_delete(client, model, is_bulk):
+    sector, capability = build_firms.section(), build_firms.capability()
+    firm = build_firms.firm(sections=[sector], capabilities=[capability])
+    row, column = (sector, "section") if model == "council/section" else (capability, "capability")
+    client.force_login(build.user(is_staff=True, is_superuser=True))
+
+    if is_bulk:
+        client.post(f"/admin/{model}/", {"action": "delete_selected", "_selected_action": row.pk, "post": "yes"})
+    else:
+        client.post(f"/admin/{model}/{row.pk}/delete/", {"post": "yes"})
+
+    assert getattr(DirectoryEntry.objects.get(firm=firm), f"{column}_keys") == []
+    assert not DirectoryCell.objects.filter(**{column: row.pk}, count__gt=0).exists()
