@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 
 from django.db.models import ProtectedError
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from simple_history.utils import bulk_create_with_history
 
@@ -231,7 +232,7 @@ def tell_reviews(told, loading):
         record_change(firm, by=reviews[-1].by, old="", new=firm.state, at=reviews[-1].at)
         if "representative" in row:
             user = loading.context.account(place.at("representative"), row["representative"])
-            Representative.objects.create(firm=firm, user=user, joined_at=noon(row["applied_on"]))
+            Representative.objects.create(firm=firm, user=user, joined_at=min(noon(row["applied_on"]), timezone.now()))
     FirmReview.objects.bulk_create(reviews)
 
 

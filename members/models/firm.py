@@ -28,7 +28,7 @@ from persian.fields import (
 from persian.history import History
 from persian.identifiers import check_entity_id, check_postal_code
 from persian.jalali import MAX_YEAR
-from persian.periods import has_ended, in_force
+from persian.periods import in_force, is_in_force
 from persian.rules import always, once
 
 CONFIRMED_FOR = dt.timedelta(days=365)  # a firm's profile counts as fresh for a year after it was confirmed
@@ -243,8 +243,7 @@ class Firm(models.Model):
 
 class RepresentativeQuerySet(models.QuerySet):
     def current(self):
-        """In force now. ``joined_at`` is stamped when somebody joins, so it is never ahead."""
-        return self.filter(in_force(timezone.now(), start=None, end="left_at", end_included=False))
+        return self.filter(in_force(timezone.now(), start="joined_at", end="left_at", end_included=False))
 
     def restorable(self):
         """Removals that staff can undo: the person's account is open, and they have not been back since."""
@@ -283,7 +282,7 @@ class Representative(models.Model):
 
     @property
     def is_current(self):
-        return not has_ended(timezone.now(), self.left_at, end_included=False)
+        return is_in_force(timezone.now(), self.joined_at, self.left_at, end_included=False)
 
 
 class InvitationQuerySet(models.QuerySet):

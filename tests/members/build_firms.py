@@ -87,7 +87,8 @@ def publish_new(made, parts):
 
 
 def representative(of=None, user=None, **fields):
-    """A person who acts for a firm."""
+    """A person who acts for a firm, also in a test that travels back in time."""
+    fields.setdefault("joined_at", dt.datetime(2020, 1, 1, tzinfo=dt.UTC))
     return Representative.objects.create(firm=of or firm(), user=user or build.user(), **fields)
 
 

@@ -1,5 +1,7 @@
 """Who receives a firm's messages."""
 
+import datetime as dt
+
 import pytest
 from django.utils import timezone
 
@@ -63,3 +65,11 @@ def test_an_audience_names_the_firms_that_cannot_be_reached_or_are_no_members(se
     assert addresses(left, members_only=False) == addresses(left, Topic.MEMBERSHIP) == ["p2@example.org"]
     assert not represents(people[1], suspended, members_only=True)
     assert not is_recipient("p1@example.org", suspended, members_only=True)
+
+
+def test_nobody_represents_a_firm_before_joining_it():
+    firm = build_firms.firm()
+    person(firm, "a")
+    early = person(firm, "b", joined_at=timezone.now() + dt.timedelta(days=1))
+
+    assert (addresses(firm), represents(early, firm)) == (["a@example.org"], False)
