@@ -8,47 +8,20 @@ from collections.abc import Callable, Iterable
 from functools import wraps
 from typing import Any
 
-from django import forms
 from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
-from django.utils.translation import gettext_lazy as _
 
 from accounts.contact_codes import confirm_by_code, confirm_contact, refusal, was_right
-from accounts.drafts import AlreadySent, find_draft, mark_of
+from accounts.contact_forms import CodeForm, StartForm
+from accounts.drafts import AlreadySent, mark_of, open_draft
+from accounts.links import LinkRefusedError, refusal_page
 from accounts.models import ContactDraft, ContactProof
-from accounts.sign_in_fields import CodeField, ContactField, latin_input
 from accounts.throttle import too_many
-from persian.identifiers import canonical_code
 
+__all__ = ["CodeForm", "StartForm"]  # released names
 PROVED, MOST_PROVED = "accounts.proved", 20  # in the session: what was proved in this browser
-
-
-class StartForm(forms.Form):
-    """An address is all that it takes to begin."""
-
-    use_required_attribute = False
-
-    contact = ContactField(
-        help_text=_("A six-digit code is sent there. In any digits; such as 09123456789."),
-        mail_help=_("A link and a six-digit code are sent there."),
-    )
-
-
-class CodeForm(forms.Form):
-    """The code of the message, in any digits, with or without spaces."""
-
-    use_required_attribute = False
-
-    code = CodeField(
-        label=_("Code from the message"),
-        error_messages={"required": _("Write the six-digit code that was sent to you.")},
-        widget=latin_input(inputmode="numeric", autocomplete="one-time-code"),
-    )
-
-    def clean_code(self) -> str | None:
-        return canonical_code(self.cleaned_data["code"])
 
 
 def prove(request: HttpRequest, proof: ContactProof, form: CodeForm, may: Callable[..., bool]) -> bool:
@@ -125,7 +98,10 @@ def with_draft(
     def decorate(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
         @wraps(view)
         def answer(request: Any, token: str, *args: Any, **kwargs: Any) -> HttpResponse:
-            draft, is_proved = find_draft(rows, token)
+            try:
+                draft, is_proved = open_draft(rows, token, request)
+            except LinkRefusedError as refused:
+                return refusal_page(request, refused)
             if draft is None or not may_open(request, draft, by_link=is_proved):
                 return closed_page(request, draft)
             if draft.sent_at:

@@ -2,7 +2,7 @@
 
 For models of ``ContactDraft``. Whoever holds a link may write in its draft, without an account. The link that goes out
 by mail or SMS also proves that its reader receives what is sent to the draft's contact. The one in the address bar of
-whoever began does not, and neither does a mailed one once the contact was changed.
+whoever began does not. A mailed link stops opening once the contact is changed or its account is closed.
 """
 
 import base64
@@ -14,10 +14,12 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
+from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts import link_tokens
+from accounts.links import Claim, LinkRefusedError, PersonalLink, PlainLink, Refusal
 from accounts.models import ContactDraft
 from filing.made import remove_made
 from filing.models import StoredFile
@@ -26,6 +28,7 @@ from post.set_aside import do_each
 KEPT_FOR = dt.timedelta(days=30)  # a link, and a draft that nobody touches
 AT_ONCE = 100  # drafts that one tick forgets
 ID_LENGTH = 22  # of sixteen bytes in base64, without its padding
+MARK_SALT = "accounts.drafts"
 
 
 class AlreadySent(ValidationError):  # noqa: N818  (what happened, not a fault)
@@ -36,31 +39,70 @@ class AlreadySent(ValidationError):  # noqa: N818  (what happened, not a fault)
         super().__init__(_("This was sent already."), code="sent")
 
 
-def draft_token(draft: ContactDraft, *, proves_contact: bool = False) -> str:
+def draft_token(draft: Any, *, proves_contact: bool = False) -> str:
     """``proves_contact`` only for what is sent to the contact itself."""
-    text = base64.urlsafe_b64encode(draft.pk.bytes).decode()[:ID_LENGTH]
-    return link_of(type(draft)).token(text + (mark_of(draft.contact) if proves_contact else ""))
+    key, model = base64.urlsafe_b64encode(draft.pk.bytes).decode()[:ID_LENGTH], type(draft)
+    if proves_contact:
+        return personal_link_to(model.objects.all()).token(key, address=draft.contact)
+    return link_of(model).token(key)
+
+
+def open_draft(rows: QuerySet[Any], token: str, request: HttpRequest | None = None) -> tuple[Any, bool]:
+    """(the draft, whether the link proves its contact), or (None, False) for what is forged, expired or gone.
+
+    Raises LinkRefusedError for a link whose address is no longer the draft's, or is that of a closed account.
+    """
+    key = link_of(rows.model).key(token) or ""
+    if len(key) == ID_LENGTH:
+        return draft_at(rows, key), False
+    try:
+        return personal_link_to(rows).open(token, request).subject, True
+    except LinkRefusedError as refused:
+        if refused.reason in (Refusal.INVALID, Refusal.GONE, Refusal.EXPIRED):
+            return None, False
+        raise
 
 
 def find_draft(rows: QuerySet[Any], token: str) -> tuple[Any, bool]:
-    """(the draft, whether the link proves its contact), or (None, False) for what is forged, expired or gone."""
-    text = link_of(rows.model).key(token) or ""
+    """``open_draft()``, with (None, False) for any link that is refused."""
     try:
-        pk = uuid.UUID(bytes=base64.urlsafe_b64decode(text[:ID_LENGTH] + "=="))
-    except ValueError:
+        return open_draft(rows, token)
+    except LinkRefusedError:
         return None, False
-    draft = rows.filter(pk=pk).first()
-    return draft, draft is not None and text[ID_LENGTH:] == mark_of(draft.contact)
 
 
-def link_of(model: type[ContactDraft]) -> link_tokens.PlainLink:
-    """It acts for nobody by itself: ``accounts.door.may_open`` decides who sees the draft."""
-    return link_tokens.PlainLink(model.LINK_SALT, KEPT_FOR)
+def draft_at(rows: QuerySet[Any], key: str) -> Any:
+    try:
+        return rows.filter(pk=uuid.UUID(bytes=base64.urlsafe_b64decode(key + "=="))).first()
+    except ValueError:
+        return None
+
+
+def link_of(model: type[ContactDraft]) -> PlainLink:
+    """The link in the address bar. It acts for nobody: ``accounts.door.may_open`` decides who sees the draft."""
+    return PlainLink(model.LINK_SALT, KEPT_FOR)
+
+
+def personal_link_to(rows: QuerySet[Any]) -> PersonalLink:
+    """The link that is sent to a draft's contact, and acts for that person."""
+
+    def legacy_claim(token: str) -> Claim | None:
+        text = link_of(rows.model).key(token)
+        return Claim(text[:ID_LENGTH], mark=text[ID_LENGTH:], mark_salt=MARK_SALT) if text else None
+
+    return PersonalLink(
+        purpose="draft",
+        lifetime=KEPT_FOR,
+        find=lambda key: draft_at(rows, key),
+        holders=lambda draft: [draft.contact],
+        refusal=Refusal.MOVED.label,
+        legacy=legacy_claim,
+    )
 
 
 def mark_of(contact: str) -> str:
     """Keyed: nobody can look for an address of their own that has the mark of somebody else's."""
-    return link_tokens.mark_of(contact, "accounts.drafts")
+    return link_tokens.mark_of(contact, MARK_SALT)
 
 
 def hold_draft(draft: Any) -> Any:

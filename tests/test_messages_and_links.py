@@ -89,6 +89,13 @@ def test_only_one_module_signs_links(trees):
     assert sorted(broken(trees, signing_in)) == sorted(MAY_SIGN)
 
 
+def test_only_the_accounts_app_knows_the_format_of_tokens(trees):
+    """An app that wrote tokens itself would escape the lists of links below."""
+    found = broken(trees, lambda tree: [name for name in imported(tree).values() if "link_tokens" in name])
+
+    assert {path.partition("/")[0] for path in found} == {"accounts"}
+
+
 def test_every_message_is_written_with_a_kind(trees):
     assert broken(trees, calls_without_kind) == {}
 

@@ -9,7 +9,7 @@ from django.shortcuts import redirect, render
 from django.utils.cache import add_never_cache_headers
 from django.utils.translation import gettext as _
 
-from accounts.door import CodeForm, StartForm
+from accounts.contact_forms import CodeForm, StartForm
 from accounts.links import codes
 from accounts.links.personal import LinkRefusedError, PersonalLink, Refusal
 from accounts.throttle import STRANGERS, Throttle, too_many

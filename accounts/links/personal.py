@@ -14,6 +14,7 @@ from accounts.link_tokens import Claim, read_token, write_token
 from accounts.links.codes import is_verified_here
 from accounts.models import EarlierAddress, User
 from accounts.proof import proved_addresses
+from post.audience import accounts_at
 
 
 class Refusal(models.TextChoices):
@@ -92,6 +93,8 @@ class PersonalLink:
         if holder is None:
             reason = reason_for(claim, holders)
             raise LinkRefusedError(reason, self.refusal if reason == Refusal.NOT_ENTITLED else "", holders)
+        if holder.user is None and is_of_closed_account(holder.address):
+            raise LinkRefusedError(Refusal.CLOSED)
         return OpenedLink(subject, holder.user, holder.address, claim.key, token)
 
     def claim_of(self, token: str) -> Claim | None:
@@ -126,6 +129,11 @@ def as_holders(people: Iterable[Any]) -> list[Holder]:
         if user is None or user.is_active:
             found += [Holder(user, address) for address in dict.fromkeys(addresses) if address]
     return found
+
+
+def is_of_closed_account(address: str) -> bool:
+    """Learners, followers and others who are known by an address lose their links with the account that verified it."""
+    return any(not user.is_active for user in accounts_at({address}).values())
 
 
 def visitor_among(holders: list[Holder], request: HttpRequest) -> Holder | None:

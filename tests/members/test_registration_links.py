@@ -249,16 +249,6 @@ def test_a_mistyped_address_is_changed_and_nothing_is_lost(client):
     assert send(client, token, code=code_in(last_message())).status_code == 302
 
 
-def test_the_link_to_the_old_address_proves_nothing_for_the_new_one(client):
-    token, draft, _code = ready(client)
-    old = link_in(last_message())
-    client.post(reverse("members:register_contact", args=[token]), {"contact": "victim@example.org"})
-
-    assert client.post(client.get(old).headers["Location"], {"go": "send"}).status_code == 422
-    draft.refresh_from_db()
-    assert (draft.confirmed_at, Firm.objects.count()) == (None, 0)
-
-
 def test_a_proof_of_the_old_address_is_none_of_the_new_one(client):
     _token, draft, _code = ready(client)
     mailed = client.get(link_in(last_message())).headers["Location"].split("/")[-3]
@@ -317,10 +307,10 @@ def test_what_a_browser_proved_of_one_address_is_no_proof_of_the_next():
 
 def test_nobody_can_make_the_mark_of_an_address_without_the_secret_of_the_portal(settings):
     draft = RegistrationDraft(pk=uuid.uuid4(), contact="victim@example.org")
-    token = draft_token(draft, proves_contact=True).rpartition(".")[0].rpartition(".")[0]
+    mark = draft_token(draft, proves_contact=True).split("~")[3]
     settings.SECRET_KEY = "another secret of fifty signs, so that nobody guesses it"
 
-    assert draft_token(draft, proves_contact=True).rpartition(".")[0].rpartition(".")[0] != token
+    assert draft_token(draft, proves_contact=True).split("~")[3] != mark
 
 
 def fill_refused(client, token):

@@ -126,6 +126,21 @@ def test_a_new_address_gets_the_messages_and_the_old_ones_links_only_unsubscribe
         assert not any(re.search(r"/trainings/mine/\w", one.text) for one in pages)
 
 
+def test_closing_an_account_ends_the_links_to_its_address_but_not_unsubscribing(course, firm, boss):
+    user, learner = build.user(email=OLD), place(course, "old").learner
+    own = [learner_token(learner), old_learner_token(learner)]
+    links = [*(("mine_open", token) for token in own), ("jobs_start", own[0])]
+    links.append(("feedback", feedback_token(taught(ended_course(), learner=learner), "after")))
+    links.append(("enrol_invited", invitation_token(invite(make.course(title="Web"), firm, boss, OLD))))
+    assert [status(*link) for link in links] == [200] * 5
+
+    type(user).objects.filter(pk=user.pk).update(is_active=False)
+
+    assert [status(*link) for link in links] == [404, 404, 403, 403, 403]
+    Client().post(url("stop", own[0]))
+    assert not Learner.objects.get(pk=learner.pk).wants_letters
+
+
 def test_a_new_mobile_number_reaches_the_learner(client):
     user = build.user(email=None, mobile="+989121110000")
     make.learner(mobile=user.mobile)
