@@ -1,11 +1,13 @@
 """Who hears that a job has changed, closed or lost its firm."""
 
+import datetime as dt
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
 from members.models import Firm, Representative
-from persian.jalali import format_day
+from persian.jalali import format_day, today
 from post.delivery import deliver_due
 from post.models import Message
 from tests import build
@@ -138,3 +140,28 @@ def test_an_edit_of_a_job_that_a_colleague_has_closed_shows_what_was_typed(clien
     response = client.post(job_page("job_edit", job), job_form(job, text="Typed words"))
 
     assert (response.status_code, "Typed words" in response.text) == (409, True)
+
+
+def test_applicants_hear_once_that_the_last_day_has_passed_and_later_the_outcome(client, job, boss, sent, mailoutbox):
+    sent()
+    type(job).objects.update(last_day=today() - dt.timedelta(days=1))
+
+    vacancies.ask_outcomes()
+    vacancies.ask_outcome(job)
+
+    assert sent() == [("applicant", "Applications have closed: Intern"), ("boss", "Was somebody taken on? Intern")]
+    text = next(mail.body for mail in mailoutbox if mail.to == ["applicant@example.org"])
+    assert ("Your application stands." in text, "do not wait" in text) == (True, False)
+    client.force_login(boss)
+    client.post(job_page("job_close", job), {"taken_on": 0})
+    assert sent() == [("applicant", "No longer offered: Intern")]
+
+
+def test_applicants_who_heard_that_a_job_is_off_hear_nothing_of_its_last_day(job, firm, sent):
+    set_state(firm, "suspended")
+    sent()
+    type(job).objects.update(last_day=today() - dt.timedelta(days=1))
+
+    vacancies.ask_outcomes()
+
+    assert sent() == []

@@ -83,6 +83,12 @@ def update_subject(vacancy: Vacancy) -> str:
     return (_("Changed: %(title)s") if vacancy.is_offered else _("No longer offered: %(title)s")) % {"title": vacancy}
 
 
+def applicant_subject(vacancy: Vacancy, application: Application, *, is_over: bool) -> str:
+    if application.is_taken_on:
+        return _("You were taken on: %(title)s") % {"title": vacancy}
+    return _("Applications have closed: %(title)s") % {"title": vacancy} if is_over else update_subject(vacancy)
+
+
 def facts_of(vacancy: Vacancy, cluster: Cluster | None) -> dict[str, Any]:
     return {
         "vacancy": vacancy,
@@ -94,8 +100,11 @@ def facts_of(vacancy: Vacancy, cluster: Cluster | None) -> dict[str, Any]:
     }
 
 
-def tell_applicants(vacancy: Vacancy, applications: Iterable[Application]) -> Outcome:
-    """That the vacancy has changed or closed, or that they were taken on. An unsent earlier update is dropped."""
+def tell_applicants(vacancy: Vacancy, applications: Iterable[Application], *, is_over: bool = False) -> Outcome:
+    """That the vacancy has changed or closed, or that they were taken on. An unsent earlier update is dropped.
+
+    ``is_over``: only its last day has passed, and the employer has not decided yet.
+    """
     cluster, made, unreachable = Cluster.objects.first(), [], 0
     for application in applications:
         prefix = f"{letters_of(application)}update/"
@@ -105,14 +114,13 @@ def tell_applicants(vacancy: Vacancy, applications: Iterable[Application]) -> Ou
             continue
         with translation.override(application.language):
             context = {"person": application.full_name, "is_applicant": True, "is_taken_on": application.is_taken_on}
-            hired = _("You were taken on: %(title)s") % {"title": vacancy}
             made.append(
                 letter(
                     application.contact,
                     "trainings/email/vacancy_update",
-                    facts_of(vacancy, cluster) | context,
-                    subject=hired if application.is_taken_on else update_subject(vacancy),
-                    key=f"{prefix}{vacancy.row_version}",
+                    facts_of(vacancy, cluster) | context | {"is_over": is_over},
+                    subject=applicant_subject(vacancy, application, is_over=is_over),
+                    key=f"{prefix}{vacancy.row_version}{'/over' if is_over else ''}",
                     kind=kinds.TO_APPLICANT,
                     about=application,
                 )

@@ -213,6 +213,12 @@ def ask_outcomes() -> None:
 
 
 def ask_outcome(vacancy: Vacancy) -> None:
+    """Applicants hear of the last day too, unless they were told that the job is off."""
+    vacancy = lock_vacancy(vacancy)
+    if vacancy.asked_at or vacancy.state != State.OPEN or vacancy.last_day >= today():
+        return
     notices.ask_outcome(vacancy)
+    if vacancy.firm is None or vacancy.firm.state == Firm.State.ACTIVE:
+        notices.tell_applicants(vacancy, vacancy.applications.originals(), is_over=True)
     vacancy.asked_at = timezone.now()
     vacancy.save(update_fields=["asked_at"])
