@@ -21,6 +21,15 @@ def is_still_true(message: Message) -> bool:
     idea = find_idea(str(message.about_id))
     if idea is None or idea.state not in TRUE_WHILE.get(message.facts["occasion"], State.values):
         return False
+    return goes_to_a_submitter(message, idea)
+
+
+def legacy_goes_to_a_submitter(message: Message) -> bool:
+    idea = find_idea(message.key.split("/")[1])
+    return idea is not None and goes_to_a_submitter(message, idea)
+
+
+def goes_to_a_submitter(message: Message, idea: Idea) -> bool:
     return any(
         person.address == message.to or (person.user and person.user == message.owner) for person in submitters(idea)
     )
@@ -28,3 +37,5 @@ def is_still_true(message: Message) -> bool:
 
 DRAFT_CODE = kinds.register("ideas.draft", _("Code for submitting an idea"))
 PROGRESS = kinds.register("ideas.progress", _("Update on an idea"), check=is_still_true)
+
+kinds.register_legacy(r"idea/", legacy_goes_to_a_submitter)

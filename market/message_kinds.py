@@ -4,7 +4,7 @@ from django.utils.translation import gettext_lazy as _
 
 from market.models import AnswerPartner, Need, NeedAnswer, NeedLetters, NeedQuestion, ProcurementCase
 from market.needs.people import agents_of, buyer_people
-from members.recipients import is_recipient
+from members.recipients import is_recipient, is_still_with_firm
 from post import kinds
 from post.models import Message
 
@@ -91,3 +91,5 @@ REPLY = kinds.register("market.reply", _("Buyer's reply to a question"), check=i
 PARTNER_REQUEST = kinds.register("market.partner_request", _("Joint bid"), check=is_partner_still_asked)
 PARTNER_CHANGE = kinds.register("market.partner_change", _("Joint bid"), check=is_open_to_member)
 CASE_DECISION = kinds.register("market.case_decision", _("Decision on a reported purchase"), check=reaches_filer)
+
+kinds.register_legacy(r"need/|need-(?!closed|question)|joint-|case/", is_still_with_firm)

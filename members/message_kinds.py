@@ -13,7 +13,7 @@ from members.models import (
     RepresentativeInvitation,
     ReturnRound,
 )
-from members.recipients import is_recipient
+from members.recipients import is_recipient, is_still_with_firm
 from post import kinds
 from post.models import Message
 
@@ -62,6 +62,10 @@ def draft_is_unsent(message: Message) -> bool:
     return RegistrationDraft.objects.filter(pk=message.about_id, contact=message.to, sent_at=None).exists()
 
 
+def legacy_invitation_is_open(message: Message) -> bool:
+    return bool(RepresentativeInvitation.objects.open().filter(pk=message.key.partition("/")[2]).exists())
+
+
 def is_still_removed(message: Message) -> bool:
     return not goes_to_the_firm(message)
 
@@ -80,3 +84,6 @@ ENQUIRY_COPY = kinds.register("members.enquiry_copy", _("Copy of an enquiry"), c
 ENQUIRY_REPLY = kinds.register("members.enquiry_reply", _("Reply to an enquiry"), check=reply_exists)
 REGISTRATION = kinds.register("members.registration", _("Registration link and code"), check=draft_is_unsent)
 RECEIPT = kinds.register("members.receipt", _("Membership application received"), check=goes_to_the_firm)
+
+kinds.register_legacy(r"firm-(review|joining|confirmation)/|return/|enquiry/[^/]+/\d", is_still_with_firm)
+kinds.register_legacy(r"firm-invitation/\d+$", legacy_invitation_is_open)

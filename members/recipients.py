@@ -4,10 +4,13 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
+from django.db.models import Exists, OuterRef, Q
+
 from accounts.models import User
 from members.models import Firm, Representative
 from members.topics import Topic
 from post.channels import can_send_sms
+from post.models import Message
 
 __all__ = [
     "Audience",
@@ -15,6 +18,7 @@ __all__ = [
     "Topic",
     "audience_of",
     "is_recipient",
+    "is_still_with_firm",
     "recipient_for",
     "recipients_of",
     "represents",
@@ -118,6 +122,13 @@ def is_recipient(address: str, firm: Firm | int, *, members_only: bool = False) 
     if current is None or (members_only and current.state != Firm.State.ACTIVE):
         return False
     return any(address in recipient.addresses for recipient in recipients_of(current, Topic.MEMBERSHIP))
+
+
+def is_still_with_firm(message: Message) -> bool:
+    """For a message to a firm that release 0.2.0 queued. It does not name the firm, so leaving any firm stops it."""
+    rows = Representative.objects.filter(Q(user__email=message.to) | Q(user__mobile=message.to))
+    is_back = Exists(Representative.objects.current().filter(firm=OuterRef("firm"), user=OuterRef("user")))
+    return not rows.filter(Q(~is_back, left_at__gte=message.created_at) | Q(user__is_active=False)).exists()
 
 
 def recipient_for(user: User) -> Recipient:

@@ -13,7 +13,7 @@ class NoticesConfig(AppConfig):
         from members.panels import desk_panels
         from members.start import firms_on_start
         from notices import erasing
-        from notices.buying.services import tell_askers
+        from notices.buying.services import follow_memberships, tell_askers
         from notices.buying.views import purchases_to_note
         from notices.desk.views import desks, own_pages
         from notices.firm.views import firm_panel
@@ -30,6 +30,7 @@ class NoticesConfig(AppConfig):
         for kind, subject in offers.SUBJECTS.items():
             subjects.register(kind, subject)
         clock.register(gettext_noop("calls to buy together"), tell_askers)
+        clock.register(gettext_noop("joint purchases of firms that left"), follow_memberships)
         firms_on_start.register(15, purchases_to_note)
         desk_panels.register(20, firm_panel)
         waiting.register_desks(62, desks)

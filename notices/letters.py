@@ -18,6 +18,7 @@ from notices import message_kinds
 from notices.entries import calendar_file
 from notices.links import read_token, stop_token
 from notices.models import Notice
+from notices.states import takes_answers
 from persian.digits import localised
 from persian.jalali import format_day, today
 from persian.numbers import rial
@@ -27,7 +28,7 @@ from post.outcome import Outcome, can_reach, queue
 from post.services import Attachment, letter, written
 
 NEW, CHANGED, CANCELLED, TOMORROW = "new", "changed", "cancelled", "tomorrow"
-CLOSED, BOUGHT = "closed", "bought"  # of what members buy together
+CLOSED, BOUGHT, PAUSED, RESUMED = "closed", "bought", "paused", "resumed"  # of what members buy together
 KINDS = {
     NEW: message_kinds.INVITATION,
     CHANGED: message_kinds.CHANGE,
@@ -35,8 +36,10 @@ KINDS = {
     TOMORROW: message_kinds.REMINDER,
     CLOSED: message_kinds.ANSWERS_CLOSED,
     BOUGHT: message_kinds.PURCHASE,
+    PAUSED: message_kinds.PAUSE,
+    RESUMED: message_kinds.CHANGE,
 }
-DESCRIBING = (NEW, CHANGED, TOMORROW)  # messages that a correction or a cancellation makes obsolete
+DESCRIBING = (NEW, CHANGED, TOMORROW, PAUSED)  # messages that a correction or a cancellation makes obsolete
 MOVING = {"held_on", "starts_at", "ends_at", "place"}
 
 
@@ -176,12 +179,15 @@ class Writer:
             TOMORROW: _("Tomorrow: %(notice)s"),
             CLOSED: _("See who buys with you: %(notice)s"),
             BOUGHT: _("Bought together: %(notice)s"),
+            PAUSED: _("On hold: %(notice)s"),
+            RESUMED: _("Going ahead again: %(notice)s"),
         }
         return subjects[self.kind] % {"notice": self.notice}
 
     def common_words(self) -> dict[str, object]:
         return {
             "kind": self.kind,
+            "asks_amount": self.kind in (NEW, CHANGED, RESUMED) and self.notice.unit and takes_answers(self.notice),
             "notice": self.notice,
             "text": self.notice.shown_text,
             "corrected": corrected_labels(self.notice),

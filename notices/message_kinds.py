@@ -4,7 +4,7 @@ import datetime as dt
 
 from django.utils.translation import gettext_lazy as _
 
-from members.recipients import is_recipient
+from members.recipients import is_recipient, is_still_with_firm
 from notices.audience import counted_replies, eligible_firms, to_write_to
 from notices.models import Follow, Follower, Notice, own_senders
 from notices.states import is_current
@@ -42,6 +42,11 @@ def acts_for_firm(message: Message) -> bool:
     return is_recipient(message.to, message.facts["firm"])
 
 
+def is_still_paused(message: Message) -> bool:
+    notice = Notice.objects.select_related("from_firm").filter(pk=message.about_id).first()
+    return notice is not None and notice.is_asker_inactive and acts_for_firm(message)
+
+
 def awaits_purchase(message: Message) -> bool:
     notice = Notice.objects.select_related("from_firm").filter(pk=message.about_id, last_day__lt=today()).first()
     if notice is None or not is_current(notice):
@@ -73,5 +78,8 @@ CANCELLATION = kinds.register(
 REMINDER = kinds.register("notices.reminder", _("reminder of a gathering"), check=comes_tomorrow)
 ANSWERS_CLOSED = kinds.register("notices.answers_closed", _("answers to a joint purchase"), check=awaits_purchase)
 PURCHASE = kinds.register("notices.purchase", _("outcome of a joint purchase"), check=acts_for_firm)
+PAUSE = kinds.register("notices.pause", _("joint purchase on hold"), check=is_still_paused)
 FOLLOW_CODE = kinds.register("notices.follow_code", _("code for a follower"), check=has_follower)
 DIGEST = kinds.register("notices.digest", _("news for a follower"), check=still_follows)
+
+kinds.register_legacy(r"notice-", is_still_with_firm)

@@ -94,6 +94,7 @@ class Notice(models.Model):
     sent_at = models.DateTimeField(_("sent at"), default=timezone.now, editable=False, db_index=True)
     changed_at = models.DateTimeField(_("changed at"), default=timezone.now, editable=False)
     corrected = models.CharField(max_length=200, blank=True, db_default="", editable=False)
+    is_paused = models.BooleanField(default=False, db_default=False, editable=False)  # as last announced
     told_up_to = models.PositiveBigIntegerField(default=0, editable=False)
     told = models.PositiveIntegerField(_("firms written to"), default=0, editable=False)
     told_at = models.DateTimeField(_("all were written to at"), null=True, blank=True, editable=False)

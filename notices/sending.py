@@ -7,6 +7,7 @@ from members.models import Firm
 from notices import letters
 from notices.audience import eligible_firms, to_write_to
 from notices.models import Notice, NoticeStop
+from notices.states import takes_answers
 from post.models import Message
 from post.outcome import Outcome
 
@@ -26,14 +27,14 @@ def queue_batch(notice: Notice, limit: int) -> Outcome:
     told = letters.people_told(notice) if notice.row_version else {}
     informed = informed_firms(notice, set(told)) if notice.row_version else set()
     wanted = Q(pk__in=informed)
-    if not notice.is_cancelled:
+    if invites_firms(notice):
         invited = to_write_to(notice).filter(is_sample=True) if notice.is_sample else to_write_to(notice)
         wanted |= Q(pk__in=invited.values("pk"))
     firms = list(Firm.objects.filter(wanted, pk__gt=notice.told_up_to).order_by("pk")[:limit])
     outcome = Outcome()
     for kind, group in (
         (letters.NEW, [firm for firm in firms if firm.pk not in informed]),
-        (letters.CANCELLED if notice.is_cancelled else letters.CHANGED, [one for one in firms if one.pk in informed]),
+        (update_kind(notice), [one for one in firms if one.pk in informed]),
     ):
         if group:
             audience = letters.audience_for(kind, notice, group, told)
@@ -45,6 +46,20 @@ def queue_batch(notice: Notice, limit: int) -> Outcome:
         notice.told_at = timezone.now()
     notice.save(update_fields=["told", "told_up_to", "told_at"])
     return outcome
+
+
+def invites_firms(notice: Notice) -> bool:
+    """Nobody is newly invited to a joint purchase that takes no answers."""
+    return takes_answers(notice) if notice.unit and notice.row_version else not notice.is_cancelled
+
+
+def update_kind(notice: Notice) -> str:
+    """What the latest version tells the firms that know of the notice. Only a resumption names no corrected field."""
+    if notice.is_cancelled:
+        return letters.CANCELLED
+    if notice.is_paused:
+        return letters.PAUSED
+    return letters.CHANGED if notice.corrected else letters.RESUMED
 
 
 def informed_firms(notice: Notice, told: set[int]) -> set[int]:

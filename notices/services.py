@@ -145,8 +145,8 @@ def correct_notice(*, notice: Notice, values: Mapping[str, Any], by: Any) -> Out
     is_unsent = letters.describing_messages(found).filter(state=Message.State.WAITING).exists() or not found.told_at
     found.corrected = " ".join(dict.fromkeys([*(found.corrected.split() if is_unsent else []), *changed]))
     found.row_version += 1
-    found.changed_at = timezone.now()
-    found.save(update_fields=[*changed, "corrected", "row_version", "changed_at"])
+    found.is_paused, found.changed_at = False, timezone.now()
+    found.save(update_fields=[*changed, "corrected", "is_paused", "row_version", "changed_at"])
     record_change(found, by=by, old=found.state, new=found.state, why=f"corrected: {', '.join(changed)}")
     return sending.restart(found, AT_A_TIME)
 

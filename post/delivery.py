@@ -80,8 +80,7 @@ def reason_to_drop(message):
             return Message.DropReason.ACCOUNT_CLOSED
         if message.to not in (owner.email, owner.mobile):
             return Message.DropReason.ADDRESS_CHANGED
-    kind = kinds.find(message.kind_name)
-    return Message.DropReason.OBSOLETE if kind and kind.check and not kind.check(message) else ""
+    return "" if kinds.still_applies(message) else Message.DropReason.OBSOLETE
 
 
 def drop(message, reason):

@@ -1,5 +1,6 @@
 """The registry of message kinds. Each app declares its kinds in its module ``message_kinds``."""
 
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cache
@@ -22,6 +23,7 @@ class Kind:
 
 
 _kinds: dict[str, Kind] = {}
+_legacy_checks: dict[str, Callable[["Message"], bool]] = {}
 
 
 def register(
@@ -36,6 +38,17 @@ def register(
         raise ValueError(f"The message kind {name} is already registered.")
     _kinds[name] = Kind(name, label, staff_readable, check)
     return _kinds[name]
+
+
+def register_legacy(pattern: str, check: Callable[["Message"], bool]) -> None:
+    """A check for messages that release 0.2.0 queued without a kind, and whose key begins with this pattern."""
+    _legacy_checks[pattern] = check
+
+
+def still_applies(message: "Message") -> bool:
+    if kind := find(message.kind_name):
+        return kind.check is None or kind.check(message)
+    return all(check(message) for pattern, check in _legacy_checks.items() if re.match(pattern, message.key))
 
 
 @cache

@@ -2,11 +2,12 @@
 
 import datetime as dt
 
+from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from members.models import Firm
-from members.recipients import Recipient, Topic
+from members.recipients import Recipient, Topic, is_still_with_firm
 from persian.jalali import today
 from post import kinds
 from post.models import Message
@@ -114,6 +115,11 @@ def is_employer(message: Message) -> bool:
     return application is not None and goes_to_one_of(message, employers_of(application.vacancy, Topic.MEMBERSHIP))
 
 
+def goes_to_learner_or_firm(message: Message) -> bool:
+    """Release 0.2.0 wrote to the firm in the place of a learner without an address."""
+    return Learner.objects.filter(Q(email=message.to) | Q(mobile=message.to)).exists() or is_still_with_firm(message)
+
+
 def owes_outcome(message: Message) -> bool:
     vacancy = Vacancy.objects.over().filter(pk=message.about_id).first()
     return vacancy is not None and goes_to_one_of(message, employers_of(vacancy, Topic.MEMBERSHIP))
@@ -134,3 +140,6 @@ APPLICATION = kinds.register("trainings.application", _("application"), check=is
 APPLICATION_CODE = kinds.register("trainings.application_code", _("code for an application"), check=is_applicant)
 TO_APPLICANT = kinds.register("trainings.to_applicant", _("message to an applicant"), check=is_applicant)
 OUTCOME = kinds.register("trainings.outcome", _("request for the outcome of a job"), check=owes_outcome)
+
+kinds.register_legacy(r"application/[^/]+/\d|vacancy-over/", is_still_with_firm)
+kinds.register_legacy(r"enrolment/|certificate/", goes_to_learner_or_firm)

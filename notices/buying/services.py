@@ -7,14 +7,16 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from filing.services import record_change
-from notices import letters
+from members.models import Firm
+from notices import letters, sending
 from notices.audience import counted_replies
 from notices.models import Notice
-from notices.services import answer_notice, correct_notice, others_in, send_notice
+from notices.services import AT_A_TIME, answer_notice, correct_notice, lock_notice, others_in, send_notice
 from persian.jalali import today
 from persian.text import normalise
 from post.outcome import Outcome
@@ -23,6 +25,7 @@ from post.set_aside import do_each
 
 BOUGHT = "bought"  # in the book
 TOLD_WITHIN = dt.timedelta(days=7)  # after the last day, should the clock have stood still
+AWAITED_FOR = dt.timedelta(days=90)  # after the last day; later, nobody is told that a purchase is on hold
 
 
 @transaction.atomic
@@ -96,3 +99,25 @@ def tell_asker(notice: Notice) -> int:
     if not notice.corrected and written([letters.key_of(letters.CLOSED, notice, 0)]):
         return 0
     return letters.tell_asker(notice)
+
+
+def follow_memberships() -> None:
+    """Scheduled job: announce that a purchase is on hold while its firm is not active, and when it is back."""
+    do_each("joint purchases of firms that left", to_pause_or_resume().only("pk"), pause_or_resume)
+
+
+def to_pause_or_resume() -> Any:
+    is_active = Q(from_firm__state=Firm.State.ACTIVE)
+    rows = Notice.objects.filter(from_firm__isnull=False, state=Notice.State.SENT, bought_on=None)
+    is_off = ~is_active & Q(is_paused=False, last_day__gte=today() - AWAITED_FOR)
+    return rows.filter(is_off | is_active & Q(is_paused=True))
+
+
+def pause_or_resume(notice: Notice) -> None:
+    found = lock_notice(notice)
+    if not to_pause_or_resume().filter(pk=found.pk).exists():
+        return
+    found.is_paused, found.corrected, found.changed_at = not found.is_paused, "", timezone.now()
+    found.row_version += 1
+    found.save(update_fields=["is_paused", "corrected", "changed_at", "row_version"])
+    sending.restart(found, AT_A_TIME)

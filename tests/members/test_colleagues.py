@@ -19,6 +19,7 @@ from members.topics import OPTIONAL_TOPICS
 from persian.jalali import today
 from post.delivery import deliver_due
 from post.models import Message
+from post.services import send_later
 from tests import build
 from tests.members import build_firms
 
@@ -247,3 +248,57 @@ def test_a_representative_whose_end_is_ahead_still_counts(firm, owner):
 
     assert represents(owner.user, firm)
     assert [one.user for one in recipients_of(firm, Topic.EVENTS)] == [owner.user]
+
+
+FIRM_KEYS = [
+    "firm-review/1/2", "firm-joining/1/2", "firm-confirmation/1/2/2025-01-01/due", "return/1/2025-01-01/first/1/2",
+    "enquiry/1/0", "need/1/2", "need-outcome/1/2/3", "need-addendum/1/2/3", "need-answer/1/2", "joint-asked/1/2",
+    "case/A/verified/2", "notice-new/1/2", "application/a1/0", "vacancy-over/1/2025-01-01/0", "enrolment/1/confirmed/",
+    "certificate/A",
+]  # fmt: skip
+PERSONAL_KEYS = ["account/a1", "enquiry/2/copy", "application/a1/copy", "minutes/1/2", "need-closed/1/2"]
+
+
+def queue_as_released(user, keys):
+    """Messages as release 0.2.0 left them in the outbox: no kind, subject row or owner."""
+    for key in keys:
+        send_later(channel="mail", to=user.email, subject=key, body="-", key=f"{key}{user.pk}")
+
+
+def subjects_sent(mailoutbox, user):
+    deliver_due()
+    return {mail.subject for mail in mailoutbox if mail.to == [user.email]} & {*FIRM_KEYS, *PERSONAL_KEYS}
+
+
+def test_a_removed_colleague_gets_only_the_personal_messages_that_the_last_release_queued(owner, leaver, mailoutbox):
+    for row in (owner, leaver):
+        queue_as_released(row.user, FIRM_KEYS + PERSONAL_KEYS)
+
+    remove(leaver, owner.user)
+
+    assert subjects_sent(mailoutbox, leaver.user) == set(PERSONAL_KEYS)
+    assert subjects_sent(mailoutbox, owner.user) == {*FIRM_KEYS, *PERSONAL_KEYS}
+
+
+def test_messages_of_the_last_release_reach_a_restored_colleague_but_no_closed_account(
+    owner, leaver, staff, mailoutbox
+):
+    for row in (owner, leaver):
+        queue_as_released(row.user, ["need/1/2"])
+    remove(leaver, owner.user)
+
+    colleagues.restore_representative(representative=leaver, by=staff, reason=REASON)
+    type(owner.user).objects.filter(pk=owner.user_id).update(is_active=False)
+
+    assert [subjects_sent(mailoutbox, row.user) for row in (owner, leaver)] == [set(), {"need/1/2"}]
+
+
+def test_an_invitation_that_the_last_release_queued_stops_with_its_sender(firm, owner, leaver, mailoutbox):
+    for row, to in ((owner, "wanted@example.org"), (leaver, "friend@example.org")):
+        until = timezone.now() + dt.timedelta(days=1)
+        invitation = firm.invitations.create(contact=to, invited_by=row.user, expires_at=until)
+        send_later(channel="mail", to=to, subject="-", body="-", key=f"firm-invitation/{invitation.pk}")
+
+    remove(leaver, owner.user)
+
+    assert delivered(mailoutbox) == ["mina@example.org", "reza@example.org", "wanted@example.org"]
