@@ -152,6 +152,17 @@ def test_no_row_of_the_annual_report_gives_away_the_only_exporter_of_a_size(next
     assert ([micro["exports"], small["exports"]], small["staff"]) == (expected, 100)
 
 
+def test_the_exports_of_a_row_wait_for_five_of_its_own_exporters(next_day):
+    for _batch in range(2):
+        answer(5, 5, 5, exports=100)
+        answer(5, 5)
+        answer(20, 20, 20, 20, 20, exports=1000)
+        next_day()
+
+    micro, small = (row["sums"] for row in firm_facts(type(build.year()).objects.get(year=1403))["sizes"][:2])
+    assert (micro["firms"], micro["exports"], small["exports"]) == (10, 300, 10000)
+
+
 def test_a_row_waits_for_five_of_its_own_firms(client, next_day):
     answer(5, 5, 5, 20, 20, 20)
     next_day()
