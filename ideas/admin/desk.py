@@ -13,6 +13,7 @@ from actionplans.forms import editable_proposals
 from ideas import services
 from ideas.admin import forms
 from ideas.models import Idea
+from ideas.notices.letters import outcome_of
 from ideas.results import result_of
 from ideas.services.conflicts import conflict_of
 from ideas.services.erasing import erase_submitter
@@ -46,11 +47,11 @@ ACTS = {
         _("The idea passed screening. Now choose who scores it."),
     ),
     "ask": Act(
-        SCREEN, (State.SUBMITTED,), forms.AskForm, on(services.ask_submitter), _("The question is on its way."),
+        SCREEN, (State.SUBMITTED,), forms.AskForm, on(services.ask_submitter), _("The question was saved."),
     ),
     "reject": Act(
         SCREEN, (State.SUBMITTED, State.ASKED, State.SCORED, State.SHORTLISTED), forms.RejectForm,
-        on(services.reject_idea), _("The idea is not taken up; the submitter is told the reason."),
+        on(services.reject_idea), _("The idea was rejected."),
     ),
     "assign": Act(
         SCREEN, (State.SCREENED,), forms.ScorersForm, on(services.assign_scorers),
@@ -121,6 +122,8 @@ def take(request, idea, name, form):
         form.add_error(None, refusal.messages)
         return None
     messages.success(request, ACTS[name].done)
+    if name in ("ask", "reject"):
+        outcome_of(made, made.state).report(request)
     if name in ("plan", "activity"):
         plan = made if name == "plan" else made.plan
         return redirect("admin:actionplans_actionplan_change", plan.pk)

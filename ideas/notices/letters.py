@@ -7,6 +7,8 @@ from council.documents.addresses import absolute
 from council.models import Cluster
 from ideas.links import submitters, token_for
 from ideas.message_kinds import PROGRESS
+from post.models import Message
+from post.outcome import Outcome, can_reach
 from post.services import send_letter
 
 SUBJECTS = {
@@ -32,7 +34,7 @@ def tell_submitter(idea, occasion):
                 "ideas/email/state",
                 {"occasion": occasion, "idea": idea, "url": url, "cluster": cluster},
                 subject=SUBJECTS[occasion] % {"idea": idea.title},
-                key=f"idea/{idea.pk}/{occasion}/{idea.row_version}/{place}",
+                key=f"{key_prefix(idea, occasion)}{place}",
                 at_once=occasion == "submitted",
                 kind=PROGRESS,
                 about=idea,
@@ -40,3 +42,14 @@ def tell_submitter(idea, occasion):
                 owner=person.user,
             )
     return len(people)
+
+
+def key_prefix(idea, occasion):
+    return f"idea/{idea.pk}/{occasion}/{idea.row_version}/"
+
+
+def outcome_of(idea, occasion):
+    """What was queued for the idea's latest step, and can be delivered."""
+    rows = Message.objects.about(idea).filter(key__startswith=key_prefix(idea, occasion))
+    queued = sum(map(can_reach, rows.values_list("to", flat=True)))
+    return Outcome(queued, unreachable=() if queued else (str(idea.firm or gettext_lazy("the submitter")),))

@@ -23,6 +23,7 @@ from filing.versions import RowVersionField
 from market.admin.office_cases import is_correctable, office_case_edit
 from market.cases import firm_views, reading
 from market.cases.forms import CHOOSE, CaseForm
+from market.cases.letters import decision_outcome
 from market.cases.public import headline, tables
 from market.models import CaseFigures, CaseReason, ProcurementCase
 from market.models.case import MOST_ABLE
@@ -108,11 +109,11 @@ ACTS = {
     ),
     "count": Act(
         "market.decide_case", (State.CHECKED,), CountForm, services.count_case,
-        gettext_lazy("The case counts. The message is on its way."),
+        gettext_lazy("The case now counts in the statistics."),
     ),
     "reject": Act(
         "market.decide_case", (State.CHECKED,), RejectForm, services.reject_case,
-        gettext_lazy("The case was rejected. The message is on its way."),
+        gettext_lazy("The case was rejected."),
     ),
     "release": Act(
         "market.release_case", (State.COUNTED,), ReleaseForm, services.release_case,
@@ -242,6 +243,8 @@ def take(request, case, name, form):
         firm_views.take(form, refusal)
         return REFUSED
     messages.success(request, ACTS[name].done)
+    if name in ("count", "reject"):
+        decision_outcome(case).report(request)
     return None
 
 

@@ -9,7 +9,8 @@ from market.message_kinds import CASE_DECISION
 from market.models import ProcurementCase
 from market.needs.people import agents_of, as_recipients
 from members.recipients import Topic, recipients_of
-from post.outcome import queue
+from post.models import Message
+from post.outcome import Outcome, queue
 from post.services import letter
 
 State = ProcurementCase.State
@@ -25,6 +26,12 @@ def tell_filer(case):
     Called in the transaction that decided; code and state make the key, so that no cause is told twice. Gives how many.
     """
     return queue(write_to(recipient, case) for recipient in recipients(case)).reached
+
+
+def decision_outcome(case):
+    """What was queued when the case was decided."""
+    queued = Message.objects.about(case).filter(kind_name=CASE_DECISION.name).count()
+    return Outcome(queued, unreachable=() if queued else (str(case.firm or case.institution or case.filed_by),))
 
 
 def recipients(case):

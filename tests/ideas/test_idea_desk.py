@@ -12,6 +12,7 @@ from council.services import adopt_decision
 from filing.models import StoredFile
 from ideas.models import Idea, IdeaAttachment, IdeaDraft, IdeaProposal, IdeaScore
 from post.models import Message
+from post.outcome import Outcome
 from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms
@@ -339,3 +340,17 @@ def test_an_attachment_is_for_who_works_on_the_idea(cast):
         state="adopted", scored_at="2026-01-01T00:00Z", decision=build.adopted_decision()
     )
     assert not IdeaAttachment.objects.visible_to(AnonymousUser()).exists()
+
+
+@pytest.mark.parametrize("what", ["ask", "reject"])
+@pytest.mark.parametrize("is_reachable", [True, False])
+def test_the_page_says_whether_the_submitter_was_written_to(client, facilitator, what, is_reachable):
+    firm = build_firms.firm("Karun", contact_email="office@example.org" if is_reachable else "", contact_phone="")
+    idea = build_ideas.idea(firm=firm)
+    client.force_login(facilitator)
+
+    page = client.post(desk(idea), {"act": what, "question": "چند؟", "reason": "تکراری"}, follow=True)
+
+    expected = Outcome(1) if is_reachable else Outcome(0, unreachable=("Karun",))
+    shown = [str(message) for message in page.context["messages"]]
+    assert shown[1:] == [text for text in (expected.queued_text, expected.unreachable_text) if text]

@@ -2,10 +2,12 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from accounts import waiting
 from market.models import CaseFigures, CaseReason, ProcurementCase
 from members.models import Firm
+from post.outcome import Outcome
 from tests import build
 from tests.market import build_cases
 from tests.market.test_case_figures import write
@@ -183,3 +185,20 @@ def test_the_screen_asks_as_often_for_three_as_for_one(client, staff, django_ass
 
     with django_assert_num_queries(14):
         client.get(url(case))
+
+
+@pytest.mark.parametrize("act", ["count", "reject"])
+@pytest.mark.parametrize("is_reachable", [True, False])
+def test_the_page_says_whether_the_filer_was_written_to(client, staff, act, is_reachable):
+    firm = build_firms.firm("Karun", contact_email="office@example.org" if is_reachable else "", contact_phone="")
+    case = build_cases.case(firm=firm)
+    firm.representatives.update(left_at=timezone.now())
+    client.force_login(staff)
+    post(client, case, "check", supply="no")
+    case.refresh_from_db()
+
+    page = client.post(url(case), {"act": act, "seen": case.row_version, "reason": "تکراری"}, follow=True)
+
+    expected = Outcome(1) if is_reachable else Outcome(0, unreachable=("Karun",))
+    shown = [str(message) for message in page.context["messages"]]
+    assert shown[2:] == [text for text in (expected.queued_text, expected.unreachable_text) if text]
