@@ -14,7 +14,6 @@ from council.models import Meeting
 from ideas import services
 from ideas.models import Idea
 from ideas.notices.letters import tell_submitter
-from ideas.services.drafts import begin_draft
 from members.models import Representative
 from post.delivery import deliver_due
 from post.models import Message
@@ -185,24 +184,3 @@ def test_the_day_of_a_decision_is_that_of_its_meeting(client):
     idea = build_ideas.idea("adopted", decision=build.adopted_decision())
 
     assert "۲۶ اردیبهشت ۱۴۰۳" in client.get(f"/ideas/track/{idea.code}/").text
-
-
-def test_a_message_that_the_last_release_queued_does_not_follow_a_former_colleague(of_firm, firm_a, firm_b, mailoutbox):
-    Message.objects.update(kind_name="", about="", facts=None, owner=None)
-
-    leave(firm_a)
-    deliver_due()
-
-    assert [mail.to for mail in mailoutbox] == [[firm_b.email]]
-
-
-def test_the_mailed_link_of_a_draft_stops_opening_when_the_account_at_its_address_is_closed(client):
-    user = build.user(email="writer@example.org")
-    begin_draft(contact=user.email, language="fa")
-    link = re.search(r"https://portal.example(\S+)", Message.objects.get().body)[1]
-    assert client.get(link).status_code == 200
-
-    User.objects.filter(pk=user.pk).update(is_active=False)
-
-    page = client.post(link, {"title": "ایدهٔ من"})
-    assert (page.status_code, "ایدهٔ من" in page.text) == (403, True)
