@@ -48,7 +48,8 @@ def errors(response):
 def test_an_address_in_any_digits_begins_a_draft_and_sends_link_and_code(client, typed, contact, channel):
     token, draft = begin(client, typed)
 
-    message = Message.objects.get()
+    message, *others = Message.objects.order_by("pk")
+    assert [(one.to, one.kind) for one in others] == ([(contact, "code")] if channel == "sms" else [])
     assert (draft.contact, draft.language, draft.confirmed_at) == (contact, "fa", None)
     assert (message.to, message.channel, message.secret_until is not None) == (contact, channel, True)
     assert client.get(address(token, "who")).status_code == 200
