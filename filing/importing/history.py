@@ -7,6 +7,7 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest
+from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -26,7 +27,15 @@ class UndoForm(forms.Form):
 
 
 def history_context(request: HttpRequest, undo: Undo) -> dict[str, Any]:
-    return {"batches": Paginator(undo.batches(request.user), PAGE_SIZE).get_page(request.GET.get("page"))}
+    batches = Paginator(undo.batches(request.user), PAGE_SIZE).get_page(request.GET.get("page"))
+    return {"batches": batches, "may_undo": undo.is_allowed(request.user)}
+
+
+def with_undo_link(message: str, request: HttpRequest, undo: Undo, batch: ImportBatch | None) -> str:
+    """The message after an import, for a request to the importer's page."""
+    if batch is None or not undo.is_allowed(request.user):
+        return message
+    return format_html('{} <a href="{}?undo={}">{}</a>', message, request.path, batch.pk, _("Undo this import…"))
 
 
 def requested_batch(request: HttpRequest, undo: Undo) -> ImportBatch:

@@ -20,7 +20,7 @@ from django.utils.translation import gettext_lazy
 
 from filing.importing.answering import take_answers
 from filing.importing.asking import Answers, Checked, Importer, Missing
-from filing.importing.history import history_context, requested_batch, undo_step
+from filing.importing.history import history_context, requested_batch, undo_step, with_undo_link
 from filing.importing.memory import recalled, remember
 from filing.importing.survey import shown_heads, survey
 from filing.importing.undoing import Undo, record_import
@@ -160,10 +160,10 @@ def written(request: HttpRequest, importer: Importer, sent: Sent, checked: Check
             _key, is_first = claim_key(key=f"import-{sent.key}", action=f"import {importer.key}", user=request.user)
             if is_first:
                 done = importer.write(checked)
-                record_import(
+                batch = record_import(
                     importer.undo, name=sent.name, by=request.user, created=done.created, changed=done.changed
                 )
-                messages.success(request, done.message)
+                messages.success(request, with_undo_link(done.message, request, importer.undo, batch))
     except ValidationError as refusal:
         messages.error(request, " ".join(refusal.messages))
         return False

@@ -30,6 +30,9 @@ class Undo:
     def __init__(self, subject: str = "") -> None:
         self.subject = subject
 
+    def is_allowed(self, user: Any) -> bool:
+        return not self.permission or user.has_perm(self.permission)
+
     def batches(self, user: Any) -> models.QuerySet[ImportBatch]:
         """The imports that this person sees on the importer's page."""
         return ImportBatch.objects.filter(kind=self.kind, subject=self.subject).select_related("by", "undone_by")
@@ -67,7 +70,7 @@ def obstacles_to(undo: Undo, batch: ImportBatch, user: Any) -> list[str]:
     """Why this person cannot undo the import now; empty if they can."""
     if batch.undone_at:
         return [_("This import has already been undone.")]
-    if undo.permission and not user.has_perm(undo.permission):
+    if not undo.is_allowed(user):
         return [_("You may import, but undoing this import needs a permission that you do not have.")]
     own = set(batch.row_ids)
     later = ImportBatch.objects.filter(kind=batch.kind, pk__gt=batch.pk, undone_at=None).exclude(changed={})

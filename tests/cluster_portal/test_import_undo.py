@@ -77,6 +77,17 @@ def test_every_import_is_undone_and_the_corrected_file_comes_in(desk, case):
             assert importer != "plans" or ActionPlan.objects.get(title=MARKET).number == 7
 
 
+def test_the_message_after_an_import_leads_to_its_undoing(desk, case):
+    for importer in sorted(FILES.keys() - {"firms"}):  # whose own page has the link
+        with case(importer=importer):
+            wizard = imported(desk, importer)
+            wizard.show(desk.get(wizard.page.url))
+            [wizard.address] = wizard.document.xpath("//a[contains(@href, '?undo=')]/@href")
+            wizard.show(desk.get(wizard.address))
+            wizard.press("undo", {"reason": REASON})
+            assert stored(importer) == []
+
+
 def test_append_only_rows_stay_and_whoever_was_told_hears_of_it(desk):
     for importer in ("payments", "readings"):
         undo(imported(desk, importer))
@@ -171,6 +182,8 @@ def test_payments_are_undone_only_by_who_may_reverse_them(desk):
 
     assert desk.post(address, {"act": "undo", "reason": REASON}).status_code == 422
     assert Funding.objects.with_paid().get(plan__number=7).paid == 13
+    imported(desk, "payments", is_corrected=True)
+    assert "?undo=" not in desk.get(address_of("payments")).text
 
 
 def test_an_import_is_found_only_on_its_own_page(desk):

@@ -65,7 +65,7 @@ def people(course):
 
 
 def said(response):
-    return [str(message) for message in response.context["messages"]]
+    return [str(message).partition(" <a ")[0] for message in response.context["messages"]]
 
 
 def test_the_preview_says_who_finds_a_place_and_writes_nothing(desk):
