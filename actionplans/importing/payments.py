@@ -20,8 +20,8 @@ from council.importing.institutions import Institutions
 from council.models import ProgramYear
 from filing.importing.asking import Answers, Checked, Importer, Missing
 from filing.importing.blank import BlankColumn, BlankSheet
-from filing.importing.lines import Line, lines_of
-from filing.importing.money import MONEY_UNIT, Amounts, amount_of
+from filing.importing.lines import Line
+from filing.importing.money import MONEY_UNIT, Amounts
 from filing.importing.records import PassedOver, Records, importer_of
 from filing.tables.columns import Column, head_key
 from filing.tables.sheets import Kind, Sheet
@@ -55,7 +55,6 @@ COLUMNS = (
 )
 PAYMENTS = Kind("payments", gettext_lazy("Payments"), COLUMNS, grouping=BY_PLAN)
 FUNDING_KEY = re.compile(r"1[34]\d\d/\d+/f\d+")  # as the portal's exports name a commitment
-TOMAN = 10
 IMPLAUSIBLE = 1000  # times smaller than what was approved
 
 
@@ -102,7 +101,8 @@ class Commitments:
         fitting = (self.by_natural_key.get(plain(said)) if FUNDING_KEY.fullmatch(plain(said)) else None) or []
         fitting = fitting or self.by_title.get(head_key(said), [])
         if not fitting:
-            plans = self.plans.find(number, title or ("" if number else said), year, day)
+            names_plan = not (number or plain(said).isdecimal())  # the number of a commitment is not that of its plan
+            plans = self.plans.find(number, title or (said if names_plan else ""), year, day)
             fitting = [funding for plan in plans for funding in self.by_plan[plan.pk]]
         if payer:
             key = self.institutions.words.get(head_key(payer))
@@ -130,17 +130,6 @@ class Payments(Records):
         self.amounts = Amounts(sheets, "amount", checked, answers)
         self.paid: Counter[int] = Counter()
         self.seen: set[tuple[Any, ...]] = set()
-        for sheet in filter(self.is_in_rials, sheets):
-            self.amounts.rule_out_tomans(sheet)
-
-    def is_in_rials(self, sheet: Sheet) -> bool:
-        """Whether each commitment of the sheet would be paid more than was approved if the amounts were tomans."""
-        sums: dict[Funding, Any] = defaultdict(int)
-        for line in lines_of(sheet, Checked(), self.answers):
-            funding = self.commitments.of(line, line.day("paid_on"))
-            if funding and line.has("amount") and (amount := line.read("amount", amount_of)):
-                sums[funding] += amount.value
-        return bool(sums) and all(total * TOMAN > funding.approved for funding, total in sums.items())
 
     def questions(self) -> tuple[Missing, ...]:
         return (Missing("paid_on", _("Paid on"), hint=_("A Jalali day, such as 1403/06/31.")),)

@@ -15,7 +15,7 @@ from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, Section
 from filing.importing.asking import Answers, Checked
 from filing.importing.lines import Line
-from filing.importing.money import MONEY_UNIT, PLAUSIBLE, Amounts
+from filing.importing.money import MONEY_UNIT, Amounts
 from filing.importing.values import PERCENT
 from filing.tables.cells import Fault, cell_text, says_nothing
 from filing.tables.columns import head_key
@@ -23,6 +23,7 @@ from filing.tables.sheets import Sheet
 from persian.jalali import month_bounds
 
 OF_ACTIVITY = ("weight", "start", "finish")
+PLAUSIBLE = 100_000  # rials; a smaller budget was probably meant in a larger unit
 NO_MARK = ("0", "False", "خیر", "no")
 
 

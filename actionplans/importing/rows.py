@@ -70,8 +70,8 @@ def outline_numbers(sheet: Sheet) -> dict[int, int]:
 
 
 def plan_row(line: Line, outline_number: int | None, above: PlanRow | None) -> PlanRow | None:
-    """None, with a refusal, for a row that belongs to no plan."""
-    year, activity = year_said(line), line.text("activity")
+    """None, with a refusal, for a row that belongs to no plan. A year holds until a row names another."""
+    year, activity = year_said(line) or (above.year if above else None), line.text("activity")
     number, title = named(line.text("plan_number"), line.text("plan_title"))
     label = None if "plan_title" in line.cells else LABEL.fullmatch(activity)
     if line.sheet.kind == "outline" and not line.has("activity_number"):
@@ -80,15 +80,13 @@ def plan_row(line: Line, outline_number: int | None, above: PlanRow | None) -> P
         own_number, title = named("", label["name"] if label else activity)
         return PlanRow(line, own_number or outline_number, title, year, is_plan=True)
     if number is not None or title:
-        is_same = above is not None and (above.number, above.title) == (number, title)
-        year = year or (above.year if above and is_same else None)
         return PlanRow(line, number, title, year, is_plan=not activity and line.has("plan_title"))
     if line.group and not (above and above.line.group == line.group):
         return PlanRow(line, *named("", line.group), year)
     if above is None:
         line.refuse("plan_title", _("The row says of no plan. Write the plan's title in the first row of each."))
         return None
-    return replace(above, line=line, year=year or above.year, is_plan=False)
+    return replace(above, line=line, year=year, is_plan=False)
 
 
 def rows_of_year(rows: list[PlanRow], year: int) -> list[PlanRow]:

@@ -38,7 +38,7 @@ def settle_weights(plans: list[ReadPlan], checked: Checked, bare: Collection[str
         for line, activity in () if is_unsaid else plan.activities:
             if activity.weight is None:
                 line.warn(_("The activity has no weight, and gets 0."))
-        settled = equal(len(activities)) if is_unsaid else of_a_plan(weights, plan.weight)
+        settled = equal(len(activities)) if is_unsaid else of_a_plan(weights, plan)
         for activity, weight in zip(activities, settled, strict=True):
             activity.weight = weight
     if alike:
@@ -71,16 +71,22 @@ def settle_plans(plans: list[ReadPlan], checked: Checked) -> None:
         weights = list(sums) if are_parts else list(equal(len(plans)))
         if not are_parts:
             checked.notes.append(_("The file gives the plans no weights: each gets the same."))
+    for plan, weight in zip(plans, weights, strict=True):
+        if weight is None:
+            plan.line.warn(_("The plan has no weight, and gets 0."))
     for plan, weight in zip(plans, whole([weight or Decimal(0) for weight in weights]), strict=True):
         plan.weight = weight
 
 
-def of_a_plan(weights: Sequence[Decimal | None], plan_weight: Decimal | None) -> list[Decimal]:
+def of_a_plan(weights: Sequence[Decimal | None], plan: ReadPlan) -> list[Decimal]:
     """Parts of the year become parts of the plan."""
     said = [weight or Decimal(0) for weight in weights]
     total = sum_of(said)
-    are_parts_of_year = plan_weight and total and is_near(total, plan_weight) and not is_near(total, FULL)
-    return of_whole(said) if are_parts_of_year else whole(said)
+    are_parts_of_year = plan.weight and total and is_near(total, plan.weight) and not is_near(total, FULL)
+    if not are_parts_of_year:
+        return whole(said)
+    plan.line.warn(_("The activities' weights sum to the weight of their plan, so they are scaled to sum to 100."))
+    return of_whole(said)
 
 
 def whole(weights: list[Decimal]) -> list[Decimal]:

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 
 from filing.importing.asking import LEFT_OUT, Answers, Checked, Unknown
 from filing.importing.values import PERCENT, day_of, quantity_of, split_names
-from filing.tables.cells import cell_text, is_merged, says_nothing
+from filing.tables.cells import cell_text, is_merged, says_nothing, unmerged
 from filing.tables.columns import head_key
 from filing.tables.sheets import Sheet
 from persian.text import normalise
@@ -37,7 +37,7 @@ class Line:
         self.group = sheet.groups.get(row, "")
         self.merged = {name: cell for name, cell in cells.items() if is_merged(cell)}
         for name, cell in self.merged.items():
-            cells[name] = "" if cell.is_across or sheet.table.columns.columns[name].is_per_row else cell.origin
+            cells[name] = "" if sheet.table.columns.columns[name].is_per_row else unmerged(cell)
 
     def has(self, name: str) -> bool:
         return not says_nothing(self.cells.get(name))

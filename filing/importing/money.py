@@ -29,9 +29,16 @@ SCALES = {
 }  # fmt: skip
 SCALE = re.compile("|".join(SCALES), re.IGNORECASE)
 CURRENCY = re.compile(r"\s*(?:(?P<rial>ریالی?|﷼|rials?|irr)|تومانی?|تومن|tomans?)\s*", re.IGNORECASE)
+NUMBER_WORDS = (
+    "یک|دو|سه|چهار|پنج|شش|هفت|هشت|نه|یازده|دوازده|سیزده|چهارده|پانزده|شانزده|هفده|هجده|هیجده|نوزده|بیست|سی|چهل|پنجاه|"
+    "شصت|هفتاد|هشتاد|نود|یکصد|دویست|سیصد|چهارصد|پانصد|ششصد|هفتصد|هشتصد|نهصد|نیم|"
+    "one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|[a-z]{3,5}teen|"
+    "(?:twen|thir|for|fif|six|seven|eigh|nine)ty|hundred"
+)
 # «م.ریال» may be millions or billions, «ده هزار ریال» an amount or a unit: neither is certain.
 UNIT = re.compile(
-    rf"(?P<amount>\d\s*)?(?:(?<![^\W\d_])|(?<=به))(?P<vague>(?:م|ه|ده|صد|[mkb]|mn|bn|'?000)[. ]*)?"
+    rf"(?P<amount>(?:\d|\b(?:{NUMBER_WORDS}))\s*)?(?:(?<![^\W\d_])|(?<=به))"
+    r"(?P<vague>(?:م|ه|ده|صد|[mkb]|mn|bn|'?000)[. ]*)?"
     rf"(?P<scales>(?:(?:{SCALE.pattern})s?\s*(?:of )?)*)"
     r"(?P<currency>ریالی?|﷼|rials?|irr|تومانی?|تومن|tomans?)?(?![^\W\d_])",
     re.IGNORECASE,
@@ -49,7 +56,6 @@ UNITS = {
 }
 THOUSANDS = re.compile(r"\d{1,3}\.000")  # no decimals where single rials or tomans are counted
 UNCLEAR = 0  # as a factor: a unit is named, but not which
-PLAUSIBLE = 100_000  # rials; a smaller amount was probably meant in a larger unit
 MOST_RIALS = 10**17
 MONEY_UNIT = Column(
     "money_unit", gettext_lazy("Unit of the amount"), ("واحد پول", "واحد پولی", "واحد مبلغ", "واحد بودجه", "Currency")
@@ -57,7 +63,7 @@ MONEY_UNIT = Column(
 
 
 def factors_in(text: str) -> set[int]:
-    """The rials in one of each unit that the text names. «۵۰۰ میلیون تومان» is an amount, and names none."""
+    """The rials in one of each unit that the text names. «پانصد میلیون تومان» is an amount, and names none."""
     factors = set()
     for found in UNIT.finditer(re.sub(r"(?<!\d)1[34]\d\d(?!\d)", " ", plain(text))):
         if (found["scales"] or found["currency"]) and not found["amount"]:
@@ -112,6 +118,11 @@ def amount_of(cell: Any) -> Amount:
     return Amount(Decimal(typed), factor=currency)
 
 
+def format_unit(cell: Any) -> str:
+    """The unit in which a cell's format says that the stored number is."""
+    return cell.unit if isinstance(cell, Figure) and cell.scale == 1 else ""
+
+
 class Amounts:
     """Reads one column of amounts on all sheets of a file. Call ``finish()`` after the last row."""
 
@@ -126,12 +137,6 @@ class Amounts:
             return None
         unit = line.text(unit_column) if line.has(unit_column) else ""
         return line.read(self.name, lambda cell: column.rials(line, cell, unit))
-
-    def rule_out_tomans(self, sheet: Sheet) -> None:
-        """For a sheet whose amounts would be impossible in any unit larger than the rial."""
-        column = self.columns[id(sheet)]
-        if not column.stated and column.answer is None:
-            column.factor = 1
 
     def finish(self) -> None:
         for column in self.columns.values():
@@ -148,10 +153,10 @@ class AmountColumn:
         texts = [self.head, *(text for _number, text in table.titles)]
         self.is_foreign = bool(FOREIGN.search(plain(self.head)))
         self.stated = {factor for text in texts for factor in factors_in(text)}
-        formats = {cell.unit for cell in cells if isinstance(cell, Figure) and cell.unit and cell.scale == 1}
-        self.formats = {unit: factors_in(unit) or {UNCLEAR} for unit in formats}
-        shown = {factor for factors in self.formats.values() for factor in factors}
-        self.is_contradicted = bool(self.stated and shown - self.stated)
+        formats = {format_unit(cell) for cell in cells if not (says_nothing(cell) or isinstance(cell, Fault))}
+        shown = {factor for unit in formats if unit for factor in factors_in(unit) or {UNCLEAR}}
+        # One answer can overrule the format of a whole column, but not formats that differ from row to row.
+        self.is_contradicted = bool(self.stated and shown - self.stated) and len(formats) == 1
         self.key = question_key("unit", self.head, str(sorted(self.stated | shown)), sheet.name)
         self.answer = {str(factor): factor for factor in UNITS}.get(answers.values.get(self.key, ""))
         certain = next(iter(self.stated)) if len(self.stated) == 1 and not self.is_contradicted else None
@@ -164,8 +169,10 @@ class AmountColumn:
     def refuse_changing_units(self) -> None:
         table = self.sheet.table
         last = table.rows[-1][0] if table.rows else 0
-        for row, text in (*table.titles, *table.bands):
-            if table.head_row < row < last and factors_in(text) and len(self.stated | factors_in(text)) > 1:
+        texts = (*table.titles, *table.bands)
+        between = {row: own for row, text in texts if table.head_row < row < last and (own := factors_in(text))}
+        if len(self.stated.union(*between.values())) > 1:
+            for row in sorted(between):
                 reason = _("The unit changes within the table. Use one unit, or add a column for the unit.")
                 self.checked.refuse(self.sheet.name, row, self.head, [reason])
 
@@ -189,14 +196,15 @@ class AmountColumn:
 
     def factor_of(self, cell: Any, unit: str) -> int | None:
         """Of a number without a typed unit; None where that is not certain."""
-        own = factors_in(unit)
-        if own and (len(own) > 1 or UNCLEAR in own or (self.stated and own != self.stated and not self.answer)):
+        shown = factors_in(cell.unit) - {UNCLEAR} if isinstance(cell, Figure) and not self.is_contradicted else set()
+        own = factors_in(unit) or shown
+        stored_in = factors_in(unit) | (shown if format_unit(cell) else set())
+        differs = bool(stored_in and self.stated and not self.answer and not stored_in <= self.stated)
+        if len(stored_in) > 1 or UNCLEAR in own or differs:
             raise ValidationError(_("The row's unit is unclear, or is not the one that the heading or title names."))
-        if not own and isinstance(cell, Figure) and not (self.answer or self.is_contradicted):
-            own = factors_in(cell.unit) - {UNCLEAR}
-            if cell.unit and cell.scale == 1 and len(own) != 1:
-                return None
-        return next(iter(own)) if len(own) == 1 else self.factor
+        if len(own) == 1:
+            return next(iter(own))
+        return self.answer if format_unit(cell) else self.factor
 
     @staticmethod
     def exact(cell: Any, amount: Amount, factor: int) -> Decimal:
@@ -208,14 +216,14 @@ class AmountColumn:
     def ask_or_explain(self) -> None:
         place = place_of(self.sheet.name)
         if self.unsettled:
-            first, is_plausible = self.unsettled[0], not self.stated and min(self.unsettled) >= PLAUSIBLE
+            first = self.unsettled[0]
             example = _("%(unit)s: %(number)s is %(amount)s")
             choices = tuple(
                 (str(factor), example % {"unit": unit, "number": number(first), "amount": rial(first * factor)})
                 for factor, unit in UNITS.items()
             )
             title = _("In which unit are the amounts under “%(head)s”?") % {"head": self.head}
-            self.checked.ask(Missing(self.key, title, choices, place, said="1" if is_plausible else ""))
+            self.checked.ask(Missing(self.key, title, choices, place))
         for factor in sorted(self.used):
             text = _("Amounts under “%(head)s” are read as %(unit)s: 1 is %(amount)s.")
             text %= {"head": self.head, "unit": UNITS.get(factor, rial(factor)), "amount": rial(factor)}

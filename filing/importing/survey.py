@@ -127,6 +127,9 @@ def account_for_rows(sheet: Sheet, checked: Checked) -> None:
     for number, cells in table.rows:
         if not table.is_read(cells):
             checked.skipped.add(_("It has values only in columns that are not read."), sheet.name, number)
+    if table.other_heads:
+        text = _("Another table starts here, and is not imported. Put it on a sheet of its own.")
+        checked.warnings.add(text, sheet.name, *table.other_heads)
     if table.stray:
         checked.warnings.add(_("A cell has no heading above it, and is not imported."), sheet.name, *table.stray)
     text = _("The row has more cells than headings. Put quotation marks around a value with a comma, or use xlsx.")

@@ -11,7 +11,16 @@ from typing import TYPE_CHECKING, Any
 from filing.tables.biff import xls_appearances
 from filing.tables.cells import MERGED, Fault, judged
 from filing.tables.formats import Appearance, Position
-from filing.tables.limits import ABOVE, MAX_COLUMNS, MAX_ROWS, is_oversized, locked, old_stream, too_many_rows
+from filing.tables.limits import (
+    ABOVE,
+    MAX_COLUMNS,
+    MAX_ROWS,
+    is_beyond,
+    is_oversized,
+    locked,
+    old_stream,
+    too_many_rows,
+)
 from filing.tables.markup import ods_appearances, sheet_parts, xlsx_appearance
 
 if TYPE_CHECKING:
@@ -74,9 +83,10 @@ class Book:
 
     @cached_property
     def oversized(self) -> list[str]:
-        """The sheets of an XLSX file that exceed the limits; they are never parsed."""
-        archive = self.archive
-        return [name for name in self.sheets if archive and self.parts and is_oversized(archive, self.parts[name])]
+        """The sheets that exceed the limits. Those of an XLSX file are never parsed; XLS and ODS are loaded whole."""
+        if self.archive and self.parts:
+            return [name for name in self.sheets if is_oversized(self.archive, self.parts[name])]
+        return [name for name in self.sheets if is_beyond(*self.book.get_sheet_by_name(name).end or (0, 0))]
 
     def sheet(self, name: str) -> "CalamineSheet":
         """Parsed once, because that is most of the work."""

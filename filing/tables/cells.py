@@ -74,6 +74,13 @@ def is_merged(cell: Any) -> bool:
     return isinstance(cell, Fault) and cell.reason is MERGED
 
 
+def unmerged(cell: Any) -> Any:
+    """A value that is merged over rows counts for each of them; one merged over columns only for the first."""
+    if not is_merged(cell):
+        return cell
+    return "" if cell.is_across else cell.origin
+
+
 def judged(value: Any) -> Any:
     """The value as it came, or its fault."""
     if isinstance(value, str):

@@ -37,6 +37,13 @@ def find_heads(rows: Iterable[Any], columns: Columns) -> tuple[int, tuple[int, i
     return best, worth
 
 
+def is_heading_row(row: Sequence[Any], columns: Columns) -> bool:
+    """Whether most cells name a column. Labels beside their values, «برنامه: …», are at most half of a row."""
+    texts = list(filter(None, map(text_of, row[:MAX_COLUMNS])))
+    known = sum(bool(columns.named(text)) for text in texts if ":" not in text)
+    return known > 1 and known * 2 > len(texts)
+
+
 def is_lost(cell: Any) -> bool:
     return isinstance(cell, Fault) and cell.reason is LOST
 

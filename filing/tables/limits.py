@@ -18,6 +18,7 @@ MAX_PART = 128 * 1024 * 1024
 MAX_RATIO = 100
 MAX_PARTS = 200
 MAX_ROWS, MAX_COLUMNS = 20_000, 60
+MAX_OLD_CELLS = 5_000_000  # empty ones too, in all sheets of an XLS file
 MAX_STRINGS = 30 * MAX_ROWS
 CHUNK = 1024 * 1024
 ABOVE = 100  # rows of titles over the heads
@@ -32,7 +33,7 @@ OLD_CELL = re.compile(
     rb"(..)(.)\x00.[\x00-\x0f]"
 )
 OLD_CELLS = {0x0006, 0x00BD, 0x00FD, 0x0203, 0x0204, 0x027E}  # the kinds of the same records
-OLD_PASSWORD = 0x002F
+OLD_PASSWORD, OLD_SHEET_START = 0x002F, 0x0809
 OLD_SHEETS = ("Workbook", "Book")
 REPEATED = re.compile(rb'number-(rows|columns)-repeated="(\d{2,9})"[^>]*(?<!/)>(?=[^/]*?(?:office:value|<text:p))')
 ENDINGS = (".xlsx", ".xls", ".ods", ".csv", ".tsv", ".tab", ".txt")
@@ -80,8 +81,19 @@ def too_many_rows() -> ValidationError:
 
 def refuse_far_cells(content: bytes) -> None:
     """XLS: the reader makes room for every cell up to the last one, a gigabyte for a single one in the far corner."""
-    if any(row > MAX_ROWS + ABOVE or column >= MAX_COLUMNS for row, column in old_cells(content)):
+    corners: dict[int, tuple[int, int]] = {}
+    for sheet, row, column in old_cells(content):
+        bottom, right = corners.get(sheet, (0, 0))
+        corners[sheet] = max(bottom, row), max(right, column)
+    if corners and all(is_beyond(*corner) for corner in corners.values()):
         raise too_many_rows()
+    if sum((bottom + 1) * (right + 1) for bottom, right in corners.values()) > MAX_OLD_CELLS:
+        raise refused(_("The sheets of this file are too large together. Save it as xlsx and send that."))
+
+
+def is_beyond(row: int, column: int) -> bool:
+    """Whether a cell, counted from 0, lies outside what is read."""
+    return row > MAX_ROWS + ABOVE or column >= MAX_COLUMNS
 
 
 def old_stream(content: bytes) -> bytes | None:
@@ -109,17 +121,21 @@ def old_records(stream: bytes) -> Iterator[tuple[int, int, bytes]]:
         place += 4 + size
 
 
-def old_cells(content: bytes) -> Iterator[tuple[int, int]]:
-    """Row and column of each, record by record; where the file is no whole container, of all that looks like one."""
+def old_cells(content: bytes) -> Iterator[tuple[int, int, int]]:
+    """Sheet, row and column of each; where the file is no whole container, of all that looks like one."""
     stream = old_stream(content)
     if stream is None:
-        yield from ((int.from_bytes(found[1], "little"), found[2][0]) for found in OLD_CELL.finditer(content))
+        yield from ((0, int.from_bytes(found[1], "little"), found[2][0]) for found in OLD_CELL.finditer(content))
         return
-    for _offset, kind, data in old_records(stream):
+    sheet = 0
+    for offset, kind, data in old_records(stream):
         if kind == OLD_PASSWORD:
             raise locked()
-        if kind in OLD_CELLS and len(data) >= 6:
-            yield struct.unpack_from("<2H", data)
+        if kind == OLD_SHEET_START:
+            sheet = offset
+        elif kind in OLD_CELLS and len(data) >= 6:
+            row, column = struct.unpack_from("<2H", data)
+            yield sheet, row, column
 
 
 def refuse_text(content: bytes) -> None:

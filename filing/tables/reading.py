@@ -13,10 +13,10 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
 from filing.tables.books import Book, Grid
-from filing.tables.cells import LOST, Fault, cell_text, is_blank, judged, says_nothing
+from filing.tables.cells import LOST, Fault, cell_text, is_blank, judged, says_nothing, unmerged
 from filing.tables.columns import FIRST, LAST_NAME, PASSED, Columns, Placement, head_key
 from filing.tables.extras import RowSorter, is_nothing, why_under_heads, with_unit
-from filing.tables.headings import SEARCHED, find_headings, find_heads, is_lost, text_of
+from filing.tables.headings import SEARCHED, find_headings, find_heads, is_heading_row, is_lost, text_of
 from filing.tables.limits import MAX_COLUMNS, MAX_ROWS, damaged, too_many_rows
 from filing.tables.texts import decoded, is_unicode, lost_letters, text_rows
 
@@ -33,7 +33,8 @@ class Table:
     Rows are numbered as the spreadsheet shows them. ``passed``: rows that are no records, with the reason; ``totals``:
     those of them that hold sums. ``titles``: texts above the headings and remarks below them; ``bands``: texts that
     span the table between its rows. ``stray``: rows with a cell under no heading; ``overlong``: rows of a text file
-    with more cells than its headings. What the columns hold is said by ``listed()``, once they are placed.
+    with more cells than its headings; ``other_heads``: rows above the headings that head another table. What the
+    columns hold is said by ``listed()``, once they are placed.
     """
 
     heads: list[str]
@@ -48,6 +49,7 @@ class Table:
     hidden_columns: list[int] = field(default_factory=list)
     stray: list[int] = field(default_factory=list)
     overlong: list[int] = field(default_factory=list)
+    other_heads: list[int] = field(default_factory=list)
     placement: Placement = field(default_factory=lambda: Placement([]))
     columns: Columns = field(default_factory=lambda: Columns([]))
 
@@ -110,16 +112,16 @@ class Table:
 
 def joined(cells: Sequence[Any], separator: str | None) -> Any:
     """One cell out of several. A fault among them stays one."""
-    filled = [cell for cell in cells if not (says_nothing(cell) or is_nothing(cell))]
+    filled = [cell for cell in map(unmerged, cells) if not says_nothing(cell)]
     faults = [cell for cell in filled if isinstance(cell, Fault)]
     if len(filled) < 2 or separator == FIRST or faults:
-        return next(iter(faults or filled or [cell for cell in cells if isinstance(cell, Fault)] or cells), None)
+        return next(iter(faults or filled or map(unmerged, cells)), None)
     return str(separator).join(dict.fromkeys(map(cell_text, filled)))
 
 
 def full_name(first: Any, last: Any) -> Any:
     """The first column may hold the last name already. A merged cell gives its value to each row."""
-    first, last = (cell.origin if isinstance(cell, Fault) and is_nothing(cell) else cell for cell in (first, last))
+    first, last = unmerged(first), unmerged(last)
     is_whole = isinstance(first, str) and isinstance(last, str) and " " in first and first.endswith(f" {last}")
     return first if is_whole and head_key(last) else joined([first, last], " ")
 
@@ -176,6 +178,7 @@ def table_of(grid: Grid, columns: Columns) -> Table:
     for number, row in enumerate(rows[: headings.first], 1):
         if title := " ".join(cell_text(cell) for cell in row if text_of(cell)):
             table.titles.append((number, title[:400]))
+            table.other_heads += [number] if is_heading_row(row, columns) else []
     while len(rows) > last + 1 and (why := why_under_heads(rows[last + 1])):
         last += 1
         table.passed.append((last + 1, why))

@@ -9,7 +9,7 @@ from filing.tables.reading import Table
 
 ROWS = ("rows", "totals")
 PAIRS = ("passed", "titles", "bands")
-NUMBERS = ("hidden_rows", "hidden_columns", "stray", "overlong")
+NUMBERS = ("hidden_rows", "hidden_columns", "stray", "overlong", "other_heads")
 
 
 def packed_table(table: Table) -> dict[str, Any]:

@@ -118,7 +118,7 @@ def read_sheets(content: bytes, kinds: Sequence[Kind], matched: Matched | None =
 
 def book_sheets(book: Book, known: list[tuple[Kind, Columns]]) -> list[Sheet]:
     found = [best_kind(name, book.grid(name, SEARCHED), known) for name in book.sheets if name not in book.oversized]
-    found = [one for one in found if one.width]
+    found = [one for one in found if one.width or book.sheet(one.name).start is not None]
     if book.oversized and not any(one.worth[0] and len(one.names) > 1 for one in found):
         raise too_many_rows()
     unread = [(name, _("The sheet is hidden.")) for name in book.hidden]

@@ -14,9 +14,11 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from filing.importing import asking
 from filing.importing.survey import shown_heads, survey
+from filing.tables.cells import is_merged, unmerged
 from filing.tables.columns import FILE_ANSWER, LAST_NAME
 from filing.tables.limits import MAX_ROWS, too_many_rows
 from filing.tables.sheets import Sheet, read_sheets
@@ -30,6 +32,7 @@ MOST_PROBLEMS = 200
 MOST_ASKED, MOST_TICKED = 40, 100  # rows or words of a column; blank cells
 EVERY = 200  # rows between two words about how far it is
 KNOWN_BY = {"name", "tracking_code", PAGE.name, *NUMBERS}
+MERGED_CELLS = gettext_lazy("The row has merged cells. A value that spans several rows is imported for each of them.")
 
 
 @dataclass
@@ -96,6 +99,9 @@ def check_file(
     total = sum(len(sheet.table.rows) for sheet in sheets)
     for sheet in sheets:
         for number, cells in sheet.table.listed():
+            if merged := [name for name, cell in cells.items() if is_merged(cell) and name not in KNOWN_BY]:
+                cells.update({name: unmerged(cells[name]) for name in merged})
+                checked.layout.warnings.add(MERGED_CELLS, sheet.name, number)
             checked.rows.append(row := read_row(number, cells, checked.columns, checked.refuse, sheet.name))
             for word in row.left_out:
                 text = _("“%(text)s”: %(answer)s, as you chose.") % {"text": word[:80], "answer": asking.LEFT_OUT}

@@ -52,11 +52,11 @@ def test_payments_come_in_by_plan_and_institution(desk, funding):
 
 
 def test_more_than_was_approved_is_refused_at_its_row_and_nothing_is_written(desk, funding):
-    rows = [["برنامه", "مبلغ", "تاریخ"], *[["بازار مشترک", 4_000_000, f"1403/04/0{day}"] for day in (1, 2, 3)]]
+    rows = [["بازار مشترک", 4_000_000, f"1403/04/0{day}"] for day in (1, 2, 3)]
 
-    page = send(desk, reverse(PAYMENTS), xlsx(rows))
+    page = send(desk, reverse(PAYMENTS), xlsx([["برنامه", "مبلغ (ریال)", "تاریخ"], *rows]))
 
-    assert [(row, head) for row, head, _why in problems(page)] == [(4, "مبلغ")]
+    assert [(row, head) for row, head, _why in problems(page)] == [(4, "مبلغ (ریال)")]
     assert paid() == []
 
 

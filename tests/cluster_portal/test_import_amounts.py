@@ -7,7 +7,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from actionplans.models import Indicator
+from actionplans.models import Indicator, Payment
 from filing.models import ListWord
 from tests import build
 from tests.actionplans import build_money
@@ -37,11 +37,17 @@ def test_a_number_under_plan_is_that_plan_and_never_a_database_key(desk, case):
         ("برنامه", "برنامه ۷"),
         ("برنامه", "1403/7"),
         ("کد برنامه", "۷"),
-        ("تعهد مالی", 7),
+        ("تعهد مالی", "برنامه ۷"),
     ]:
         with case(head=head, cell=cell):
             wizard = Wizard(desk, "payments", [[head, "مبلغ", "تاریخ"], [cell, 13_000_000, "1403/08/05"]])
-            assert wizard.accept() == [(7, "towns", 13_000_000, "1403/08/05")]
+            assert wizard.choose("1").accept() == [(7, "towns", 13_000_000, "1403/08/05")]
+
+
+def test_a_number_under_commitment_is_neither_a_key_nor_a_plan(desk):
+    wizard = Wizard(desk, "payments", [["تعهد مالی", "مبلغ (ریال)", "تاریخ"], [7, 13_000_000, DAY]]).choose()
+
+    assert wizard.choose("103").accept() == [(3, "towns", 13_000_000, DAY)]
 
 
 def test_a_reference_that_fits_two_commitments_is_asked_without_a_default_and_not_remembered(desk):
@@ -94,12 +100,27 @@ def test_a_unit_that_is_not_certain_is_asked_without_a_default(desk, case):
         "contradicted": [["(مبالغ به میلیون ریال)"], IN_RIALS, paid(120)],
         "by the format": [["(مبالغ به میلیون ریال)"], HEADS, paid(Formatted(120, '0 "ریال"', ""))],
         "only an amount": [["سقف اعتبار: ۵۰۰ میلیون تومان"], HEADS, paid(120)],
+        "an amount in words": [["سقف اعتبار: پانصد میلیون تومان"], HEADS, paid(120)],
     }
     for name, rows in files.items():
         with case(unit=name):
             wizard = Wizard(desk, "payments", rows).choose()
             assert wizard.form("write") is None
             assert amounts(wizard.choose("1000000")) == [120_000_000]
+
+
+def test_rials_are_not_proposed_however_large_the_amounts_are(desk, case):
+    for amount in (12_000_000, 1_500_000_000):  # in tomans the second would exceed its commitment
+        with case(amount=amount):
+            wizard = Wizard(desk, "payments", [HEADS, paid(amount)]).choose()
+            assert wizard.form("write") is None
+            assert amounts(wizard.choose("1")) == [amount]
+
+
+def test_the_answer_about_bare_numbers_leaves_formatted_ones_their_unit(desk):
+    rows = [HEADS, paid(Formatted(120, '0 "میلیون ریال"', "")), paid(45_500_000, TOWNS)]
+
+    assert amounts(Wizard(desk, "payments", rows).choose("1")) == [120_000_000, 45_500_000]
 
 
 def test_one_point_parts_thousands_of_rials(desk):
@@ -114,10 +135,18 @@ def test_what_cannot_be_converted_is_refused_at_its_row(desk, case):
         "another unit in the row": [[*IN_RIALS, "واحد"], [*paid(120), "تومان"]],
         "one amount over two rows": Page([IN_RIALS, paid(12_000_000), paid(None, TOWNS)], merged=["C2:C3"]),
         "a unit that changes": [["به ریال"], HEADS, paid(12_000_000), ["ارقام به میلیون ریال"], paid(5)],
+        "another unit in one format": [IN_RIALS, paid(12_000_000), paid(Formatted(500_000, '0 "تومان"', ""))],
     }
     for name, rows in files.items():
         with case(file=name):
             assert [head[:4] for _row, head, _why in Wizard(desk, "payments", rows).problems] == ["مبلغ"]
+
+
+def test_bands_in_different_units_are_refused(desk):
+    rows = [HEADS, ["دی (میلیون ریال)"], paid(12), ["بهمن (هزار ریال)"], paid(13_000)]
+    wizard = Wizard(desk, "payments", Page(rows, merged=["A2:D2", "A4:D4"]))
+
+    assert [row for row, _head, _why in wizard.problems] == [2, 4]
 
 
 def test_implausible_amounts_fractions_and_wrong_totals_stand_above_the_button_even_beyond_fifty_rows(desk):
@@ -136,14 +165,29 @@ def test_sheets_of_one_meaning_are_joined_and_all_others_are_named_or_asked(desk
         Page([[*IN_RIALS, "شرح", "شماره چک"], [*paid(13_000_000, day="1403/11/05"), "ب", "551"]], "بهمن"),
         Page([["برنامه", "مبلغ"], [SKILLS, 25_000_000]], "خلاصه"),
         Page([["راهنمای تکمیل"]], "راهنما"),
+        Page([[], [7, 14_000_000]], "اعداد"),
         Page([IN_RIALS, paid(1)], "کهنه", is_visible=False),
     ]
     wizard = Wizard(desk, "payments", as_xlsx(*pages)).choose()
     assert "خلاصه" in wizard.text("//label")
 
     skipped = " ".join(wizard.choose("omit").items("skipped"))
-    assert [name for name in ("خلاصه", "راهنما", "کهنه", "شماره چک") if name not in skipped] == []
+    assert [name for name in ("خلاصه", "راهنما", "اعداد", "کهنه", "شماره چک") if name not in skipped] == []
     assert amounts(wizard) == [12_000_000, 13_000_000]
+
+
+def test_a_table_above_the_one_that_is_read_is_a_warning(desk):
+    wizard = Wizard(desk, "payments", [IN_RIALS, paid(12_000_000), [], [*IN_RIALS, "شرح"], paid(13_000_000)])
+
+    assert [line[:6] for line in wizard.items("warnings")] == ["ردیف ۱"]
+    assert amounts(wizard) == [13_000_000]
+
+
+def test_a_merged_note_is_joined_with_each_rows_own(desk):
+    rows = [[*IN_RIALS, "شرح", "شماره سند"], [*paid(12_000_000), "قسط", "الف"], [*paid(13_000_000), None, "ب"]]
+    Wizard(desk, "payments", Page(rows, merged=["E2:E3"])).accept()
+
+    assert list(Payment.objects.order_by("pk").values_list("note", flat=True)) == ["الف؛ قسط", "ب؛ قسط"]
 
 
 def test_hidden_rows_are_asked_about_and_named(desk, case):
@@ -167,7 +211,7 @@ def test_two_columns_that_fit_the_amount_are_a_question(desk):
 def test_a_day_with_a_time_is_written_for_that_day(desk, case):
     for cell in (dt.datetime(2024, 12, 25, 10, 32), "1403/10/05 10:32", "۱۰:۳۲ - ۱۴۰۳/۱۰/۰۵", "2024-12-24T22:00:00Z"):
         with case(cell=cell):
-            assert Wizard(desk, "payments", [HEADS, paid(12_000_000, day=cell)]).accept()[0][3] == DAY
+            assert Wizard(desk, "payments", [IN_RIALS, paid(12_000_000, day=cell)]).accept()[0][3] == DAY
 
 
 def test_a_comma_in_an_amount_without_quotation_marks_is_refused(desk):

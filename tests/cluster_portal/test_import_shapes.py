@@ -14,7 +14,7 @@ from tests.cluster_portal.importers import GOVERNORATE, MARKET, TOWNS, TVTO, Wiz
 from tests.cluster_portal.importing_fixtures import desk
 from tests.filing.office_files import old_office, open_document
 from tests.filing.sheets import text
-from tests.filing.workbooks import WRITERS, Formatted, Page, as_ods, as_xlsx, percent
+from tests.filing.workbooks import WRITERS, Formatted, Page, as_ods, as_xls, as_xlsx, percent
 from tests.members.test_import_limits import repacked
 from trainings.models import Course
 from trainings.services.learners import learner_of
@@ -86,6 +86,12 @@ def test_every_usual_shape_of_plans_gives_the_same_drafts(desk, case):
                 assert wizard.accept() == PLANS
 
 
+def test_a_month_may_be_written_as_year_and_number(desk):
+    wizard = Wizard(desk, "plans", [[*HEADS[:3], "زمان اجرا"], [*AGREEMENT[:3], "1404/07"]])
+
+    assert [row[3:] for row in wizard.accept()] == [("1404/07/01", "1404/07/30")]
+
+
 def test_headings_over_two_rows_keep_the_unit_of_their_group(desk, case):
     upper = ["برنامه", "فعالیت", "وزن", "زمان اجرا", "", "بودجه (میلیون ریال)", ""]
     rows = [upper, ["", "", "", "شروع", "پایان", "مبلغ", "تأمین‌کننده"], *BUDGETS]
@@ -140,10 +146,20 @@ def test_rows_of_another_year_are_named_and_not_written(desk, case):
             assert (wizard.accept(), len(drafts())) == (PLANS, 2)
 
 
+def test_a_year_that_is_written_once_holds_for_the_plans_below_it(desk):
+    rows = [[1404, MARKET, "الف"], [None, TRAINING, "ب"], [1405, "صادرات", "ج"], [None, "برند", "د"]]
+    wizard = Wizard(desk, "plans", [["سال", *HEADS[:2]], *rows])
+
+    assert [line.split(":")[0] for line in wizard.items("skipped")] == ["ردیف‌های ۴، ۵"]
+    assert [row[0] for row in wizard.accept()] == [MARKET, TRAINING]
+
+
 def test_what_may_be_meant_otherwise_in_a_file_of_plans_is_a_warning(desk, case):
     files = {
         "whose weight": [["برنامه", "وزن", "فعالیت"], [MARKET, 50, "الف"], [MARKET, 50, "ب"]],
         "no weight": [HEADS[:3], [MARKET, "الف", 100], [MARKET, "ب"]],
+        "no weight of a plan": [["برنامه", "وزن برنامه", "فعالیت"], [MARKET, 100, "الف"], [TRAINING, None, "ب"]],
+        "scaled weights": [["برنامه", "وزن برنامه", *HEADS[1:3]], [MARKET, 85, "الف", 60], [MARKET, None, "ب", 25]],
         "unknown amounts": [[*HEADS[:2], "سهم بنگاه‌ها （میلیون ریال）"], [MARKET, "الف", 100]],
         "months with a gap": [[*HEADS[:2], "مهر", "آبان", "آذر"], [MARKET, "الف", "×", None, "×"]],
     }
@@ -208,6 +224,15 @@ def test_firms_have_the_same_questions_about_sheets_rows_and_columns(desk):
     assert wizard.accept() == FIRMS
 
 
+def test_a_merged_city_counts_for_each_firm_but_a_merged_name_does_not(desk):
+    wizard = Wizard(desk, "firms", Page([FIRM_HEADS, KAROON, DEZ], merged=["A2:A3"]))
+    assert [(row, "ادغام" in why) for row, _head, why in wizard.problems] == [(3, True)]
+
+    wizard = Wizard(desk, "firms", Page([FIRM_HEADS, KAROON, DEZ], merged=["C2:C3"]))
+    assert [(line[:6], "ادغام" in line) for line in wizard.items("warnings")] == [("ردیف ۳", True)]
+    assert [city for _name, _number, city, _phone in wizard.accept()] == ["اهواز", "اهواز"]
+
+
 def test_a_mistake_in_a_list_of_firms_names_its_sheet(desk):
     wizard = Wizard(desk, "firms", as_xlsx(Page([FIRM_HEADS, KAROON], "الف"), Page([FIRM_HEADS, KAROON], "ب")))
 
@@ -221,12 +246,12 @@ def test_guarded_and_padded_codes_power_query_and_a_huge_other_sheet_do_no_harm(
         "guarded.csv": text([FIRM_HEADS, *guarded]),
         "padded.xlsx": as_xlsx(Page([FIRM_HEADS, KAROON, [*DEZ[:4], Formatted(6142251234, "0" * 11, "")]])),
         "query.xlsx": repacked({"customXml/item1.xml": "<DataMashup/>".encode("utf-16")}, as_xlsx(plain)),
-        "huge.xlsx": as_xlsx(plain, far),
+        **{f"huge.{ending}": write(plain, far) for ending, write in WRITERS.items()},
     }
     for name, content in files.items():
         with case(name=name):
             wizard = Wizard(desk, "firms", content, name)
-            assert ("محاسبات" in wizard.text()) == (name == "huge.xlsx")
+            assert ("محاسبات" in wizard.text()) == name.startswith("huge")
             assert wizard.accept() == FIRMS
 
 
@@ -237,6 +262,7 @@ def test_a_refusal_names_the_true_cause(desk, case):
         ("a.xlsx", old_office("EncryptedPackage", content=b"x"), "گذرواژه|رمز"),
         ("a.xls", old_office("Workbook", content=struct.pack("<2H6x", 0x002F, 6)), "گذرواژه|رمز"),
         ("a.ods", open_document("spreadsheet", ("content.xml", b"\0"), manifest="<encryption-data/>"), "گذرواژه|رمز"),
+        ("a.xls", as_xls(Page([heads, row]), Page([*[[]] * 60_000, [None] * 200 + ["x"]], "دور")), "xlsx"),
         ("a.csv", text([heads, ["آوا? کارون", *row[1:], ""]], encoding="cp1256"), "حروف|حرف"),
         ("a.csv", text([heads, [*row, "پلاک ??"]], encoding="cp1256"), "حروف|حرف"),
         ("a.xlsx", as_xlsx(Page([heads, [*row, "اهواز".encode().decode("cp1256")]])), "حروف|حرف"),

@@ -81,13 +81,6 @@ def test_what_has_no_certain_meaning_says_what_to_write():
         assert words in problem[2], problem
 
 
-def test_a_merged_city_is_named():
-    found = checked([KAROON, NAKHL], change=lambda sheet: sheet.merge_cells("F2:F3"))
-
-    assert [problem[:2] for problem in found.problems] == [[3, "شهر"]]
-    assert "ادغام" in found.problems[0][2]
-
-
 def test_the_heads_of_an_office_are_known():
     heads = [
         "ردیف",
