@@ -68,6 +68,12 @@ def test_a_number_that_two_open_years_have_is_asked_unless_the_row_says_the_year
     assert wizard.accept() == [(7, "towns", 13_000_000, DAY)]
 
 
+def test_a_number_that_the_year_of_the_payment_lacks_is_not_taken_for_an_earlier_plan(desk):
+    wizard = Wizard(desk, "payments", [["برنامه", "مبلغ (ریال)", "تاریخ"], [7, 13_000_000, "1404/02/05"]])
+
+    assert (list(wizard.questions), wizard.form("write")) == (["meaning-0"], None)
+
+
 def test_the_unit_is_found_wherever_the_file_states_it(desk, case):
     millions, scaled = '#,##0.0 "میلیون ریال"', '#,##0.0,, "میلیون ریال"'
     files = {
