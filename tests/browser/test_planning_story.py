@@ -52,7 +52,7 @@ def test_last_years_plans_in_a_spreadsheet_become_nine_drafts(next_year, desk, a
     desk.press("فرستادن و بررسی")
     assert axe(desk.page) == []
     no_horizontal_scroll(desk.page)
-    assert "محل اجرا" in desk.page.locator("#h-first ~ *, section").last.inner_text()
+    assert "محل اجرا" in desk.page.locator("[aria-labelledby=h-skipped]").inner_text()
     desk.press("ثبت همه")
 
     drafts = ActionPlan.objects.filter(year__year=1404, state=ActionPlan.State.DRAFT)
