@@ -3,7 +3,6 @@
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from accounts.models import User
 from council.documents.addresses import absolute
 from members import message_kinds as kinds
 from members.models import Representative
@@ -13,16 +12,17 @@ from post.outcome import Outcome, queue
 from post.services import letter
 
 
-def tell_of_change(row: Representative, *, by: User, reason: str) -> Outcome:
+def tell_of_change(row: Representative, *, reason: str) -> Outcome:
     """``row`` was ended by a removal, or created by undoing one."""
     concerned = recipient_for(row.user)
     people = [one for one in recipients_of(row.firm, Topic.MEMBERSHIP) if one.user != row.user]
     is_reachable = bool(row.user.is_active and concerned.address)
-    made = [_message(row, one, by, reason) for one in ([*people, concerned] if is_reachable else people)]
+    made = [_message(row, one, reason) for one in ([*people, concerned] if is_reachable else people)]
     return queue(made, unreachable=[] if is_reachable else [row.user])
 
 
-def _message(row: Representative, recipient: Recipient, by: User, reason: str) -> Message:
+def _message(row: Representative, recipient: Recipient, reason: str) -> Message:
+    """It does not name who acted: erasure can blank a message for only one person besides its recipient."""
     is_concerned, is_removal = recipient.user == row.user, not row.is_current
     with translation.override(recipient.language):
         subject = {
@@ -34,7 +34,6 @@ def _message(row: Representative, recipient: Recipient, by: User, reason: str) -
         has_access = recipient.user is not None and not (is_concerned and is_removal)
         context = {
             "person": recipient.name,
-            "by": by,
             "reason": reason,
             "is_removal": is_removal,
             "url": absolute("members:desk_people", row.firm.tracking_code) if has_access else "",

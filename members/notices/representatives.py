@@ -70,9 +70,10 @@ def outcome_of(review: FirmReview) -> Outcome:
 
 
 def tell_of_joining(review: FirmReview, firm: Firm, *, joined: list[Representative]) -> None:
-    """Somebody who registered a firm again now represents the existing one: one message to each who does."""
-    names, new = _(", ").join(str(row.user) for row in joined), [row.user for row in joined]
-    for person in recipients_of(firm, Topic.MEMBERSHIP):
+    """Somebody who registered a firm again now represents the existing one. A message names one newcomer at most."""
+    new = [row.user for row in joined]
+    people = recipients_of(firm, Topic.MEMBERSHIP)
+    for person, newcomer in [(one, user) for one in people for user in ([one.user] if one.user in new else new)]:
         with translation.override(firm.language):
             words = _("You act for %(firm)s now") if person.user in new else _("One more person acts for %(firm)s")
             context = {
@@ -80,7 +81,7 @@ def tell_of_joining(review: FirmReview, firm: Firm, *, joined: list[Representati
                 "firm": firm,
                 "review": review,
                 "is_new": person.user in new,
-                "names": names,
+                "names": str(newcomer),
                 "url": absolute("members:desk_people", firm.tracking_code),
                 "cluster": Cluster.objects.first(),
             }
@@ -89,12 +90,12 @@ def tell_of_joining(review: FirmReview, firm: Firm, *, joined: list[Representati
                 "members/email/joined",
                 context,
                 subject=words % {"firm": firm},
-                key=f"firm-joining/{review.pk}/{person.key}",
+                key=f"firm-joining/{review.pk}/{person.key}/{new.index(newcomer)}",
                 kind=kinds.COLLEAGUES,
                 about=review,
                 facts={"firm": firm.pk},
                 owner=person.user,
-                author=next(iter(new), None),
+                author=newcomer,
             )
 
 

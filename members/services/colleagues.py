@@ -40,7 +40,7 @@ def remove_representative(*, representative: Representative, by: User, reason: s
     row.save(update_fields=["left_at", "removed_by", "removal_reason"])
     firm.invitations.open().filter(contact__in=addresses_of(row.user)).update(expires_at=row.left_at)
     record_change(firm, by=by, old="representative", new="representative removed", why=str(row.user_id))
-    return tell_of_change(row, by=by, reason=reason)
+    return tell_of_change(row, reason=reason)
 
 
 @transaction.atomic
@@ -56,7 +56,7 @@ def restore_representative(*, representative: Representative, by: User, reason: 
     give_role(user=row.user, role=FIRM_REPRESENTATIVE, by=by)
     Message.objects.about(removed).drop(Message.DropReason.SUPERSEDED)
     record_change(firm, by=by, old="representative removed", new="representative restored", why=str(row.user_id))
-    return tell_of_change(row, by=by, reason=reason)
+    return tell_of_change(row, reason=reason)
 
 
 @transaction.atomic

@@ -165,6 +165,16 @@ def test_staff_do_not_undo_their_own_removal(client, firm, owner, staff):
     assert client.post(staff_page(row, "restore"), {"reason": REASON}).status_code == 422
 
 
+def test_erasing_who_removed_a_colleague_leaves_their_name_in_no_message(client, firm, owner, leaver, administrator):
+    client.force_login(owner.user)
+    client.post(desk(firm, "desk_people_remove", leaver.pk), {"reason": REASON})
+
+    pseudonymise_user(user=owner.user, by=administrator)
+
+    [told] = Message.objects.exclude(body="")
+    assert (told.to, REASON in told.body, owner.user.full_name in told.body) == ("reza@example.org", True, False)
+
+
 def test_erasing_a_removed_person_takes_the_reason_out_everywhere(firm, owner, leaver, administrator):
     remove(leaver, owner.user)
 

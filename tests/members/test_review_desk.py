@@ -3,6 +3,7 @@
 import pytest
 from django.urls import reverse
 
+from accounts.personal_data import pseudonymise_user
 from accounts.roles import STAFF
 from filing.models import StateChange
 from members.models import DirectoryEntry, Firm, FirmReview
@@ -159,6 +160,19 @@ def test_who_registers_a_firm_that_is_there_comes_to_act_for_it(client, staff, f
     assert ("نماینده همان بنگاه" in track, "دوباره درخواست" in track) == (True, False)
     if state == Firm.State.APPLIED:
         assert send(client, staff, there, "approve").status_code == 302
+
+
+def test_erasing_one_of_two_newcomers_leaves_their_name_in_no_message(client, staff, administrator, firm_a):
+    there = application("رایان", user=firm_a, state=Firm.State.ACTIVE)
+    twin, second = application("رایان", user=build.user("سارا نوری")), build.user("رضا کریمی")
+    build_firms.representative(twin, second)
+    send(client, staff, twin, "join", **{f"look_alike-{there.tracking_code}": "same"})
+    assert Message.objects.filter(to=firm_a.email, body__contains="رضا کریمی").count() == 1
+
+    pseudonymise_user(user=second, by=administrator)
+
+    assert not Message.objects.filter(body__contains="رضا کریمی").exists()
+    assert Message.objects.filter(to=firm_a.email, body__contains="سارا نوری").count() == 1
 
 
 def test_nobody_is_added_to_a_firm_that_is_another_one_or_one_s_own(client, staff, firm_b):
