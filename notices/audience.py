@@ -3,14 +3,15 @@
 import datetime as dt
 from collections import defaultdict
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.utils import timezone
 
 from members.capability_tree import below, line_up
-from members.models import Capability, Firm
+from members.models import Capability, Firm, NetworkMember
 from members.neighbours import firms_in
 from members.recipients import Audience, Topic, audience_of
 from notices.models import Notice, NoticeReply, NoticeStop
+from persian.counting import how_many
 from persian.jalali import today
 
 NEWS_STAY = dt.timedelta(days=30)  # on the desks of firms, where no day says how long
@@ -57,6 +58,19 @@ def counted_replies(notice: Notice) -> QuerySet[NoticeReply]:
     if notice.bought_on:
         return notice.replies.filter(is_left_out=False)
     return notice.replies.filter(Q(firm__in=eligible_firms(notice).values("pk")) | Q(came__isnull=False))
+
+
+def number_coming() -> Subquery:
+    """For a list of notices: how many of each one's ``counted_replies()`` say yes."""
+    network = OuterRef("notice__to_network")
+    members = NetworkMember.objects.in_force(today()).filter(Q(network=network) | Q(network__part_of=network))
+    in_circle = (
+        Q(notice__to_network=None) | Q(firm=F("notice__from_firm")) | Exists(members.filter(firm=OuterRef("firm")))
+    )
+    today_counted = (Q(firm__state=Firm.State.ACTIVE) & in_circle) | Q(came__isnull=False)
+    counted = (Q(notice__bought_on=None) & today_counted) | Q(notice__bought_on__isnull=False, is_left_out=False)
+    found: Subquery = how_many(NoticeReply.objects.filter(counted, notice=OuterRef("pk"), is_coming=True))
+    return found
 
 
 def parts_of(notice: Notice) -> set[int | None]:

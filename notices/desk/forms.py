@@ -57,6 +57,8 @@ class NoticeForm(forms.ModelForm):
         }
 
     def __init__(self, *args: Any, senders: list[Sender], **kwargs: Any) -> None:
+        # The preview shows the unsaved row, in which a column with only a database default holds a truthy placeholder.
+        kwargs.setdefault("instance", Notice(unit="", bought="", corrected=""))
         super().__init__(*args, **kwargs)
         self.senders = {sender.key: sender for sender in senders}
         named: dict[str, Any] = self.fields

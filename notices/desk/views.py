@@ -10,7 +10,7 @@ from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
 from django.db import transaction
-from django.db.models import Count, Q, Sum
+from django.db.models import Sum
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -22,9 +22,8 @@ from django.views.decorators.http import require_safe
 from accounts.closed_forms import closed_form
 from accounts.waiting import Desk
 from market.once import claim_page, result_of, set_result
-from members.models import Firm
 from notices import services
-from notices.audience import counted_replies
+from notices.audience import counted_replies, number_coming
 from notices.desk.forms import CancelForm, DoorForm, NoticeForm
 from notices.desk.reporting import reach_context, report, report_new
 from notices.desk.sheet import sheet_pdf
@@ -60,11 +59,7 @@ def for_senders(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse
 @for_senders
 def notice_list(request: Any) -> HttpResponse:
     rows = Notice.objects.visible_to(request.user).select_related("institution", "from_network", "section")
-    is_counted = Q(replies__firm__state=Firm.State.ACTIVE) | Q(replies__came__isnull=False)
-    rows = rows.select_related("capability", "to_network").annotate(
-        firms=Count("replies", filter=is_counted & Q(replies__is_coming=True))
-    )
-    # Rows that are counted lose the order of their model.
+    rows = rows.select_related("capability", "to_network").annotate(firms=number_coming())
     page = Paginator(rows.order_by("-sent_at", "-pk"), ON_A_PAGE).get_page(request.GET.get("page"))
     speaks_for_network = any(sender.from_network for sender in request.senders)
     return show(request, "list", page=page, may_write=bool(request.senders), may_ask=speaks_for_network)
