@@ -1,0 +1,26 @@
+"""Members, courses, market and notices through random months, with people who come and go."""
+
+import pytest
+
+from tests.simulation.people.base import Cluster
+from tests.simulation.people.courses import CourseActions, JobActions
+from tests.simulation.people.erasure import Erasure
+from tests.simulation.people.market import MarketActions
+from tests.simulation.people.members import MemberActions
+from tests.simulation.people.messages import MessageChecks
+from tests.simulation.people.notices import NoticeActions
+from tests.simulation.people.pages import PageChecks
+from tests.simulation.running import simulate
+
+
+class People(
+    MemberActions, NoticeActions, MarketActions, CourseActions, JobActions, Erasure, MessageChecks, PageChecks, Cluster
+):
+    language = "en"
+    history_length = 200
+    seeds = (1,)
+
+
+@pytest.mark.simulation
+def test_people(db):
+    simulate(People)
