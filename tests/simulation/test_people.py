@@ -5,6 +5,7 @@ import pytest
 from tests.simulation.people.base import Cluster
 from tests.simulation.people.courses import CourseActions, JobActions
 from tests.simulation.people.erasure import Erasure
+from tests.simulation.people.interruptions import Interruptions
 from tests.simulation.people.market import MarketActions
 from tests.simulation.people.members import MemberActions
 from tests.simulation.people.messages import MessageChecks
@@ -14,7 +15,16 @@ from tests.simulation.running import simulate
 
 
 class People(
-    MemberActions, NoticeActions, MarketActions, CourseActions, JobActions, Erasure, MessageChecks, PageChecks, Cluster
+    MemberActions,
+    NoticeActions,
+    MarketActions,
+    CourseActions,
+    JobActions,
+    Erasure,
+    Interruptions,
+    MessageChecks,
+    PageChecks,
+    Cluster,
 ):
     language = "en"
     history_length = 200

@@ -66,6 +66,7 @@ class Cluster(Simulation):
         self.people, self.firms, self.agents, self.subjects, self.bids = [], [], [], [], []
         self.secrets, self.links, self.open_forms, self.seen, self.delivered = [], [], [], None, set()
         self.public_total, self.unpublished, self.focus = None, set(), AREAS[0]
+        self.aimed_firms, self.aimed_people = [], []
         self.year, self.capability = build.year(1403), build_firms.capability()
         self.facilitator, self.secretary, self.administrator = self.office = [
             Person(role, [f"{role}@cast.example"], make_person(role))
@@ -125,14 +126,17 @@ class Cluster(Simulation):
         return timezone.now()
 
     def pick_firm(self, condition=lambda firm: firm.is_active and firm.staff):
-        return self.pick([firm for firm in self.firms + self.firms[:CORE] * 4 if condition(firm)])
+        firms = self.aimed_firms or self.firms + self.firms[:CORE] * 4
+        return self.pick([firm for firm in firms if condition(firm)])
 
     def pick_person(self, condition=lambda person: True):
         """More often somebody who has recently been written to, or is about to be."""
         busy = [person for subject in self.subjects[-4:] for person, _firm in subject.owed]
         busy += [secret.author for secret in self.secrets[-6:] if secret.author] * 5
         busy += [link.person for link in self.links if link.purpose in {"courses", "partner"}][-8:] * 2
-        return self.pick([one for one in self.living + busy if one in self.living and condition(one)])
+        return self.pick(
+            [one for one in self.aimed_people or self.living + busy if one in self.living and condition(one)]
+        )
 
     def current(self, *kinds):
         return [one for one in self.subjects if one.kind in kinds and one.state == "open" and one.ends > self.now]
@@ -225,7 +229,7 @@ class Cluster(Simulation):
 
     # Time
 
-    @action(weight=7)
+    @action(weight=5)
     def wait(self):
         hours = self.pick([1, 5, 11, 20, 24, 24, 30, 48, 48, 72, 96])
         self.note(f"{hours} hours")
@@ -238,10 +242,14 @@ class Cluster(Simulation):
         self.advance(days=days)
 
     @action(weight=5)
-    def hold_messages(self):
-        super().hold_messages()
+    def wait_for_a_deadline(self):
+        """Of something in which people take part."""
+        subjects = self.current("request", "tender", "gathering", "purchase", "course", "job")
+        subject = self.pick([one for one in subjects if len(one.answers) + len(self.bids_on(one)) > 1])
+        self.note(subject.title)
+        self.advance(seconds=(subject.ends - self.now).total_seconds() + 60)
 
-    @action(weight=14)
+    @action(weight=35)
     def release_messages(self):
         super().release_messages()
 
@@ -250,11 +258,12 @@ class Cluster(Simulation):
         self.review_pages()
         for subject in self.subjects:
             subject.owed = [pair for pair in subject.owed if self.concerns(subject, *pair)]
-        if self.steps[-1][0] not in {"wait", "wait_long"}:
+        if not self.steps[-1][0].startswith("wait"):
             for work in works().values():
                 work()
         if self.steps[-1][0].startswith("wait") or self.steps[-1][0].endswith("survey"):
             self.watch_public_total()
+        self.hold_now_and_then()
         super().deliver()
 
     # Every response is searched for what its reader may not see

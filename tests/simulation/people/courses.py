@@ -17,7 +17,7 @@ class CourseActions:
     @action(weight=14)
     def announce_course(self):
         self.require(not self.current("course"))
-        title, days, room = self.unique("Course"), self.random.randint(3, 9), self.unique("room")
+        title, days, room = self.unique("Course"), self.random.randint(4, 14), self.unique("room")
         facts = {"title": title, "slug": title.lower(), "online_link": f"https://class.example/{room}"}
         row = build_trainings.course(Course.State.DRAFT, seats=self.random.randint(1, 3), days=(days,), **facts)
         row = courses.announce_course(course=row, by=self.facilitator.user)
@@ -74,7 +74,7 @@ class CourseActions:
             self.note_enrolment(course, firm, before)
             self.mark_private(name, lambda: [*firm.staff, *self.office], [page.url])
 
-    @action(weight=8)
+    @action(weight=20)
     def accept_course_invitation(self):
         def is_open(link):
             return link.subject in self.current("course") and not self.is_enrolled(link.subject, link.person)
@@ -92,7 +92,7 @@ class CourseActions:
         pairs = [(link, self.enrolment_of(course, link.person)) for course in self.current("course") for link in links]
         return [(link, row) for link, row in pairs if row and row.state_at(self.now) in states]
 
-    @action(weight=6)
+    @action(weight=9)
     def give_up_place(self):
         link, row = self.pick(self.own_places([Enrolment.State.CONFIRMED]) * 3 + self.own_places(Enrolment.LIVE))
         self.note(f"{link.person}: {row.state}")
@@ -100,7 +100,7 @@ class CourseActions:
             self.as_visitor(link.person).open(link.target, {"withdraw": row.pk}).form("enrolment"), {"do": "withdraw"}
         )
 
-    @action(weight=10)
+    @action(weight=30)
     def accept_offered_place(self):
         self.take_place(*self.pick(self.own_places([Enrolment.State.OFFERED])))
 
@@ -117,7 +117,7 @@ class CourseActions:
     def move_course(self):
         """Also one that has just begun."""
         course = self.pick(self.current("course") + [one for one in self.overdue("course") if self.is_today(one)])
-        day, place = self.day_in(2, 8), self.unique("Hall")
+        day, place = self.day_in(2, 12), self.unique("Hall")
         form = self.as_person(self.facilitator).open(url("admin:trainings_course_change", course.row.pk)).form("place")
         values = {"place": place, "sessions-0-day": typed(day), "closes_on": typed(day - dt.timedelta(days=1))}
         self.send(form, values)

@@ -172,7 +172,7 @@ class MarketActions:
         need.ends = self.start_of(day, 12) if is_later else need.ends
         self.revise(need, text, also=self.bidders(need))
 
-    @action(weight=2.4)
+    @action(weight=1)
     def withdraw_need(self):
         need, reason = self.pick(self.current("request", "tender")), self.unique("reason")
         self.send(self.buyers_page(need).form(action="/withdraw/"), {"withdraw-why": reason})
@@ -184,10 +184,11 @@ class MarketActions:
             [url("market:need_detail", need.row.number)],
         )
 
-    @action(weight=10)
+    @action(weight=25)
     def decide_request(self):
         need = self.pick(self.overdue("request"))
-        winner = next(iter(self.some(self.bids_on(need), 1)), None)
+        bids = self.bids_on(need)
+        winner = next(iter(self.some(bids + [bid for bid in bids if not bid.firm.is_active] * 5, 1)), None)
         self.submit_outcome(need, winner)
         need.told = []
         self.revise(need, state="done", also=self.bidders(need))

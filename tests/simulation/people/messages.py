@@ -151,7 +151,7 @@ class MessageChecks:
         person, firm = link.person, link.firm
         if link.purpose == "follows" and not Follower.objects.filter(pk=link.key).exists():
             return None  # its page says that nothing is followed any more
-        if person.is_erased or link.address not in person.addresses or link.expires <= self.now:
+        if person.is_erased or person.is_closed or link.address not in person.addresses or link.expires <= self.now:
             return False
         if link.purpose == "colleague":
             unused = RepresentativeInvitation.objects.filter(pk=link.key, used_at=None, expires_at__gt=self.now)
