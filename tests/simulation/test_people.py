@@ -27,10 +27,12 @@ class People(
     Cluster,
 ):
     language = "en"
-    history_length = 200
+    history_length = 160
     seeds = (1,)
 
 
 @pytest.mark.simulation
 def test_people(db):
-    simulate(People)
+    statistics = simulate(People)
+    assert statistics.done.total() > 0.9 * statistics.steps, "Most steps must be accepted, or nothing is tested."
+    assert len(statistics.done) >= 35, "The histories have become too narrow."

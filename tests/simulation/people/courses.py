@@ -19,7 +19,7 @@ class CourseActions:
         self.require(not self.current("course"))
         title, days, room = self.unique("Course"), self.random.randint(4, 14), self.unique("room")
         facts = {"title": title, "slug": title.lower(), "online_link": f"https://class.example/{room}"}
-        row = build_trainings.course(Course.State.DRAFT, seats=self.random.randint(1, 3), days=(days,), **facts)
+        row = build_trainings.course(Course.State.DRAFT, seats=self.random.randint(1, 2), days=(days,), **facts)
         row = courses.announce_course(course=row, by=self.facilitator.user)
         course = self.add_subject("course", title, row, self.start_of(row.starts_on))
         urls = [url(f"trainings:{name}", row.slug) for name in ("course_detail", "course_calendar", "enrol")]
@@ -99,6 +99,11 @@ class CourseActions:
         self.send(
             self.as_visitor(link.person).open(link.target, {"withdraw": row.pk}).form("enrolment"), {"do": "withdraw"}
         )
+
+    @action(weight=15)
+    def give_up_place_that_others_wait_for(self):
+        self.require(self.own_places([Enrolment.State.WAITING]))
+        self.give_up_place()
 
     @action(weight=30)
     def accept_offered_place(self):
