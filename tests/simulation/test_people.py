@@ -28,7 +28,7 @@ class People(
 ):
     language = "en"
     history_length = 160
-    seeds = (1,)
+    seeds = (74,)  # its history has a joint bid, an offered place, an application and an erasure
 
 
 @pytest.mark.simulation
