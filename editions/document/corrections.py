@@ -5,9 +5,10 @@ from typing import Any
 from django.db.models import Q
 from django.utils import timezone
 
-from council.models import ProgramYear, Revocation
+from council.models import Decision, ProgramYear, Revocation
 from editions.document.values import day
 from filing.models import ValueCorrection
+from persian.jalali import today
 
 KINDS = {
     "actionplans.actionplan": "plan",
@@ -24,11 +25,10 @@ def correction_rows(year: ProgramYear) -> list[dict[str, Any]]:
     A confidential decision is left out: what was corrected in its words would tell them.
     """
     keys = Q(object_key__startswith=f"{year.year}/") | Q(object_key__startswith=f"{year.year}-")
-    slips = ValueCorrection.objects.filter(keys, model__in=KINDS)
+    closed = Decision.objects.filter(confidential_until__gte=today()).values("pk")
+    slips = ValueCorrection.objects.filter(keys, model__in=KINDS).exclude(model="council.decision", row_id__in=closed)
     revocations = Revocation.objects.filter(decision__agenda_item__meeting__year=year).select_related("decision")
-    closed = {row.decision.number for row in revocations if row.decision.is_confidential}
-    rows = [slip_row(row) for row in slips] + [revocation_row(row) for row in revocations]
-    rows = [row for row in rows if row["subject"] not in closed]
+    rows = [slip_row(row) for row in slips] + [revocation_row(row) for row in revocations.exclude(decision__in=closed)]
     return sorted(rows, key=lambda row: (row["subject"], row["on"], row["field"] or "", row["value"] or ""))
 
 

@@ -94,3 +94,18 @@ def test_a_published_edition_stays_and_so_does_its_decision(monkeypatch):
         with pytest.raises(ValidationError):
             refused()
     assert YearEdition.objects.get(number=1).state == "published"
+
+
+def test_the_correction_of_a_confidential_decision_stays_out_of_the_annual_report(client):
+    made = build_here.ready_year()
+    held = build.meeting(year=made.year, state="published")
+    until = made.year.end.replace(year=2099)
+    fields = {"text": "Secret price", "confidential_until": until, "source": None, "snapshot": {"electors": []}}
+    decision = build.adopted_decision(build.agenda_item(held), **fields)
+    correct(row=decision, values={"text": "Secret amount"}, reason="Typo", by=made.facilitator)
+
+    edition = build_here.publish(build_here.frozen(made))
+
+    snapshot = client.get(reverse("editions:snapshot", args=[made.year.year, edition.number])).getvalue().decode()
+    assert decision.number in snapshot
+    assert "Secret" not in snapshot
