@@ -27,8 +27,8 @@ NOTHING = {"latest": None, "newest": None, "counting": None}
 class Line:
     """One activity as it stands on the day of the page; ``form`` is its row.
 
-    ``seen``: the newest entry that the page knows of; ``entry``: the last counting one up to the day; ``returned``: a
-    later one that the supervisor returned; ``sent``: what the lead institution sent and nobody answered yet.
+    ``seen``: the newest entry that the page knows of; ``entry``: the last counting one up to the day; ``returned``:
+    the last one entered, if it was returned; ``sent``: what the lead institution sent and nobody answered yet.
     """
 
     plan: ActionPlan
@@ -220,8 +220,9 @@ class Sheet:
             yield Block(progress, lines, stopped_by=stopped.get(progress.plan.number, ""))
 
     def _entries(self):
-        """By activity the key of its latest entry, the newest up to the day, and the newest of those that count.
+        """By activity the key of its latest entry, the last one entered for a day up to this, and the one that counts.
 
+        As in ``Activity.objects.returned()``, a return is answered by the next entry, whichever day that is about.
         Two queries, which read three entries of each activity however many it has.
         """
         rows = ProgressEntry.objects.filter(activity=OuterRef("pk"))
@@ -229,7 +230,7 @@ class Sheet:
         found = Activity.objects.filter(plan__year=self.year).order_by()
         found = found.annotate(
             latest=Subquery(rows.order_by("-pk").values("pk")[:1]),
-            newest=Subquery(there.values("pk")[:1]),
+            newest=Subquery(there.order_by("-pk").values("pk")[:1]),
             counting=Subquery(there.counting().values("pk")[:1]),
         )
         keys = {row.pop("pk"): row for row in found.values("pk", *NOTHING)}

@@ -104,3 +104,19 @@ def test_the_first_page_of_the_desk_shows_the_queues(client, facilitator, plan):
     shown = client.get("/admin/").context["waiting"]
 
     assert [item for item in shown if item in own] == own
+
+
+@pytest.mark.parametrize(("returned_first", "awaited"), [(False, [1, 4]), (True, [4])])
+def test_a_return_is_answered_by_the_next_entry_whichever_day_it_is_about(
+    client, facilitator, plan, returned_first, awaited
+):
+    activity, verdicts = plan.activities.get(number=1), ["سند ندارد", None]
+    for day, returned in zip((15, 10), verdicts if returned_first else reversed(verdicts), strict=True):
+        build.entry(activity, percent=Decimal(95), as_of=dt.date(2024, 12, day), returned=returned)
+
+    with time_machine.travel(AZAR):
+        client.force_login(facilitator)
+        page = client.get(queues.returned_address(plan.year))
+        counted = queues.activities_that_wait(queues.RETURNED, plan.year).count()
+
+    assert (listed(page.context), counted) == (awaited, len(awaited))
