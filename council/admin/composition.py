@@ -58,6 +58,16 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
         ("valid_from", "valid_to"),
     ]
 
+    def get_fields(self, request, obj=None):
+        """A read-only account would be a link to a page that only administrators may open."""
+        if obj is None or self.has_change_permission(request, obj):
+            return self.fields
+        return [("account", "email") if row == ("user", "email") else row for row in self.fields]
+
+    @admin.display(description=Seat._meta.get_field("user").verbose_name)
+    def account(self, seat):
+        return seat.user
+
     def formfield_for_foreignkey(self, db_field, request, **kwargs):
         if db_field.name == "user":
             kwargs["queryset"] = desk_people()

@@ -1,0 +1,28 @@
+"""Whoever may only read a page of the admin is offered no link or button that refuses them."""
+
+import pytest
+from django.urls import reverse
+
+from tests import build
+from tests.council.editing import board
+
+pytestmark = pytest.mark.django_db
+
+
+def test_a_seat_names_its_account_without_a_link_to_the_user_admin(client, supervisor):
+    seat = build.seat(user=build.user("Account holder"))
+    client.force_login(supervisor)
+
+    page = client.get(reverse("admin:council_seat_change", args=[seat.pk])).text
+
+    assert "Account holder" in page
+    assert reverse("admin:accounts_user_change", args=[seat.user_id]) not in page
+
+
+def test_the_meeting_editor_has_a_save_button_only_for_those_who_may_edit(client, supervisor, facilitator):
+    url, has_button = board(build.meeting()), []
+    for user in (supervisor, facilitator):
+        client.force_login(user)
+        has_button.append('value="save"' in client.get(url).text)
+
+    assert has_button == [False, True]
