@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.db.models import Max
+from django.db.models import Max, Q
 from django.utils.translation import gettext as _
 
 from actionplans.models import (
@@ -21,6 +21,7 @@ from actionplans.services.baselines import WORDS, save_changed
 from actionplans.services.funding import APPROVED, PLEDGED, held_all
 from actionplans.services.redating import redate
 from actionplans.services.weights import check_plan_weights
+from council import subjects
 from council.models import Decision, ProgramYear
 from filing.services import move_row, record_change
 from persian.digits import localised
@@ -32,6 +33,7 @@ FROZEN = ("title", "title_en", "weight", "start", "finish", "profile")
 
 def undo_plans(decision: Decision, by: Any, why: str) -> None:
     """Each plan is as it was before the decision. The years are held first, as the adoption does. ValidationError."""
+    subjects.require_unlocked(Q(plan_proposals__plan__in=decision.plan_proposals.values("plan")))
     proposals = list(decision.plan_proposals.order_by("plan__number"))
     touched = ProgramYear.objects.filter(plans__proposals__decision=decision)
     years = list(ProgramYear.objects.select_for_update().filter(pk__in=touched.values("pk")).order_by("pk"))
