@@ -26,3 +26,12 @@ def test_the_meeting_editor_has_a_save_button_only_for_those_who_may_edit(client
         has_button.append('value="save"' in client.get(url).text)
 
     assert has_button == [False, True]
+
+
+def test_an_empty_year_offers_a_new_plan_only_to_those_who_may_add_one(client, supervisor, facilitator):
+    url, has_link = reverse("admin:actionplans_year", args=[build.year(state="planning").year]), []
+    for user in (supervisor, facilitator):
+        client.force_login(user)
+        has_link.append(f"{reverse('admin:actionplans_actionplan_add')}?year=" in client.get(url).text)
+
+    assert has_link == [False, True]
