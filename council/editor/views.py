@@ -76,7 +76,8 @@ def meeting_board(request, object_id):
         meeting = find_meeting(object_id, request.user)
     except Http404:  # other rooms lead here from every proposal, also from one between meetings
         get_object_or_404(Meeting.rows, pk=object_id, number=Meeting.BETWEEN)
-        return redirect("admin:council_decision_by_mail")
+        may_send = request.user.has_perm("council.adopt_decision")
+        return redirect("admin:council_decision_by_mail" if may_send else "admin:council_decision_changelist")
     if request.method == "POST":
         return save(request, meeting)
     if drafts.unstash(request, meeting):

@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from tests import build
+from tests.actionplans import build_ballots
 from tests.council.editing import board
 
 pytestmark = pytest.mark.django_db
@@ -35,3 +36,12 @@ def test_an_empty_year_offers_a_new_plan_only_to_those_who_may_add_one(client, s
         has_link.append(f"{reverse('admin:actionplans_actionplan_add')}?year=" in client.get(url).text)
 
     assert has_link == [False, True]
+
+
+def test_the_meeting_link_of_a_proposal_by_mail_leads_a_reader_to_the_decisions(client, supervisor):
+    decision = build_ballots.by_mail()
+    client.force_login(supervisor)
+
+    page = client.get(board(decision.agenda_item.meeting), follow=True)
+
+    assert (page.status_code, page.request["PATH_INFO"]) == (200, reverse("admin:council_decision_changelist"))
