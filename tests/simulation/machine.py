@@ -29,6 +29,8 @@ from post.models import SetAside
 from tests.simulation import outbox
 from tests.simulation.browser import Browser, RefusedError
 
+FOLLOW_UP_FACTOR = 7
+
 
 class NotPossibleError(Exception):
     """The action has nothing to act on. Raised before it changes anything; another action is taken instead."""
@@ -109,6 +111,7 @@ class Simulation(RuleBasedStateMachine):
 
     starts_at = dt.datetime(2025, 4, 5, 6, 0, tzinfo=dt.UTC)
     language = settings.LANGUAGE_CODE  # of reverse() and of refusals
+    follow_ups = {}  # for an action, those that could disturb its result: they are likelier in the next two steps
     history_length = 150
     seeds = (1, 2)  # the histories of `make test`
 
@@ -145,6 +148,8 @@ class Simulation(RuleBasedStateMachine):
     def step(self, number):
         number = Random(f"{number} {len(self.steps)}").randrange(10**6)
         weights = self.marked("weight")
+        for name in {name for last, _number in self.steps[-2:] for name in self.follow_ups.get(last, ())}:
+            weights[name] *= FOLLOW_UP_FACTOR
         for name in sorted(weights, key=lambda name: Random(f"{number} {name}").expovariate(weights[name])):
             if self.perform(name, number):
                 break
