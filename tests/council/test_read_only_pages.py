@@ -45,3 +45,13 @@ def test_the_meeting_link_of_a_proposal_by_mail_leads_a_reader_to_the_decisions(
     page = client.get(board(decision.agenda_item.meeting), follow=True)
 
     assert (page.status_code, page.request["PATH_INFO"]) == (200, reverse("admin:council_decision_changelist"))
+
+
+def test_a_closed_year_links_to_its_closing_page_only_for_those_who_close_years(client, supervisor, facilitator):
+    year, has_link = build.year(state="closed").year, []
+    for user in (supervisor, facilitator):
+        client.force_login(user)
+        page = client.get(reverse("admin:actionplans_year", args=[year]))
+        has_link.append(reverse("admin:actionplans_year_close", args=[year]) in page.text)
+
+    assert has_link == [False, True]
