@@ -2,7 +2,7 @@
 SHELL := /bin/sh
 .DEFAULT_GOAL := help
 .SUFFIXES:
-.PHONY: help run test old-browsers check coverage lint proofs messages lock audit bench deploy-check
+.PHONY: help run test old-browsers check coverage lint proofs messages lock audit bench deploy-check simulate
 .PHONY: on-sqlite marked-on-postgresql on-postgresql
 
 # Compiled modules are kept, whatever the environment says: without them each of the many processes compiles all anew.
@@ -11,6 +11,7 @@ export PYTHONDONTWRITEBYTECODE :=
 PYTHON := .venv/bin/python
 PYTEST := $(PYTHON) -m pytest
 WORKERS ?= 2
+MINUTES ?= 10
 # A production-like environment for the deployment check; none of these values is used anywhere else.
 PRODUCTION := ENV_FILE=/dev/null DEBUG=0 DEMO=0 TESTING=0 ALLOWED_HOSTS=portal.example SITE_URL=https://portal.example \
 	EMAIL_URL=smtp+tls://portal:password@mail.example:587 DATABASE_URL=sqlite:///:memory: \
@@ -57,6 +58,11 @@ old-browsers: .venv/.installed-dev ## look at ten pages with Chrome 90 and with 
 check: .venv/.installed-dev ## the short way: lint, proofs, quick tests of the rooms that changed and those above them
 	@$(MAKE) --no-print-directory --jobs=2 lint proofs
 	$(ON_SQLITE) $(PYTEST) -n $(WORKERS) --part changed
+
+simulate: .venv/.installed-dev ## play random years: MINUTES for each machine (MACHINE, SEED, ENGINE=postgresql, SHRINK seconds)
+	SIMULATE_MINUTES=$(MINUTES) SIMULATE_SEED=$(SEED) SIMULATE_SHRINK_SECONDS=$(or $(SHRINK),300) \
+		$(if $(filter postgresql,$(ENGINE)),$(PYTHON) deploy/with_postgres.py,$(ON_SQLITE)) \
+		$(PYTEST) tests/simulation -m simulation -k "$(MACHINE)" -s --tb=short -o faulthandler_timeout=0
 
 coverage: .venv/.installed-dev ## which lines the suite runs, on SQLite; fails under 95 percent
 	$(ON_SQLITE) $(PYTEST) -n $(WORKERS) -m "not browser" --cov --cov-report=term:skip-covered
