@@ -19,7 +19,7 @@ from django.conf import settings
 from django.contrib import messages
 from django.core.cache import cache
 from django.db import DatabaseError
-from django.http import HttpRequest, HttpResponse, UnreadablePostError
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect, UnreadablePostError
 from django.utils.crypto import salted_hmac
 
 REPLAY_SECONDS = 60 * 60
@@ -39,7 +39,7 @@ class StoredRedirect:
     cookies: SimpleCookie
 
     def replay(self) -> HttpResponse:
-        response = HttpResponse(status=self.status, headers={"Location": self.location, "Cache-Control": "no-store"})
+        response = HttpResponseRedirect(self.location, status=self.status, headers={"Cache-Control": "no-store"})
         response.cookies = self.cookies
         return response
 

@@ -55,6 +55,6 @@ def test_staff_move_a_session_and_tell_those_enrolled(visit, facilitator, axe, n
 
     desk.page.click("button[value=tell]")
 
-    assert "به ۲ نفر گفته شد." in desk.page.inner_text("body")
+    assert "۲ پیام در صف ارسال قرار گرفت." in desk.page.inner_text("body")
     assert desk.page.locator("button[value=tell]").count() == 0
     assert Message.objects.filter(key__contains="/changed/").count() == 2

@@ -17,7 +17,9 @@ def firm(person_in):
 
 
 @pytest.mark.parametrize("script", [True, False])
-def test_the_jobs_figure_moves_with_a_return_filed_on_a_phone(visit, client, firm, axe, no_horizontal_scroll, script):
+def test_one_survey_filed_on_a_phone_does_not_move_the_public_sum(
+    visit, client, firm, axe, no_horizontal_scroll, script
+):
     browser = visit(width=360, script=script)
     browser.sign_in(client, firm.representatives.get().user)
     page = browser.page
@@ -46,7 +48,8 @@ def test_the_jobs_figure_moves_with_a_return_filed_on_a_phone(visit, client, fir
         assert axe(page) == []
 
     page.goto(f"{YEAR}#firms")
-    assert "۱۳۰" in page.locator("#firms").inner_text()
+    assert firm.returns.get().staff == 15
+    assert "۱۱۵" in page.locator("#firms").inner_text()
 
 
 def test_the_page_of_the_sums_is_right(look_over, firm):

@@ -4,8 +4,7 @@ import runpy
 import subprocess
 import sys
 from pathlib import Path
-
-from environ import Env
+from unittest import mock
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -21,7 +20,7 @@ def answered(file, *answers):
     )
 
 
-def test_five_answers_make_settings_that_the_portal_reads(tmp_path, monkeypatch):
+def test_five_answers_make_settings_that_the_portal_reads(tmp_path):
     file = tmp_path / "env"
 
     ended = answered(
@@ -31,8 +30,8 @@ def test_five_answers_make_settings_that_the_portal_reads(tmp_path, monkeypatch)
     assert (ended.returncode, ended.stderr) == (0, "")
     assert "That is no host name" in ended.stdout  # the first answer, which was asked for again
     assert file.stat().st_mode & 0o777 == 0o600
-    monkeypatch.setattr(Env, "ENVIRON", {"ENV_FILE": str(file)})  # nothing else, and nothing is left of it
-    read = runpy.run_path(str(ROOT / "cluster_portal/settings.py"))
+    with mock.patch.dict("os.environ", {"ENV_FILE": str(file)}, clear=True):
+        read = runpy.run_path(str(ROOT / "cluster_portal/settings.py"))
     assert (read["SITE_URL"], read["ALLOWED_HOSTS"]) == ("https://portal.example.org", ["portal.example.org"])
     assert (read["EMAIL_HOST"], read["EMAIL_PORT"], read["EMAIL_USE_TLS"]) == ("mail.example.org", 587, True)
     assert (read["EMAIL_HOST_USER"], read["EMAIL_HOST_PASSWORD"]) == ("p@x", "a:b/c#d %e")
