@@ -17,9 +17,7 @@ def firm(person_in):
 
 
 @pytest.mark.parametrize("script", [True, False])
-def test_one_survey_filed_on_a_phone_does_not_move_the_public_sum(
-    visit, client, firm, axe, no_horizontal_scroll, script
-):
+def test_one_survey_filed_on_a_phone_moves_no_public_sum(visit, client, firm, axe, no_horizontal_scroll, script):
     browser = visit(width=360, script=script)
     browser.sign_in(client, firm.representatives.get().user)
     page = browser.page

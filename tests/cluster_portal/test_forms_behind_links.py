@@ -53,6 +53,7 @@ def world(cast):
 def open_addresses(world):
     """Where a stranger is answered, by name."""
     names = {name for name, (gets, _posts) in read_table().items() if gets[0] == "o"}
+    names.add("ideas:track")  # the table has a firm's idea, this world a person's
     return {name: address(name, keys, world) for name, keys in named_addresses().items() if name in names}
 
 
