@@ -64,6 +64,9 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
             return self.fields
         return [("account", "email") if row == ("user", "email") else row for row in self.fields]
 
+    def get_readonly_fields(self, request, obj=None):
+        return [*super().get_readonly_fields(request, obj), "account"]
+
     @admin.display(description=Seat._meta.get_field("user").verbose_name)
     def account(self, seat):
         return seat.user
