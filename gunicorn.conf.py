@@ -22,7 +22,7 @@ max_requests, max_requests_jitter = 50_000, 5000  # most are answered from memor
 worker_tmp_dir = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None  # noqa: S108  (heartbeats must not wait for a disk)
 control_socket_disable = True  # systemd starts and stops it; the socket would lie in a folder that is read-only
 loglevel = "warning"
-logger_class = "cluster_portal.web_logs.WebLogger"
+logger_class = "ops.gunicorn_logs.WebLogger"
 accesslog = None  # the proxy writes it
 
 # glibc keeps what a large page took for the next one, in each process: from 64 kB on it shall give it back.
@@ -36,8 +36,8 @@ if choose:
 
 def when_ready(server):
     """Before the first process is forked; whoever comes meanwhile waits a second and is not refused."""
-    from cluster_portal.first_visit import prepare  # noqa: PLC0415  (Django is loaded by now)
-    from cluster_portal.one_release import read_all_files  # noqa: PLC0415
+    from cluster_portal.template_loader import read_all_files  # noqa: PLC0415
+    from cluster_portal.warmup import prepare  # noqa: PLC0415  (Django is loaded by now)
 
     read_all_files()
     prepare()
@@ -52,6 +52,6 @@ def post_fork(server, worker):
 
 def worker_abort(worker):
     """A page that took longer than ``timeout`` ends with its process: nothing else would count it."""
-    from cluster_portal.watch.counting import CUT_OFF, ERRORS, count  # noqa: PLC0415  (Django is loaded by now)
+    from ops.monitoring.request_metrics import CUT_OFF, ERRORS, count  # noqa: PLC0415  (Django is loaded by now)
 
     count(ERRORS, CUT_OFF, timeout)

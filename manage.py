@@ -12,8 +12,8 @@ from django.core.management import execute_from_command_line
 from django.utils import translation
 
 from cluster_portal.call_stack import call_with_room
-from cluster_portal.version import portal_version
-from persian.terminal import command_language
+from core.terminal import command_language
+from core.version import portal_version
 
 
 def main():
@@ -23,11 +23,11 @@ def main():
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_portal.settings")
     words = sys.argv
     if words[1:2] == ["restore"]:
-        from filing.backups.settings_file import prepare_restore  # noqa: PLC0415  (an empty machine has its settings in the backup)
+        from ops.backups.settings_file import prepare_restore  # noqa: PLC0415  (an empty machine has its settings in the backup)
 
         words = prepare_restore(words)
     if words[1:2] == ["setup"]:
-        from cluster_portal.first_run.start import prepare_setup  # noqa: PLC0415  (there are no settings yet)
+        from ops.setup.bootstrap import prepare_setup  # noqa: PLC0415  (there are no settings yet)
 
         prepare_setup(words)
     if words[1:2] in (["createsuperuser"], ["changepassword"]):  # Django's own commands that ask in translated words

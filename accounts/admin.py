@@ -19,10 +19,10 @@ from accounts.invitations import tell_appointed
 from accounts.models import User
 from accounts.personal_data import pseudonymise_user
 from accounts.proof import proved_addresses
+from core.admin.admin import column
+from core.admin.pages import for_who_may
+from core.forms.errors import refusal_in
 from filing.versions import VersionedAdmin
-from persian.admin import column
-from persian.desk import for_who_may
-from persian.refusals import refusal_in
 from post.outcome import Outcome, can_reach
 
 # Addresses, second factors and sessions belong to their owners: the desk sees the user's row only.

@@ -17,7 +17,7 @@ class AccountsConfig(AppConfig):
     def ready(self):
         from accounts import addresses_to_mend, morning, queues, start, waiting
         from accounts.retention import forget
-        from post import clock
+        from post.tasks import clock
 
         clock.register(gettext_noop("forget what signing in needs no longer"), forget)
         clock.register(addresses_to_mend.JOB, addresses_to_mend.look_again)

@@ -8,7 +8,7 @@ from django.core.cache.backends.base import DEFAULT_TIMEOUT
 from django.core.cache.backends.db import DatabaseCache
 from django.utils import timezone
 
-from post.standby import is_reading_only
+from core.db.failover import is_reading_only
 
 
 class CacheTable(DatabaseCache):

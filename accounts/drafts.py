@@ -23,7 +23,7 @@ from accounts.links import Claim, LinkRefusedError, PersonalLink, PlainLink, Ref
 from accounts.models import ContactDraft
 from filing.made import remove_made
 from filing.models import StoredFile
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 KEPT_FOR = dt.timedelta(days=30)  # a link, and a draft that nobody touches
 AT_ONCE = 100  # drafts that one tick forgets

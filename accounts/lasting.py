@@ -9,7 +9,7 @@ from django.contrib.sessions.models import Session
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 
-from post.standby import is_reading_only
+from core.db.failover import is_reading_only
 
 READING = {"GET", "HEAD"}
 RENEWED_EVERY = dt.timedelta(minutes=10)  # so that hardly any page view writes

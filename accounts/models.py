@@ -11,11 +11,11 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
 from persian.contacts import read_email, read_mobile, tidy
 from persian.digits import to_latin
 from persian.direction import contact
 from persian.fields import EmailField, MobileField, NormalisedCharField
-from persian.rules import always, once
 from persian.text import normalise
 
 check_form_of_mobile = RegexValidator(r"^\+989\d{9}\Z", _("Enter a mobile number such as 09123456789."))

@@ -15,7 +15,7 @@ from accounts.models import User, WaitingNote
 from accounts.waiting import WaitingItem, items_for, people_with_work
 from persian.jalali import today
 from post.services import send_letter
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 JOB = gettext_noop("morning letters")
 HOUR = 8  # in the time zone of the portal

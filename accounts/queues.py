@@ -7,8 +7,8 @@ from django.utils.translation import gettext as _
 from accounts.waiting import Kind, WaitingItem
 from persian.jalali import format_moment
 from post.models import Message, SetAside
-from post.pulse import last_sign
-from post.standing import not_arrived
+from post.queue_stats import not_arrived
+from post.tasks.heartbeat import last_sign
 
 State = Message.State
 

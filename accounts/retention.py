@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from accounts.models import CacheRow
 from accounts.proof import never_confirmed
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 UNCONFIRMED = dt.timedelta(days=3)
 

@@ -13,7 +13,7 @@ from accounts.services import describe_oneself
 from accounts.sessions import begin_session
 from accounts.start import groups_for
 from accounts.waiting import landing_for
-from persian.desk import read_or_write
+from core.admin.pages import read_or_write
 
 
 @require_safe

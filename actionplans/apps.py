@@ -22,7 +22,7 @@ class ActionplansConfig(AppConfig):
         from actionplans.services.undoing import undo_fundings, undo_plans
         from council import effects, redating, subjects
         from filing import access, corrections
-        from post import clock
+        from post.tasks import clock
 
         for kind in (correcting.plan_kind(), correcting.activity_kind(), correcting.indicator_kind()):
             corrections.register(kind)

@@ -25,7 +25,7 @@ from actionplans.facts import (
     YearFacts,
     YearFigures,
 )
-from persian.periods import has_ended
+from core.db.periods import has_ended
 
 __all__ = [
     "ActivityFacts",

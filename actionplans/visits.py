@@ -20,7 +20,7 @@ from actionplans.working_years import running_years
 from persian.digits import localised
 from persian.jalali import days_in_month, format_day, to_gregorian, to_jalali, today
 from post.services import send_later
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 EVERY = 2  # Jalali months
 

@@ -13,7 +13,7 @@ from django.test import RequestFactory
 from django.views.decorators.http import require_safe
 
 from actionplans.models import ActionPlan, BaselineActivity, Funding, ProgressEntry
-from council.caching import public_page
+from core.cache.caching import public_page
 from council.models import Decision
 from reports import views
 

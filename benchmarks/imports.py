@@ -30,13 +30,13 @@ from actionplans.importing.readings import readings_importer
 from benchmarks.open_data import resident
 from council.importing.seats import seats_importer
 from council.models import Institution, ProgramYear, Section
-from filing.importing.steps import check as check_list
-from filing.importing.steps import opened
-from filing.tables.limits import MAX_ROWS
 from market.purchases.importing import purchases_importer
 from members.exchange.checking import check_file
 from members.models import Capability, Firm, ImportJob
 from members.services import imports
+from spreadsheets.importing.wizard import check as check_list
+from spreadsheets.importing.wizard import opened
+from spreadsheets.reading.limits import MAX_ROWS
 from tests.cluster_portal import importers as cluster
 from tests.members import test_import_limits as beyond
 from tests.members.build_sheets import HEADS, firm_row, xlsx

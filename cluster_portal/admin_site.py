@@ -12,8 +12,8 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django.views.i18n import JavaScriptCatalog
 
-from persian.django_words import OF_THE_SCRIPTS
-from persian.offering import Offering
+from core.admin.autocomplete import Offering
+from core.admin.django_words import OF_THE_SCRIPTS
 
 WEEK_ORDER = [
     "actionplans", "council", "members", "trainings", "market", "ideas", "handover",
@@ -68,13 +68,13 @@ class PortalAdminSite(admin.AdminSite):
     enable_nav_sidebar = False
 
     def index(self, request, extra_context=None):
-        from cluster_portal.first_page.views import context_of  # noqa: PLC0415  (models load after the site)
+        from cluster_portal.dashboard.views import context_of  # noqa: PLC0415  (models load after the site)
 
         return super().index(request, context_of(request) | (extra_context or {}))
 
     def each_context(self, request):
         """Every page of the desk begins with the links of every day."""
-        from cluster_portal.first_page.daily import daily_links  # noqa: PLC0415  (models load after the site)
+        from cluster_portal.dashboard.shortcuts import daily_links  # noqa: PLC0415  (models load after the site)
 
         links = SimpleLazyObject(lambda: daily_links(request.user, request.path))
         return super().each_context(request) | {"daily_links": links}
@@ -92,10 +92,10 @@ class PortalAdminSite(admin.AdminSite):
     def get_urls(self):
         """The rooms' desks stand beside Django's own pages."""
         from actionplans.desks.urls import desk_urls  # noqa: PLC0415  (models load after the site)
+        from cluster_portal.dashboard.search import find  # noqa: PLC0415  (models load after the site)
         from cluster_portal.data_review import review  # noqa: PLC0415  (models load after the site)
-        from cluster_portal.first_page.finding import find  # noqa: PLC0415  (models load after the site)
         from cluster_portal.help import help_urls  # noqa: PLC0415  (models load after the site)
-        from cluster_portal.watch.views import watch_urls  # noqa: PLC0415  (models load after the site)
+        from ops.monitoring.views import watch_urls  # noqa: PLC0415  (models load after the site)
 
         own = [path("find/", self.admin_view(find), name="find")]
         own.append(path("records-to-review/", self.admin_view(review), name="data_review"))

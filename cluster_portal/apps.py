@@ -9,23 +9,16 @@ class ClusterPortalConfig(AppConfig):
     name = "cluster_portal"
 
     def ready(self):
-        # Importing the module registers its checks. Rooms of one level meet only here: the clock and the seals.
+        # Rooms of one level meet only here: the clock and the seals.
         from accounts import waiting
-        from cluster_portal import (
-            checks,  # noqa: F401  (imported for its effect, once the apps are loaded)
-            data_review,
-        )
-        from cluster_portal.watch import queues
+        from cluster_portal import data_review
         from filing import data_checks
         from filing.services import seal_changes
-        from post import clock
+        from post.tasks import clock
 
         clock.register(gettext_noop("seal the book of changes"), seal_changes)
-        clock.register(gettext_noop("look whether the watcher looks"), queues.watch_the_watcher)
         clock.register(gettext_noop("check stored records"), data_checks.scan_if_due)
         waiting.register(94, data_review.waiting_items)
-        waiting.register(95, queues.waiting_items)
-        waiting.register_desks(95, queues.desks)
 
 
 class PortalAdminConfig(AdminConfig):

@@ -15,10 +15,10 @@ from urllib.parse import urlsplit
 
 from django.core.exceptions import ImproperlyConfigured
 
-from cluster_portal.version import portal_version
-from filing.env_file import read_text, values_in, with_values
-from filing.places import PROGRAM, data_folder, settings_path
-from persian.terminal import command_language
+from core.env_file import read_text, values_in, with_values
+from core.paths import PROGRAM, data_folder, settings_path
+from core.terminal import command_language
+from core.version import portal_version
 
 SERVERS = {
     "demo": "The portal with its sample year on this machine, until Ctrl-C.",
@@ -103,7 +103,7 @@ def has_settings() -> bool:
 
 
 def no_settings() -> str:
-    from filing.calling import COMMAND  # noqa: PLC0415  (it names the folder, which is chosen by now)
+    from core.command_name import COMMAND  # noqa: PLC0415  (it names the folder, which is chosen by now)
 
     _ = words_of(command_language())
     words = _("There are no settings in %(folder)s yet. This command asks for them: %(command)s")

@@ -13,12 +13,12 @@ from django.utils.http import escape_leading_slashes
 from django.utils.translation import get_language, override
 
 from actionplans.models import ActionPlan
-from cluster_portal.version import portal_version
+from core.db.failover import is_reading_only
+from core.version import portal_version
 from council.models import Cluster, Meeting, Seat, Section, Source
 from persian.jalali import today
 from persian.questions import prepared
 from post.channels import can_send_sms
-from post.standby import is_reading_only
 
 
 class Portal:

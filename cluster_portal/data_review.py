@@ -10,8 +10,8 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.waiting import Kind, WaitingItem
+from core.admin.pages import read_or_write
 from filing import data_checks
-from persian.desk import read_or_write
 
 
 def waiting_items(user: Any) -> list[WaitingItem]:

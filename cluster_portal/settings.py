@@ -13,9 +13,9 @@ from django.core.exceptions import ImproperlyConfigured
 from django.utils.translation import gettext_lazy as _
 
 from cluster_portal.media_storage import media_storage
-from cluster_portal.version import portal_version
-from filing.env_file import Environment
-from filing.places import PROGRAM, data_folder, settings_path
+from core.env_file import Environment
+from core.paths import PROGRAM, data_folder, settings_path
+from core.version import portal_version
 
 BASE_DIR = PROGRAM
 DATA_DIR = data_folder()  # the same folder in a checkout; the installed package writes nothing into its own
@@ -65,7 +65,9 @@ INSTALLED_APPS = [
     "allauth.mfa",
     "allauth.usersessions",
     "cluster_portal.apps.ClusterPortalConfig",
+    "ops",
     "persian",
+    "core",
     "filing",
     "post",
     "accounts",
@@ -84,12 +86,12 @@ INSTALLED_APPS = [
 ]
 
 MIDDLEWARE = [
-    "cluster_portal.watch.counting.CountingMiddleware",
+    "ops.monitoring.request_metrics.CountingMiddleware",
     "django.middleware.security.SecurityMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
     "csp.middleware.CSPMiddleware",
-    "cluster_portal.health.HealthMiddleware",
-    "cluster_portal.unavailable.AwayMiddleware",
+    "ops.health.HealthMiddleware",
+    "ops.unavailable.AwayMiddleware",
     "django.middleware.http.ConditionalGetMiddleware",
     "filing.resubmission.ResubmissionMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
@@ -110,8 +112,8 @@ MIDDLEWARE = [
 
 ROOT_URLCONF = "cluster_portal.urls"
 WSGI_APPLICATION = "cluster_portal.wsgi.application"
-KEEPS_ANSWERS = not (DEBUG or TESTING)  # cluster_portal/kept_answers.py: who edits a template or tests sees all at once
-FORM_RENDERER = "persian.drawing.PortalForms"
+KEEPS_ANSWERS = not (DEBUG or TESTING)  # core/cache/page_cache.py: who edits a template or tests sees all at once
+FORM_RENDERER = "core.forms.renderer.PortalForms"
 TEMPLATES = [
     {
         "BACKEND": "django.template.backends.django.DjangoTemplates",
@@ -120,7 +122,7 @@ TEMPLATES = [
             "loaders": [
                 (
                     "django.template.loaders.cached.Loader",
-                    ["cluster_portal.one_release.KeptTemplates", "django.template.loaders.app_directories.Loader"],
+                    ["cluster_portal.template_loader.KeptTemplates", "django.template.loaders.app_directories.Loader"],
                 )
             ],
             "context_processors": [
@@ -132,8 +134,8 @@ TEMPLATES = [
             "builtins": [
                 "accounts.templatetags.kept_forms",  # each form says whose page it stands on
                 "crispy_forms.templatetags.crispy_forms_tags",
-                "persian.templatetags.forms",
-                "persian.templatetags.parts",
+                "core.templatetags.forms",
+                "core.templatetags.components",
                 "persian.templatetags.persian",
             ],
         },
@@ -152,7 +154,7 @@ if DATABASES["default"]["ENGINE"] == "django.db.backends.sqlite3":
             f"PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA foreign_keys=ON; PRAGMA mmap_size={2**30};"
         ),
     }
-    DATABASES["default"] |= {"ENGINE": "post.sqlite3", "CONN_MAX_AGE": None, "CONN_HEALTH_CHECKS": True}
+    DATABASES["default"] |= {"ENGINE": "core.db.sqlite3", "CONN_MAX_AGE": None, "CONN_HEALTH_CHECKS": True}
 else:
     # One pool per process: reconnecting at each request halves the throughput. The address's own options stay.
     DATABASES["default"].setdefault("OPTIONS", {})["pool"] = {
@@ -161,7 +163,7 @@ else:
         "timeout": 3,  # seconds a page waits for a connection; after them it says that the database is away
         "reconnect_timeout": 1,  # or the pool waits ever longer, and minutes after the database is back
     }
-    if "," in DATABASES["default"]["HOST"]:  # one that takes writes; post/standby.py says when pages take another
+    if "," in DATABASES["default"]["HOST"]:  # one that takes writes; core/db/failover.py says when pages take another
         DATABASES["default"]["OPTIONS"].setdefault("target_session_attrs", "read-write")
         DATABASES["default"]["OPTIONS"].setdefault("tcp_user_timeout", 5_000)  # there is somebody else to ask
     # PostgreSQL compiles a statement that it expects to be slow. None of ours gains by it, and the front page waits
@@ -302,7 +304,7 @@ DATA_UPLOAD_MAX_MEMORY_SIZE = 8 * 1024 * 1024  # a list of 5,000 people goes alo
 DATA_UPLOAD_MAX_NUMBER_FILES = 1000  # without script a browser also sends the boxes in which no file was chosen
 DATA_UPLOAD_MAX_NUMBER_FIELDS = 4000  # the progress desk of 90 plans with 400 activities is one form
 
-# Backups: filing/backups/ -----------------------------------------------------
+# Backups: ops/backups/ -----------------------------------------------------
 BACKUP_ROOT = env.path("BACKUP_ROOT", default=str(DATA_DIR / "backups"))
 BACKUP_COPY = env.str("BACKUP_COPY", default="")  # a folder on another disk or machine
 BACKUP_KEY = env.str("BACKUP_KEY", default="")
@@ -323,7 +325,7 @@ SMS_SENDER = env.str("SMS_SENDER", default="")
 SMS_CODE_TEMPLATE = env.str("SMS_CODE_TEMPLATE", default="")
 RETURNS_URL = env.str("RETURNS_URL", default="")  # the mailbox to which letters come back
 
-# Who notices: cluster_portal/watch ----------------------------------------------
+# Who notices: ops/monitoring ----------------------------------------------
 METRICS_TOKEN = env.str("METRICS_TOKEN", default="")  # without one there is no /metrics
 WATCH_FRONT = env.str("WATCH_FRONT", default="")  # host of the web server in front, if it is not this machine
 WATCH_EMAILS = env.words("WATCH_EMAILS", default=[])  # told beside the administrators
@@ -374,8 +376,8 @@ LOGGING = {
     "version": 1,
     "disable_existing_loggers": False,
     "formatters": {
-        "line": {"()": "cluster_portal.logs.LineFormatter"},
-        "json": {"()": "cluster_portal.logs.JsonFormatter"},
+        "line": {"()": "ops.logs.LineFormatter"},
+        "json": {"()": "ops.logs.JsonFormatter"},
     },
     "handlers": {"console": {"class": "logging.StreamHandler", "formatter": LOG_FORMAT}},
     # Django's own handlers would write what was typed.

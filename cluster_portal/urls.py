@@ -7,13 +7,13 @@ from django.urls import include, path
 from django.views.decorators.http import require_safe
 
 from accounts.urls import code_pages
-from cluster_portal import health
 from cluster_portal.sitemaps import SITEMAPS
-from cluster_portal.watch.views import metrics
+from ops import health
+from ops.monitoring.views import metrics
 from post.views import follow
 
 handler429 = "accounts.throttle.too_many"
-handler500 = "cluster_portal.unavailable.server_error"
+handler500 = "ops.unavailable.server_error"
 
 urlpatterns = [
     path("healthz", health.healthz, name="healthz"),

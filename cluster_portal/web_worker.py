@@ -14,7 +14,7 @@ from typing import Any
 from gunicorn import util
 from gunicorn.workers.sync import SyncWorker
 
-from cluster_portal.kept_answers import Answer, KeptAnswers, give
+from core.cache.page_cache import Answer, KeptAnswers, give
 
 MOST = 8192  # bytes of a request without a body
 PLAIN = re.compile(rb"GET ((?:/[\w.-]+)*/?) HTTP/1\.1\r\n((?:[A-Za-z0-9-]+: [ -~]*\r\n)+)\r\n")

@@ -7,11 +7,11 @@ from django.conf import settings
 from django.core.wsgi import get_wsgi_application
 
 from cluster_portal.call_stack import call_with_room
-from cluster_portal.checks import refuse_to_start
-from cluster_portal.kept_answers import KeptAnswers
-from post.maintenance import end_if_finished
-from post.patience import PAGES, limit_waits
-from post.standby import read_from_standby
+from core.cache.page_cache import KeptAnswers
+from core.db.failover import read_from_standby
+from core.db.timeouts import PAGES, limit_waits
+from core.maintenance import end_if_finished
+from ops.checks import refuse_to_start
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_portal.settings")
 

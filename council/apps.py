@@ -27,11 +27,12 @@ class CouncilConfig(AppConfig):
         from council.queues import desks, landing, waiting_items
         from council.services.elections import run_elections, undo_elections
         from council.services.words import keep_missing
-        from filing import access, book_words, corrections, data_checks
+        from filing import access, corrections, data_checks
+        from filing.audit import labels
         from persian import trigrams
-        from post import clock
+        from post.tasks import clock
 
-        book_words.name_by("council.institution", "key", also=["council.institutionagent"])
+        labels.name_by("council.institution", "key", also=["council.institutionagent"])
         corrections.register(correcting.meeting_kind())
         corrections.register(correcting.decision_kind())
         effects.register("elections", run_elections, kinds=[election_kind()], undo=undo_elections)

@@ -2,8 +2,8 @@
 
 from django.utils.translation import gettext as _
 
-from filing.spreadsheets import csv_response
 from persian.jalali import format_day
+from spreadsheets.export.spreadsheets import csv_response
 
 
 def decisions_csv(decisions):

@@ -13,7 +13,7 @@ from council.message_kinds import ACTION_ITEM
 from council.models import ActionItem, Cluster, Seat
 from persian.jalali import format_day, today
 from post.services import letter, written
-from post.set_aside import write_letters
+from post.tasks.failed_jobs import write_letters
 
 AHEAD = dt.timedelta(days=7)
 MONTH = 30

@@ -10,7 +10,7 @@ from council.models import Invitation, Meeting
 from council.services.invitations import REMINDER, key_of, write_to
 from persian.jalali import today
 from post.services import written
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 JOB = "reminders of meetings"
 FIRST_HOUR = 8  # nobody is told of tomorrow at midnight

@@ -5,7 +5,8 @@ from django.db.models import Count, Q
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
-from council.caching import public_page
+from core.cache.caching import public_page
+from core.db import periods
 from council.models import (
     AgendaItem,
     Attendance,
@@ -18,7 +19,6 @@ from council.models import (
     Statement,
 )
 from council.panels import institution_panels
-from persian import periods
 from persian.jalali import today
 
 ON_A_PAGE = 20  # views and meetings of an institution

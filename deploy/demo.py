@@ -22,8 +22,8 @@ ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))  # this file is called by its path
 
 from cluster_portal.call_stack import call_with_room  # noqa: E402  (found by the line above)
-from filing.env_file import read_text, values_in  # noqa: E402  (found by the line above)
-from filing.places import IS_INSTALLED, data_folder, settings_path  # noqa: E402  (found by the line above)
+from core.env_file import read_text, values_in  # noqa: E402  (found by the line above)
+from core.paths import IS_INSTALLED, data_folder, settings_path  # noqa: E402  (found by the line above)
 
 FOLDER, ENV_FILE = data_folder(), settings_path()
 STATE = FOLDER / ".run"

@@ -18,7 +18,7 @@ class EditionsConfig(AppConfig):
         from editions.services import publishing
         from editions.subjects import describe_editions, move_editions
         from filing import access
-        from post import clock
+        from post.tasks import clock
         from reports import comparing
         from reports.loading import register
         from reports.pages import year_notices

@@ -8,7 +8,7 @@ from editions.models import EditionJob, YearEdition
 from editions.services import freeze_edition
 from editions.services.preparing import lock_draft
 from editions.todo import missing_of
-from post.leases import OPEN, end, ordered, run_oldest, tell
+from post.tasks.leases import OPEN, end, ordered, run_oldest, tell
 
 HUNDRED = 100
 State = EditionJob.State

@@ -10,7 +10,7 @@ from accounts import roles
 from actionplans.models import Verification
 from council.models.decision import chair_words
 from editions.labels import label
-from filing.book_words import column_in_words
+from filing.audit.labels import column_in_words
 from filing.corrections import value_in_words
 from persian.direction import reference
 

@@ -7,7 +7,8 @@ from django.urls import path
 from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
-from filing.book_words import (
+from core.admin.admin import ListedAdmin, column
+from filing.audit.labels import (
     WORDS,
     column_in_words,
     kind_in_words,
@@ -15,11 +16,10 @@ from filing.book_words import (
     reason_in_words,
     state_in_words,
 )
-from filing.correcting import correct_row
-from filing.kinds import ending_of
+from filing.correction_page import correct_row
+from filing.file_types import ending_of
+from filing.hidden_rows import exclude_sealed
 from filing.models import Seal, StateChange, StoredFile, ValueCorrection
-from filing.sealed import exclude_sealed
-from persian.admin import ListedAdmin, column
 from persian.direction import left_to_right
 from persian.numbers import number
 

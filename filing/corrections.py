@@ -14,7 +14,7 @@ from django.core.exceptions import ValidationError
 from django.db import models, transaction
 from django.utils.translation import gettext as _
 
-from filing.book_words import column_in_words, kind_in_words
+from filing.audit.labels import column_in_words, kind_in_words
 from filing.models import ValueCorrection
 from filing.services import record_change
 from persian.digits import localised

@@ -8,11 +8,11 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
 from filing import access
 from filing.append_only import AppendOnlyQuerySet
-from filing.book_words import column_in_words, key_in_words, kind_in_words, state_in_words
+from filing.audit.labels import column_in_words, key_in_words, kind_in_words, state_in_words
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, user_link
-from persian.rules import always, once
 
 
 class StoredFileQuerySet(models.QuerySet):
@@ -204,7 +204,7 @@ class AcknowledgedFinding(models.Model):
 
 
 class ImportBatch(models.Model):
-    """One accepted import, with what is needed to undo it (``filing.importing.undoing``).
+    """One accepted import, with what is needed to undo it (``spreadsheets.importing.undo``).
 
     ``kind`` names the importer and ``subject`` its course, year or job. ``created``: the ids of the new rows;
     ``changed``: by id, what restores a row that was there before.

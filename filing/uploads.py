@@ -11,7 +11,7 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext_lazy as _
 
 from filing.content import keep_content
-from filing.kinds import TYPES, not_accepted, readable_text, true_name, true_type
+from filing.file_types import TYPES, not_accepted, readable_text, true_name, true_type
 from filing.models import StoredFile
 from persian.digits import localised
 from persian.text import normalise
@@ -67,7 +67,7 @@ def keep_file(content, name, content_type, *, by, is_sample=False):
 
 
 def store_list(upload, content, *, by):
-    """Keep a list that ``filing.tables`` has looked at: also in formats and encodings that nobody else may send."""
+    """Keep a list that ``spreadsheets`` has looked at: also in formats and encodings that nobody else may send."""
     name = safe_name(upload.name)
     kind = TYPES.get(PurePath(name).suffix.lower(), LIST_TYPES.get(PurePath(name).suffix.lower()))
     if kind is None:

@@ -20,11 +20,11 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from filing import once
+from core.db.constraints import refuse_repeated
+from filing import idempotency
 from persian.digits import localised
 from persian.jalali import format_day, format_moment
 from persian.numbers import number
-from persian.rules import refuse_repeated
 
 FIELD = "row_version"
 TRIES = 3
@@ -212,7 +212,7 @@ class VersionedInlineMixin(_VersionedFieldsets):
         )
 
 
-class VersionedAdmin(_VersionedFieldsets, once.OnceAdmin):
+class VersionedAdmin(_VersionedFieldsets, idempotency.OnceAdmin):
     """The base of every ModelAdmin with a form: two people do not wipe each other's changes, sent twice adds once.
 
     Put it before other bases, after mixins. Its own form, if any, need know nothing of it.
@@ -220,16 +220,16 @@ class VersionedAdmin(_VersionedFieldsets, once.OnceAdmin):
 
     def get_form(self, request, obj=None, change=False, **kwargs):
         names = kwargs["fields"] if "fields" in kwargs else flatten_fieldsets(self.get_fieldsets(request, obj))
-        kwargs["fields"] = names and [name for name in names if name not in (FIELD, once.FIELD)]
+        kwargs["fields"] = names and [name for name in names if name not in (FIELD, idempotency.FIELD)]
         form = super().get_form(request, obj, change=change, **kwargs)
-        return with_part(form, VersionedFormMixin if obj else once.OnceForm)
+        return with_part(form, VersionedFormMixin if obj else idempotency.OnceForm)
 
     def get_fieldsets(self, request, obj=None):
         fieldsets = super().get_fieldsets(request, obj)
         if obj is not None or not fieldsets:
             return fieldsets
         (title, options), *rest = fieldsets
-        return [(title, options | {"fields": [*options["fields"], once.FIELD]}), *rest]
+        return [(title, options | {"fields": [*options["fields"], idempotency.FIELD]}), *rest]
 
     def save_model(self, request, obj, form, change):
         if change:

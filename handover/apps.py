@@ -12,17 +12,18 @@ class HandoverConfig(AppConfig):
         from accounts.start import on_start
         from council import effects, redating, subjects
         from council.panels import decision_panels, proposal_panels
-        from filing import access, book_words
+        from filing import access
+        from filing.audit import labels
         from handover import panels, queues
         from handover.models import AssessmentEvidence
         from handover.pack import jobs
         from handover.services import closing, criteria, duties
         from handover.start import duties_to_accept
         from handover.subjects import describe_closing, follow_date, move_closing
-        from post import clock
+        from post.tasks import clock
 
-        book_words.name_by("handover.criterion", "key", also=["handover.assessment", "handover.assessmentevidence"])
-        book_words.name_by("members.network", "key", also=["handover.networkofficer"])
+        labels.name_by("handover.criterion", "key", also=["handover.assessment", "handover.assessmentevidence"])
+        labels.name_by("members.network", "key", also=["handover.networkofficer"])
         effects.register(
             "close the hand-over", closing.run_closing, kinds=[panels.CLOSE_HANDOVER], undo=closing.undo_closing
         )

@@ -13,7 +13,8 @@ class IdeasConfig(AppConfig):
         from actionplans.planning import beginnings
         from council import effects, subjects
         from council.panels import decision_panels, proposal_panels
-        from filing import access, book_words
+        from filing import access
+        from filing.audit import labels
         from ideas import kinds, links, queues
         from ideas.firm_desk.panel import firm_panel
         from ideas.firm_desk.panel import ideas as ideas_of_firm
@@ -23,9 +24,9 @@ class IdeasConfig(AppConfig):
         from ideas.subjects import describe_ideas, move_ideas, move_shortlist
         from members.desk import export
         from members.panels import desk_panels
-        from post import clock
+        from post.tasks import clock
 
-        book_words.name_by("ideas.ideacall", "slug")
+        labels.name_by("ideas.ideacall", "slug")
         access.register("ideas", lambda user: IdeaAttachment.objects.visible_to(user).values("file_id"))
         clock.register(gettext_noop("drafts of ideas"), drafts.forget_drafts)
         decision_panels.register(40, kinds.decided_ideas)

@@ -14,6 +14,7 @@ from pathlib import Path
 from babel.messages import Catalog, pofile
 from django.utils.translation.template import templatize
 
+NOT_TRANSLATED = {"tests", "benchmarks"}
 ROOT = Path(__file__).resolve().parent.parent
 FOLDER = ROOT / "locale" / "fa" / "LC_MESSAGES"
 PO, MO = FOLDER / "django.po", FOLDER / "django.mo"
@@ -120,7 +121,7 @@ def read():
 
 
 def _sources():
-    for room in sorted(path.parent for path in ROOT.glob("*/apps.py")):
+    for room in sorted(path.parent for path in ROOT.glob("*/__init__.py") if path.parent.name not in NOT_TRANSLATED):
         for path in sorted(room.rglob("*.py")):
             if "migrations" not in path.parts:
                 yield path.relative_to(ROOT).as_posix(), _python_calls(path)

@@ -5,7 +5,7 @@ from django.http import HttpRequest, HttpResponse
 from django.utils.translation import gettext as _
 
 from accounts.closed_forms import closed_form
-from persian.desk import REFUSED
+from core.admin.pages import REFUSED
 
 
 def closed_page(request: HttpRequest, form: BaseForm, back: str) -> HttpResponse:

@@ -6,7 +6,7 @@ from accounts import address_changes, personal_data, waiting
 from accounts.start import on_start
 from actionplans.planning import beginnings
 from council import effects, redating, subjects
-from filing import access, data_checks, sealed
+from filing import access, data_checks, hidden_rows
 from market import firm_export, uploads
 from market.cases import firm_views as cases_own
 from market.cases import queues as case_queues
@@ -27,7 +27,7 @@ from market.services.needs import close_needs, write_letters
 from members.desk import export
 from members.panels import desk_panels
 from members.start import firms_on_start
-from post import clock
+from post.tasks import clock
 
 
 def register_findings() -> None:
@@ -72,7 +72,7 @@ def register_privacy() -> None:
     address_changes.register("needs", erasing.follow_address)
     access.register("needs", files.need_files)
     access.register("answers to needs", files.answer_files)
-    sealed.register("filing.StateChange", "bids", sealed_rows.audit_entries)
-    sealed.register("filing.StoredFile", "bids", sealed_rows.files)
-    sealed.register("market.NeedQuestion", "bids", sealed_rows.questions)
+    hidden_rows.register("filing.StateChange", "bids", sealed_rows.audit_entries)
+    hidden_rows.register("filing.StoredFile", "bids", sealed_rows.files)
+    hidden_rows.register("market.NeedQuestion", "bids", sealed_rows.questions)
     clock.register(gettext_noop("files of unsent bids"), uploads.remove_unsent_bid_files)

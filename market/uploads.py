@@ -13,7 +13,7 @@ from django.db.models import ProtectedError, Q
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from filing.kinds import TYPES
+from filing.file_types import TYPES
 from filing.made import remove_made
 from filing.models import StoredFile
 from filing.uploads import store_file

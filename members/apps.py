@@ -28,7 +28,7 @@ class MembersConfig(AppConfig):
         from members.services.imports import forget_files, run_waiting
         from members.services.snapshots import publish_due_snapshots
         from members.start import firm_parts
-        from post import clock
+        from post.tasks import clock
 
         access.register("firm documents", lambda user: FirmDocument.objects.visible_to(user).values("file_id"))
         access.register("exports of lists", exports.files_visible_to)

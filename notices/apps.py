@@ -20,7 +20,7 @@ class NoticesConfig(AppConfig):
         from notices.following import offers, subjects, telling
         from notices.following import services as following
         from notices.services import remind, write_letters
-        from post import clock
+        from post.tasks import clock
 
         clock.register_work(gettext_noop("notices to members"), write_letters)
         clock.register(gettext_noop("reminders of gatherings"), remind)

@@ -6,12 +6,12 @@ from collections import defaultdict
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.utils import timezone
 
+from core.db.pagination import how_many
 from members.capability_tree import below, line_up
 from members.models import Capability, Firm, NetworkMember
 from members.neighbours import firms_in
 from members.recipients import Audience, Topic, audience_of
 from notices.models import Notice, NoticeReply, NoticeStop
-from persian.counting import how_many
 from persian.jalali import today
 
 NEWS_STAY = dt.timedelta(days=30)  # on the desks of firms, where no day says how long

@@ -12,6 +12,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from accounts.models import ContactProof
+from core.db.constraints import always, once
 from council.models import Cluster, Institution, InstitutionAgent, Section
 from council.models.cluster import in_language
 from handover.models import NetworkOfficer
@@ -26,7 +27,6 @@ from persian.fields import (
     user_link,
 )
 from persian.jalali import today
-from persian.rules import always, once
 
 SEND, READ = "notices.send_notice", "notices.view_notice"
 MOST_PEOPLE = 50  # of one firm at one gathering

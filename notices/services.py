@@ -22,7 +22,7 @@ from persian.text import normalise
 from post.models import Message
 from post.outcome import Outcome
 from post.services import written
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 AT_A_TIME = 200  # letters of one step of the worker
 MOST, WITHIN = 4, dt.timedelta(days=30)  # notices of one institution or network; the office writes when it has to

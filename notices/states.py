@@ -3,10 +3,10 @@
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from core.db.periods import has_ended
 from notices.audience import NEWS_STAY
 from notices.models import Notice
 from persian.jalali import today
-from persian.periods import has_ended
 
 
 def takes_answers(notice: Notice) -> bool:

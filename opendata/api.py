@@ -15,7 +15,7 @@ from ninja.errors import ValidationError
 from ninja.renderers import BaseRenderer
 from pydantic import Field, StringConstraints, create_model
 
-from council.caching import keep_for_a_moment
+from core.cache.caching import keep_for_a_moment
 from opendata.cursors import LONGEST, PATTERN, cursor_of, key_in
 from opendata.fields import optional
 from opendata.licence import LICENCE_URL

@@ -14,12 +14,12 @@ from tempfile import SpooledTemporaryFile
 from django.conf import settings
 from django.utils.translation import gettext, gettext_noop, override
 
+from core.db.moment import one_moment
 from council.models import Cluster
-from filing.moment import one_moment
-from filing.spreadsheets import BYTE_ORDER_MARK, formula_safe, taken
 from opendata.licence import LICENCE_URL
 from opendata.table import READ
 from opendata.tables import TABLES
+from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, formula_safe, taken
 
 BETWEEN = "; "  # the items of a list in one cell
 IN_MEMORY = 1_000_000  # bytes; what is longer lies on the disk

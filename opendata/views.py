@@ -6,7 +6,7 @@ from django.shortcuts import render
 from django.utils.cache import get_conditional_response
 from django.views.decorators.http import require_safe
 
-from council.caching import public_page
+from core.cache.caching import public_page
 from opendata import bulk
 from opendata.api import ROOT, openapi
 from opendata.bulk import catalogue

@@ -10,17 +10,17 @@ from django.utils.html import format_html
 from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 
-from persian.admin import ListedAdmin, choice_filter, column
+from core.admin.admin import ListedAdmin, choice_filter, column
 from persian.digits import localised
 from persian.direction import contact
 from persian.jalali import format_day, format_moment
 from persian.numbers import DASH
 from post import kinds
 from post.delivery import close, try_again
-from post.links import hide_links
 from post.models import Message, SetAside
 from post.privacy import error_for_staff
-from post.standing import undelivered
+from post.queue_stats import undelivered
+from post.redaction import hide_links
 
 
 class KindFilter(admin.SimpleListFilter):

@@ -8,7 +8,8 @@ class PostConfig(AppConfig):
     verbose_name = _("Messages")
 
     def ready(self):
-        from post import clock, receipts, returns
+        from post import bounces, receipts
+        from post.tasks import clock
 
-        clock.register(gettext_noop("letters that came back"), returns.look_now_and_then)
+        clock.register(gettext_noop("letters that came back"), bounces.look_now_and_then)
         clock.register(gettext_noop("SMS that did not arrive"), receipts.look_now_and_then)

@@ -142,7 +142,7 @@ def sms_gateway():
 
 def send_sms(message):
     """Gives what the message keeps of it: the id at the provider, and from when on its arrival can be asked for."""
-    from post.short_links import shorten  # noqa: PLC0415  (cluster_portal.checks comes before models are loaded)
+    from post.short_links import shorten  # noqa: PLC0415  (ops.checks comes before models are loaded)
 
     gateway = sms_gateway()
     fields = {"to": message.to, "body": shorten(message.body), "message_id": message_id(message)}

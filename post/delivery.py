@@ -12,7 +12,7 @@ from django.utils import timezone
 from post import health, kinds
 from post.channels import SENDERS, NoAnswer, is_enough, message_key, one_mail_line
 from post.failures import Fault, fault_of, is_dead_address, is_of_channel
-from post.gateways.answers import NeedsStaff, own_sentence
+from post.gateways.responses import NeedsStaff, own_sentence
 from post.models import Message
 from post.sms_help import ask_for_help, help_came
 

@@ -7,7 +7,7 @@ import socket
 import ssl
 
 from post.channels import ADDRESS, Refused, is_enough, reply_in
-from post.gateways.answers import NUMBER, NeedsStaff, own_sentence
+from post.gateways.responses import NUMBER, NeedsStaff, own_sentence
 
 PERMANENT = range(500, 600)
 STATUS = re.compile(r"(?<![\d.])[45]\.(\d{1,3}\.\d{1,3})(?!\.?\d)")  # the enhanced status code of RFC 3463

@@ -8,9 +8,9 @@ from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, user_link
-from persian.rules import always, once
 from post import kinds
 
 DAY = range(8, 21)  # hours in Tehran in which a telephone may ring for what can wait
@@ -226,8 +226,9 @@ class SignOfLife(models.Model):
 class OrderedWork(models.Model):
     """What a person orders on a page and the worker does, so that the page can be left and found again.
 
-    ``post.leases`` runs it. A room says what is done, what the states are called, and adds what comes of it, such as a
-    file. ``done`` of ``total``: how far it is; ``problem``: why it stopped, for the person; ``claimed_at``: the lease.
+    ``post.tasks.leases`` runs it. A room says what is done, what the states are called, and adds what comes of it,
+    such as a file. ``done`` of ``total``: how far it is; ``problem``: why it stopped, for the person;
+    ``claimed_at``: the lease.
     """
 
     class State(models.TextChoices):

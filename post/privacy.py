@@ -2,9 +2,9 @@
 
 import re
 
-from post.gateways.answers import in_words_of_the_reader, own_sentence
-from post.links import hide_links
+from post.gateways.responses import in_words_of_the_reader, own_sentence
 from post.models import Message
+from post.redaction import hide_links
 
 ERROR_NAME = re.compile(r"(limit of the provider: |not the recipient's fault: )?[A-Za-z]+(?=:|$)")
 SMTP_STATUS = re.compile(r"\(([245]\d\d), |^Returned: ([245]\.\d{1,3}\.\d{1,3});")

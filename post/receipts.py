@@ -7,9 +7,9 @@ from django.conf import settings
 from django.core.cache import cache
 from django.utils import timezone
 
-from post import pulse
 from post.channels import sms_gateway, within
 from post.models import Message
+from post.tasks import heartbeat
 
 EVERY = 5 * 60 - 5  # seconds; the clock comes each minute
 CALLS = 5  # of one look
@@ -29,7 +29,7 @@ def read_reports(gateway: Any) -> None:
     forget_strangers(name)
     due = list(Message.objects.filter(ask_at__lte=timezone.now()).order_by("ask_at")[: at_once * CALLS])
     for start in range(0, len(due), at_once):
-        pulse.move()
+        heartbeat.move()
         rows = {row.provider_id.removeprefix(f"{name} "): row for row in due[start : start + at_once]}
         note_reports(rows, within(settings.SEND_TIMEOUT, gateway.reports, ids=list(rows)))
 

@@ -9,8 +9,8 @@ from django.conf import settings
 from django.urls import reverse
 from django.utils.crypto import salted_hmac
 
-from post.links import AFTER_A_LINK, LINK
 from post.models import ShortLink
+from post.redaction import AFTER_A_LINK, LINK
 
 SIGNS = string.ascii_letters + string.digits
 LENGTH = 10  # as many as 59 coin tosses

@@ -6,7 +6,7 @@ from django.conf import settings
 from django.utils import timezone
 from django.utils.translation import gettext_noop as _
 
-from post.gateways.answers import own_sentence
+from post.gateways.responses import own_sentence
 from post.models import Message, SetAside
 
 CODES, TEXTS = _("One-time codes by SMS"), _("SMS")

@@ -16,9 +16,9 @@ from django.db import connection
 from django.db.models import IntegerField, JSONField, Max, OuterRef, Q, QuerySet, Subquery, Sum, Value
 from django.db.models.functions import JSONArray
 
+from core.db.pagination import how_many
 from council.models import ProgramYear
 from filing.models import StateChange
-from persian.counting import how_many
 from persian.questions import prepared
 from reports.json_lists import JSONList
 from reports.measures import TRAINED

@@ -3,13 +3,13 @@
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from filing.spreadsheets import csv_response
 from members.models import Firm
 from persian.jalali import format_day
 from persian.numbers import rounded_percent
 from reports.pages.firms import PEOPLE, section_order, tables_of
 from reports.pages.words import STATUS_WORDS, Words
 from reports.reading import round_of
+from spreadsheets.export.spreadsheets import csv_response
 
 
 def with_marks(name, head, rows):

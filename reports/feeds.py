@@ -11,7 +11,7 @@ from django.utils.translation import pgettext
 from django.views.decorators.http import require_safe
 
 from actionplans.models import Activity, ProgressEntry, Verification
-from council.caching import public_page
+from core.cache.caching import public_page
 from council.documents.addresses import absolute, host
 from council.models import Decision, ProgramYear
 from council.models.cluster import in_language

@@ -15,11 +15,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext
 
 from actionplans.measures import Measure
+from core.db.pagination import how_many
 from council.models.cluster import in_language
 from members.aggregates import MEASURES as SURVEY_MEASURES
 from members.models import Firm, PublishedReturn, ReturnRound
 from members.snapshots import snapshot_of
-from persian.counting import how_many
 from persian.jalali import format_day
 from reports import joint_acts
 from trainings.distributions import LEAST

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from django.utils.translation import get_language
 
-from filing.calling import COMMAND
+from core.command_name import COMMAND
 from persian import jalali
 
 DEFAULTS = Path(__file__).parent / "defaults"

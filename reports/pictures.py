@@ -16,8 +16,8 @@ from django.utils.cache import get_conditional_response
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from council.documents.typesetting import FONTS
 from council.models import Cluster
+from documents.typesetting import FONTS
 
 TEMPLATE = Path(__file__).with_name("picture.typ")
 PIXELS_PER_INCH = 144  # of 600 × 315 points: 1200 × 630

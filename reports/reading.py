@@ -11,9 +11,9 @@ from actionplans.arithmetic import Status
 from actionplans.figures import YearProgress, default_day, year_progress
 from actionplans.models import Activity, ProgressEntry
 from actionplans.money import Line, day_of_money, year_money
+from core.db.pagination import how_many
 from council.models import Decision, Meeting, ProgramYear, Section
 from members.models import Firm
-from persian.counting import how_many
 from persian.jalali import today
 from persian.questions import prepared
 from reports.measures import TRAINED

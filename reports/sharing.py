@@ -8,7 +8,7 @@ from django.http import Http404
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from council.caching import public_page
+from core.cache.caching import public_page
 from reports.figures_at_a_glance import plan_glance, year_glance
 from reports.pages.badge import badge_context
 from reports.pictures import picture_response

@@ -10,7 +10,7 @@ from django.views.decorators.http import require_safe
 from actionplans import money
 from actionplans.figures import default_day
 from actionplans.money import day_of_money
-from council.caching import public_page
+from core.cache.caching import public_page
 from council.models import Section
 from reports import pages, reading, sections
 from reports.comparing import read_comparison

@@ -9,10 +9,10 @@ from django.db.models import JSONField, OuterRef, Subquery, Value
 from django.db.models.functions import JSONObject
 
 from actionplans.models import Indicator, IndicatorReading
+from core.db.pagination import how_many
 from council.models import ProgramYear
 from handover.models import Criterion
 from market.findings.standing import gaps_addressed_in, gaps_closed_in
-from persian.counting import how_many
 from reports.json_lists import JSONList
 
 _more = {}  # what rooms above this one count of a year: name -> function that gives the expression

@@ -9,7 +9,7 @@ class SearchConfig(AppConfig):
 
     def ready(self):
         from persian import trigrams
-        from post import clock
+        from post.tasks import clock
         from search.indexing import refresh_entries
 
         clock.register(gettext_noop("what the search knows"), refresh_entries)

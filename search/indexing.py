@@ -12,7 +12,7 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef
 
 from persian.text import search_key
-from post.set_aside import do_each, do_together
+from post.tasks.failed_jobs import do_each, do_together
 from search.models import SearchEntry
 from search.pages import refresh_pages
 from search.rows import code_of, keys_of, titles_of

@@ -8,9 +8,9 @@ behind it in the same statement, as everybody may see it: a stale entry can lose
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import once
 from council.models.cluster import in_language
 from persian.fields import NormalisedTextField
-from persian.rules import once
 
 
 class Kind(models.TextChoices):

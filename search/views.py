@@ -4,7 +4,7 @@ from django.http import Http404
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from council.caching import public_page
+from core.cache.caching import public_page
 from council.documents.addresses import absolute
 from members.directory.asking import MOST_WORDS, place_of, text_of
 from persian.text import search_key

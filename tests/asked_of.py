@@ -9,7 +9,7 @@ from django.contrib.auth import middleware
 from django.utils.cache import patch_vary_headers
 
 from accounts.models import User
-from council import caching
+from core.cache import caching
 
 OF_A_KIND = {"is_authenticated", "is_anonymous", "is_active", "is_staff", "is_superuser"}
 HARMLESS = {"__class__", "has_perms"}  # the latter asks for each permission

@@ -23,7 +23,7 @@ OF_NO_ROOM = {
     "CHANGELOG.md",
     "CONTRIBUTING.md",
 }  # tests/test_*.py read them
-OF_THE_TOP = {"look", "watch"}  # folders of tests that are called after no room
+OF_THE_TOP = {"look", "monitoring"}  # folders of tests that are called after no room
 BESIDE = {"static", "locale", "samples", "deploy"}  # what only pages, their words and the server are made of
 READ_DOCS = {"cluster_portal", "opendata", "reports"}  # their tests hold a page of it against the portal
 

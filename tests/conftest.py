@@ -24,7 +24,7 @@ from hypothesis import settings as hypothesis_settings
 from accounts import roles
 from cluster_portal.call_stack import call_with_room
 from persian import holidays
-from tests import build, changes, costs, first_rows, kept_databases, serials, signing_in, statements, widths
+from tests import build, changes, costs, first_rows, prepared_databases, serials, signing_in, statements, widths
 from tests.live import LivePortal
 from tests.settings import SCRATCH
 from tests.taking_over import FilesTakenOver
@@ -194,11 +194,11 @@ def quick_sign_in():
 
 @pytest.fixture(scope="session")
 def django_db_setup(django_test_environment, django_db_blocker):
-    """A copy of the migrated database (see ``tests/kept_databases.py``). The groups are made once for all tests, and
+    """A copy of the migrated database (see ``tests/prepared_databases.py``). The groups are made once for all tests, and
     what a test committed is taken back (see ``tests/first_rows.py``).
     """
     with django_db_blocker.unblock():
-        before = kept_databases.make_database()
+        before = prepared_databases.make_database()
         roles.apply_roles()
         first_rows.keep()
         assert connection.features.supports_json_field  # asked once a process, so not in a test that counts questions

@@ -14,7 +14,7 @@ from time import process_time
 import pytest
 from django.db import connection
 
-from tests.kept_databases import KEPT
+from tests.prepared_databases import KEPT
 
 SLOW = 0.3  # seconds; `make check` leaves such tests out
 BEYOND = {"race": 3, "browser": 3}  # what a server or a browser beside the test works, roughly

@@ -29,7 +29,7 @@ from django.db.models.sql.compiler import SQLCompiler
 from cluster_portal import call_stack
 from tests.changes import LEVEL, TESTS
 from tests.costs import file_of
-from tests.kept_databases import KEPT, ROOT
+from tests.prepared_databases import KEPT, ROOT
 
 CHOSEN = KEPT / "postgresql.txt"
 ALWAYS = {"postgresql", "race", "engines"}  # marks

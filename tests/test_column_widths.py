@@ -15,7 +15,6 @@ from accounts import addresses_to_mend
 from accounts.contact_codes import code_hash
 from actionplans import measures
 from council.models import Institution, Seat
-from filing.importing import memory
 from filing.models import StateChange
 from filing.services import record_change
 from filing.uploads import TYPES, safe_name
@@ -30,13 +29,15 @@ from members.services.exports import LONGEST_QUERY, LONGEST_TITLE
 from members.services.registration import new_code, slug_for
 from persian.codes import random_code
 from persian.text import search_key, sort_key
-from post import clock, kinds
-from post.gateways.answers import SENTENCES
+from post import kinds
+from post.gateways.responses import SENTENCES
 from post.models import Message
-from post.pulse import WORKER
+from post.tasks import clock
+from post.tasks.heartbeat import WORKER
 from search.indexing import refresh_entries
 from search.models import SearchEntry
 from search.pages import known_pages
+from spreadsheets.importing import saved_answers
 from tests import build, widths
 from tests.trainings import build_trainings
 from trainings.notices.places import certificate_key
@@ -113,7 +114,7 @@ COMPUTED = {
     "filing.AcknowledgedFinding.finding_key": lambda: f"{SHA256}/{LAST}",
     "filing.ListWord.of": lambda: "plans.indicators",
     "filing.ListWord.column": lambda: longest_of(column.name for column in apps.get_model("members.Firm")._meta.fields),
-    "filing.ListWord.word": lambda: "a" * memory.LONGEST,
+    "filing.ListWord.word": lambda: "a" * saved_answers.LONGEST,
     "filing.ListWord.meaning": lambda: "a" * Institution._meta.get_field("key").max_length,
     "post.Message.key": lambda: longest_of(
         [confirmation_key(FIRM, SimpleNamespace(pk=LAST), "a" * 20), certificate_key(CERTIFICATE)]

@@ -4,9 +4,9 @@ import pytest
 from django.contrib.auth.models import Group, Permission
 from django.db import connection
 
+from core.db.timeouts import limit_waits
 from council.models import ProgramYear
 from market.models import CaseReason
-from post.patience import limit_waits
 from tests import build, first_rows
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.engines]

@@ -5,12 +5,12 @@ import re
 from django.core.management import BaseCommand, get_commands, load_command_class
 
 from cluster_portal.command import SERVERS
-from cluster_portal.upgrading.steps import checks
-from cluster_portal.upgrading.tables import rooms
+from ops.upgrade.pending_migrations import rooms
+from ops.upgrade.steps import checks
 from tests.test_house import ROOT, read, variables_read_by_settings
 
 PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]
-READ_OUTSIDE_SETTINGS = ["gunicorn.conf.py", "filing/places.py", "accounts/loading.py"]
+READ_OUTSIDE_SETTINGS = ["gunicorn.conf.py", "core/paths.py", "accounts/loading.py"]
 OPTION = re.compile(r"`(--[a-z-]+)")
 
 

@@ -21,7 +21,7 @@ from django.conf import settings
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from tests import kept_databases, statements
+from tests import prepared_databases, statements
 from tests.live import free_port
 from tests.post.mail_server import MailServer
 from tests.post.provider import Provider
@@ -184,7 +184,7 @@ def test_the_rooms_are_on_the_path_of_the_command_alone(program, tmp_path):
 def sample_year(django_db_setup, django_db_blocker):
     """As an earlier release loaded it: to load it takes longer than all the rest."""
     with django_db_blocker.unblock():
-        made = kept_databases.upgraded_file(RELEASES / "5741afa" / "used.sqlite3.gz")
+        made = prepared_databases.upgraded_file(RELEASES / "5741afa" / "used.sqlite3.gz")
     statements.met.clear()  # the migrations run on PostgreSQL in tests/releases
     return made
 
@@ -216,7 +216,7 @@ def test_the_installed_command_sets_up_a_portal_of_ones_own(program, django_db_s
     """Settings that were tried, a letter and an SMS that left, an administrator, a cluster, a server."""
     folder, port = tmp_path / FOLDER, free_port()
     folder.mkdir()
-    shutil.copyfile(kept_databases.migrated_file(), folder / "db.sqlite3")  # migrating takes as long as the rest
+    shutil.copyfile(prepared_databases.migrated_file(), folder / "db.sqlite3")  # migrating takes as long as the rest
     with MailServer() as mail, Provider(TAKEN) as provider:
         (folder / "own_sms.py").write_text(
             f"from post.gateways import Kavenegar\nclass Sms(Kavenegar):\n    address = {provider.url!r}\n"

@@ -10,7 +10,7 @@ from django.db.models.sql.compiler import SQLCompiler
 from django.dispatch import Signal
 
 from accounts import roles, waiting
-from filing.backups import making, sqlite
+from ops.backups import create, sqlite
 from tests import build, conftest, costs, statements
 from tests.changes import folders_to_test
 from tests.conftest import PARTS
@@ -164,7 +164,7 @@ def test_each_line_that_asks_for_the_engine_is_a_shape_of_its_own(monkeypatch):
     assert connection.vendor == "sqlite"
     assert connection.vendor != "postgresql"
     assert len(met) == 2
-    assert [making.engine(), making.engine()] == [sqlite, sqlite]
+    assert [create.engine(), create.engine()] == [sqlite, sqlite]
     assert len(met) == 3
 
 
@@ -182,7 +182,7 @@ def test_what_a_test_alone_asks_is_no_statement_of_the_portal(db):
     [
         ("reports/year_counts.py", {"reports", "editions", "opendata", "search", "cluster_portal"}),
         ("templates/admin/search/word.html", {"search", "cluster_portal", "look"}),
-        ("cluster_portal/watch/views.py", {"cluster_portal", "watch"}),
+        ("ops/monitoring/views.py", {"cluster_portal", "watch"}),
         ("deploy/server/web.service", {"cluster_portal"}),
         (
             "tests/members/build_firms.py",

@@ -10,7 +10,8 @@ class TrainingsConfig(AppConfig):
         from accounts import address_changes, personal_data, waiting
         from accounts.start import on_start
         from council.panels import institution_panels
-        from filing import access, book_words, sealed
+        from filing import access, hidden_rows
+        from filing.audit import labels
         from members.desk import export as firm_export
         from members.exchange import lists
         from members.panels import desk_panels
@@ -26,7 +27,7 @@ class TrainingsConfig(AppConfig):
         from trainings.services.addresses import follow_address
 
         register_jobs()
-        book_words.name_by("trainings.course", "slug", also=["trainings.enrolment"])
+        labels.name_by("trainings.course", "slug", also=["trainings.enrolment"])
         access.register("bundles of certificates", bundles.bundles_visible_to)
         address_changes.register("learners", follow_address)
         address_changes.register("applications", applications.move_applications)
@@ -38,7 +39,7 @@ class TrainingsConfig(AppConfig):
         lists.register(export.PEOPLE, lists.Kind(export.EXPORT, _("People of a course"), export.open_people))
         firms_on_start.register(20, start.firm_parts)
         on_start.register(20, start.own_parts)
-        sealed.register("filing.StoredFile", "applications", jobs_panels.is_applicants_file)
+        hidden_rows.register("filing.StoredFile", "applications", jobs_panels.is_applicants_file)
         access.register("files of applications", jobs_panels.application_files)
         personal_data.register("applications", applications.erase_person)
         desk_panels.register(25, jobs_panels.firm_panel)

@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_noop
 
-from post import clock
+from post.tasks import clock
 from trainings.asking import views as asking_clock
 from trainings.certifying import jobs
 from trainings.notices import reminders

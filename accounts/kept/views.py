@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from accounts.kept import forms
 from accounts.kept.middleware import ask_to_sign_in
-from persian.desk import read_or_write
+from core.admin.pages import read_or_write
 
 
 @read_or_write

@@ -7,9 +7,9 @@ from django.utils.translation import gettext_lazy as _
 
 from actionplans.admin.filters import WaitsFilter, program_year_filter
 from actionplans.models import Activity, Indicator
+from core.admin.admin import column
 from council.admin.base import ReadableHistoryAdmin
 from filing.admin import ReadOnlyAdmin
-from persian.admin import column
 from persian.direction import reference
 from persian.jalali import format_day, today
 from persian.numbers import number, two_places

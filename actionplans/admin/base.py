@@ -3,8 +3,8 @@
 from django.db import models
 
 from actionplans.forms import FigureInput, ModelFigureField
+from core.admin.admin import JalaliModelAdmin
 from council.forms import WholeNumberField
-from persian.admin import JalaliModelAdmin
 
 
 class FigureAdminMixin(JalaliModelAdmin):

@@ -17,11 +17,11 @@ from actionplans.forms import funding_label
 from actionplans.leftovers import OpenInYear, open_in
 from actionplans.models import ActionPlan, Activity, Funding, Indicator, IndicatorReading, ProgressEntry
 from actionplans.visits import visits_url
+from core.admin.pages import for_who_may
+from core.forms.errors import refusal_told
 from council.models import ProgramYear
-from persian.desk import for_who_may
 from persian.jalali import format_day, today
 from persian.numbers import rial
-from persian.refusals import refusal_told
 
 CLOSED, GOES_ON, ENDS = ProgramYear.State.CLOSED, Activity.AfterYear.GOES_ON, Activity.AfterYear.ENDS
 

@@ -15,16 +15,16 @@ from actionplans.forms import FundingForm, decision_label, open_decisions
 from actionplans.importing.payments import blank_payments, payments_importer
 from actionplans.models import Funding, Payment
 from actionplans.models.undecided import is_undecided
+from core.admin.admin import column
 from council.admin.base import ClosingAdmin, ReadableHistoryAdmin
 from filing.admin import ReadOnlyAdmin
-from filing.importing.admin import ImportingAdmin
 from filing.versions import VersionedAdmin
-from persian.admin import column
 from persian.digits import localised
 from persian.forms import RialField
 from persian.jalali import format_day
 from persian.numbers import number, rial
 from persian.widgets import RialInput
+from spreadsheets.importing.admin import ImportingAdmin
 
 
 @admin.register(Funding)

@@ -19,9 +19,9 @@ from actionplans.forms import WeightsForm
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import undecided
 from actionplans.standing import closed_words
+from core.admin.pages import for_who_may, framed
+from core.forms.errors import refusal_in, refusal_told
 from council.models import ProgramYear
-from persian.desk import for_who_may, framed
-from persian.refusals import refusal_in, refusal_told
 
 ACTS = {
     "approve": ("council.approve_year", services.approve_year, gettext_lazy("The year is approved.")),

@@ -17,10 +17,10 @@ from actionplans.models import ActionPlan, Activity
 from actionplans.models.plan_state import state_on
 from actionplans.planning import views as planning
 from actionplans.standing import closed_words
+from core.admin.admin import DeclaredList, column
 from council.admin.base import ReadableHistoryAdmin
 from council.models import ProgramYear
 from filing.versions import VersionedAdmin
-from persian.admin import DeclaredList, column
 from persian.digits import localised
 from persian.jalali import today
 from persian.numbers import two_places

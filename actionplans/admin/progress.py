@@ -10,12 +10,12 @@ from actionplans.admin.filters import program_year_filter
 from actionplans.forms import EntryForm, ReadingForm
 from actionplans.importing.readings import blank_readings, readings_importer
 from actionplans.models import Evidence, IndicatorReading, ProgressEntry, Verification
+from core.admin.admin import column
 from council.models import ProgramYear
-from filing.importing.admin import ImportingAdmin
 from filing.versions import VersionedAdmin
-from persian.admin import column
 from persian.jalali import format_day
 from persian.numbers import number
+from spreadsheets.importing.admin import ImportingAdmin
 
 
 class RecordedAdmin(FigureAdminMixin, VersionedAdmin):

@@ -8,8 +8,8 @@ from django.utils.translation import gettext_lazy as _
 from actionplans.admin.filters import program_year_filter
 from actionplans.desks.visits import visit_record
 from actionplans.models import SupervisionVisit
+from core.admin.admin import column
 from filing.admin import ReadOnlyAdmin
-from persian.admin import column
 from persian.digits import localised
 from persian.jalali import format_day
 from persian.numbers import number

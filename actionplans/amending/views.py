@@ -14,9 +14,9 @@ from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
 from actionplans.planning.asking import weights_asked
 from actionplans.planning.proposing import back_to_meeting
+from core.admin.pages import for_who_may
+from core.forms.errors import refusal_in, refusal_told
 from council.models import Decision
-from persian.desk import for_who_may
-from persian.refusals import refusal_in, refusal_told
 
 Act, State = PlanProposal.Act, ActionPlan.State
 

@@ -8,7 +8,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext_lazy as _
 
-from filing.kinds import ACCEPTED
+from filing.file_types import ACCEPTED
 from persian.amounts import read_percent
 from persian.forms import JalaliDateField, NormalisedCharField
 from persian.numbers import number

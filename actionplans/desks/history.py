@@ -9,8 +9,8 @@ from django.views.decorators.http import require_safe
 from actionplans.desks.progress import frame
 from actionplans.desks.queue import with_size
 from actionplans.models import Activity, Evidence, Verification
+from core.db.pagination import page_of
 from council.models.cluster import in_language
-from persian.counting import page_of
 
 TITLE = gettext_lazy("Entries of an activity")
 ON_A_PAGE = 15

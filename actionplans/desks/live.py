@@ -20,8 +20,8 @@ from actionplans.desks.progress import chosen_year, frame
 from actionplans.measures import breakdown_of, find, last_day, with_live
 from actionplans.models import Indicator, IndicatorReading
 from actionplans.services import take_reading
+from core.admin.pages import for_who_may
 from filing.services import claim_key
-from persian.desk import for_who_may
 from persian.forms import JalaliDateField
 from persian.jalali import format_day
 from persian.numbers import number

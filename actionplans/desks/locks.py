@@ -12,7 +12,7 @@ from actionplans import services
 from actionplans.desks.forms import MonthForm
 from actionplans.desks.progress import chosen_year, frame
 from actionplans.models import MonthLock, ProgressEntry
-from persian.desk import read_or_write
+from core.admin.pages import read_or_write
 from persian.jalali import month_bounds, month_name, month_of_year, to_jalali, today
 
 TITLE = gettext_lazy("Locked months")

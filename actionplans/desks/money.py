@@ -17,12 +17,12 @@ from actionplans.desks.money_forms import PaymentForm, ReversalForm
 from actionplans.forms import FundingProposalForm, editable_proposals, funding_label
 from actionplans.models import Funding, Payment
 from actionplans.money import running_payments
+from core.admin.pages import for_who_may, framed
+from core.forms.errors import refusal_in, refusal_told
 from council import subjects
 from council.models import Decision
 from filing.services import claim_key
-from persian.desk import for_who_may, framed
 from persian.numbers import rial
-from persian.refusals import refusal_in, refusal_told
 
 PAYMENTS = "admin:actionplans_funding_payments"
 frame = framed(Funding)

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 from actionplans.desks.forms import TEXT_LENGTH, Refusable, one_of_a_kind
 from actionplans.models import ActionPlan
-from filing.kinds import ACCEPTED
+from filing.file_types import ACCEPTED
 from persian.forms import JalaliDateField, NormalisedCharField, RialField
 
 

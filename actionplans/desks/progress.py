@@ -18,9 +18,9 @@ from actionplans.desks.sheet import Sheet, day_refusal, default_day, open_days, 
 from actionplans.models import Activity, ProgressEntry
 from actionplans.services import record_entry, take_over
 from actionplans.working_years import year_choices
+from core.admin.pages import for_who_may
 from council.models import ProgramYear
 from filing.services import claim_key
-from persian.desk import for_who_may
 from persian.jalali import asked_year, format_day, today
 from persian.numbers import number
 

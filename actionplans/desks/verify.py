@@ -20,8 +20,8 @@ from actionplans.desks.queue import Queue, decided_meanwhile
 from actionplans.models import IndicatorReading, ProgressEntry
 from actionplans.queues import oldest_waiting
 from actionplans.services.progress import hold_year
+from core.admin.pages import for_who_may
 from filing.services import claim_key
-from persian.desk import for_who_may
 from persian.numbers import number
 
 TITLE = gettext_lazy("Verify progress")

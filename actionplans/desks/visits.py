@@ -16,9 +16,9 @@ from actionplans.desks.attachments import keep_files, kept_token
 from actionplans.desks.money_forms import VisitForm
 from actionplans.desks.progress import chosen_year, frame
 from actionplans.visits import last_visit, next_due
+from core.admin.pages import for_who_may
 from council.models import ProgramYear
 from filing.services import claim_key
-from persian.desk import for_who_may
 from persian.jalali import format_day, today
 
 TITLE = gettext_lazy("Record a supervision visit")

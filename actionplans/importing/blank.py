@@ -8,8 +8,8 @@ from django.utils.translation import gettext as _
 from actionplans.importing.columns import ACTIVITY, INDICATOR, MONEY, PLAN
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, Section
-from filing.importing.blank import BlankColumn, BlankSheet, blank_file
 from persian.jalali import format_day
+from spreadsheets.importing.blank_file import BlankColumn, BlankSheet, blank_file
 
 BETWEEN = "؛ "  # items of one cell; a comma may stand in a name
 WIDE, LONG = 28, 44

@@ -13,11 +13,11 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from actionplans.importing.references import BY_PLAN
-from filing.importing.money import MONEY_UNIT
-from filing.tables.columns import Column, head_key
-from filing.tables.sheets import Kind
 from persian.digits import localised
 from persian.typed_days import MONTHS_EN, MONTHS_FA
+from spreadsheets.importing.money import MONEY_UNIT
+from spreadsheets.reading.columns import Column, head_key
+from spreadsheets.reading.sheets import Kind
 
 PLAN = {
     "year": Column("year", _("Year"), ("سال برنامه", "سال اجرا")),

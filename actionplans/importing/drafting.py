@@ -17,11 +17,11 @@ from actionplans.importing.undo import UndoPlans, snapshot
 from actionplans.models import ActionPlan
 from actionplans.services.drafts import Draft, write_drafts
 from council.models import ProgramYear
-from filing.importing.asking import Answers, Checked, Importer, Missing, Written
-from filing.importing.lines import Line
-from filing.tables.columns import head_key
-from filing.tables.sheets import Sheet
 from persian.digits import localised
+from spreadsheets.importing.rows import Line
+from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
+from spreadsheets.reading.columns import head_key
+from spreadsheets.reading.sheets import Sheet
 
 NOBODY = "-"
 EXISTING = "existing"  # the answer to what becomes of drafts that are there

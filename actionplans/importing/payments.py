@@ -18,17 +18,17 @@ from actionplans.models import Funding, Payment
 from actionplans.services import record_payment
 from council.importing.institutions import Institutions
 from council.models import ProgramYear
-from filing.importing.asking import Answers, Checked, Importer, Missing
-from filing.importing.blank import BlankColumn, BlankSheet
-from filing.importing.lines import Line
-from filing.importing.money import MONEY_UNIT, Amounts
-from filing.importing.records import PassedOver, Records, importer_of
-from filing.tables.columns import Column, head_key
-from filing.tables.sheets import Kind, Sheet
 from persian.digits import localised
 from persian.jalali import format_day, year_of
 from persian.numbers import number, rial
 from persian.text import plain
+from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
+from spreadsheets.importing.money import MONEY_UNIT, Amounts
+from spreadsheets.importing.records import PassedOver, Records, importer_of
+from spreadsheets.importing.rows import Line
+from spreadsheets.importing.spec import Answers, Checked, Importer, Missing
+from spreadsheets.reading.columns import Column, head_key
+from spreadsheets.reading.sheets import Kind, Sheet
 
 COLUMNS = (
     Column("funding", gettext_lazy("Commitment"), ("تعهد مالی", "شرح تعهد", "Funding")),

@@ -8,11 +8,11 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from filing.importing.values import day_of
-from filing.tables.cells import cell_text
 from persian.jalali import MAX_YEAR, MIN_YEAR, month_bounds, year_of, years_later
 from persian.text import plain, search_key
 from persian.typed_days import MONTHS
+from spreadsheets.importing.values import day_of
+from spreadsheets.reading.cells import cell_text
 
 Period = tuple[dt.date | None, dt.date | None]
 NEVER: Period = (None, None)

@@ -13,14 +13,14 @@ from actionplans.importing.rows import PlanRow, plan_rows, rows_of_year, year_of
 from actionplans.importing.words import Words
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, Section
-from filing.importing.asking import Answers, Checked
-from filing.importing.lines import Line
-from filing.importing.money import MONEY_UNIT, Amounts
-from filing.importing.values import PERCENT
-from filing.tables.cells import Fault, cell_text, says_nothing
-from filing.tables.columns import head_key
-from filing.tables.sheets import Sheet
 from persian.jalali import month_bounds
+from spreadsheets.importing.money import MONEY_UNIT, Amounts
+from spreadsheets.importing.rows import Line
+from spreadsheets.importing.spec import Answers, Checked
+from spreadsheets.importing.values import PERCENT
+from spreadsheets.reading.cells import Fault, cell_text, says_nothing
+from spreadsheets.reading.columns import head_key
+from spreadsheets.reading.sheets import Sheet
 
 OF_ACTIVITY = ("weight", "start", "finish")
 PLAUSIBLE = 100_000  # rials; a smaller budget was probably meant in a larger unit

@@ -5,13 +5,13 @@ from decimal import ROUND_HALF_UP, Decimal
 
 from django.utils.translation import gettext as _
 
-from filing.importing.lines import Line
-from filing.importing.money import FOREIGN, SCALE, currency_of, factors_in, scale_of
-from filing.importing.values import PERCENT, PERCENT_WORDS, unit_key
-from filing.tables.cells import Figure
-from filing.tables.columns import head_key
-from filing.tables.extras import UNIT
 from persian.text import plain
+from spreadsheets.importing.money import FOREIGN, SCALE, currency_of, factors_in, scale_of
+from spreadsheets.importing.rows import Line
+from spreadsheets.importing.values import PERCENT, PERCENT_WORDS, unit_key
+from spreadsheets.reading.cells import Figure
+from spreadsheets.reading.columns import head_key
+from spreadsheets.reading.extra_rows import UNIT
 
 CENT = Decimal("0.01")
 TOO_LARGE = 10**16

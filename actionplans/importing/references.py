@@ -6,11 +6,11 @@ from collections import defaultdict
 from collections.abc import Iterable
 
 from actionplans.models import ActionPlan
-from filing.importing.lines import Line
-from filing.tables.columns import head_key
-from filing.tables.sheets import Grouping
 from persian.jalali import asked_year, year_of
 from persian.text import plain
+from spreadsheets.importing.rows import Line
+from spreadsheets.reading.columns import head_key
+from spreadsheets.reading.sheets import Grouping
 
 PLAN_WORD = r"(?:برنامه(?: عملیاتی| عمل)?|پروژه|طرح|action plan|plan|project)(?: شماره| no\.?)?"
 KEY = re.compile(r"(?P<year>1[34]\d\d)/(?P<number>\d{1,3})(?:/\d+)?")  # the portal's own «1403/3» and «1403/3/2»

@@ -9,13 +9,13 @@ from django.utils.translation import gettext as _
 from actionplans.importing.columns import KINDS
 from actionplans.importing.periods import named_year
 from actionplans.importing.references import LABEL, named, year_said
-from filing.importing.asking import Answers, Checked
-from filing.importing.lines import Line, lines_of
-from filing.tables.cells import Fault, cell_text
-from filing.tables.columns import NUMBERING, SUMS, head_key
-from filing.tables.sheets import Sheet
 from persian.digits import localised
 from persian.text import plain
+from spreadsheets.importing.rows import Line, lines_of
+from spreadsheets.importing.spec import Answers, Checked
+from spreadsheets.reading.cells import Fault, cell_text
+from spreadsheets.reading.columns import NUMBERING, SUMS, head_key
+from spreadsheets.reading.sheets import Sheet
 
 ORDER = [kind.name for kind in KINDS]
 WHOLE_NUMBER, SUB_NUMBER = re.compile(r"(\d{1,3})[-.)]?"), re.compile(r"\d{1,3} ?[-–./٫_] ?\d{1,3}[-.)]?")

@@ -11,9 +11,9 @@ from django.utils.translation import ngettext
 from actionplans.importing.plans import ReadPlan
 from actionplans.shares import FULL, equal, of_whole, rounded, sum_of
 from council.models import ProgramYear
-from filing.importing.asking import Checked
 from persian.digits import localised
 from persian.jalali import format_day, year_of, years_later
+from spreadsheets.importing.spec import Checked
 
 
 # Weights ----------------------------------------------------------------------

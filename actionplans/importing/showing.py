@@ -7,10 +7,10 @@ from django.utils.translation import pgettext
 
 from actionplans.services.drafts import Draft
 from actionplans.shares import FULL, sum_of
-from filing.importing.asking import Checked
 from persian.digits import localised
 from persian.jalali import format_day
 from persian.numbers import number, rial
+from spreadsheets.importing.spec import Checked
 
 
 def show(checked: Checked, drafts: list[Draft]) -> None:

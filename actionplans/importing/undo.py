@@ -22,11 +22,11 @@ from actionplans.services import reverse_payment
 from actionplans.services.progress import RECORDED, hold_year
 from council.loading.removal import delete_with_history
 from council.models import ProgramYear
-from filing.importing.undoing import Undo, dependents, lock_rows
 from filing.models import ImportBatch
 from filing.services import record_changes
 from persian.digits import localised
 from persian.jalali import month_of_year, to_jalali
+from spreadsheets.importing.undo import Undo, dependents, lock_rows
 
 PARTS: tuple[Any, ...] = (Activity, Indicator, Funding)
 Verdict = Verification.Verdict

@@ -11,11 +11,11 @@ from actionplans.importing.blank import plans_file
 from actionplans.importing.drafting import plans_importer
 from actionplans.models import ActionPlan
 from actionplans.taking_along import plans_of
+from core.admin.pages import for_who_may
 from council.models import ProgramYear
-from filing.importing.blank import sent_file
-from filing.importing.steps import import_steps
-from persian.desk import for_who_may
 from persian.jalali import asked_year
+from spreadsheets.importing.blank_file import sent_file
+from spreadsheets.importing.wizard import import_steps
 
 
 @for_who_may("actionplans.add_actionplan")

@@ -8,8 +8,8 @@ from django.utils.translation import gettext as _
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.importing.institutions import Institutions, names_of
 from council.models import Section
-from filing.importing.lines import Line, words_of
-from filing.tables.columns import head_key
+from spreadsheets.importing.rows import Line, words_of
+from spreadsheets.reading.columns import head_key
 
 YES, NO = ("بله", "بلی", "دارد", "yes", "true", "1", "✓", "✔"), ("خیر", "ندارد", "no", "false", "0")
 

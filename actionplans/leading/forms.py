@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from actionplans.desks.forms import TEXT_LENGTH, PercentField, one_of_a_kind
 from actionplans.desks.money_forms import WithFile
-from filing.kinds import ACCEPTED
+from filing.file_types import ACCEPTED
 from persian.forms import NormalisedCharField
 
 FIGURE = {"inputmode": "decimal", "maxlength": 9, "autocomplete": "off"}

@@ -16,7 +16,7 @@ from council.models import InstitutionAgent, Seat
 from persian.jalali import month_bounds, month_name, to_jalali, today
 from post.models import Message
 from post.services import letter, send_letter, written
-from post.set_aside import write_letters
+from post.tasks.failed_jobs import write_letters
 
 JOB = "reports of lead institutions"
 LAST_DAYS = 5  # of a month: then its progress is gathered

@@ -20,10 +20,10 @@ from actionplans.desks.attachments import keep_files, kept_token
 from actionplans.leading.forms import LeadForm
 from actionplans.leading.reading import led_plans
 from actionplans.models import Activity, LeadReport, institutions_of
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_told
 from filing.services import claim_key
-from persian.desk import REFUSED, read_or_write
 from persian.numbers import number
-from persian.refusals import refusal_told
 
 
 @read_or_write

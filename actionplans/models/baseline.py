@@ -5,11 +5,11 @@ from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.models.plan import WEIGHT, ActionPlan, Activity, Indicator
+from core.db.constraints import always, once
 from council.models import Decision
 from filing.append_only import AppendOnlyQuerySet
 from persian.fields import NormalisedCharField, NormalisedTextField, required_link
 from persian.pairs import in_language
-from persian.rules import always, once
 
 
 class BaselineQuerySet(AppendOnlyQuerySet):

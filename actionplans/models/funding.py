@@ -12,16 +12,16 @@ from django.utils.translation import gettext_lazy as _
 
 from actionplans.models.plan import ActionPlan
 from actionplans.models.undecided import undecided
+from core.db.constraints import always
+from core.db.history import History
 from council import subjects
 from council.models import Decision, Institution
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
 from persian import jalali
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
-from persian.history import History
 from persian.numbers import rial
 from persian.pairs import shown
-from persian.rules import always
 
 MOST_RIALS = 10**17  # far above any budget, far below what a big integer holds when a year is summed
 

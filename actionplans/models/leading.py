@@ -11,11 +11,11 @@ from django.utils.translation import pgettext_lazy
 
 from actionplans.models.plan import Activity
 from actionplans.models.progress import ProgressEntry
+from core.db.constraints import always
 from council.models import Institution, InstitutionAgent, Seat
 from filing.models import StoredFile
 from persian.fields import NormalisedTextField, optional_link, required_link, user_link
 from persian.jalali import today
-from persian.rules import always
 
 
 def institutions_of(user: Any) -> models.QuerySet[Institution]:

@@ -6,11 +6,11 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always
 from council.models import ProgramYear
 from filing.append_only import AppendOnlyQuerySet
 from persian import jalali
 from persian.fields import NormalisedTextField, user_link
-from persian.rules import always
 
 
 class MonthLockQuerySet(AppendOnlyQuerySet):

@@ -12,14 +12,14 @@ from django.utils.translation import pgettext_lazy
 from actionplans.arithmetic import baseline_in_force
 from actionplans.models.plan_state import PlanStateMixin, not_stopped, running
 from actionplans.models.undecided import undecided
+from core.db.constraints import always, once
+from core.db.history import History
 from council import subjects
 from council.models import Decision, Institution, ProgramYear, Section
 from council.models.cluster import in_language
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link
-from persian.history import History
 from persian.jalali import today
-from persian.rules import always, once
 
 WEIGHT = {"max_digits": 5, "decimal_places": 2}
 COPY = {"on_delete": models.SET_NULL, "editable": False}

@@ -11,10 +11,10 @@ from typing import Any
 from django.db.models import Case, F, Q, Value, When
 from django.utils.translation import gettext as _
 
+from core.db.periods import has_ended, in_force
 from council import subjects
 from council.models import ProgramYear
 from persian.jalali import format_day, today
-from persian.periods import has_ended, in_force
 
 APPROVED, RUNNING, STOPPED = "approved", "running", "stopped"
 NOT_BEGUN = (ProgramYear.State.PLANNING, ProgramYear.State.APPROVED)

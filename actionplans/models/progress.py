@@ -11,13 +11,13 @@ from django.utils.translation import gettext_lazy as _
 from actionplans.models.month import MonthLock
 from actionplans.models.plan import Activity, Indicator
 from actionplans.models.visit import SupervisionVisit
+from core.db.constraints import always
 from council.models import ProgramYear
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
 from persian import jalali
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
-from persian.rules import always
 
 PERCENT = {"max_digits": 5, "decimal_places": 2}
 

@@ -17,11 +17,11 @@ from actionplans.planning.lines import Sheet
 from actionplans.planning.proposing import ProposalForm, back_to_meeting
 from actionplans.services.opening import open_year
 from actionplans.services.weights import spread_weights
+from core.admin.pages import REFUSED, for_who_may, framed
+from core.forms.errors import refusal_in, refusal_told
 from council.models import Cluster, ProgramYear
 from filing.versions import TRIES, RowChanged
-from persian.desk import REFUSED, for_who_may, framed
 from persian.digits import localised, sent_number
-from persian.refusals import refusal_in, refusal_told
 
 frame = framed(ActionPlan)
 

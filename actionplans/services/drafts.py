@@ -14,8 +14,8 @@ from simple_history.utils import bulk_create_with_history
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, ProgramYear, Section
 from filing.services import record_change
-from filing.tables.columns import head_key
 from persian.digits import localised
+from spreadsheets.reading.columns import head_key
 
 KEPT = frozenset({"id", "plan", "number", "row_version", "decision", "approved", "is_yearly"})
 KEPT_OF_PLAN = KEPT | {"year", "state", "is_sample"}

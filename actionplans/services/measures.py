@@ -10,8 +10,8 @@ from django.utils.translation import gettext as _
 from actionplans.measures import breakdown_of, find, with_live
 from actionplans.models import Indicator
 from actionplans.services.progress import Attachment, record_reading
-from filing.spreadsheets import BYTE_ORDER_MARK, csv_text
 from persian.jalali import format_day
+from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, csv_text
 
 __all__ = ["BYTE_ORDER_MARK", "csv_text", "take_reading"]  # the first two for callers of an earlier release
 CENT = Decimal("0.01")  # what a reading holds

@@ -14,6 +14,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
+from core.admin.pages import REFUSED
+from core.forms.errors import refusal_in, refusal_told
 from council import effects, services, subjects
 from council.admin.pages import frame
 from council.ballot_messages import shown_subject
@@ -21,12 +23,10 @@ from council.models import AgendaItem, Ballot, BallotPaper, Decision, MailRule, 
 from council.services import ballots
 from council.services.moving import BALLOT_ENDED
 from council.voters import backdated_changes, voters_of
-from filing.rehearsing import rehearse
-from persian.desk import REFUSED
+from filing.audit.dry_run import rehearse
 from persian.direction import reference
 from persian.forms import JalaliDateField, NormalisedCharField
 from persian.jalali import today
-from persian.refusals import refusal_in, refusal_told
 from post.outcome import Outcome, can_reach
 
 SHOWN = 50

@@ -13,9 +13,9 @@ from simple_history.admin import SimpleHistoryAdmin
 from simple_history.models import ModelChange
 from simple_history.template_utils import HistoricalRecordContextHelper, ObjDiffDisplay
 
+from core.admin.admin import JalaliModelAdmin, ListedAdmin
 from council.forms import WholeNumberField, WholeNumberInput
 from filing.versions import VersionedAdmin, readable
-from persian.admin import JalaliModelAdmin, ListedAdmin
 
 
 class TypedAdmin(JalaliModelAdmin):

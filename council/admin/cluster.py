@@ -3,11 +3,11 @@
 from django.contrib import admin
 from django.utils.translation import gettext_lazy as _
 
+from core.admin.admin import column, jalali_year_filter
 from council import section_changes
 from council.admin.base import CouncilAdmin
 from council.models import Cluster, ProgramYear, Section, Source, Statement
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
-from persian.admin import column, jalali_year_filter
 from persian.digits import localised
 
 

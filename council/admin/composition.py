@@ -6,17 +6,17 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from core.admin.admin import choice_filter, jalali_year_filter
 from council import services
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
 from council.forms import SeatElectionForm
 from council.importing.seats import blank_seats, seats_importer
 from council.models import CouncilRule, Decision, Institution, MailRule, Seat, SeatElection
 from council.services.elections import tell_seated
-from filing.importing.admin import ImportingAdmin
 from filing.versions import VersionedAdmin
-from persian.admin import choice_filter, jalali_year_filter
 from persian.digits import localised
 from persian.jalali import today
+from spreadsheets.importing.admin import ImportingAdmin
 
 
 @admin.register(Institution)

@@ -6,14 +6,14 @@ from django.urls import path
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
+from core.admin.admin import choice_filter, column, jalali_year_filter
+from core.admin.autocomplete import NewestOrFound
 from council.admin import ballots, pages, revoking
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from council.forms import DecisionForm, adopted_label, newest_adopted
 from council.models import Decision
 from filing.versions import VersionedAdmin
-from persian.admin import choice_filter, column, jalali_year_filter
 from persian.digits import localised
-from persian.offering import NewestOrFound
 
 # The list that the desk's first page counts.
 WAITS = {"council": (_("for the council's decision"), lambda rows: rows.waiting())}

@@ -11,13 +11,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
+from core.forms.errors import refusal_in, refusal_told
 from council import services
 from council.admin.pages import find_meeting, frame, meeting_name
 from council.forms import item_label
 from council.models import AgendaItem, Meeting, MeetingFile
-from filing.kinds import ACCEPTED
+from filing.file_types import ACCEPTED
 from persian.forms import NormalisedCharField
-from persian.refusals import refusal_in, refusal_told
 
 
 class PaperForm(forms.Form):

@@ -7,17 +7,17 @@ from django.contrib import admin, messages
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.admin.admin import WorkingDaysAdmin, choice_filter, column, jalali_year_filter
+from core.forms.errors import refusal_told
 from council import services
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
 from council.models import ActionItem, Agreement
 from council.templatetags.council import meeting_name
-from filing.kinds import ACCEPTED
+from filing.file_types import ACCEPTED
 from filing.uploads import store_file
 from filing.versions import VersionedAdmin
-from persian.admin import WorkingDaysAdmin, choice_filter, column, jalali_year_filter
 from persian.digits import localised
 from persian.jalali import today
-from persian.refusals import refusal_told
 
 State = ActionItem.State
 

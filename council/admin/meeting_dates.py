@@ -8,12 +8,12 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.admin.pages import REFUSED, for_who_may
+from core.forms.errors import refusal_in
 from council.admin.pages import find_meeting, frame
 from council.models import Meeting
 from council.services.meeting_dates import correct_meeting_date, preview_meeting_date, require_correctable
-from persian.desk import REFUSED, for_who_may
 from persian.forms import JalaliDateField, NormalisedCharField
-from persian.refusals import refusal_in
 
 
 class DateForm(forms.Form):

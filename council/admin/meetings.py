@@ -7,6 +7,8 @@ from django.shortcuts import redirect
 from django.urls import path
 from django.utils.translation import gettext_lazy as _
 
+from core.admin.admin import WorkingDaysAdmin, column, jalali_year_filter
+from core.db.pagination import how_many
 from council import services
 from council.admin import files, meeting_dates, moving, papers, revoking, second_call
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin, TypedAdmin
@@ -15,8 +17,6 @@ from council.editor.drafts import stash_unsent
 from council.forms import AgendaItemForm, GuestForm, MeetingForm, item_label, newest_held
 from council.models import AgendaItem, Attendance, Decision, Meeting, Remark
 from filing.versions import VersionedAdmin, readable
-from persian.admin import WorkingDaysAdmin, column, jalali_year_filter
-from persian.counting import how_many
 from persian.digits import localised
 from persian.jalali import today
 

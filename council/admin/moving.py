@@ -11,15 +11,15 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.admin.pages import for_who_may
+from core.forms.errors import refusal_in
 from council import services, subjects
 from council.admin.pages import frame
 from council.models import AgendaItem, Meeting
 from council.services import moving
 from council.templatetags.council import meeting_name
-from persian.desk import for_who_may
 from persian.forms import JalaliDateField
 from persian.jalali import format_day
-from persian.refusals import refusal_in
 
 
 class MoveForm(forms.Form):

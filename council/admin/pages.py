@@ -8,6 +8,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.admin.pages import for_who_may
 from council import services
 from council.calling.proposals import last_sent, review_of
 from council.electorate import quorum_of
@@ -15,8 +16,7 @@ from council.forms import DecideForm
 from council.models import Decision, Meeting
 from council.services.decisions import as_shown
 from council.templatetags.council import meeting_name
-from filing.rehearsing import rehearse
-from persian.desk import for_who_may
+from filing.audit.dry_run import rehearse
 from persian.direction import reference
 
 ADOPT = Decision.State.ADOPTED

@@ -9,14 +9,14 @@ from django.urls import path
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
+from core.admin.pages import for_who_may
+from core.forms.errors import refusal_in
 from council import services
 from council.admin.pages import find_meeting, frame, meeting_name, show
 from council.calling.paper import invitations_pdf, unreached
 from council.forms import CallAgainForm, CorrectionForm
 from council.models import Meeting, Minutes
 from council.papers import changes_since_call, missing_papers, read_invitations
-from persian.desk import for_who_may
-from persian.refusals import refusal_in
 
 
 def urls(view):

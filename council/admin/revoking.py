@@ -7,14 +7,14 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
+from core.admin.pages import for_who_may
+from core.forms.errors import refusal_told
 from council import services
 from council.admin.pages import find_meeting, frame
 from council.models import Decision, Meeting
 from council.templatetags.council import meeting_name
-from filing.rehearsing import rehearse
-from persian.desk import for_who_may
+from filing.audit.dry_run import rehearse
 from persian.direction import reference
-from persian.refusals import refusal_told
 
 
 @for_who_may("council.adopt_decision")

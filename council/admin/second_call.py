@@ -5,13 +5,13 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
+from core.admin.pages import for_who_may
+from core.forms.errors import refusal_in
 from council import services
 from council.admin.pages import find_meeting, frame
 from council.forms import SecondCallForm
 from council.models import Meeting
 from council.templatetags.council import meeting_name
-from persian.desk import for_who_may
-from persian.refusals import refusal_in
 
 
 @for_who_may("council.call_meeting")

@@ -11,7 +11,7 @@ from council import subjects
 from council.calling.proposals import subject_of
 from council.models import Invitation, Meeting
 from council.models.cluster import in_language
-from filing.book_words import column_in_words
+from filing.audit.labels import column_in_words
 from persian.digits import localised
 from persian.jalali import format_day
 

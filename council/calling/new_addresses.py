@@ -6,7 +6,7 @@ from council.calling.links import newest_rows
 from council.models import Meeting, Seat
 from council.services.invitations import at_new_addresses, invite_at_new_address
 from persian.jalali import today
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 JOB = "invitations to new addresses"
 

@@ -12,9 +12,9 @@ from council.calling.guests import Guest, people_on
 from council.calling.links import newest_rows
 from council.calling.proposals import shown_proposals
 from council.documents.calendar import titles
-from council.documents.typesetting import set_pdf
 from council.models import Cluster, Invitation, Meeting
 from council.models.invitation import NOT_DELIVERED
+from documents.typesetting import set_pdf
 from persian.digits import localised
 from persian.jalali import format_day
 

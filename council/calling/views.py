@@ -6,13 +6,13 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
 from accounts.links import OpenedLink, link_view
+from core.admin.pages import read_or_write
+from core.forms.errors import refusal_in
 from council import services
 from council.calling.agenda import read_agenda
 from council.calling.answers import said
 from council.calling.links import ANSWER_LINK, answer_token
 from council.desk.forms import AnswerForm
-from persian.desk import read_or_write
-from persian.refusals import refusal_in
 
 
 @read_or_write

@@ -14,6 +14,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
+from core.forms.errors import refusal_in, refusal_told
 from council import services
 from council.ballot_messages import shown_subject
 from council.desk.forms import AnswerForm, CommentForm, ReportForm, VoteForm
@@ -21,7 +22,6 @@ from council.desk.reading import read_desk, seats_of
 from council.models import ActionItem, AgendaItem, BallotPaper, Comment, Invitation, Seat
 from council.voters import own_seats
 from persian.jalali import today
-from persian.refusals import refusal_in, refusal_told
 
 
 @require_safe

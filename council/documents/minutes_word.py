@@ -5,10 +5,10 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from council.documents.cells import Cell, beside, code, quiet, stacked, strong
 from council.documents.pdf import pdf_data
 from council.documents.reading import Reading
-from council.documents.word.file import WordFile
+from documents.cells import Cell, beside, code, quiet, stacked, strong
+from documents.word.file import WordFile
 
 Words = dict[str, Any]
 

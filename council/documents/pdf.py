@@ -8,8 +8,8 @@ from django.utils.translation import gettext as _
 from council.documents.addresses import absolute
 from council.documents.calendar import titles
 from council.documents.shown import minutes_words
-from council.documents.typesetting import set_pdf
 from council.models import Cluster
+from documents.typesetting import set_pdf
 from persian.digits import localised
 from persian.jalali import format_day
 

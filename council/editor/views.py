@@ -15,6 +15,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_POST
 
+from core.admin.pages import for_who_may
+from core.forms.errors import refusal_told
 from council.calling.paper import unreached
 from council.calling.proposals import last_sent
 from council.editor import capture, drafts
@@ -25,11 +27,9 @@ from council.editor.reading import Reader, owners_of, with_rule
 from council.editor.saving import save_form
 from council.models import AgendaItem, Decision, EditorDraft, Meeting
 from council.templatetags.council import meeting_name
-from persian.desk import for_who_may
 from persian.digits import localised
 from persian.direction import reference
 from persian.jalali import today
-from persian.refusals import refusal_told
 
 State = Meeting.State
 STEPS = {  # the words on the buttons

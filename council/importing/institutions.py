@@ -5,8 +5,8 @@ from functools import cached_property
 from typing import Any
 
 from council.models import Institution
-from filing.importing.lines import Line
-from filing.tables.columns import head_key
+from spreadsheets.importing.rows import Line
+from spreadsheets.reading.columns import head_key
 
 
 class Institutions:

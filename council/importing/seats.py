@@ -11,17 +11,17 @@ from django.utils.translation import gettext_lazy, pgettext, pgettext_lazy
 from council.importing.institutions import Institutions
 from council.loading.removal import delete_with_history
 from council.models import Institution, Seat
-from filing.importing.asking import Answers, Checked, Importer, Missing
-from filing.importing.blank import BlankColumn, BlankSheet
-from filing.importing.lines import Line, words_of
-from filing.importing.records import PassedOver, Records, importer_of
-from filing.importing.undoing import Undo, dependents, lock_rows
 from filing.models import ImportBatch
-from filing.tables.cells import is_blank, says_nothing
-from filing.tables.columns import FIRST, LAST_NAME, Column, head_key
-from filing.tables.sheets import Kind, Sheet
 from persian.digits import localised
 from persian.jalali import format_day
+from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
+from spreadsheets.importing.records import PassedOver, Records, importer_of
+from spreadsheets.importing.rows import Line, words_of
+from spreadsheets.importing.spec import Answers, Checked, Importer, Missing
+from spreadsheets.importing.undo import Undo, dependents, lock_rows
+from spreadsheets.reading.cells import is_blank, says_nothing
+from spreadsheets.reading.columns import FIRST, LAST_NAME, Column, head_key
+from spreadsheets.reading.sheets import Kind, Sheet
 
 COLUMNS = (
     Column(

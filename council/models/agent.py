@@ -5,10 +5,10 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db import periods
+from core.db.constraints import once
 from council.models.institution import Institution
-from persian import periods
 from persian.fields import NormalisedCharField, required_link, user_link
-from persian.rules import once
 
 
 class InstitutionAgentQuerySet(models.QuerySet):

@@ -11,13 +11,13 @@ from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db import periods
+from core.db.constraints import always, once
 from council.models.decision import Decision
 from council.models.institution import Seat
 from council.models.voting import Vote
-from persian import periods
 from persian.fields import NormalisedCharField, optional_link, part_of, required_link, user_link
 from persian.jalali import today
-from persian.rules import always, once
 from post.models import Message
 
 

@@ -8,11 +8,11 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
 from persian.digits import localised
 from persian.fields import EmailField, NormalisedCharField, NormalisedTextField, PhoneField, optional_link
 from persian.jalali import MAX_YEAR, MIN_YEAR, year_bounds
 from persian.pairs import in_language, shown
-from persian.rules import always, once
 
 
 class Cluster(models.Model):

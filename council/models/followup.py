@@ -8,17 +8,17 @@ from django.db.models import F, Q
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
+from core.db import periods
+from core.db.constraints import always, once
+from core.db.history import History
 from council.models.cluster import in_language
 from council.models.decision import Decision, is_open_on
 from council.models.institution import Institution, Seat
 from council.models.meeting import AgendaItem, Meeting
 from filing.models import StoredFile
-from persian import periods
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, part_of, required_link, user_link
-from persian.history import History
 from persian.jalali import today
 from persian.pairs import shown
-from persian.rules import always, once
 
 LONGEST_NAME = 60  # signs of an action item where only its name is asked for
 RING_AFTER = dt.timedelta(days=60)  # after the last day: two letters since then, and one before

@@ -9,12 +9,12 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
+from core.db import periods
+from core.db.constraints import always, once
+from core.db.history import History
 from council.models.cluster import in_language
-from persian import periods
 from persian.fields import EmailField, NormalisedCharField, SortKeyField, WebsiteField, optional_link, user_link
-from persian.history import History
 from persian.pairs import shown
-from persian.rules import always, once
 from persian.text import search_key
 
 

@@ -5,10 +5,10 @@ from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import once
 from council.models.institution import Seat
 from council.models.meeting import AgendaItem, Meeting, Remark
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, part_of, required_link
-from persian.rules import once
 from post.models import Message
 
 NOT_DELIVERED = (Message.State.FAILED, Message.State.DROPPED)

@@ -7,14 +7,14 @@ from django.db.models import Exists, OuterRef, Q, Subquery
 from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
+from core.db.history import History
 from council.models.cluster import ProgramYear, Source
 from council.models.institution import Institution, Seat
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, part_of
-from persian.history import History
 from persian.jalali import today
 from persian.pairs import shown
-from persian.rules import always, once
 from post.outcome import Outcome
 
 

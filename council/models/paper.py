@@ -6,10 +6,10 @@ from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always
 from council.models.meeting import AgendaItem, Meeting
 from filing.models import StoredFile
 from persian.fields import NormalisedCharField, optional_link, part_of, required_link, user_link
-from persian.rules import always
 
 
 class MeetingFileQuerySet(models.QuerySet):

@@ -5,11 +5,11 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always
 from council.models.decision import Decision
 from filing.append_only import AppendOnlyQuerySet
 from persian.direction import reference
 from persian.fields import NormalisedTextField, user_link
-from persian.rules import always
 
 
 class Revocation(models.Model):

@@ -4,8 +4,8 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from accounts.sign_in_fields import ContactField
+from core.forms.layouts import Group, laid_out
 from persian.forms import NormalisedCharField
-from persian.layout import Group, laid_out
 
 
 class WriteForm(forms.Form):

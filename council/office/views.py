@@ -13,12 +13,12 @@ from accounts import door
 from accounts.closed_forms import closed_form
 from accounts.models import User
 from accounts.throttle import STRANGERS, Throttle
-from council.caching import public_page
+from core.admin.pages import REFUSED, read_or_write
+from core.cache.caching import public_page
 from council.models import Cluster, SitePage
 from council.office.forms import WriteForm
 from council.office.letters import readers, tell_office
 from council.office.texts import as_html, text_of
-from persian.desk import REFUSED, read_or_write
 
 throttle = Throttle("office", {"begin": STRANGERS["begin"]})
 

@@ -7,13 +7,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
 from accounts.links import OpenedLink, link_view
+from core.cache.caching import public_page
+from core.forms.errors import refusal_in
 from council import services
 from council.ballot_messages import shown_subject
-from council.caching import public_page
 from council.desk.forms import VoteForm
 from council.models import Decision, Meeting
 from council.signing import BALLOT_LINK
-from persian.refusals import refusal_in
 
 
 @require_safe

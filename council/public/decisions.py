@@ -4,8 +4,8 @@ from django.core.paginator import Paginator
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
+from core.cache.caching import public_page
 from council import names
-from council.caching import public_page
 from council.exports import decisions_csv
 from council.models import Decision, Seat, Vote
 from council.panels import decision_panels

@@ -9,13 +9,13 @@ from django.shortcuts import get_object_or_404, render
 from django.utils.module_loading import import_string
 from django.views.decorators.http import require_safe
 
-from council.caching import public_page
+from core.cache.caching import public_page
 from council.documents.calendar import public_calendar, public_meetings
 from council.documents.pdf import minutes_pdf
 from council.documents.reading import read_minutes
-from council.documents.responses import word_response
 from council.documents.shown import minutes_words
 from council.models import ActionItem, AgendaItem, Decision, Meeting, MeetingFile
+from documents.responses import word_response
 from persian.digits import to_latin
 
 PER_PAGE = 25

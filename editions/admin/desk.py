@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
+from core.admin.pages import REFUSED, for_who_may, framed
 from council.models import ProgramYear
 from editions.freezing_jobs import begin_freezing
 from editions.kinds import years_without_edition
@@ -18,10 +19,9 @@ from editions.models import EditionJob, EditionNote, YearEdition
 from editions.services import begin_edition, drop_edition, take_back_edition, write_note
 from editions.services.preparing import renewed
 from editions.todo import tasks_of
-from persian.desk import REFUSED, for_who_may, framed
 from persian.digits import localised
 from persian.forms import NormalisedCharField
-from post.leases import page_of
+from post.tasks.leases import page_of
 
 LONGEST = 2000
 

@@ -9,12 +9,12 @@ from django.utils.translation import gettext_lazy
 
 from accounts.waiting import Queue, WaitsFilter
 from actionplans.forms import editable_proposals
+from core.admin.pages import REFUSED, for_who_may
 from council.models import Decision
 from editions.admin.desk import ProposeForm, edition_prepare, edition_years
 from editions.models import YearEdition
 from editions.services import propose_edition, withdraw_edition
 from filing.admin import ReadOnlyAdmin
-from persian.desk import REFUSED, for_who_may
 
 
 @for_who_may("editions.propose_edition")

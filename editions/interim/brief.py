@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from council.documents.addresses import absolute
-from council.documents.cells import Cell, beside, code, figure, quiet, stacked
+from documents.cells import Cell, beside, code, figure, quiet, stacked
 from editions.interim.reading import Document
 from editions.outputs.reader import Reader
 from editions.outputs.report.parts import heading, plan_name, table, words

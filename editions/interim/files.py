@@ -7,9 +7,9 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from council.documents.addresses import absolute
-from council.documents.cells import quiet
-from council.documents.typesetting import printable, set_pdf
-from council.documents.word.file import WordFile
+from documents.cells import quiet
+from documents.typesetting import printable, set_pdf
+from documents.word.file import WordFile
 from editions.interim.brief import blocks
 from editions.interim.reading import Document
 from editions.interim.words import headline

@@ -12,13 +12,13 @@ from django.views.decorators.http import require_safe
 
 from actionplans.figures import default_day
 from actionplans.working_years import running_years
-from council.caching import public_page
-from council.documents.responses import word_response
+from core.cache.caching import public_page
 from council.models import Meeting, ProgramYear
+from documents.responses import word_response
 from editions.interim.reading import state_document
 from editions.interim.words import sentences
 from editions.outputs.reader import Reader
-from filing.kinds import XLSX
+from filing.file_types import XLSX
 from persian.jalali import format_day
 from reports.days import DayRefusedError, asked_day
 from reports.pages.words import Words

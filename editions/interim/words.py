@@ -5,7 +5,7 @@ import re
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from council.documents.typesetting import TURNING
+from documents.typesetting import TURNING
 from editions.interim.reading import Document
 from editions.outputs.reader import Reader
 from editions.outputs.report import cover

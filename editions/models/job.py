@@ -4,8 +4,8 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import once
 from editions.models.edition import YearEdition
-from persian.rules import once
 from post.models import OrderedWork
 
 

@@ -1,4 +1,4 @@
-// How our printed reports set each kind of cell and block (council/documents/cells.py). Everything that is written here
+// How our printed reports set each kind of cell and block (documents/cells.py). Everything that is written here
 // comes in as data, ready to be set.
 
 #let data = json(bytes(sys.inputs.data))

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from editions.outputs.reader import Reader, jalali
 from editions.outputs.tables.columns import yes_or_no
-from filing.spreadsheets import BYTE_ORDER_MARK, formula_safe
+from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, formula_safe
 
 
 def listing(document, sha256, language):

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from django.utils.translation import gettext as _
 
-from council.documents.typesetting import printable, set_pdf
+from documents.typesetting import printable, set_pdf
 from editions.outputs.checking import title_of
 from editions.outputs.mark import mark_of
 from editions.outputs.reader import Reader

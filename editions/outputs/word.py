@@ -10,9 +10,9 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from council.documents.addresses import absolute
-from council.documents.cells import Cell, beside, code, quiet, stacked, strong
-from council.documents.typesetting import set_picture
-from council.documents.word.file import WordFile
+from documents.cells import Cell, beside, code, quiet, stacked, strong
+from documents.typesetting import set_picture
+from documents.word.file import WordFile
 from editions.outputs.pdf import BLOCKS, report_data
 from editions.outputs.reader import Reader
 from editions.told import date_of

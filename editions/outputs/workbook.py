@@ -11,14 +11,14 @@ from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.utils import get_column_letter
 from openpyxl.writer.excel import ExcelWriter
 
+from core.reproducible_zip import fixed_archive
 from editions.outputs.checking import check_lines, title_of
 from editions.outputs.mark import mark_of
 from editions.outputs.reader import Reader
 from editions.outputs.tables import tables_of
 from editions.outputs.tables.columns import AMOUNT, ANY, DAY, SHARE, TEXT, WHOLE, YEAR
 from editions.told import date_of
-from filing.fixed import fixed_archive
-from filing.spreadsheets import FORMULA_STARTS
+from spreadsheets.export.spreadsheets import FORMULA_STARTS
 
 CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 FORMATS = {TEXT: "@", SHARE: "0.00##", AMOUNT: "#,##0.##", WHOLE: "#,##0", YEAR: "0", DAY: "yyyy-mm-dd"}

@@ -15,13 +15,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.csrf import csrf_exempt
 
 from accounts.throttle import Throttle, too_many
-from council.caching import public_page
+from core.admin.pages import read_or_write
+from core.cache.caching import public_page
 from editions.models import EditionFile, YearEdition
 from editions.public.marks import marks_of
 from editions.public.pages import FORMATS, address
 from editions.public.resaved import says_the_same
 from filing.uploads import safe_name
-from persian.desk import read_or_write
 from persian.digits import localised, to_latin
 from reports.pages.words import Words
 

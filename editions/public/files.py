@@ -11,7 +11,7 @@ from django.utils.translation import get_language, gettext_lazy, pgettext
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from council.caching import public_page
+from core.cache.caching import public_page
 from council.documents.addresses import absolute
 from council.models.cluster import in_language
 from council.public.feeds import ClusterFeed

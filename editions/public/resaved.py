@@ -15,12 +15,13 @@ from django.core.exceptions import ValidationError
 from django.core.files.storage import default_storage
 
 from editions.models import EditionFile, YearEdition
-from filing.tables.books import Book
-from filing.tables.cells import cell_text
-from filing.tables.limits import refuse_hostile
-from filing.tables.reading import BOOKS, faults_told
-from filing.tables.texts import decoded, text_rows
+from persian.encodings import decoded
 from persian.text import normalise
+from spreadsheets.reading.cells import cell_text
+from spreadsheets.reading.delimited import text_rows
+from spreadsheets.reading.limits import refuse_hostile
+from spreadsheets.reading.table import BOOKS, faults_told
+from spreadsheets.reading.workbooks import Book
 
 ROOM = 8  # times as large as the original may a file be: UTF-16 and loose zips need more
 LEAST_ROOM = 1024 * 1024

@@ -8,8 +8,8 @@ from django.utils.module_loading import import_string
 from django.utils.translation import get_language
 from django.views.decorators.http import require_safe
 
-from council.caching import public_page
-from council.documents.responses import word_response
+from core.cache.caching import public_page
+from documents.responses import word_response
 from editions.outputs.making import stem
 from editions.public.reading import find_edition
 

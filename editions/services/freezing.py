@@ -7,6 +7,7 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from core.db.moment import one_moment
 from council.documents.canonical import canonical
 from council.models import Cluster
 from editions.book import FrozenWords, files_digest
@@ -19,7 +20,6 @@ from editions.sums import sha256_of
 from editions.todo import missing_of
 from filing.made import keep_made
 from filing.models import Seal
-from filing.moment import one_moment
 from filing.services import record_change, seal_changes
 
 State = YearEdition.State

@@ -2,7 +2,7 @@
 
 from django import template
 
-from filing.kinds import ACCEPTED
+from filing.file_types import ACCEPTED
 
 register = template.Library()
 

@@ -16,12 +16,12 @@ from django.utils.translation import gettext_lazy, ngettext
 
 from actionplans.desks.attachments import keep_files, kept_token
 from actionplans.desks.forms import one_of_a_kind
+from core.admin.pages import REFUSED, for_who_may
 from filing.services import claim_key
 from handover import services
 from handover.admin.forms import AssessForm
 from handover.models import Assessment, Criterion
 from handover.standing import readiness_of
-from persian.desk import REFUSED, for_who_may
 from persian.forms import JalaliDateField
 from persian.jalali import today
 from persian.numbers import number

@@ -7,14 +7,14 @@ from django.urls import path
 from django.utils.translation import gettext as _
 
 from actionplans.forms import editable_proposals
+from core.admin.pages import REFUSED, for_who_may
+from core.forms.errors import refusal_in
 from council.models import Decision
 from filing.admin import ReadOnlyAdmin
 from handover import services
 from handover.admin.forms import ClosingForm
 from handover.models import HandoverClosing
 from handover.services.closing import missing_for
-from persian.desk import REFUSED, for_who_may
-from persian.refusals import refusal_in
 
 
 @for_who_may("handover.propose_closing")

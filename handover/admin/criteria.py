@@ -16,6 +16,9 @@ from django.views.decorators.http import require_POST
 from actionplans import measures
 from actionplans.admin.base import FigureAdminMixin
 from actionplans.desks.attachments import keep_files, kept_token
+from core.admin.admin import column
+from core.admin.pages import REFUSED, for_who_may, framed
+from core.forms.errors import refusal_in, refusal_told
 from council import subjects
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from council.forms import WholeNumberField, WholeNumberInput
@@ -29,11 +32,8 @@ from handover.models import Assessment, AssessmentEvidence, Criterion
 from handover.models.criterion import CLOSES_HANDOVER
 from handover.public.reading import mark_visible, read_assessments
 from handover.services.criteria import TO_CONFIRM, terms_of
-from persian.admin import column
-from persian.desk import REFUSED, for_who_may, framed
 from persian.jalali import format_day, today
 from persian.numbers import number
-from persian.refusals import refusal_in, refusal_told
 
 TERMS = {"weight", "must_have", "threshold"}
 frame = framed(Criterion)

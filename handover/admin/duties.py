@@ -10,15 +10,15 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_POST, require_safe
 
+from core.admin.admin import WorkingDaysAdmin, column
+from core.forms.errors import refusal_told
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from filing.services import record_change
 from handover import services
 from handover.admin.forms import OfficerForm
 from handover.models import Duty, NetworkOfficer
 from handover.services.duties import TRANSFER
-from persian.admin import WorkingDaysAdmin, column
 from persian.jalali import format_day, today
-from persian.refusals import refusal_told
 
 ON_A_PAGE = 50
 STEPS = {"begin": services.start_shadowing, "transfer": services.transfer_duty}

@@ -5,14 +5,14 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
 from actionplans.desks.forms import Refusable, one_of_a_kind
+from core.admin.autocomplete import NewestOrFound
+from core.forms.choices import ManyRowsField
 from council.forms import adopted_label, newest_adopted
 from council.models import Decision
 from handover.models import Criterion, NetworkOfficer
 from handover.services.duties import require_networks_own
-from persian.choices import ManyRowsField
 from persian.forms import JalaliDateField, NormalisedCharField
 from persian.jalali import today
-from persian.offering import NewestOrFound
 from persian.text import plain
 
 SCALE = [

@@ -13,6 +13,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts import roles, waiting
+from core.admin.admin import column
+from core.admin.pages import REFUSED, for_who_may, framed
+from core.forms.errors import refusal_in
 from council.models import ActionItem, Seat
 from filing.admin import ReadOnlyAdmin
 from handover.admin.forms import PeopleForm, RolesForm
@@ -20,11 +23,8 @@ from handover.models import Export, NetworkOfficer, RoleTransfer
 from handover.pack.checklist import checklist_pdf
 from handover.pack.jobs import EXPORT, begin_export
 from handover.services.roles import TRANSFER_ROLE, move_roles
-from persian.admin import column
-from persian.desk import REFUSED, for_who_may, framed
 from persian.jalali import today
-from persian.refusals import refusal_in
-from post.leases import page_of
+from post.tasks.leases import page_of
 
 KINDS = {
     Authenticator.Type.TOTP: gettext_lazy("authenticator app"),

@@ -12,13 +12,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
+from core.admin.pages import REFUSED
+from core.forms.errors import refusal_told
 from handover.models import Duty, NetworkOfficer
 from handover.public.reading import STATUS
 from handover.services import accept_duty, give_back_duty
-from persian.desk import REFUSED
 from persian.forms import NormalisedCharField
 from persian.jalali import today
-from persian.refusals import refusal_told
 
 ORDER = [Duty.State.TRANSFERRED, Duty.State.SHADOWING, Duty.State.PLANNED, Duty.State.ACCEPTED]
 

@@ -7,9 +7,9 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
 from council.models import Decision
 from persian.fields import NormalisedTextField, user_link
-from persian.rules import always, once
 
 
 class HandoverClosingQuerySet(models.QuerySet):

@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from actionplans import measures
+from core.db.constraints import always
 from council import subjects
 from council.models import Decision
 from council.models.cluster import in_language
@@ -19,7 +20,6 @@ from filing.models import StoredFile
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
 from persian.jalali import format_day, today
 from persian.pairs import shown
-from persian.rules import always
 
 BEST = 4  # the highest score
 USUAL_THRESHOLD = 3

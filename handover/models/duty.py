@@ -5,12 +5,12 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
+from core.db import periods
+from core.db.constraints import always, once
 from council.models import Institution, Seat
 from council.models.cluster import in_language
 from members.models import Network
-from persian import periods
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
-from persian.rules import always, once
 
 
 class NetworkOfficerQuerySet(models.QuerySet):

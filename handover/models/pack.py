@@ -7,10 +7,10 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from accounts import roles
+from core.db.constraints import always
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
 from persian.fields import user_link
-from persian.rules import always
 from post.models import OrderedWork
 
 

@@ -11,8 +11,8 @@ from django.utils.translation import gettext as _
 from accounts import roles
 from accounts.middleware import FACTORS
 from council.documents.addresses import absolute
-from council.documents.typesetting import set_pdf
 from council.models import Cluster
+from documents.typesetting import set_pdf
 from handover.models import Criterion, Duty, HandoverClosing
 from handover.standing import missing_of, readiness_of
 from persian.jalali import format_day, today

@@ -17,7 +17,7 @@ from filing.services import record_change
 from handover.models import Export
 from handover.pack.writing import Pack, file_chunks, own_models, readme, sealed_files, table_lines
 from persian.jalali import today
-from post.leases import end, ordered, run_oldest, tell
+from post.tasks.leases import end, ordered, run_oldest, tell
 
 EXPORT = "handover.export_portal"
 BEAT = dt.timedelta(seconds=2)  # between two words to the page

@@ -14,7 +14,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from filing.content import pieces
-from filing.sealed import exclude_sealed
+from filing.hidden_rows import exclude_sealed
 from persian.jalali import format_day
 from post import kinds
 

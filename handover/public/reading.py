@@ -8,7 +8,7 @@ from django.shortcuts import render
 from django.utils.translation import get_language
 from django.views.decorators.http import require_safe
 
-from council.caching import public_page
+from core.cache.caching import public_page
 from council.models import Statement
 from handover.models import Assessment, AssessmentEvidence, Criterion, Duty, HandoverClosing
 from handover.standing import lacks_of, missing_of, readiness_of, share_of

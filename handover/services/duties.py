@@ -6,11 +6,11 @@ from django.db.models import Max, Q
 from django.utils.translation import gettext as _
 
 from accounts.invitations import tell_appointed
+from core.db.periods import in_force
 from council.models import Seat
 from filing.services import move_row, record_change
 from handover.models import Duty, HandoverClosing, NetworkOfficer
 from persian.jalali import today
-from persian.periods import in_force
 
 State = Duty.State
 TRANSFER = "handover.transfer_duty"

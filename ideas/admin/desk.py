@@ -10,6 +10,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.forms import editable_proposals
+from core.admin.pages import REFUSED, for_who_may
 from ideas import services
 from ideas.admin import forms
 from ideas.models import Idea
@@ -17,7 +18,6 @@ from ideas.notices.letters import outcome_of
 from ideas.results import result_of
 from ideas.services.conflicts import conflict_of
 from ideas.services.erasing import erase_submitter
-from persian.desk import REFUSED, for_who_may
 
 State = Idea.State
 SCREEN, SHORTLIST, CONVERT = "ideas.screen_idea", "ideas.shortlist_idea", "ideas.convert_idea"

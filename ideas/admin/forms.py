@@ -6,11 +6,11 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.models import ActionPlan
+from core.forms.choices import ManyRowsField
 from council.models import AgendaItem, Meeting, ProgramYear
 from ideas import services
 from ideas.models import Idea, IdeaProposal
 from ideas.services.conflicts import barred_people
-from persian.choices import ManyRowsField
 from persian.digits import localised
 from persian.forms import NormalisedCharField
 from persian.text import search_key

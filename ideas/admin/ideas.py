@@ -14,6 +14,9 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import waiting
 from actionplans.forms import FigureInput, ModelFigureField, editable_proposals
+from core.admin.admin import WorkingDaysAdmin, column, isolated
+from core.admin.pages import REFUSED, for_who_may
+from core.forms.errors import refusal_in
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
 from council.models import Decision
 from filing.admin import ReadOnlyAdmin
@@ -22,12 +25,9 @@ from ideas import queues, services
 from ideas.admin import desk
 from ideas.admin.forms import ProposeForm
 from ideas.models import QUESTIONS, Idea, IdeaCall
-from persian.admin import WorkingDaysAdmin, column, isolated
-from persian.desk import REFUSED, for_who_may
 from persian.digits import localised
 from persian.jalali import format_day, format_moment
 from persian.numbers import number
-from persian.refusals import refusal_in
 
 
 @for_who_may("ideas.shortlist_idea")

@@ -9,13 +9,13 @@ from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always
+from core.db.history import History
+from core.db.periods import in_force, is_in_force
 from council.models import Section
 from council.models.cluster import in_language
 from persian.fields import NormalisedCharField, NormalisedTextField
-from persian.history import History
 from persian.pairs import shown
-from persian.periods import in_force, is_in_force
-from persian.rules import always
 
 QUESTIONS = ("feasibility", "effect", "cost", "fit")  # what a scorer answers, in this order everywhere
 WHOLE = Decimal(100)

@@ -9,6 +9,7 @@ from django.utils.translation import pgettext_lazy
 from accounts.services import confirmed_addresses
 from actionplans.models import ActionPlan, Activity
 from actionplans.models.undecided import undecided
+from core.db.constraints import always
 from council.models import AgendaItem, Decision, Section
 from council.models.decision import is_open_on
 from ideas.models.call import EQUAL, IdeaCall
@@ -16,7 +17,6 @@ from members.models import Firm
 from persian.codes import random_code
 from persian.fields import NormalisedCharField, NormalisedTextField, SortKeyField, optional_link, user_link
 from persian.jalali import today
-from persian.rules import always
 
 CODE_GROUPS = 4  # 78 random bits
 

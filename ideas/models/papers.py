@@ -6,13 +6,13 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from accounts.models import ContactDraft
+from core.db.constraints import always, once
 from council.models import Decision
 from filing.models import StoredFile
 from ideas.models.idea import Idea
 from ideas.models.score import IdeaScore
 from members.models import Firm
 from persian.fields import NormalisedTextField, required_link
-from persian.rules import always, once
 
 
 class IdeaProposal(models.Model):

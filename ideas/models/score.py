@@ -5,9 +5,9 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
 from ideas.models.idea import Idea
 from persian.fields import NormalisedTextField, user_link
-from persian.rules import always, once
 
 
 class IdeaScoreQuerySet(models.QuerySet):

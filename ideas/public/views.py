@@ -5,7 +5,7 @@ from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
 from actionplans.models import ActionPlan
-from council.caching import public_page
+from core.cache.caching import public_page
 from council.models import Statement
 from ideas.models import Idea, IdeaCall
 from persian.jalali import today

@@ -12,14 +12,14 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts.closed_forms import closed_form
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in
 from ideas import services
 from ideas.models import QUESTIONS, Idea, IdeaScore
 from ideas.results import result_of
 from ideas.services.conflicts import conflict_of
-from persian.desk import REFUSED, read_or_write
 from persian.digits import localised
 from persian.forms import NormalisedCharField
-from persian.refusals import refusal_in
 
 HINTS = {
     "feasibility": gettext_lazy("Can it be done here, with the people and the time there are? 5: certainly."),

@@ -12,17 +12,17 @@ from django.views.decorators.http import require_safe
 from accounts.closed_forms import closed_form
 from accounts.links import LinkRefusedError, Refusal, refusal_page
 from actionplans.models import ActionPlan
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.choices import ManyRowsField
+from core.forms.errors import refusal_in
 from council.models import Section
 from ideas import throttle
 from ideas.links import TRACK, idea_with_code
 from ideas.models import Idea, IdeaCall
 from ideas.services.screening import answer_question
 from members.models import Firm
-from persian.choices import ManyRowsField
-from persian.desk import REFUSED, read_or_write
 from persian.forms import NormalisedCharField
 from persian.jalali import today
-from persian.refusals import refusal_in
 
 WORDS = {"problem": 5, "solution": 6, "expected_effect": 4}  # rows of the boxes
 

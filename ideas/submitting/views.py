@@ -16,6 +16,7 @@ from django.views.decorators.cache import never_cache
 from accounts import door
 from accounts.closed_forms import closed_form
 from accounts.drafts import KEPT_FOR, draft_token
+from core.admin.pages import REFUSED, read_or_write
 from ideas import throttle
 from ideas.models import IdeaDraft
 from ideas.services.drafts import (
@@ -31,7 +32,6 @@ from ideas.services.drafts import (
 from ideas.services.submitting import submit_idea
 from ideas.submitting.tracking import IdeaForm, bound_to, shown_of, typed_in
 from members.models import Firm
-from persian.desk import REFUSED, read_or_write
 from persian.digits import sent_number
 from persian.direction import contact
 

@@ -14,6 +14,8 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.admin.admin import column, isolated, jalali_year_filter
+from core.admin.pages import read_or_write
 from council.admin.base import CouncilAdmin
 from council.forms import WholeNumberField
 from council.models import Institution
@@ -29,8 +31,6 @@ from market.models import CaseFigures, CaseReason, ProcurementCase
 from market.models.case import MOST_ABLE
 from market.services import cases as services
 from market.services.case_figures import publish_figures
-from persian.admin import column, isolated, jalali_year_filter
-from persian.desk import read_or_write
 from persian.forms import NormalisedCharField
 from persian.numbers import number, rial
 

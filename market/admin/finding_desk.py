@@ -13,11 +13,15 @@ from django.utils.translation import gettext_lazy
 
 from accounts import waiting
 from actionplans.models import ActionPlan, IndicatorReading
+from core.admin.admin import column, isolated, jalali_year_filter
+from core.admin.autocomplete import NewestOrFound
+from core.admin.pages import REFUSED, for_who_may
+from core.db.periods import in_force
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin
 from council.forms import item_label, newest_held
 from council.models import AgendaItem, Seat
 from council.models.cluster import in_language
-from filing.book_words import reason_in_words, state_in_words
+from filing.audit.labels import reason_in_words, state_in_words
 from filing.models import StateChange
 from filing.versions import VersionedAdmin
 from market.findings.queues import JUDGE, QUEUES
@@ -25,14 +29,10 @@ from market.models import Finding
 from market.services import findings as services
 from market.services.findings import add_finding
 from market.services.proofs import candidates_of
-from persian.admin import column, isolated, jalali_year_filter
-from persian.desk import REFUSED, for_who_may
 from persian.digits import localised, sent_number
 from persian.forms import NormalisedCharField
 from persian.jalali import format_day, today
 from persian.numbers import number
-from persian.offering import NewestOrFound
-from persian.periods import in_force
 
 MOST_SIGNS = 500
 

@@ -6,16 +6,16 @@ from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
+from core.admin.admin import choice_filter, column
 from council.admin.base import CouncilAdmin
 from council.models import Cluster, Institution
 from filing.admin import ReadOnlyAdmin
-from filing.importing.admin import ImportingAdmin
 from market.models import Need, NeedAnswer
 from market.models.need import POST
 from market.purchases.importing import ABOUT, blank_purchases, purchases_importer
-from persian.admin import choice_filter, column
 from persian.digits import localised
 from persian.jalali import format_moment
+from spreadsheets.importing.admin import ImportingAdmin
 
 WAITS = {"outcome": (_("past the deadline, without an outcome"), lambda rows: rows.without_outcome(timezone.now()))}
 

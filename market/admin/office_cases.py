@@ -6,10 +6,10 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 
+from core.admin.pages import REFUSED, for_who_may, framed
 from market.cases import reading
 from market.cases.firm_views import correction
 from market.models import ProcurementCase
-from persian.desk import REFUSED, for_who_may, framed
 
 FILE = "market.file_case"
 

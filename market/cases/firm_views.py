@@ -16,6 +16,8 @@ from django.views.decorators.http import require_safe
 
 from accounts.closed_forms import closed_form
 from accounts.waiting import Desk
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_told
 from council.models import Institution, InstitutionAgent
 from filing.uploads import store_file
 from market.cases import reading
@@ -27,8 +29,6 @@ from market.services.case_corrections import correct_case, require_unseen
 from market.services.cases import add_evidence, file_case
 from members.desk.views import own_firm
 from members.models import Firm
-from persian.desk import REFUSED, read_or_write
-from persian.refusals import refusal_told
 
 
 def new_key():

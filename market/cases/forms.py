@@ -8,8 +8,9 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.forms.layouts import Group, laid_out
 from council.models import Institution
-from filing.kinds import ACCEPTED
+from filing.file_types import ACCEPTED
 from filing.models import StoredFile
 from filing.uploads import store_file
 from filing.versions import RowVersionField
@@ -19,7 +20,6 @@ from members.desk.forms import CodeField
 from members.models import Capability
 from persian.forms import JalaliDateField, NormalisedCharField, RialField
 from persian.jalali import today
-from persian.layout import Group, laid_out
 from persian.widgets import RialInput
 
 Winner, Supply = ProcurementCase.Winner, ProcurementCase.Supply

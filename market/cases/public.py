@@ -10,10 +10,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext
 from django.views.decorators.http import require_safe
 
-from council.caching import public_page
+from core.cache.caching import public_page
 from council.models import AgendaItem, Institution, Meeting, Statement
 from council.models.cluster import in_language
-from filing.spreadsheets import csv_response
 from market.cases.sums import CATEGORIES, QUARTERS, REASONS, SUPPLY, WINNERS
 from market.cases.suppression import LEAST_ADDED
 from market.models import CaseFigures, ProcurementCase
@@ -21,6 +20,7 @@ from members.suppression import LEAST_FIRMS, LEAST_TOTAL
 from persian.digits import localised
 from persian.jalali import years_of_quarter
 from persian.numbers import number, percent, rial, rial_in_words, rounded_percent
+from spreadsheets.export.spreadsheets import csv_response
 
 PER_PAGE = 20
 TITLES = {

@@ -3,9 +3,9 @@
 import datetime as dt
 from collections.abc import Iterable
 
+from core.db.periods import is_in_force
 from council.models import Decision
 from market.models import FindingPlan
-from persian.periods import is_in_force
 
 Period = tuple[dt.date, dt.date | None]
 

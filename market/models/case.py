@@ -11,6 +11,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
 from council.models import Institution, InstitutionAgent
 from council.models.cluster import in_language
 from filing.append_only import AppendOnlyQuerySet
@@ -18,7 +19,6 @@ from filing.models import StoredFile
 from members.models import Capability, Firm
 from persian.digits import localised
 from persian.fields import CodeField, NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
-from persian.rules import always, once
 
 LARGEST = 10**14  # rials; ninety thousand of these still fit into the sum of SQLite
 MOST_ABLE = 9999  # member firms that could have supplied

@@ -10,10 +10,10 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always
 from market.models.need import Need
 from members.models import Firm
 from persian.fields import NormalisedTextField, part_of, required_link, user_link
-from persian.rules import always
 
 
 class NeedQuestionQuerySet(models.QuerySet["NeedQuestion"]):

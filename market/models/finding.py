@@ -13,14 +13,14 @@ from django.db.models.functions import Coalesce
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry, Verification
+from core.db.constraints import always, once
+from core.db.history import History
+from core.db.periods import has_ended, in_force
 from council.models import AgendaItem, Institution, Seat, Section
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link
-from persian.history import History
 from persian.jalali import today
 from persian.pairs import shown
-from persian.periods import has_ended, in_force
-from persian.rules import always, once
 
 # Released name. Whether a plan is in force depends on its stop date, not on these states.
 LIVE = (ActionPlan.State.APPROVED, ActionPlan.State.RUNNING, ActionPlan.State.COMPLETED)

@@ -7,10 +7,10 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
 from market.models.need import WHOLE, NeedAnswer
 from members.models import Firm, Network
 from persian.fields import NormalisedCharField, part_of, required_link
-from persian.rules import always, once
 
 
 class AnswerPartnerQuerySet(models.QuerySet["AnswerPartner"]):

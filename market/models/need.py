@@ -8,6 +8,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from core.db.constraints import always, once
 from council.models import Institution, InstitutionAgent, Section
 from council.models.cluster import in_language
 from filing.models import StoredFile
@@ -23,7 +24,6 @@ from persian.fields import (
     user_link,
 )
 from persian.pairs import shown
-from persian.rules import always, once
 
 POST, READ = "market.post_need", "market.view_need"
 WHOLE = 100  # percent

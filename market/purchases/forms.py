@@ -7,6 +7,7 @@ from django.forms.utils import ErrorDict
 from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
+from core.forms.layouts import Drawn, Folded, Group, laid_out
 from council.models import Institution
 from filing.versions import RowVersionField
 from market.cases.forms import CaseForm
@@ -16,7 +17,6 @@ from market.purchases.notice import LAST_MINUTE, capabilities_in, read_notice
 from market.services.purchases import CORRECTABLE
 from members.models import Capability
 from persian.forms import NormalisedCharField
-from persian.layout import Drawn, Folded, Group, laid_out
 
 LONGEST_NOTICE = 20_000
 

@@ -12,16 +12,7 @@ from django.utils.translation import gettext_lazy
 
 from council.importing.institutions import names_of
 from council.models import Institution
-from filing.importing.asking import Answers, Checked, Importer, Missing
-from filing.importing.blank import BlankColumn, BlankSheet
-from filing.importing.lines import Line, words_of
-from filing.importing.records import PassedOver, Records, importer_of
-from filing.importing.undoing import Undo, lock_rows
-from filing.importing.values import moment_of
 from filing.models import ImportBatch
-from filing.tables.cells import cell_text
-from filing.tables.columns import Column
-from filing.tables.sheets import Kind, Sheet
 from market.models import Need
 from market.models.need import POST
 from market.purchases.notice import capabilities_in, names_of_capability
@@ -30,6 +21,15 @@ from market.services.purchases import tell_purchase
 from members.models import Capability
 from persian.identifiers import canonical_code
 from persian.jalali import format_moment
+from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
+from spreadsheets.importing.records import PassedOver, Records, importer_of
+from spreadsheets.importing.rows import Line, words_of
+from spreadsheets.importing.spec import Answers, Checked, Importer, Missing
+from spreadsheets.importing.undo import Undo, lock_rows
+from spreadsheets.importing.values import moment_of
+from spreadsheets.reading.cells import cell_text
+from spreadsheets.reading.columns import Column
+from spreadsheets.reading.sheets import Kind, Sheet
 
 COLUMNS = (
     Column(

@@ -13,9 +13,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in
 from council.models import Cluster, Institution
-from filing.importing.blank import blank_file, sent_file
-from filing.importing.steps import import_steps
 from market.models import Need
 from market.models.need import POST
 from market.needs.explaining import is_too_often
@@ -26,8 +26,8 @@ from market.purchases.forms import PurchaseForm, TenderCorrectionForm, WonForm, 
 from market.purchases.importing import ABOUT, blank_purchases, purchases_importer
 from market.services.purchases import ENDED, conclude_purchase, correct_tender, tell_purchase
 from members.desk.views import branches
-from persian.desk import REFUSED, read_or_write
-from persian.refusals import refusal_in
+from spreadsheets.importing.blank_file import blank_file, sent_file
+from spreadsheets.importing.wizard import import_steps
 
 
 @read_or_write

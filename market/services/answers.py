@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from council.models import InstitutionAgent
-from filing.kinds import TYPES
+from filing.file_types import TYPES
 from filing.made import remove_made
 from filing.services import record_change
 from filing.uploads import store_file

@@ -7,7 +7,7 @@ from django.db import transaction
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from filing.book_words import column_in_words
+from filing.audit.labels import column_in_words
 from filing.corrections import CORRECTED
 from filing.services import record_change
 from market.models import CaseEvidence, Need, ProcurementCase

@@ -12,7 +12,7 @@ from council.redating import DateChange
 from market.models import Finding, FindingPlan
 from market.services.findings import FOLLOWING_PLANS, expected_since, lock_finding, settle
 from persian.jalali import format_day
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 
 def findings_of(decision: Decision) -> list[Finding]:

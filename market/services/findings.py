@@ -9,11 +9,11 @@ from django.db.models import Max
 from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan, Evidence, IndicatorReading, ProgressEntry, Verification
+from core.db.periods import has_ended
 from filing.services import move_row, record_change, require_step
 from market.findings.coverage import addressed_since
 from market.models import Finding, FindingPlan
 from persian.jalali import format_day, today
-from persian.periods import has_ended
 from persian.text import normalise
 
 State = Finding.State

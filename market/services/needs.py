@@ -18,7 +18,7 @@ from market.notices import needs as notices
 from members.models import Firm
 from persian.jalali import format_moment, today
 from persian.text import normalise
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 State, Outcome, Offer = Need.State, Need.Outcome, NeedAnswer.State
 AT_A_TIME = 200  # letters of one step of the worker

@@ -6,6 +6,7 @@ from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
+from core.admin.admin import column
 from council.admin.base import ReadableHistoryAdmin, TypedAdmin
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from members.exchange.admin import ExportFirmsMixin
@@ -13,7 +14,6 @@ from members.matching import match_key
 from members.models import Firm, FirmChange, FirmDocument, FirmReview, Representative
 from members.reviewing import colleagues, views
 from members.services.colleagues import STAFF_PERMISSION
-from persian.admin import column
 from persian.identifiers import canonical_code
 from persian.jalali import format_day, format_moment
 from persian.text import normalise

@@ -3,12 +3,12 @@
 from django.contrib import admin
 from django.utils.translation import gettext_lazy as _
 
+from core.admin.admin import column
 from council.admin.base import CouncilAdmin, TypedAdmin
 from filing.versions import VersionedAdmin, VersionedInlineMixin
 from members.models import Capability, Firm, JointAction, Network, NetworkMember, ReviewReason
 from members.services import publish_firms
 from members.services.directory import republishing
-from persian.admin import column
 from persian.numbers import number
 
 

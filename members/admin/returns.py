@@ -8,20 +8,20 @@ from django.utils.decorators import method_decorator
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.admin.admin import column
+from core.admin.pages import read_or_write
+from core.db.pagination import page_of
+from core.forms.errors import refusal_told
 from council.models import ProgramYear
 from filing.admin import ReadOnlyAdmin
 from members.models import Firm, ReturnRound
 from members.notices.returns import is_rung, late_firms, late_list, occasion_of
 from members.services.returns import close_round, move_due_day, open_round
 from members.services.snapshots import count_unpublished
-from persian.admin import column
-from persian.counting import page_of
-from persian.desk import read_or_write
 from persian.digits import localised
 from persian.forms import JalaliDateField
 from persian.holidays import warn_of_holidays
 from persian.jalali import today
-from persian.refusals import refusal_told
 
 PERMISSION = "members.open_returnround"
 ON_A_PAGE = 20  # late firms

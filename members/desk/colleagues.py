@@ -11,13 +11,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.closed_forms import closed_form
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in
 from members.desk.views import own_firm, posted, show
 from members.models import Firm, Representative
 from members.services.colleagues import choose_recipients, remove_representative
 from members.topics import OPTIONAL_TOPICS
-from persian.desk import REFUSED, read_or_write
 from persian.forms import NormalisedCharField
-from persian.refusals import refusal_in
 
 
 class ReasonForm(forms.Form):

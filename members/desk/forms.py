@@ -7,8 +7,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.sign_in_fields import EITHER, MAIL_ONLY, by_gateway
+from core.forms.layouts import Drawn, English, Group, laid_out
 from council.models import Section
-from filing.kinds import ACCEPTED
+from filing.file_types import ACCEPTED
 from filing.uploads import store_file
 from filing.versions import VersionedFormMixin
 from members.consents import agreed_since
@@ -16,7 +17,6 @@ from members.models import Capability, Firm, FirmDocument
 from persian.forms import JalaliYearField, NormalisedCharField
 from persian.identifiers import canonical_code, check_entity_id, check_postal_code
 from persian.jalali import format_day
-from persian.layout import Drawn, English, Group, laid_out
 from persian.text import search_key
 
 PLACE = ("address", "postal_code")

@@ -14,14 +14,14 @@ from django.views.decorators.http import require_POST, require_safe
 from accounts.links import link_view
 from accounts.proof import opens
 from accounts.sessions import begin_session
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_told
 from filing.services import claim_key
 from members.desk.export import stream_export
 from members.desk.forms import DocumentForm, InviteForm, JoinForm
 from members.desk.views import done, own_firm, posted, show
 from members.models import Firm, FirmDocument
 from members.services import documents, people
-from persian.desk import REFUSED, read_or_write
-from persian.refusals import refusal_told
 
 GONE = 410
 

@@ -10,11 +10,11 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.admin.pages import read_or_write
 from council.forms import WholeNumberField, WholeNumberInput
 from members.desk.views import own_firm
 from members.models import Firm, FirmReturn, ReturnRound
 from members.services.returns import FIGURES, ReturnChangedError, file_return
-from persian.desk import read_or_write
 from persian.digits import localised
 from persian.forms import RialOrZeroField
 from persian.jalali import today

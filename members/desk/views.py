@@ -11,14 +11,14 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in, refusal_told
 from filing.versions import RowChanged
 from members.desk.forms import AnswerForm, ChangeForm, LeaveForm, MessageForm, ProfileForm, ReviewedNowForm
 from members.differences import diff_rows
 from members.models import Capability, Firm, FirmChange, FirmReview
 from members.panels import desk_panels
 from members.services import answers, changes, leaving, profile
-from persian.desk import REFUSED, read_or_write
-from persian.refusals import refusal_in, refusal_told
 
 
 def own_firm(view):

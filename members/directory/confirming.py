@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 
 from accounts.links import link_view
 from accounts.models import User
+from core.admin.pages import read_or_write
 from members.confirmation_links import CONFIRMATION_LINK
 from members.directory.asking import read_labels
 from members.directory.pages import detail_context
@@ -20,10 +21,9 @@ from members.reached import asked_in_vain
 from members.recipients import Topic, audience_of
 from members.services.confirmation import confirm_firm
 from members.services.directory import HIDDEN_AFTER_DAYS, entry_of, is_stale, publish_firms
-from persian.desk import read_or_write
 from persian.jalali import today
 from post.models import Message
-from post.set_aside import do_each, do_together
+from post.tasks.failed_jobs import do_each, do_together
 
 DESK = "members:desk"
 

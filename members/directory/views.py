@@ -15,16 +15,16 @@ from django.utils.safestring import mark_safe
 from django.utils.translation import get_language, gettext, override
 from django.views.decorators.http import require_safe
 
-from council.caching import public_page
+from core.cache.caching import public_page
+from core.db.pagination import how_many
 from council.documents.addresses import absolute
 from council.models.cluster import in_language
-from filing.spreadsheets import BYTE_ORDER_MARK, formula_safe, taken
 from members.directory.asking import asked_of, read_labels, text_of
 from members.directory.pages import SIZES, detail_context, further_facts, leaves, list_context
 from members.directory.searching import holding, search, under
 from members.models import DirectoryEntry, Firm, Network, NetworkMember
-from persian.counting import how_many
 from persian.jalali import format_day, today
+from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, formula_safe, taken
 
 ROWS = 500  # read and sent together
 

@@ -20,15 +20,15 @@ from accounts import door
 from accounts.closed_forms import closed_form
 from accounts.sign_in_fields import ContactField
 from accounts.throttle import STRANGERS, Throttle
+from core.admin.pages import read_or_write
+from core.forms.errors import refusal_in
+from core.forms.layouts import Group, laid_out
 from council.models.cluster import in_language
 from filing.services import claim_key
 from members.desk.views import own_firm
 from members.models import DirectoryEntry, Enquiry, Firm
 from members.services.enquiries import may_reply, note_answered, reply_to_enquiry, ways_to, write_to_firm
-from persian.desk import read_or_write
 from persian.forms import NormalisedCharField
-from persian.layout import Group, laid_out
-from persian.refusals import refusal_in
 
 REFUSED, ON_A_PAGE = 422, 20
 throttle = Throttle("enquiries", {"begin": STRANGERS["begin"], "firm": "30/d/key"})

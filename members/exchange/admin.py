@@ -6,12 +6,12 @@ from django.http import Http404
 from django.urls import path
 from django.utils.translation import gettext_lazy as _
 
+from core.admin.admin import column
 from filing.admin import ReadOnlyAdmin
 from members.exchange import sending, views
 from members.exchange.firms import FIRMS
 from members.exchange.lists import ENDINGS, kinds_of
 from members.models import ExportJob, ImportJob
-from persian.admin import column
 from persian.numbers import number
 
 

@@ -16,17 +16,17 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from filing.importing import asking
-from filing.importing.survey import shown_heads, survey
-from filing.tables.cells import is_merged, unmerged
-from filing.tables.columns import FILE_ANSWER, LAST_NAME
-from filing.tables.limits import MAX_ROWS, too_many_rows
-from filing.tables.sheets import Sheet, read_sheets
 from members.exchange.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, LISTS, PAGE, REQUIRED, FirmColumns
 from members.exchange.licences import lost_zeros, pad_licences
 from members.exchange.rows import NUMBERS, Row, make_firm, read_row
 from members.exchange.standing import differs, find_standing, is_untouched
 from persian.digits import localised
+from spreadsheets.importing import spec
+from spreadsheets.importing.inspection import shown_heads, survey
+from spreadsheets.reading.cells import is_merged, unmerged
+from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
+from spreadsheets.reading.limits import MAX_ROWS, too_many_rows
+from spreadsheets.reading.sheets import Sheet, read_sheets
 
 MOST_PROBLEMS = 200
 MOST_ASKED, MOST_TICKED = 40, 100  # rows or words of a column; blank cells
@@ -47,7 +47,7 @@ class Checked:
     columns: FirmColumns
     heads: list[dict[str, Any]] = field(default_factory=list)
     unread: list[str] = field(default_factory=list)
-    layout: asking.Checked = field(default_factory=asking.Checked)
+    layout: spec.Checked = field(default_factory=spec.Checked)
     rows: list[Row] = field(default_factory=list)
     problems: list[list[Any]] = field(default_factory=list)
     words: Counter[tuple[str, str]] = field(default_factory=Counter)  # unknown ones, by column
@@ -104,7 +104,7 @@ def check_file(
                 checked.layout.warnings.add(MERGED_CELLS, sheet.name, number)
             checked.rows.append(row := read_row(number, cells, checked.columns, checked.refuse, sheet.name))
             for word in row.left_out:
-                text = _("“%(text)s”: %(answer)s, as you chose.") % {"text": word[:80], "answer": asking.LEFT_OUT}
+                text = _("“%(text)s”: %(answer)s, as you chose.") % {"text": word[:80], "answer": spec.LEFT_OUT}
                 checked.layout.skipped.add(text, sheet.name, number)
             if len(checked.rows) % EVERY == 0:
                 tell(len(checked.rows), total)
@@ -114,7 +114,7 @@ def check_file(
 
 
 def surveyed(content: bytes, said: dict[str, Any]) -> tuple[Checked, list[Sheet]]:
-    answers = asking.Answers({LIST: said.get("columns") or {}}, said.get("values") or {})
+    answers = spec.Answers({LIST: said.get("columns") or {}}, said.get("values") or {})
     found = read_sheets(content, [FIRMS], answers.heads)
     checked = Checked(FirmColumns(said.get("columns"), said.get("words")))
     sheets = survey(found, [FIRMS], answers, checked.layout)

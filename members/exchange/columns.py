@@ -7,10 +7,10 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 
 from council.models import Section
-from filing.tables.columns import FIRST, LAST_NAME, Column, Columns
-from filing.tables.sheets import Kind
 from members.exchange.kinds import SEPARATOR, Choice, Code, Flag, Lines, Names, PastDay, Plain, Size, Text, Year
 from members.models import Capability, Firm
+from spreadsheets.reading.columns import FIRST, LAST_NAME, Column, Columns
+from spreadsheets.reading.sheets import Kind
 
 LEGAL_WORDS = {
     "company": "سهامی خاص، سهامی عام، مسئولیت محدود، با مسئولیت محدود، شرکت سهامی خاص، شرکت سهامی عام، خاص، "

@@ -11,14 +11,14 @@ from django.core.exceptions import ValidationError
 from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
-from filing.importing.values import day_of, split_names
-from filing.tables.cells import cell_text, says_nothing
 from members.models import Firm
 from persian.amounts import read_whole
 from persian.digits import to_latin
 from persian.identifiers import canonical_code
 from persian.jalali import format_day, read_year, today, year_of
 from persian.text import normalise, search_key
+from spreadsheets.importing.values import day_of, split_names
+from spreadsheets.reading.cells import cell_text, says_nothing
 
 SEPARATOR = "؛ "  # between the items of a list; a comma may stand in a name
 BETWEEN = re.compile(r"[؛;|\n]")

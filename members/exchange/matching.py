@@ -1,4 +1,4 @@
-"""A file of firms on the page of all lists (``filing.importing``): what is known of it, and what a person answers."""
+"""Adapts a file of firms to the import wizard: what is known about the file, and the answers given."""
 
 from typing import Any
 
@@ -6,15 +6,15 @@ from django.core.exceptions import ValidationError
 from django.http import HttpRequest, QueryDict
 from django.utils.translation import gettext as _
 
-from filing.importing.answering import LEAVE_OUT_REST, take_answers
-from filing.importing.asking import Answers, Changed, Checked, Missing, Unknown
-from filing.importing.findings import Findings
-from filing.importing.steps import shown
-from filing.tables.columns import FILE_ANSWER, LAST_NAME
 from members.exchange.columns import COLUMNS, GIVEN_ONLY, LIST, FirmColumns
 from members.models import ImportJob
 from members.services.imports import answer_import
 from persian.numbers import number
+from spreadsheets.importing.answers import LEAVE_OUT_REST, take_answers
+from spreadsheets.importing.findings import Findings
+from spreadsheets.importing.spec import Answers, Changed, Checked, Missing, Unknown
+from spreadsheets.importing.wizard import shown
+from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
 
 TYPED = ("city",)  # what one answer says for the whole list without a choice
 ANSWERS = ("same", "other")

@@ -7,9 +7,9 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
-from filing.tables.cells import says_nothing
 from members.exchange.columns import GIVEN_ONLY, LISTS, PAGE, REQUIRED, FirmColumns
 from members.models import Firm
+from spreadsheets.reading.cells import says_nothing
 
 DEFAULTS = {field.name: field.get_default() for field in Firm._meta.fields}
 NUMBERS = ("national_id", "licence_number")

@@ -9,14 +9,14 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 
+from core.admin.pages import framed, read_or_write
+from core.forms.errors import refusal_told
 from filing.services import claim_key, record_change
 from members.exchange.lists import keys_of, open_list, texts_of
 from members.exchange.sheets import CONTENT_TYPES, csv_lines, xlsx_file
 from members.models import ExportJob
 from members.services.exports import order_export
-from persian.desk import framed, read_or_write
-from persian.refusals import refusal_told
-from post.leases import page_of
+from post.tasks.leases import page_of
 
 STRAIGHT = 5_000  # rows that go to the browser at once
 frame = framed(ExportJob)

@@ -1,4 +1,4 @@
-"""Rows into a file: XLSX and CSV, streaming, every cell as text. Reading: ``filing.tables``."""
+"""Rows into a file: XLSX and CSV, streaming, every cell as text. Reading: ``spreadsheets.reading``."""
 
 import csv
 import io
@@ -8,7 +8,7 @@ from tempfile import TemporaryFile
 
 from django.utils.translation import get_language
 
-from filing.spreadsheets import BYTE_ORDER_MARK, FORMULA_STARTS, escaped, unescaped
+from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, FORMULA_STARTS, escaped, unescaped
 
 CONTENT_TYPES = {
     "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",

@@ -9,7 +9,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from simple_history.utils import bulk_update_with_history
 
-from filing.importing.undoing import Undo, dependents, in_chunks, lock_rows
 from filing.models import ImportBatch
 from filing.services import record_changes
 from members.exchange.columns import LISTS
@@ -17,6 +16,7 @@ from members.exchange.rows import Row
 from members.exchange.standing import is_undone, is_untouched
 from members.matching import match_key
 from members.models import Firm, FirmReview
+from spreadsheets.importing.undo import Undo, dependents, in_chunks, lock_rows
 
 
 def former_values(rows: list[Row]) -> list[tuple[Firm, Any]]:

@@ -9,9 +9,8 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from filing.importing.steps import FileForm, file_facts, undo_page
+from core.admin.pages import for_who_may, framed
 from filing.services import claim_key
-from filing.tables.limits import MAX_ROWS
 from members.exchange.columns import COLUMNS
 from members.exchange.matching import answer, shown_job
 from members.exchange.undo import UndoFirms
@@ -25,9 +24,10 @@ from members.services.imports import (
     drop_import,
     imported_by,
 )
-from persian.desk import for_who_may, framed
 from persian.digits import localised
-from post.leases import page_of
+from post.tasks.leases import page_of
+from spreadsheets.importing.wizard import FileForm, file_facts, undo_page
+from spreadsheets.reading.limits import MAX_ROWS
 
 State = ImportJob.State
 APPROVING_FOR, APPROVED_AT_ONCE = 20, 200  # seconds of a request, and firms between two looks at the clock

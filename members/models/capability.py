@@ -4,10 +4,10 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always
 from council.models import Section
 from council.models.cluster import in_language
 from persian.fields import NormalisedCharField, SortKeyField, optional_link
-from persian.rules import always
 
 
 class Capability(models.Model):

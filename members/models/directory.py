@@ -10,10 +10,10 @@ The rows go stale when code changes a firm and does not publish it. Services do,
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import once
 from council.models import Section
 from members.models.capability import Capability
 from members.models.firm import Firm
-from persian.rules import once
 
 
 class DirectoryEntry(models.Model):

@@ -6,10 +6,10 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import once
 from filing.models import StoredFile
 from members.exchange.lists import kinds_of, word_of
 from persian.fields import NormalisedCharField, optional_link
-from persian.rules import once
 from post.models import OrderedWork
 
 

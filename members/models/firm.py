@@ -10,6 +10,9 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
+from core.db.history import History
+from core.db.periods import in_force, is_in_force
 from council.models import Section
 from council.models.cluster import in_language
 from members.models.capability import Capability
@@ -25,11 +28,8 @@ from persian.fields import (
     optional_link,
     user_link,
 )
-from persian.history import History
 from persian.identifiers import check_entity_id, check_postal_code
 from persian.jalali import MAX_YEAR
-from persian.periods import in_force, is_in_force
-from persian.rules import always, once
 
 CONFIRMED_FOR = dt.timedelta(days=365)  # a firm's profile counts as fresh for a year after it was confirmed
 

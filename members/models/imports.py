@@ -7,9 +7,9 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always
 from filing.models import StoredFile
 from persian.fields import optional_link
-from persian.rules import always
 from post.models import OrderedWork
 
 

@@ -4,12 +4,12 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
+from core.db.periods import has_ended, in_force
 from council.models.cluster import in_language
 from members.models.firm import Firm
 from persian.fields import NormalisedCharField, NormalisedTextField, SortKeyField, optional_link
 from persian.jalali import today
-from persian.periods import has_ended, in_force
-from persian.rules import always, once
 
 
 class NetworkQuerySet(models.QuerySet):

@@ -6,11 +6,11 @@ from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
+from core.db.history import History
 from council.models import ProgramYear
 from members.models.firm import Firm
 from persian.fields import user_link
-from persian.history import History
-from persian.rules import always, once
 
 
 class ReturnRoundQuerySet(models.QuerySet):

@@ -6,11 +6,11 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from core.db.constraints import once
 from council.models.cluster import in_language
 from filing.append_only import AppendOnlyQuerySet
 from members.models.firm import Firm
 from persian.fields import NormalisedCharField, NormalisedTextField, user_link
-from persian.rules import once
 
 
 class FirmReview(models.Model):

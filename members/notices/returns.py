@@ -19,7 +19,7 @@ from persian.jalali import format_day, today
 from post.audience import announce
 from post.models import Message
 from post.services import letter, send_letter
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 AHEAD = ((3, "ahead-3"), (14, "ahead-14"))  # days before the last one
 LATE = "late-0"  # from the day after it

@@ -5,13 +5,13 @@ from django.core.exceptions import ValidationError
 from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
+from core.forms.layouts import Drawn, English, laid_out
 from council.models import Section
 from members.models import Capability, Firm, FirmDocument
 from persian.digits import localised
 from persian.forms import EmailField, JalaliYearField, NormalisedCharField, PhoneField, WebsiteField
 from persian.identifiers import canonical_code, check_entity_id, check_postal_code
 from persian.jalali import today, year_of
-from persian.layout import Drawn, English, laid_out
 from persian.text import normalise
 
 # The words of persian.identifiers, said by the browser before the page is sent.

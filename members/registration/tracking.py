@@ -8,13 +8,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.drafts import draft_token
+from core.admin.pages import REFUSED
 from members.codes import canonical_tracking_code
 from members.models import Firm, FirmReview
 from members.registration import throttle
 from members.registration.forms import TrackForm
 from members.registration.steps import BY_KEY, payload_of, step_address
 from members.services.registration import reopen_application
-from persian.desk import REFUSED
 
 State, Act = Firm.State, FirmReview.Act
 LETTERS = [Act.ASKED, Act.REJECTED, Act.APPROVED, Act.SUSPENDED, Act.RESUMED, Act.LEFT, Act.REINSTATED]

@@ -17,6 +17,7 @@ from django.views.decorators.http import require_safe
 from accounts import door
 from accounts.closed_forms import closed_form
 from accounts.drafts import KEPT_FOR, AlreadySent, draft_token
+from core.admin.pages import REFUSED, read_or_write
 from members.models import Firm, RegistrationDraft
 from members.recipients import represents
 from members.registration import throttle
@@ -50,7 +51,6 @@ from members.services.drafts import (
     send_code,
 )
 from members.services.registration import send_draft
-from persian.desk import REFUSED, read_or_write
 from persian.direction import contact
 
 CONFLICT = 409

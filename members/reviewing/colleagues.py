@@ -10,12 +10,12 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.closed_forms import closed_form
+from core.admin.pages import REFUSED, for_who_may
+from core.forms.errors import refusal_in
 from members.desk.colleagues import ReasonForm
 from members.models import Representative
 from members.reviewing.views import frame, posted
 from members.services.colleagues import STAFF_PERMISSION, remove_representative, restore_representative
-from persian.desk import REFUSED, for_who_may
-from persian.refusals import refusal_in
 
 ACTIONS = {
     "remove": (remove_representative, gettext_lazy("Remove from the firm")),

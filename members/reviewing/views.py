@@ -10,6 +10,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
+from core.admin.pages import for_who_may
+from core.db.pagination import page_of
+from core.forms.errors import refusal_in
 from members.differences import diff_rows
 from members.directory.confirming import firms_to_ring
 from members.models import Firm, FirmChange, FirmReview
@@ -18,9 +21,6 @@ from members.reviewing import reading
 from members.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, ChangeForm, ReviewForm, StandingForm
 from members.services import changes, joining, leaving, review
 from members.services.duplicates import possible_duplicates
-from persian.counting import page_of
-from persian.desk import for_who_may
-from persian.refusals import refusal_in
 
 TITLE = gettext_lazy("Review firms")
 QUEUE = "admin:members_review_queue"

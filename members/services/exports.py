@@ -13,7 +13,7 @@ from members.exchange.lists import keys_of, open_list, texts_of
 from members.exchange.sheets import CONTENT_TYPES, made_file
 from members.models import ExportJob
 from persian.jalali import today
-from post.leases import OPEN, end, ordered, problem, run_oldest, tell
+from post.tasks.leases import OPEN, end, ordered, problem, run_oldest, tell
 
 KEPT_FOR = dt.timedelta(days=30)
 LONGEST_QUERY = ExportJob._meta.get_field("query").max_length

@@ -9,12 +9,9 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 from simple_history.utils import bulk_update_with_history
 
+from core.db.bulk_history import begin_histories
 from filing.content import forget_content
-from filing.histories import begin_histories
-from filing.importing.memory import recalled, remember
-from filing.importing.undoing import record_import
 from filing.services import record_change, record_changes
-from filing.tables.limits import refuse_hostile
 from filing.uploads import store_list
 from members.codes import new_code
 from members.exchange import preview
@@ -28,9 +25,12 @@ from members.models.firm import CONFIRMED_FOR
 from members.services.directory import publish_firms
 from members.services.states import move_firm
 from persian.jalali import today
-from post import leases
-from post.leases import run_oldest, tell
-from post.set_aside import do_each
+from post.tasks import leases
+from post.tasks.failed_jobs import do_each
+from post.tasks.leases import run_oldest, tell
+from spreadsheets.importing.saved_answers import recalled, remember
+from spreadsheets.importing.undo import record_import
+from spreadsheets.reading.limits import refuse_hostile
 
 AT_A_TIME = 500
 APPROVED_AT_A_TIME = 100

@@ -22,7 +22,7 @@ from members.snapshots import (
     with_rows_moved,
 )
 from persian.jalali import today
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 BATCH_SIZE = 500
 

@@ -9,11 +9,11 @@ from django.utils.translation import gettext_lazy
 
 from actionplans.desks.forms import FigureField
 from actionplans.forms import FigureInput
+from core.forms.layouts import Group, laid_out
 from notices.models import Notice
 from notices.senders import Sender
 from persian.forms import JalaliDateField, NormalisedCharField, RialField
 from persian.jalali import today
-from persian.layout import Group, laid_out
 
 
 class AmountField(FigureField):

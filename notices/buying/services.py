@@ -21,7 +21,7 @@ from persian.jalali import today
 from persian.text import normalise
 from post.outcome import Outcome
 from post.services import written
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 BOUGHT = "bought"  # in the book
 TOLD_WITHIN = dt.timedelta(days=7)  # after the last day, should the clock have stood still

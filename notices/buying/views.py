@@ -16,6 +16,8 @@ from django.views.decorators.cache import never_cache
 
 from accounts.closed_forms import closed_form
 from accounts.start import Ask
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in
 from members.desk.views import posted
 from members.models import Firm
 from notices import services
@@ -27,8 +29,6 @@ from notices.desk.views import send_once
 from notices.models import Notice
 from notices.senders import buyers_of
 from notices.states import closed_because, is_current
-from persian.desk import REFUSED, read_or_write
-from persian.refusals import refusal_in
 
 
 @never_cache

@@ -13,6 +13,9 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 
 from accounts.closed_forms import closed_form
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in
+from core.forms.layouts import English, Group, laid_out
 from filing.versions import VersionedModelForm
 from notices.buying.forms import AmountField, CallForm
 from notices.buying.services import correct_call
@@ -21,9 +24,6 @@ from notices.desk.reporting import report
 from notices.models import Notice
 from notices.services import has_amounts
 from notices.states import is_current
-from persian.desk import REFUSED, read_or_write
-from persian.layout import English, Group, laid_out
-from persian.refusals import refusal_in
 
 
 class NoticeCorrectionForm(VersionedModelForm):

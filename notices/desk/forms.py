@@ -6,6 +6,7 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
+from core.forms.layouts import English, Group, laid_out
 from council.models import Section
 from members.models import Capability, Network
 from notices.models import MOST_PEOPLE, Notice, NoticeReply
@@ -13,7 +14,6 @@ from notices.senders import Sender
 from persian.digits import localised
 from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
 from persian.jalali import today
-from persian.layout import English, Group, laid_out
 
 ALL, MOST_OTHERS = "all", 5000
 CIRCLES = {"section": Section, "capability": Capability, "to_network": Network}

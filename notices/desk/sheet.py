@@ -6,8 +6,8 @@ from django.utils.formats import time_format
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from council.documents.typesetting import set_pdf
 from council.models import Cluster
+from documents.typesetting import set_pdf
 from notices.models import Notice
 from notices.services import coming
 from persian.digits import localised

@@ -21,6 +21,8 @@ from django.views.decorators.http import require_safe
 
 from accounts.closed_forms import closed_form
 from accounts.waiting import Desk
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in
 from market.once import claim_page, result_of, set_result
 from notices import services
 from notices.audience import counted_replies, number_coming
@@ -30,10 +32,8 @@ from notices.desk.sheet import sheet_pdf
 from notices.models import READ, SEND, Notice, own_senders
 from notices.senders import senders_of
 from notices.states import is_current
-from persian.desk import REFUSED, read_or_write
 from persian.digits import localised
 from persian.jalali import today
-from persian.refusals import refusal_in
 
 ON_A_PAGE = 20
 

@@ -12,6 +12,8 @@ from django.views.decorators.http import require_safe
 
 from accounts.closed_forms import closed_form
 from accounts.links import OpenedLink, link_view
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in
 from members.models import Firm
 from members.neighbours import neighbours_of
 from notices import services
@@ -22,8 +24,6 @@ from notices.firm.forms import ReplyForm
 from notices.links import READ, find_stopping, read_token, stop_token
 from notices.models import Notice, NoticeReply, NoticeStop
 from notices.states import closed_because
-from persian.desk import REFUSED, read_or_write
-from persian.refusals import refusal_in
 
 
 @read_or_write

@@ -14,7 +14,7 @@ from notices.following import letters
 from notices.following.links import id_of
 from notices.models import Follow, Follower
 from post.models import Message, reference_to
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 FORGOTTEN_AFTER = dt.timedelta(days=2)  # an address that nobody proved
 FORGETTING, AT_ONCE = "addresses that follow nothing", 100

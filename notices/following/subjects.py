@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 JOB = "letters to followers"
 

@@ -14,7 +14,7 @@ from notices.following.subjects import JOB, Fresh, News, news_of
 from notices.models import Follow, Follower
 from post.models import Message
 from post.services import send_missing
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 
 AT_A_TIME = 100  # followers of one step, which holds up other writers of SQLite
 HOUR, SATURDAY = 8, 5  # in the time zone of the portal

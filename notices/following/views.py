@@ -18,12 +18,12 @@ from accounts.links import LinkRefusedError, Refusal, refusal_page
 from accounts.services import confirmed_addresses
 from accounts.sign_in_fields import ContactField
 from accounts.throttle import STRANGERS, Throttle, too_many
+from core.admin.pages import REFUSED, read_or_write
 from notices.following import services
 from notices.following.links import MINE, code_token, find_coded, find_stopping, mine_token
 from notices.following.subjects import Fresh, Named, News, names_of, news_of, offered_topics
 from notices.following.telling import WEEK
 from notices.models import Follow, Follower
-from persian.desk import REFUSED, read_or_write
 from persian.direction import contact
 from post.channels import can_send_sms
 

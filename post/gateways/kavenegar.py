@@ -8,9 +8,9 @@ from urllib.parse import quote
 from django.conf import settings
 
 from post.channels import Refused
-from post.gateways import answers as say
-from post.gateways.answers import AccountClosed, Busy, Later, NeedsStaff, refusal
-from post.gateways.asking import ask, number_in, number_in_iran
+from post.gateways import responses as say
+from post.gateways.responses import AccountClosed, Busy, Later, NeedsStaff, refusal
+from post.gateways.transport import ask, number_in, number_in_iran
 
 TAKEN = 200
 REFUSALS: dict[int, say.Meaning] = {

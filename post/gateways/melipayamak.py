@@ -6,9 +6,9 @@ from typing import Any
 from django.conf import settings
 
 from post.channels import Refused
-from post.gateways import answers as say
-from post.gateways.answers import AccountClosed, Busy, Later, NeedsStaff, refusal
-from post.gateways.asking import ask, number_in, number_in_iran
+from post.gateways import responses as say
+from post.gateways.responses import AccountClosed, Busy, Later, NeedsStaff, refusal
+from post.gateways.transport import ask, number_in, number_in_iran
 
 TAKEN, REFUSED = 1, 35  # ``RetStatus``; with either, a small ``Value`` is the cause of a refusal
 LAST_REFUSAL = 1000  # ids of messages have fifteen digits and more

@@ -12,8 +12,8 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan, ProgressEntry
+from core.db.statistics import count_rows_anew
 from council.models import Decision, Meeting
-from filing.statistics import count_rows_anew
 from members.models import Firm
 from reports.growing.council import grow_decisions
 from reports.growing.firms import grow_firms

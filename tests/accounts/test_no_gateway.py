@@ -4,7 +4,7 @@ import pytest
 from django.core.checks import run_checks
 from django.urls import reverse
 
-from cluster_portal.checks import TAG
+from ops.checks import TAG
 from post.delivery import deliver_due
 from post.models import Message
 from post.services import send_later

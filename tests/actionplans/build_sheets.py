@@ -2,7 +2,7 @@
 
 from openpyxl.styles import Alignment
 
-from tests.filing.sheets import xlsx
+from tests.spreadsheets.sheets import xlsx
 
 HEADS = [
     "ردیف", "عنوان برنامه", "وزن برنامه (درصد)", "شرح فعالیت", "وزن", "تاریخ شروع", "تاریخ پایان", "محل اجرا",

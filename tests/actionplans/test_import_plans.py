@@ -12,7 +12,7 @@ from openpyxl import Workbook, load_workbook
 from actionplans.models import ActionPlan
 from tests import build
 from tests.actionplans import build_plans
-from tests.filing.sheets import xlsx
+from tests.spreadsheets.sheets import xlsx
 
 pytestmark = pytest.mark.django_db
 HEADS = ["ردیف", "عنوان برنامه", "وزن برنامه", "شرح فعالیت", "وزن فعالیت", "تاریخ شروع", "تاریخ پایان"]

@@ -9,7 +9,7 @@ from actionplans.models import IndicatorReading, Payment
 from tests import build
 from tests.actionplans import build_money, build_plans
 from tests.filing.sending import downloaded, go_on, problems, saved, send
-from tests.filing.sheets import xlsx
+from tests.spreadsheets.sheets import xlsx
 
 pytestmark = pytest.mark.django_db
 PAYMENTS = "admin:actionplans_payment_import"

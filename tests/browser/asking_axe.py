@@ -12,7 +12,7 @@ from pathlib import Path
 from axe_playwright_python.base import AXE_FILE_PATH
 
 from tests.browser.serving import AXE
-from tests.kept_databases import KEPT, ROOT
+from tests.prepared_databases import KEPT, ROOT
 
 RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 OPTIONS = {"runOnly": RULES, "resultTypes": ["violations"], "preload": False, "selectors": False, "iframes": False}

@@ -83,7 +83,7 @@ def test_the_caption_of_a_sheet_is_one_line_on_a_telephone(visit, root):
 
 
 def test_an_old_decision_is_found_by_typing(visit, root, monkeypatch):
-    monkeypatch.setattr("persian.offering.NEWEST", 1)
+    monkeypatch.setattr("core.admin.autocomplete.NEWEST", 1)
     old, _new = (build.adopted_decision(text=text) for text in ("معیارها پذیرفته شد.", "کارگروه بر پا شود."))
     criterion = build_handover.criterion()
     browser = visit()

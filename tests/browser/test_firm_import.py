@@ -6,10 +6,10 @@ import pytest
 
 from members.models import Firm
 from members.services.imports import run_waiting
-from post import leases
-from tests.filing.sheets import text
+from post.tasks import leases
 from tests.members import build_firms
 from tests.members.build_sheets import HEADS, firm_row, xlsx
+from tests.spreadsheets.sheets import text
 
 DIGITS = str.maketrans("۰۱۲۳۴۵۶۷۸۹", "0123456789")
 

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.cluster_portal.importers import SKILLS, TVTO, address_of, build_cluster, stored
-from tests.filing.workbooks import Page, as_xlsx
+from tests.spreadsheets.workbooks import Page, as_xlsx
 
 ROWS = [
     ["ردیف", "برنامه", "تأمین‌کننده", "مبلغ", "تاریخ", "وضعیت"],

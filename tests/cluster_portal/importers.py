@@ -16,8 +16,8 @@ from members.services import imports
 from persian.jalali import to_jalali
 from tests import build
 from tests.actionplans import build_money
-from tests.filing.workbooks import Page, as_xlsx
 from tests.members import build_firms
+from tests.spreadsheets.workbooks import Page, as_xlsx
 from tests.trainings import build_trainings
 from trainings.models import Course, Enrolment
 

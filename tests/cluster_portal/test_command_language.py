@@ -14,9 +14,9 @@ from django.core.management import get_commands, load_command_class
 from django.db import transaction
 from django.utils import translation
 
-from cluster_portal.upgrading.tables import rooms
-from persian.commands import TranslatedCommand
-from persian.terminal import VARIABLES
+from core.commands import TranslatedCommand
+from core.terminal import VARIABLES
+from ops.upgrade.pending_migrations import rooms
 from reports.management.commands import grow, load_cluster, remove_sample
 from tests.live import database_url
 from tests.reports import build_files

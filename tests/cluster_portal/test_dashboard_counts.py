@@ -16,7 +16,7 @@ from editions.services import take_back_edition
 from filing import data_checks
 from members.models import Firm, FirmReview
 from post.models import Message
-from post.standing import TRIES_IN_AN_HOUR
+from post.queue_stats import TRIES_IN_AN_HOUR
 from tests import build
 from tests.actionplans import build_plans
 from tests.members import build_firms

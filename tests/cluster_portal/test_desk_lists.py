@@ -11,8 +11,8 @@ from django.db import connection
 from django.test import RequestFactory
 from django.utils import timezone
 
-from cluster_portal.message_kinds import ALERT
-from persian.admin import ListedAdmin
+from core.admin.admin import ListedAdmin
+from ops.message_kinds import ALERT
 from post.services import send_later
 from tests import build
 from tests.members.build_firms import firm

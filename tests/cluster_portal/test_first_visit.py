@@ -12,8 +12,8 @@ from django.utils.translation import trans_real
 
 from cluster_portal import packed_texts
 from cluster_portal.address_lists import list_addresses
-from cluster_portal.first_visit import set_apart
 from cluster_portal.packed_texts import PackedTexts, pack_texts
+from cluster_portal.warmup import set_apart
 
 
 def test_garbage_is_looked_for_again_however_much_was_loaded():

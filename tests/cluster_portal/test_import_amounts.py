@@ -13,8 +13,8 @@ from tests import build
 from tests.actionplans import build_money
 from tests.cluster_portal.importers import SATISFIED, SHARE, SKILLS, TOWNS, TRAINED, TVTO, Wizard, stored
 from tests.cluster_portal.importing_fixtures import desk
-from tests.filing.sheets import text
-from tests.filing.workbooks import WRITERS, Formatted, Page, as_xlsx, percent
+from tests.spreadsheets.sheets import text
+from tests.spreadsheets.workbooks import WRITERS, Formatted, Page, as_xlsx, percent
 
 __all__ = ["desk"]  # a fixture
 pytestmark = pytest.mark.django_db

@@ -13,9 +13,9 @@ from persian.typed_days import MONTHS_FA
 from tests.cluster_portal.importers import GOVERNORATE, MARKET, TOWNS, TVTO, Wizard, drafts, pledges
 from tests.cluster_portal.importing_fixtures import desk
 from tests.filing.office_files import old_office, open_document
-from tests.filing.sheets import text
-from tests.filing.workbooks import WRITERS, Formatted, Page, as_ods, as_xls, as_xlsx, percent
 from tests.members.test_import_limits import repacked
+from tests.spreadsheets.sheets import text
+from tests.spreadsheets.workbooks import WRITERS, Formatted, Page, as_ods, as_xls, as_xlsx, percent
 from trainings.models import Course
 from trainings.services.learners import learner_of
 

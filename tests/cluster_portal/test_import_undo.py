@@ -17,9 +17,9 @@ from tests import build
 from tests.cluster_portal.importers import MARKET, NOW, TRAINED, TVTO, Wizard, address_of, drafts, pledges, stored
 from tests.cluster_portal.importing_fixtures import desk
 from tests.filing.sending import go_on, send
-from tests.filing.sheets import xlsx
 from tests.market import build_needs
 from tests.members import build_firms
+from tests.spreadsheets.sheets import xlsx
 from trainings.models import Course, Enrolment
 
 __all__ = ["desk"]  # a fixture

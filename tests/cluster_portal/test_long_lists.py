@@ -12,12 +12,12 @@ from django.urls import reverse
 
 from accounts.waiting import items_for
 from actionplans.desks import history
+from core.admin import autocomplete, deletion
+from core.admin.admin import ListedAdmin
 from council.admin.meetings import MeetingAdmin
 from council.models import Decision, Seat
 from members.admin import returns
 from members.reviewing import views as reviewing
-from persian import deleting, offering
-from persian.admin import ListedAdmin
 from persian.digits import localised
 from persian.jalali import today
 from tests import build
@@ -34,8 +34,8 @@ def desk(client, monkeypatch):
     for place in (history, returns, reviewing):
         monkeypatch.setattr(place, "ON_A_PAGE", 2)
     monkeypatch.setattr(MeetingAdmin, "list_per_page", 2)
-    monkeypatch.setattr(offering, "NEWEST", 2)
-    monkeypatch.setattr(deleting, "NAMED", 2)
+    monkeypatch.setattr(autocomplete, "NEWEST", 2)
+    monkeypatch.setattr(deletion, "NAMED", 2)
     client.force_login(build.user(is_staff=True, is_superuser=True))
     return client
 

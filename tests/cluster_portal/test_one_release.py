@@ -8,7 +8,7 @@ from django.template.loaders import filesystem
 from django.urls import clear_url_caches, get_resolver
 from django.utils.translation import trans_real
 
-from cluster_portal import first_visit
+from cluster_portal import warmup
 from cluster_portal.packed_texts import PackedTexts
 
 
@@ -18,7 +18,7 @@ def test_pages_go_on_while_the_files_of_the_next_release_lie_there(client, db, m
         assert not origin.name.startswith(f"{settings.BASE_DIR}/templates"), "a file of the next release was read"
         return text
 
-    monkeypatch.setattr(first_visit, "hang_up", lambda: None)  # the rows of this test are still in a transaction
+    monkeypatch.setattr(warmup, "hang_up", lambda: None)  # the rows of this test are still in a transaction
     for loader in engines["django"].engine.template_loaders:
         loader.reset()
     runpy.run_path(str(settings.BASE_DIR / "gunicorn.conf.py"))["when_ready"](None)
@@ -30,12 +30,12 @@ def test_pages_go_on_while_the_files_of_the_next_release_lie_there(client, db, m
 
 
 def test_texts_and_addresses_are_made_ready_to_be_shared(db, monkeypatch):
-    monkeypatch.setattr(first_visit, "hang_up", lambda: None)
-    monkeypatch.setattr(first_visit, "draw", lambda path: None)
+    monkeypatch.setattr(warmup, "hang_up", lambda: None)
+    monkeypatch.setattr(warmup, "draw", lambda path: None)
     monkeypatch.setattr(trans_real, "_translations", {})
     clear_url_caches()
 
-    first_visit.prepare()
+    warmup.prepare()
 
     assert type(trans_real.translation("fa")._catalog._catalogs[0]) is PackedTexts
     assert not {"fa", "en"} & set(get_resolver().namespace_dict["admin"][1]._reverse_dict)

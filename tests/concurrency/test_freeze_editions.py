@@ -14,7 +14,7 @@ from editions.models import EditionFile, EditionJob, YearEdition
 from editions.services import begin_edition, freezing
 from editions.verifying import faults
 from filing.models import StateChange
-from post.leases import LEASE
+from post.tasks.leases import LEASE
 from tests import build
 from tests.concurrency.gate import PATIENCE, Gate
 from tests.editions.build_editions import cheap_files

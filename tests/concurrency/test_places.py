@@ -18,10 +18,10 @@ from django.urls import reverse
 
 from accounts.contact_codes import new_code
 from accounts.roles import STAFF
-from filing.importing.asking import Answers
-from filing.importing.steps import Sent
-from filing.tables.reading import Table
-from filing.tables.sheets import Sheet
+from spreadsheets.importing.spec import Answers
+from spreadsheets.importing.wizard import Sent
+from spreadsheets.reading.sheets import Sheet
+from spreadsheets.reading.table import Table
 from tests import build
 from tests.live import LivePortal
 from tests.members import build_firms

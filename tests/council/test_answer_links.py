@@ -12,8 +12,8 @@ from council import services
 from council.models import Invitation, Meeting
 from filing.models import StateChange
 from persian.jalali import today
-from post.links import hide_links
 from post.models import Message
+from post.redaction import hide_links
 from tests import build
 
 pytestmark = pytest.mark.django_db

@@ -8,8 +8,8 @@ from django.urls import reverse
 
 from council import services
 from council.models import Invitation
-from post import clock
 from post.models import Message
+from post.tasks import clock
 from tests import build
 
 pytestmark = pytest.mark.django_db

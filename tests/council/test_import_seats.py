@@ -9,7 +9,7 @@ from council.models import Seat
 from filing.models import ListWord
 from tests import build
 from tests.filing.sending import downloaded, go_on, problems, saved, send
-from tests.filing.sheets import xlsx
+from tests.spreadsheets.sheets import xlsx
 
 pytestmark = pytest.mark.django_db
 ADDRESS, BLANK = "admin:council_seat_import", "admin:council_seat_blank"

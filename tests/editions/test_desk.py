@@ -10,7 +10,7 @@ from editions.freezing_jobs import begin_freezing, run_waiting
 from editions.models import EditionJob, EditionNote, YearEdition
 from editions.services import begin_edition, freeze_edition, run_publication
 from filing.models import StateChange
-from post.leases import LEASE, problem
+from post.tasks.leases import LEASE, problem
 from tests import build
 from tests.editions import build_editions as build_here
 from tests.reports.build_year import small_year

@@ -7,7 +7,7 @@ from pathlib import Path
 from django.conf import settings
 from django.db import connection
 
-from filing.backups import postgresql, restoring
+from ops.backups import postgresql, restore
 
 
 @contextmanager
@@ -15,12 +15,12 @@ def empty_place(folder):
     """Connected to a database that nobody made yet, with no uploads."""
     media, name = settings.MEDIA_ROOT, connection.settings_dict["NAME"]
     other = folder / "empty.sqlite3" if connection.vendor == "sqlite" else f"{name}_empty"
-    restoring.connect(str(other))
+    restore.connect(str(other))
     settings.MEDIA_ROOT = folder / "empty-media"
     try:
         yield
     finally:
-        restoring.connect(name)
+        restore.connect(name)
         settings.MEDIA_ROOT = media
         if connection.vendor == "postgresql":
             with postgresql.connected("postgres") as server:
@@ -38,4 +38,4 @@ def content():
             rows = "\n".join(sorted(map(repr, cursor.fetchall())))
             hashes[table] = hashlib.sha256(rows.encode()).hexdigest()
     files = [path for path in Path(settings.MEDIA_ROOT).rglob("*") if path.is_file()]
-    return hashes | {path.name: restoring.hash_of(path) for path in files}
+    return hashes | {path.name: restore.hash_of(path) for path in files}

@@ -14,16 +14,16 @@ from django.core.management import CommandError, call_command
 from django.urls import reverse
 
 from cluster_portal.media_storage import media_storage
-from cluster_portal.watch.knocking import knock_at_the_bucket
-from cluster_portal.watch.shared import bucket as readings_of_the_bucket
 from filing import access
-from filing.backups.making import make_backup
-from filing.backups.restoring import place_uploads, read_backup
 from filing.content import sha256_of
 from filing.made import keep_made
 from filing.models import StoredFile
 from filing.storage import StorageError
 from filing.uploads import store_file
+from ops.backups.create import make_backup
+from ops.backups.restore import place_uploads, read_backup
+from ops.monitoring.probes import knock_at_the_bucket
+from ops.monitoring.shared_services import bucket as readings_of_the_bucket
 from tests.live import free_port
 from tests.papers import PDF
 

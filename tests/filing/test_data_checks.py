@@ -7,7 +7,7 @@ from accounts import waiting
 from council.models import Institution
 from filing import data_checks
 from filing.models import StateChange
-from post import clock
+from post.tasks import clock
 from tests import build
 
 PAGE = "/admin/records-to-review/"

@@ -8,7 +8,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import translation
 from PIL import Image
 
-from filing.kinds import TYPES
+from filing.file_types import TYPES
 from filing.uploads import store_file
 from tests.filing.office_files import HEIC, WEBP, archive, old_office, open_document, open_xml
 from tests.papers import PDF

@@ -14,7 +14,7 @@ from PIL import ExifTags, Image, ImageChops, ImageStat
 from PIL.PngImagePlugin import PngInfo
 
 from filing import access, pictures, uploads
-from filing.kinds import DOCX, XLSX
+from filing.file_types import DOCX, XLSX
 from filing.models import StoredFile
 from filing.uploads import store_file
 from tests import build

@@ -20,9 +20,9 @@ from filing.models import IdempotencyKey, StateChange, StoredFile
 from handover.models import Export
 from handover.pack import jobs, writing
 from members.models import RegistrationDraft
-from post import leases
-from post.clock import works
 from post.models import Message
+from post.tasks import leases
+from post.tasks.clock import works
 from tests import build
 from tests.handover import build_handover as build_here
 

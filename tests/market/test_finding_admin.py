@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from accounts.waiting import desks_for, items_for
 from council.models import Meeting, Section
-from filing.book_words import number_of
+from filing.audit.labels import number_of
 from filing.models import StateChange
 from market.admin.finding_desk import CloseForm, LinkForm, WhyForm
 from market.models import Finding

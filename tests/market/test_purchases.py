@@ -17,9 +17,9 @@ from market.services.needs import write_letters
 from post.models import Message
 from tests import build
 from tests.filing.sending import downloaded, go_on, problems, send
-from tests.filing.sheets import xlsx
 from tests.market import build_needs
 from tests.members import build_firms
+from tests.spreadsheets.sheets import xlsx
 
 pytestmark = pytest.mark.django_db
 NEW = "/market/needs/mine/purchase/"

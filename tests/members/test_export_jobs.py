@@ -22,7 +22,7 @@ from filing.models import StateChange, StoredFile
 from members.exchange import lists, sending
 from members.models import ExportJob, Firm
 from members.services import exports
-from post.leases import LEASE
+from post.tasks.leases import LEASE
 from tests.members import build_firms
 
 pytestmark = pytest.mark.django_db

@@ -13,7 +13,7 @@ from members.exchange import checking
 from members.models import DirectoryEntry, Firm, FirmReview, ImportJob
 from members.services import imports
 from persian.jalali import today
-from post.leases import LEASE
+from post.tasks.leases import LEASE
 from tests import build
 from tests.members import build_firms
 from tests.members.build_sheets import HEADS, csv_bytes, firm_row, upload, xlsx

@@ -8,9 +8,9 @@ import zipfile
 import pytest
 from django.core.exceptions import ValidationError
 
-from filing.tables.columns import Column, Columns
-from filing.tables.limits import MAX_BYTES, MAX_ROWS, refuse_hostile
-from filing.tables.reading import read_table
+from spreadsheets.reading.columns import Column, Columns
+from spreadsheets.reading.limits import MAX_BYTES, MAX_ROWS, refuse_hostile
+from spreadsheets.reading.table import read_table
 from tests.members.build_sheets import csv_bytes, firm_row, xlsx
 
 COLUMNS = Columns([Column("name", "نام بنگاه"), Column("city", "شهر")])

@@ -5,8 +5,8 @@ import datetime as dt
 import pytest
 
 from members.exchange.checking import check_file
-from tests.filing.sheets import xlsx
 from tests.members import build_firms
+from tests.spreadsheets.sheets import xlsx
 
 pytestmark = pytest.mark.django_db
 HEADS = [

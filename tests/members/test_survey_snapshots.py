@@ -18,7 +18,7 @@ from members.models import FirmReturn, PublishedReturn, ReturnRound
 from members.services.returns import close_round, file_return
 from members.snapshots import snapshot_of
 from persian.jalali import today
-from post import clock
+from post.tasks import clock
 from tests import build
 from tests.members import build_firms
 from tests.reports.build_year import small_year

@@ -13,8 +13,8 @@ from notices.following.links import id_of, mine_token, stop_token
 from notices.models import Follow, Follower
 from persian.jalali import today
 from post.models import Message, SetAside
+from post.queue_stats import not_arrived
 from post.services import send_later
-from post.standing import not_arrived
 from tests import build
 from tests.accounts.codes import code_sent_to
 from tests.market import build_needs

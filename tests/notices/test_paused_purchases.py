@@ -5,8 +5,8 @@ import pytest
 from members.models import Firm, Network
 from notices import services
 from notices.models import Notice
-from post import clock
 from post.delivery import deliver_due
+from post.tasks import clock
 from tests.market import build_joint
 from tests.notices import build_notices
 from tests.notices.test_changes import day, member

@@ -8,9 +8,9 @@ import re
 import pytest
 from rdflib import DCAT, DCTERMS, RDF, Graph, URIRef
 
-from filing.spreadsheets import FORMULA_STARTS
 from opendata.licence import LICENCE_URL
 from opendata.tables import TABLES
+from spreadsheets.export.spreadsheets import FORMULA_STARTS
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("world")]
 

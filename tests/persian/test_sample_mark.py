@@ -3,7 +3,7 @@
 from django.utils.html import strip_tags
 from django.utils.translation import override
 
-from persian.templatetags.parts import sample_mark
+from core.templatetags.components import sample_mark
 
 
 def test_each_language_has_its_own_word():

@@ -6,12 +6,12 @@ import pytest
 import time_machine
 from django.utils import timezone, translation
 
-from cluster_portal.watch.channels import channels
-from cluster_portal.watch.measures import of_tables
+from ops.monitoring.channels import channels
+from ops.monitoring.health_checks import of_tables
 from post.delivery import came_back, deliver_due
 from post.gateways import Melipayamak
 from post.models import Message
-from post.standing import waiting
+from post.queue_stats import waiting
 from tests.post import test_gateways, test_mail_servers
 from tests.post.mail_server import MailServer
 from tests.post.provider import Provider

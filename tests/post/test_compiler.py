@@ -8,7 +8,7 @@ from django.db.models import Count, DateField, Exists, F, GeneratedField, OuterR
 from django.db.models.expressions import Col
 from django.db.models.sql.compiler import SQLCompiler
 
-from post.sqlite3 import compiler
+from core.db.sqlite3 import compiler
 
 pytestmark = pytest.mark.sqlite
 

@@ -16,7 +16,7 @@ from accounts.personal_data import blank_letters
 from post import receipts
 from post.delivery import deliver_due, try_again
 from post.gateways import Kavenegar, Melipayamak
-from post.gateways.asking import ask
+from post.gateways.transport import ask
 from post.models import Message, SetAside
 from post.services import send_later
 from tests.post.provider import Provider
@@ -184,7 +184,7 @@ def test_keys_and_texts_follow_no_redirect(use):
 
 
 def test_an_answer_without_an_end_is_cut(use, monkeypatch):
-    monkeypatch.setattr("post.gateways.asking.LONGEST", 10)
+    monkeypatch.setattr("post.gateways.transport.LONGEST", 10)
     with Provider((200, {"a": "b" * 100})) as provider, pytest.raises(ConnectionError, match="cannot be read"):
         ask(provider.url, {})
 

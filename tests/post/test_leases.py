@@ -9,8 +9,8 @@ from django.db import transaction
 from django.utils import timezone
 
 from handover.models import Export
-from post import leases
 from post.models import SetAside
+from post.tasks import leases
 from tests import build
 
 pytestmark = pytest.mark.django_db

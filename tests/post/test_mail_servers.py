@@ -12,8 +12,8 @@ from django.utils import timezone
 from post import channels, delivery
 from post.delivery import deliver_due
 from post.models import Message
+from post.queue_stats import waiting
 from post.services import send_later
-from post.standing import waiting
 from tests.post.mail_server import MailServer, silent_server
 
 pytestmark = pytest.mark.django_db

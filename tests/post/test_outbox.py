@@ -11,12 +11,13 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone, translation
 
-from cluster_portal.message_kinds import ALERT
-from post import channels, clock, delivery
+from ops.message_kinds import ALERT
+from post import channels, delivery
 from post.delivery import deliver_due, next_due
 from post.models import Message
 from post.services import letter as letter_in_two_channels
 from post.services import send_later
+from post.tasks import clock
 
 pytestmark = pytest.mark.django_db
 NOON = dt.datetime(2024, 9, 21, 12, 0, tzinfo=dt.UTC)

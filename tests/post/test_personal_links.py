@@ -4,10 +4,10 @@ import pytest
 from django.urls import URLPattern, get_resolver, reverse
 from django.utils import translation
 
-from cluster_portal.message_kinds import ALERT
 from ideas.notices.letters import tell_submitter
-from post.links import hide_links
+from ops.message_kinds import ALERT
 from post.models import Message
+from post.redaction import hide_links
 from post.services import send_later
 from tests import build
 from tests.ideas import build_ideas

@@ -7,7 +7,7 @@ from django.contrib.admin.models import LogEntry
 from django.urls import reverse
 from django.utils import translation
 
-from cluster_portal.message_kinds import ALERT
+from ops.message_kinds import ALERT
 from persian.jalali import format_moment
 from post import kinds
 from post.models import Message

@@ -2,7 +2,7 @@
 
 import pytest
 
-from post import returns
+from post import bounces
 from post.channels import message_id
 from post.delivery import deliver_due
 from post.models import Message
@@ -72,7 +72,7 @@ def states():
 def test_reports_are_read_once_and_other_mail_stays(settings, mails, kind, scheme):
     with Mailbox(kind, mails) as box:
         settings.RETURNS_URL = f"{scheme}://portal%40localhost:pass%20word@127.0.0.1:{box.port}"
-        found = returns.read_returns(), returns.read_returns()
+        found = bounces.read_returns(), bounces.read_returns()
 
     assert found == (2, 0)
     assert states() == {"first": "failed", "second": "failed", "late": "sent", "fine": "sent"}
@@ -87,8 +87,8 @@ def test_pop_deletes_only_delivery_reports_about_our_own_messages(settings, mail
     receipt = mails[0].replace(b"delivery-status", b"disposition-notification")
     with Mailbox(Pop, [*mails, receipt]) as box:
         settings.RETURNS_URL = f"pop3://name:word@127.0.0.1:{box.port}"
-        returns.read_returns()
-        returns.read_returns()  # answered only after the server has closed the first session
+        bounces.read_returns()
+        bounces.read_returns()  # answered only after the server has closed the first session
 
     assert box.mails == [*mails[3:], receipt]
 
@@ -97,7 +97,7 @@ def test_a_bounce_marks_the_address_only_if_it_says_that_nobody_is_there(setting
     unknown, blocked = sent("unknown"), sent("blocked")
     with Mailbox(Imap, [report(unknown), report(blocked).replace(b"5.1.1", b"5.7.26")]) as box:
         settings.RETURNS_URL = f"imap://name:word@127.0.0.1:{box.port}"
-        returns.read_returns()
+        bounces.read_returns()
 
     assert dict(Message.objects.values_list("key", "is_bad_address")) == {"unknown": True, "blocked": False}
 
@@ -108,19 +108,19 @@ def test_servers_that_answer_in_their_own_language_are_read_too(settings):
     persian = report(first).replace(b"Recipient address", "صندوق پیدا نشد".encode())
     with Mailbox(Imap, [persian, report(second)]) as box:
         settings.RETURNS_URL = f"imap://name:word@127.0.0.1:{box.port}"
-        assert returns.read_returns() == 2
+        assert bounces.read_returns() == 2
 
     assert "صندوق پیدا نشد" in Message.objects.get(key="first").last_error
 
 
 def test_the_clock_looks_where_a_mailbox_is_named_and_not_each_minute(settings, monkeypatch):
     looks = []
-    monkeypatch.setattr(returns, "read_returns", lambda: looks.append(1))
+    monkeypatch.setattr(bounces, "read_returns", lambda: looks.append(1))
     settings.RETURNS_URL = ""
-    returns.look_now_and_then()
+    bounces.look_now_and_then()
     assert looks == []
 
     settings.RETURNS_URL = "imaps://name:word@mail.example"
-    returns.look_now_and_then()
-    returns.look_now_and_then()
+    bounces.look_now_and_then()
+    bounces.look_now_and_then()
     assert looks == [1]

@@ -15,10 +15,10 @@ from django.utils import timezone
 from accounts.retention import forget
 from accounts.services import vouch_for
 from council.models import InstitutionAgent
-from post import clock, pulse
 from post.models import Message, SetAside
 from post.services import message
-from post.set_aside import do_each, name_of_message, write_letters
+from post.tasks import clock, heartbeat
+from post.tasks.failed_jobs import do_each, name_of_message, write_letters
 from tests import build
 
 pytestmark = pytest.mark.django_db
@@ -128,16 +128,16 @@ def test_staff_have_it_tried_again_at_once(client, staff):
 def test_a_clock_that_gets_on_slowly_is_not_taken_for_a_standstill(monkeypatch):
     """After a long pause each job takes a quarter of an hour; whoever watches ends what stands still for longer."""
     now, seen = [0.0], []
-    monkeypatch.setattr(pulse, "time", SimpleNamespace(monotonic=lambda: now[0]))
-    monkeypatch.setattr(pulse, "_moved", {})
+    monkeypatch.setattr(heartbeat, "time", SimpleNamespace(monotonic=lambda: now[0]))
+    monkeypatch.setattr(heartbeat, "_moved", {})
 
     def work(*_row):
         now[0] += 15 * 60
-        seen.append(pulse.is_moving())
+        seen.append(heartbeat.is_moving())
 
     rows = partial(do_each, "rows", range(3), work)
     monkeypatch.setattr(clock, "_jobs", {"one": work, "two": work, "rows": rows})
-    pulse.move()
+    heartbeat.move()
     call_command("tick")
 
     assert seen == [True] * 5

@@ -16,9 +16,10 @@ from django.utils import timezone
 from members.exchange.firms import FIRMS
 from members.models import ExportJob
 from members.services.exports import order_export
-from post import watching, working
 from post.models import Message, SignOfLife
 from post.services import send_later
+from post.tasks import supervisor
+from post.tasks import worker as working
 from tests import build
 from tests.live import ROOT, database_url
 from tests.post.mail_server import silent_server
@@ -104,15 +105,15 @@ def test_a_worker_that_dies_is_replaced_and_a_silent_mail_server_stops_neither_o
 
 def test_a_worker_that_says_nothing_for_too_long_is_ended(monkeypatch):
     """One that moves is left alone; one that hangs in its work would otherwise hold it for ever."""
-    monkeypatch.setattr(watching, "SILENT_AFTER", 0.5)
-    monkeypatch.setattr(watching, "LOOK", 0.05)
+    monkeypatch.setattr(supervisor, "SILENT_AFTER", 0.5)
+    monkeypatch.setattr(supervisor, "LOOK", 0.05)
     ear, mouth = multiprocessing.Pipe(duplex=False)
-    process = multiprocessing.get_context("fork").Process(target=watching.begin, args=(hang, ear, mouth))
+    process = multiprocessing.get_context("fork").Process(target=supervisor.begin, args=(hang, ear, mouth))
     process.start()
     mouth.close()
 
-    watching.listen(process, ear, told=[])
-    watching.end(process, told=[])
+    supervisor.listen(process, ear, told=[])
+    supervisor.end(process, told=[])
 
     assert process.exitcode == -signal.SIGKILL
 

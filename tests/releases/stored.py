@@ -21,8 +21,8 @@ from django.core.management import CommandError, call_command
 from django.db import connection
 from django.db.migrations import RunSQL
 
-from post import maintenance
-from tests import kept_databases
+from core import maintenance
+from tests import prepared_databases
 from trainings.models import Certificate
 
 RELEASES = Path(__file__).resolve().parent.parent / "data" / "releases"
@@ -76,7 +76,7 @@ def opened(release, name, folder, *, fails_at=None):
     settings.MEDIA_ROOT, settings.BACKUP_ROOT = folder / "media", folder / "backups"
     unpacked = restore_sqlite if connection.vendor == "sqlite" else restore_postgresql
     try:
-        kept_databases.use(unpacked(RELEASES / release, name, folder))
+        prepared_databases.use(unpacked(RELEASES / release, name, folder))
         cache.clear()
         settings.SITE_URL = f"http://{Certificate.objects.values_list('payload__host', flat=True)[0]}"
         stood = table_sums()
@@ -87,7 +87,7 @@ def opened(release, name, folder, *, fails_at=None):
         yield Opened(release, new, stood, failure, then, said)
     finally:
         made = connection.settings_dict["NAME"]
-        kept_databases.use(database_before)
+        prepared_databases.use(database_before)
         for setting, value in before.items():
             setattr(settings, setting, value)
         if connection.vendor == "postgresql":
@@ -136,7 +136,7 @@ def restore_postgresql(stored, name, folder):
         cursor.execute(f'DROP DATABASE IF EXISTS "{database}"')
         cursor.execute(f'CREATE DATABASE "{database}"')
     text = gzip.decompress((stored / f"{name}.postgresql.sql.gz").read_bytes()).decode()
-    kept_databases.use(database)
+    prepared_databases.use(database)
     connection.ensure_connection()
     lines = [line for line in text.split("\n") if not line.startswith("\\")]
     connection.connection.execute("\n".join([*lines, AS_JUST_LOADED]))

@@ -6,8 +6,8 @@ from django.db.migrations import RunPython, RunSQL
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.state import ModelState
 
-from cluster_portal.upgrading.tables import NEEDS_REST, needs_rest
 from filing.append_only import ForbidUpdate
+from ops.upgrade.pending_migrations import NEEDS_REST, needs_rest
 from tests.releases.fitting import faults_of, misfits, unseen
 from tests.releases.stored import RELEASES
 

@@ -8,8 +8,8 @@ import pytest
 from django.conf import settings
 from django.db import connection
 
-from filing.backups import postgresql
-from filing.env_file import values_in
+from core.env_file import values_in
+from ops.backups import postgresql
 from tests.live import database_url
 from tests.releases import stored
 

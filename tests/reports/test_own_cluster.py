@@ -7,9 +7,9 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.utils import translation
 
+from core.command_name import COMMAND
 from council.loading import DataFileError
 from council.models import Cluster, Institution, ProgramYear, Section, Source
-from filing.calling import COMMAND
 from members.models import Capability
 from persian import jalali
 from reports.loading import load_cluster

@@ -14,8 +14,8 @@ from django.urls import reverse
 from django.utils import timezone, translation
 
 from filing.models import StateChange, StoredFile
-from post import leases
 from post.models import Message
+from post.tasks import leases
 from tests import build
 from tests.council.pdf_text import text_of
 from tests.reports.shown import shown

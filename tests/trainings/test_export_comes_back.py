@@ -7,8 +7,8 @@ import pytest
 from django.utils import translation
 from openpyxl import load_workbook
 
-from filing.importing.steps import check, opened
 from members.models import Firm
+from spreadsheets.importing.wizard import check, opened
 from tests import build
 from tests.members import build_firms
 from tests.members.build_sheets import csv_bytes, upload

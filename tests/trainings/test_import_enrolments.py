@@ -6,11 +6,11 @@ import pytest
 from django.urls import reverse
 from openpyxl import load_workbook
 
-from filing.importing import steps
 from filing.models import StateChange
-from filing.tables.limits import MAX_BYTES
 from members.models import Firm
 from post.models import Message
+from spreadsheets.importing import wizard
+from spreadsheets.reading.limits import MAX_BYTES
 from tests import build
 from tests.members import build_firms
 from tests.members.build_sheets import csv_bytes, upload, xlsx
@@ -254,7 +254,7 @@ def test_a_preview_is_only_its_own_reader_s_and_fresh(desk, staff, facilitator, 
     desk.force_login(facilitator)
     desk.post(path(course), {"list": listed, "act": "write"})
     desk.force_login(staff)
-    monkeypatch.setattr(steps, "KEPT_FOR", -1)
+    monkeypatch.setattr(wizard, "KEPT_FOR", -1)
     desk.post(path(course), {"list": listed, "act": "write"})
 
     assert not Enrolment.objects.exists()

@@ -16,12 +16,12 @@ from django.utils.crypto import get_random_string
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
+from core.admin.pages import REFUSED, for_who_may, read_or_write
+from core.forms.errors import refusal_in
 from filing.services import claim_key
-from persian.desk import REFUSED, for_who_may, read_or_write
 from persian.digits import localised
 from persian.holidays import warn_of_holidays
 from persian.jalali import format_day, today
-from persian.refusals import refusal_in
 from trainings.admin.forms import SeriesForm, WhyForm
 from trainings.admin.untold import remind_to_tell
 from trainings.models import Course, Enrolment

@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy
 
 from accounts.models import User
 from accounts.sign_in_fields import AddressField
-from persian.desk import REFUSED, for_who_may
+from core.admin.pages import REFUSED, for_who_may
 from trainings.models import Learner
 from trainings.services.addresses import correct_address
 

@@ -9,13 +9,13 @@ from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
 from accounts import waiting
+from core.admin.admin import WorkingDaysAdmin, column, isolated, jalali_year_filter
+from core.db.pagination import how_many
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin, TypedAdmin
 from council.admin.meetings import RowsShownAdmin
 from council.forms import WholeNumberField, WholeNumberInput
 from filing.services import record_change
 from filing.versions import VersionedAdmin
-from persian.admin import WorkingDaysAdmin, column, isolated, jalali_year_filter
-from persian.counting import how_many
 from persian.digits import localised
 from persian.forms import RialOrZeroField
 from persian.jalali import format_day

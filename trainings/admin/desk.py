@@ -6,7 +6,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from persian.desk import REFUSED, for_who_may
+from core.admin.pages import REFUSED, for_who_may
 from persian.digits import sent_number
 from persian.text import search_key
 from trainings.admin.acts import groups_of, steps

@@ -10,13 +10,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.forms import PseudonymiseForm
+from core.admin.admin import column, isolated
+from core.admin.pages import REFUSED, for_who_may
+from core.db.pagination import how_many
 from council.admin.base import CouncilAdmin
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
-from filing.book_words import reason_in_words, state_in_words
+from filing.audit.labels import reason_in_words, state_in_words
 from filing.models import StateChange
-from persian.admin import column, isolated
-from persian.counting import how_many
-from persian.desk import REFUSED, for_who_may
 from persian.digits import localised
 from persian.jalali import format_moment
 from trainings.admin.address import learner_address

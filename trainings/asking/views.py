@@ -10,8 +10,8 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.closed_forms import closed_form
 from accounts.links import link_view
-from persian.desk import REFUSED, read_or_write
-from persian.refusals import refusal_in
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in
 from persian.text import normalise
 from trainings.links import FEEDBACK, feedback_token, learner_token
 from trainings.models import CourseFeedback, Enrolment

@@ -11,13 +11,13 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.admin.admin import column
+from core.admin.pages import REFUSED, for_who_may
+from core.forms.errors import refusal_told
 from council.admin.base import CouncilAdmin
 from filing.admin import ReadOnlyAdmin
-from persian.admin import column
-from persian.desk import REFUSED, for_who_may
 from persian.numbers import number
-from persian.refusals import refusal_told
-from post.leases import page_of
+from post.tasks.leases import page_of
 from trainings.certifying.checking import certificate_words, check_code, fact_rows
 from trainings.certifying.jobs import begin_issue
 from trainings.models import Certificate, CertificateJob, Course, Enrolment

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from filing.made import keep_made
 from filing.services import record_change
 from filing.uploads import safe_name
-from post.leases import end, ordered, run_oldest, tell
+from post.tasks.leases import end, ordered, run_oldest, tell
 from trainings.certifying.pdf import certificate_pdf, make_compiler
 from trainings.models import Certificate, CertificateJob, Course, Enrolment
 from trainings.services.bundles import remove_bundles

@@ -7,7 +7,7 @@ from pathlib import Path
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from council.documents.typesetting import FONTS, as_input
+from documents.typesetting import FONTS, as_input
 from trainings.certifying.checking import certificate_words, check_address
 
 TEMPLATE = Path(__file__).with_name("certificate.typ")

@@ -6,8 +6,8 @@ from django.db.models import Q
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from council.documents.typesetting import set_pdf
 from council.models import Cluster
+from documents.typesetting import set_pdf
 from persian.digits import localised
 from persian.jalali import format_day
 from persian.numbers import number

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from persian.desk import REFUSED, read_or_write
+from core.admin.pages import REFUSED, read_or_write
 from persian.jalali import today
 from trainings.door.signature import people_of, signature_pdf
 from trainings.models import Course

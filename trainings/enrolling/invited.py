@@ -7,7 +7,7 @@ from django.shortcuts import redirect, render
 from accounts.contact_codes import confirm_contact
 from accounts.door import remember
 from accounts.links import OpenedLink, link_view
-from persian.desk import REFUSED, read_or_write
+from core.admin.pages import REFUSED, read_or_write
 from trainings.links import INVITATION
 from trainings.services.requests import complete_request
 

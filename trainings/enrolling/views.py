@@ -14,12 +14,12 @@ from django.views.decorators.cache import never_cache
 from accounts import door
 from accounts.services import confirmed_addresses
 from accounts.sign_in_fields import ContactField
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in
 from members.models import Firm
-from persian.desk import REFUSED, read_or_write
 from persian.direction import contact
 from persian.forms import NormalisedCharField
 from persian.jalali import today
-from persian.refusals import refusal_in
 from trainings import throttle
 from trainings.links import learner_token
 from trainings.models import Course, Enrolment, EnrolmentRequest

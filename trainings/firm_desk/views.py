@@ -20,10 +20,10 @@ from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
 from accounts.waits import too_many, wait_of
+from core.admin.pages import REFUSED, read_or_write
 from filing.services import claim_key
 from members.desk.views import own_firm
 from members.models import Firm
-from persian.desk import REFUSED, read_or_write
 from persian.jalali import today
 from trainings import throttle
 from trainings.firm_desk import forms

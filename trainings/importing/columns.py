@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as _
 
-from filing.tables.columns import FIRST, LAST_NAME, Column
+from spreadsheets.reading.columns import FIRST, LAST_NAME, Column
 from trainings.importing.exported import EMAIL, MOBILE, STATE
 
 HEADS = {

@@ -18,19 +18,19 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_safe
 
 from accounts.models import canonical_address
-from filing.importing.asking import Answers, Checked, Importer, Missing, Written
-from filing.importing.lines import Line, lines_of
-from filing.importing.steps import import_steps
-from filing.tables.cells import cell_text
-from filing.tables.sheets import Kind, Sheet
+from core.admin.pages import read_or_write
 from members.exchange.lists import ENDINGS
 from members.exchange.sending import file_response
 from members.models import Firm
-from persian.desk import read_or_write
 from persian.digits import localised
 from persian.direction import contact
 from persian.identifiers import canonical_code
 from persian.text import search_key
+from spreadsheets.importing.rows import Line, lines_of
+from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
+from spreadsheets.importing.wizard import import_steps
+from spreadsheets.reading.cells import cell_text
+from spreadsheets.reading.sheets import Kind, Sheet
 from trainings.importing.columns import COLUMNS, HEADS
 from trainings.importing.exported import is_export, is_gone
 from trainings.importing.undo import UndoEnrolments, correct_names, renamable

@@ -7,8 +7,8 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from filing.importing.undoing import Undo, dependents, in_chunks
 from filing.models import ImportBatch
+from spreadsheets.importing.undo import Undo, dependents, in_chunks
 from trainings.models import Course, Enrolment, EnrolmentRequest, Learner
 from trainings.services.places import lock_course, withdraw
 

@@ -14,9 +14,9 @@ from django.views.decorators.cache import never_cache
 from accounts import door
 from accounts.closed_forms import closed_form
 from accounts.services import confirmed_addresses
-from persian.desk import REFUSED, read_or_write
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in
 from persian.direction import contact
-from persian.refusals import refusal_in
 from trainings import throttle
 from trainings.enrolling.views import uuid_of
 from trainings.jobs.forms import ApplyForm

@@ -10,13 +10,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.sign_in_fields import AddressField
+from core.forms.layouts import English, Group, laid_out
 from council.forms import WholeNumberField
-from filing.kinds import ACCEPTED
+from filing.file_types import ACCEPTED
 from filing.models import StoredFile
 from filing.versions import VersionedModelForm
 from members.models import Capability, Firm
 from persian.forms import JalaliDateField, NormalisedCharField
-from persian.layout import English, Group, laid_out
 from trainings.models import Application, Vacancy
 from trainings.models.vacancy import MOST_PLACES
 from trainings.services.vacancies import check_last_day

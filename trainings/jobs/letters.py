@@ -6,7 +6,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 
 from accounts.links import OpenedLink, link_view
-from persian.desk import read_or_write
+from core.admin.pages import read_or_write
 from trainings.links import OWN_COURSES, find_stopping
 from trainings.models import Learner
 from trainings.services.learners import choose_jobs

@@ -22,13 +22,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in, refusal_told
 from council.models import Institution, InstitutionAgent
 from filing.services import claim_key
 from filing.versions import TRIES, RowChanged
 from members.models import Firm
-from persian.desk import REFUSED, read_or_write
 from persian.jalali import today
-from persian.refusals import refusal_in, refusal_told
 from post.outcome import Outcome
 from trainings.jobs.forms import OutcomeForm, ReplyForm, VacancyForm
 from trainings.jobs.matching import courses_of

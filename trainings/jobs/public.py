@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
-from council.caching import public_page
+from core.cache.caching import public_page
 from council.documents.addresses import absolute
 from council.documents.linked_data import linked_data
 from council.public.feeds import ClusterFeed

@@ -12,7 +12,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 
 from accounts.links import LinkRefusedError, Refusal, refusal_page
-from persian.desk import REFUSED, read_or_write
+from core.admin.pages import REFUSED, read_or_write
 from persian.jalali import today
 from trainings import throttle
 from trainings.enrolling.views import ContactForm

@@ -9,9 +9,9 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from accounts.models import ContactProof
+from core.db.constraints import once
 from filing.models import StoredFile
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, part_of, user_link
-from persian.rules import once
 from post.outcome import can_reach
 from trainings.models.vacancy import Vacancy, own_of
 

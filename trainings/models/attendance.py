@@ -4,8 +4,8 @@ from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import once
 from persian.fields import required_link, user_link
-from persian.rules import once
 from trainings.models.course import CourseSession
 from trainings.models.enrolment import Enrolment
 

@@ -7,9 +7,9 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
 from filing.models import StoredFile
 from persian.fields import NormalisedTextField, optional_link, part_of, required_link, user_link
-from persian.rules import always, once
 from post.models import OrderedWork
 from trainings.models.course import Course
 from trainings.models.enrolment import Enrolment

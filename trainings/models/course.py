@@ -10,10 +10,12 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.models import ActionPlan
+from core.db.constraints import always, once
+from core.db.history import History
+from core.db.pagination import how_many
 from council.models import Institution, Section
 from council.models.cluster import in_language
 from members.models import Capability
-from persian.counting import how_many
 from persian.fields import (
     NormalisedCharField,
     NormalisedTextField,
@@ -22,10 +24,8 @@ from persian.fields import (
     optional_link,
     required_link,
 )
-from persian.history import History
 from persian.jalali import format_day
 from persian.pairs import shown
-from persian.rules import always, once
 
 MOST_SEATS = 5000
 RESERVED_SLUGS = {"mine", "calendar.ics", "feed.atom", "door", "feedback", "stop", "invited"}  # see trainings/urls.py

@@ -10,9 +10,9 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from accounts.models import ContactProof
+from core.db.constraints import always, once
 from members.models import Firm
 from persian.fields import NormalisedCharField, optional_link, user_link
-from persian.rules import always, once
 from trainings.models.course import Course
 from trainings.models.learner import Learner
 from trainings.models.terms import CourseTerms

@@ -4,8 +4,8 @@ from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from core.db.constraints import always, once
 from persian.fields import NormalisedTextField, required_link
-from persian.rules import always, once
 from trainings.models.enrolment import Enrolment
 
 GRADE = {"choices": [(grade, str(grade)) for grade in range(1, 6)]}

@@ -8,9 +8,9 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.models import canonical_email, canonical_mobile
 from accounts.services import confirmed_addresses
+from core.db.constraints import always, once
 from members.models import Firm
 from persian.fields import EmailField, MobileField, NormalisedCharField, SortKeyField, optional_link
-from persian.rules import always, once
 
 REMOVED = "@removed.invalid"
 

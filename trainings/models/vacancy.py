@@ -10,6 +10,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from core.db.constraints import always
 from council.models import Institution, InstitutionAgent
 from council.models.cluster import in_language
 from members.models import Capability, Firm
@@ -21,7 +22,6 @@ from persian.fields import (
     user_link,
 )
 from persian.jalali import today
-from persian.rules import always
 
 READ, CHANGE = "trainings.view_vacancy", "trainings.change_vacancy"
 MOST_PLACES = 500

@@ -12,7 +12,7 @@ from council.documents.addresses import absolute
 from council.models import Cluster
 from persian.jalali import today
 from post.services import letter, written
-from post.set_aside import write_letters
+from post.tasks.failed_jobs import write_letters
 from trainings.links import stop_token
 from trainings.message_kinds import FEEDBACK
 from trainings.models import Course, CourseFeedback, Enrolment

@@ -14,7 +14,7 @@ from persian.digits import localised
 from persian.jalali import format_day, today
 from persian.text import search_key
 from post.services import letter, written
-from post.set_aside import write_letters
+from post.tasks.failed_jobs import write_letters
 from trainings.links import learner_token, stop_token
 from trainings.message_kinds import REMINDER
 from trainings.models import Course, CourseSession, Enrolment

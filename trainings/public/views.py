@@ -14,7 +14,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
 from actionplans.models import ActionPlan
-from council.caching import public_page
+from core.cache.caching import public_page
 from council.documents.addresses import absolute
 from council.documents.calendar import calendar
 from council.documents.linked_data import linked_data

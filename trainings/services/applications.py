@@ -23,7 +23,7 @@ from filing.uploads import safe_name, store_file
 from persian.jalali import today
 from post.models import Message
 from post.outcome import Outcome
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 from trainings.models import Application, Vacancy
 from trainings.notices import jobs as notices
 from trainings.recipients import employers_of

@@ -12,7 +12,7 @@ from filing.services import move_row, record_change
 from members.models import Firm
 from persian.jalali import today
 from post.outcome import Outcome
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 from trainings.models import Course, CourseTerms, Enrolment, EnrolmentRequest
 from trainings.notices.details import changes_between
 from trainings.notices.invitations import tell_invited_of_change

@@ -13,7 +13,7 @@ from django.utils.translation import pgettext
 from filing.services import move_row, record_change, record_changes, require_step
 from persian.jalali import format_day, to_jalali, today
 from persian.text import normalise, search_key
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 from trainings.models import Course, CourseSession, Enrolment
 from trainings.models.course import RESERVED_SLUGS
 from trainings.notices.invitations import tell_invited_of_end

@@ -20,7 +20,7 @@ from filing.services import record_change
 from members.models import Firm
 from persian.digits import localised
 from persian.jalali import format_day, today
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 from trainings.models import Course, Enrolment
 from trainings.models.course import MOST_SEATS
 from trainings.notices.places import LEFT, OPEN, tell, tell_many

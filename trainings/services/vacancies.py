@@ -15,7 +15,7 @@ from persian.digits import localised
 from persian.jalali import today
 from post.models import Message
 from post.outcome import Outcome
-from post.set_aside import do_each
+from post.tasks.failed_jobs import do_each
 from trainings.jobs.matching import fitting_learners
 from trainings.models import Learner, Vacancy
 from trainings.models.vacancy import offered_on

@@ -1,9 +1,9 @@
-"""What stands in a cell of the report (``council.documents.cells``), and texts as it prints them."""
+"""What stands in a cell of the report (``documents.cells``), and texts as it prints them."""
 
 import re
 
-from council.documents.cells import beside, code, figure, quiet, stacked
-from council.documents.typesetting import TURNING, known_signs
+from documents.cells import beside, code, figure, quiet, stacked
+from documents.typesetting import TURNING, known_signs
 
 __all__ = ["beside", "code", "figure", "quiet", "report_text", "stacked"]
 LONGEST_WORD = 40

@@ -3,7 +3,7 @@ from typing import Any
 from django.core.files.storage import Storage, default_storage
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from filing.calling import COMMAND
+from core.command_name import COMMAND
 from filing.content import names_there
 from filing.storage import FolderStorage
 

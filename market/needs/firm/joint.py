@@ -10,6 +10,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from accounts.links import OpenedLink, link_view
+from core.admin.pages import read_or_write
+from core.forms.errors import refusal_in, refusal_told
 from market.closed import closed_page
 from market.models import AnswerPartner, NeedAnswer
 from market.needs.firm.partners import PartnerForm, readable
@@ -19,9 +21,7 @@ from market.needs.people import buyer_contact
 from market.services import joint as services
 from members.desk.views import own_firm
 from members.models import Firm
-from persian.desk import read_or_write
 from persian.digits import sent_number
-from persian.refusals import refusal_in, refusal_told
 
 
 @require_POST

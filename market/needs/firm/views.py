@@ -19,7 +19,9 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.links import link_view
-from filing.kinds import ACCEPTED
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in, refusal_told
+from filing.file_types import ACCEPTED
 from filing.services import claim_key
 from market.closed import closed_page
 from market.models import AnswerPartner, Need, NeedAnswer
@@ -34,9 +36,7 @@ from market.services.explaining import ask_question
 from market.uploads import as_upload, retain_bid_file, retained_file
 from members.desk.views import own_firm
 from members.models import Firm
-from persian.desk import REFUSED, read_or_write
 from persian.forms import NormalisedCharField, RialField
-from persian.refusals import refusal_in, refusal_told
 
 
 class AnswerForm(forms.Form):

@@ -5,8 +5,9 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
+from core.forms.layouts import Drawn, English, Group, laid_out
 from council.models import Section
-from filing.kinds import ACCEPTED
+from filing.file_types import ACCEPTED
 from filing.uploads import store_file
 from filing.versions import VersionedModelForm
 from market.models import Need
@@ -14,7 +15,6 @@ from market.services.needs import require_future
 from market.uploads import retained_file
 from members.models import Capability
 from persian.forms import JalaliDateField, JalaliDateTimeField, NormalisedCharField, RialField
-from persian.layout import Drawn, English, Group, laid_out
 from persian.widgets import JalaliDateTimeInput
 
 Outcome = Need.Outcome

@@ -18,6 +18,8 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
+from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import refusal_in, refusal_told
 from council.models import Institution, InstitutionAgent
 from filing.versions import TRIES, RowChanged
 from market.cases.firm_views import take
@@ -36,11 +38,9 @@ from market.services.explaining import answer_question
 from market.services.need_cases import has_case, report_need
 from market.services.needs import draft_need, lock_need
 from members.desk.views import branches
-from persian.desk import REFUSED, read_or_write
 from persian.digits import localised, sent_number
 from persian.holidays import warn_of_holidays
 from persian.jalali import format_day, today
-from persian.refusals import refusal_in, refusal_told
 
 
 def buyers_of(user):

@@ -6,10 +6,10 @@ from django.http import Http404, HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from core.admin.pages import read_or_write
 from market.needs.mine import reading
 from market.needs.mine.views import for_buyers, own_need
 from members.directory.writing import writing_page
-from persian.desk import read_or_write
 
 
 @read_or_write

@@ -2,11 +2,11 @@ import logging
 
 from django.core.management.base import BaseCommand
 
-from post import maintenance
-from post.clock import jobs
+from core import maintenance
 from post.models import SetAside
-from post.pulse import move, show_life
-from post.set_aside import forget_solved, set_aside
+from post.tasks.clock import jobs
+from post.tasks.failed_jobs import forget_solved, set_aside
+from post.tasks.heartbeat import move, show_life
 
 logger = logging.getLogger(__name__)
 

@@ -2,11 +2,11 @@ from functools import partial
 
 from django.core.management.base import BaseCommand
 
-from post import pulse
-from post.clock import works
 from post.delivery import deliver_due
-from post.watching import watch
-from post.working import attempt, run_clock, work
+from post.tasks import heartbeat
+from post.tasks.clock import works
+from post.tasks.supervisor import watch
+from post.tasks.worker import attempt, run_clock, work
 
 
 class Command(BaseCommand):
@@ -20,5 +20,5 @@ class Command(BaseCommand):
         if not once:
             watch(partial(work, every=every))
             return
-        for one in (pulse.show_life, deliver_due, *works().values(), run_clock):
+        for one in (heartbeat.show_life, deliver_due, *works().values(), run_clock):
             attempt(one)

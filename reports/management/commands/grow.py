@@ -7,10 +7,10 @@ from django.core.exceptions import ValidationError
 from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
+from core.commands import TranslatedCommand
+from core.paths import brought_along
 from council.loading import DataFileError
 from council.models import Cluster
-from filing.places import brought_along
-from persian.commands import TranslatedCommand
 from persian.digits import localised
 from reports.growing import KINDS, grow
 from reports.loading import load_cluster

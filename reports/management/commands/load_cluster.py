@@ -5,11 +5,11 @@ from django.core.exceptions import ValidationError
 from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
+from core.command_name import COMMAND
+from core.commands import TranslatedCommand
+from core.db.statistics import count_rows_anew
+from core.paths import brought_along
 from council.loading import DataFileError
-from filing.calling import COMMAND
-from filing.places import brought_along
-from filing.statistics import count_rows_anew
-from persian.commands import TranslatedCommand
 from persian.digits import localised
 from reports.loading import load_cluster
 from reports.own_cluster import template_text, write_new

@@ -1,7 +1,7 @@
 from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
-from persian.commands import TranslatedCommand
+from core.commands import TranslatedCommand
 from persian.digits import localised
 from reports.loading import SampleInUseError, remove_sample
 

@@ -13,7 +13,7 @@ from accounts.roles import FIRM_REPRESENTATIVE
 from council.models import InstitutionAgent
 from members.models import Network
 from persian.jalali import format_day
-from post.clock import works
+from post.tasks.clock import works
 from tests import build
 from tests.conftest import group_key, make_person
 from tests.members import build_firms

@@ -1,0 +1,79 @@
+"""What the first visitor of each process would wait for is done once, before the processes are forked.
+
+Each takes from then on what lies in memory: addresses, statements, templates, the figures of the year.
+"""
+
+import gc
+import io
+import logging
+
+from django.conf import settings
+from django.contrib.auth.models import AnonymousUser
+from django.core.handlers.wsgi import WSGIRequest
+from django.db import DatabaseError, connections
+from django.urls import resolve, reverse
+from django.utils.translation import override
+
+from cluster_portal.address_lists import list_addresses
+from cluster_portal.packed_texts import pack_texts
+from core import maintenance
+from council.models import ProgramYear
+
+logger = logging.getLogger(__name__)
+
+
+def prepare() -> None:
+    """Draw the heaviest pages, and keep what came of it from being looked through for garbage and copied."""
+    pack_texts()
+    list_addresses()
+    if not maintenance.is_resting():
+        with override(settings.LANGUAGE_CODE):
+            for path in heaviest_pages():
+                draw(path)
+        for language, _name in settings.LANGUAGES:
+            with override(language):
+                draw(reverse("reports:home"))
+    hang_up()
+    set_apart()
+
+
+def set_apart() -> None:
+    """What is loaded by now is looked through for garbage no more."""
+    gc.collect()
+    gc.freeze()
+    gc.collect()  # counts what is left: Python looks again once that has grown by a quarter, not all that was loaded
+
+
+def hang_up() -> None:
+    """Two processes cannot share a connection."""
+    for connection in connections.all(initialized_only=True):
+        connection.close()
+        getattr(connection, "close_pool", connection.close)()
+
+
+def heaviest_pages() -> list[str]:
+    paths = [
+        reverse(name)
+        for name in ("reports:home", "members:firm_list", "council:decision_list", "trainings:course_list")
+    ]
+    try:
+        year = ProgramYear.objects.visible_to(AnonymousUser()).current()
+        plan = year and year.plans.filter(approved_by__isnull=False).first()
+    except DatabaseError:
+        return []  # it is away, or not made yet: the portal starts all the same
+    if year:
+        paths += [reverse(name, args=[year.year]) for name in ("reports:year_detail", "reports:year_plans")]
+    if plan:
+        paths.append(reverse("reports:plan_detail", args=[year.year, plan.number]))
+    return paths
+
+
+def draw(path: str) -> None:
+    """As nobody would see it."""
+    request = WSGIRequest({"REQUEST_METHOD": "GET", "PATH_INFO": path, "wsgi.input": io.BytesIO()})
+    request.user = AnonymousUser()
+    try:
+        view, arguments, named = resolve(path)
+        view(request, *arguments, **named)
+    except Exception:  # a page that fails must not keep the portal from its others
+        logger.exception("%s could not be drawn before the first visit", path)

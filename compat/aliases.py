@@ -1,0 +1,59 @@
+"""Import aliases: an old module path gives a proxy that forwards to the new module."""
+
+import warnings
+from collections.abc import Sequence
+from importlib import import_module
+from importlib.abc import Loader, MetaPathFinder
+from importlib.machinery import ModuleSpec
+from pkgutil import resolve_name
+from types import ModuleType
+from typing import Any
+
+from compat.moved import MODULES, NAMES
+
+OLD_MODULES = MODULES.keys() | {name.rpartition(".")[0] for name in NAMES}
+
+
+class AliasModule(ModuleType):
+    """Warns when a name is used, not on import: Django's admin tries to import ``persian.admin`` at every start."""
+
+    def __getattr__(self, name: str) -> Any:
+        old = f"{self.__name__}.{name}"
+        if name == "__all__":
+            return self._public_names()
+        if name.startswith("__") or (old not in NAMES and self.__name__ not in MODULES):
+            raise AttributeError(f"module {self.__name__!r} has no attribute {name!r}")
+        if old in MODULES:
+            return import_module(old)
+        new = NAMES.get(old) or f"{MODULES[self.__name__]}.{name}"
+        value = resolve_name(new) if old in NAMES else getattr(import_module(MODULES[self.__name__]), name)
+        warnings.warn(f"{old} has moved to {new}.", DeprecationWarning, stacklevel=2)
+        return value
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        """Assignments reach the new module, so that ``mock.patch`` works with an old path."""
+        if name.startswith("__") or isinstance(value, AliasModule) or self.__name__ not in MODULES:
+            super().__setattr__(name, value)
+        else:
+            setattr(import_module(MODULES[self.__name__]), name, value)
+
+    def __delattr__(self, name: str) -> None:
+        delattr(import_module(MODULES[self.__name__]), name)
+
+    def _public_names(self) -> list[str]:
+        module = vars(import_module(MODULES[self.__name__])) if self.__name__ in MODULES else {}
+        single = [old.rpartition(".")[2] for old in NAMES if old.rpartition(".")[0] == self.__name__]
+        return [name for name in [*module, *single] if not name.startswith("_")]
+
+
+class AliasFinder(MetaPathFinder, Loader):
+    def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
+        if name not in OLD_MODULES:
+            return None
+        return ModuleSpec(name, self, is_package=any(old.startswith(f"{name}.") for old in MODULES))
+
+    def create_module(self, spec: ModuleSpec) -> ModuleType:
+        return AliasModule(spec.name)
+
+    def exec_module(self, module: ModuleType) -> None:
+        """A proxy has no code of its own."""

@@ -1,0 +1,1 @@
+"""Admin base classes, list filters, the deletion page, page permissions and autocomplete."""

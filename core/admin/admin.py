@@ -1,0 +1,244 @@
+"""What every page of Django's admin shares: Jalali days, and lists that answer only what they declare.
+
+How days stand in lists: ``persian.formats``.
+"""
+
+from operator import attrgetter
+from typing import Any
+
+from django.contrib import admin, messages
+from django.contrib.admin.options import IncorrectLookupParameters
+from django.contrib.admin.utils import get_fields_from_path
+from django.contrib.admin.views.main import ChangeList
+from django.core.paginator import Paginator
+from django.db import models
+from django.db.models.functions import Coalesce, NullIf
+from django.urls import path
+from django.utils.html import format_html
+from django.utils.timezone import localdate
+from django.utils.translation import get_language, gettext
+from django.utils.translation import gettext_lazy as _
+
+from core.admin.deletion import consequences_of
+from persian.contacts import mobile_of
+from persian.digits import localised, to_latin
+from persian.direction import contact, left_to_right
+from persian.forms import JalaliDateField, JalaliDateTimeField, LocalTimeField
+from persian.holidays import warn_of_holidays
+from persian.jalali import asked_year, year_bounds, year_of
+from persian.numbers import DASH
+from persian.pairs import in_language
+from persian.text import normalise
+from persian.widgets import JalaliDateInput, JalaliDateTimeInput, TimeInput
+
+LONGEST_SEARCH = 100  # signs; longer patterns are refused by SQLite
+
+
+OF_PATH = object()
+
+
+class DeclaredList(ChangeList):
+    """Answers the filters of ``list_filter`` alone. Django itself filters by any column of the row.
+
+    So whoever may see a list could read what it hides, letter by letter: the text of a message, a password's hash.
+    """
+
+    def get_filters(self, request):
+        """What no declared filter has taken is refused: the plain list is shown, and says why."""
+        found = super().get_filters(request)
+        unknown = [name for name in found[2] if not self.is_by_day(name)]
+        if unknown:
+            text = gettext("This list has no filter “%(name)s”; it is shown without filters.")
+            messages.warning(request, text % {"name": unknown[0][:60]}, fail_silently=True)
+            raise IncorrectLookupParameters(unknown[0])
+        return found
+
+    def is_by_day(self, name):
+        return bool(self.date_hierarchy) and name in {f"{self.date_hierarchy}__gte", f"{self.date_hierarchy}__lt"}
+
+
+class KeysFirst(Paginator):
+    """Finds the keys of a page first, then reads only those rows with all that is joined and counted."""
+
+    def page(self, number):
+        page = super().page(number)
+        page.object_list = self.object_list.filter(pk__in=list(page.object_list.values_list("pk", flat=True)))
+        return page
+
+
+# Columns that are read from left to right, in whatever room, and how each is written.
+OWN_ORDER = {
+    "code": left_to_right,
+    "contact_phone": contact,
+    "mobile": contact,
+    "to": contact,
+    "tracking_code": left_to_right,
+}
+
+
+class ListedAdmin(admin.ModelAdmin):
+    """The base of every ModelAdmin of the desk.
+
+    ``own_pages``: ``path()`` of further pages beside the list; ``never``: of "add", "change", "delete" what nobody does
+    here; ``fixed``: columns that are typed when a row is added and only read afterwards.
+    """
+
+    own_pages: Any = ()
+    never: Any = ()
+    fixed: Any = ()
+    paginator = KeysFirst
+
+    def get_urls(self):
+        view = self.admin_site.admin_view
+        own = [path(str(page.pattern), view(page.callback), name=page.name) for page in self.own_pages]
+        return [*own, *super().get_urls()]
+
+    def has_add_permission(self, request):
+        return "add" not in self.never and super().has_add_permission(request)
+
+    def has_change_permission(self, request, obj=None):
+        return "change" not in self.never and super().has_change_permission(request, obj)
+
+    def has_delete_permission(self, request, obj=None):
+        return "delete" not in self.never and super().has_delete_permission(request, obj)
+
+    def get_readonly_fields(self, request, obj=None):
+        return [*super().get_readonly_fields(request, obj), *(self.fixed if obj else ())]
+
+    def get_list_display(self, request):
+        """Codes are read from left to right in a Persian list too; an English one shows English names."""
+        return [as_read(self.model, name) for name in super().get_list_display(request)]
+
+    def get_list_display_links(self, request, list_display):
+        """They name columns that ``get_list_display`` may have replaced."""
+        links = super().get_list_display_links(request, list_display)
+        shown = {column.__name__: column for column in list_display if callable(column)}
+        return links and [shown.get(link, link) for link in links]
+
+    def get_changelist(self, request, **kwargs):
+        return DeclaredList
+
+    def get_deleted_objects(self, objs, request):
+        return consequences_of(objs, request, self.admin_site)
+
+    def get_search_results(self, request, queryset, search_term):
+        """Finds what was typed with Arabic letters, with digits of any script, or as a mobile number is dialled."""
+        typed = normalise(search_term, one_line=True)[:LONGEST_SEARCH]
+        spellings = dict.fromkeys(filter(None, [typed, to_latin(typed), mobile_of(typed)]))
+        if len(spellings) < 2:
+            return super().get_search_results(request, queryset, typed)
+        found = models.Q()
+        for spelling in spellings:
+            rows, _may_repeat = super().get_search_results(request, queryset.order_by(), spelling)
+            found |= models.Q(pk__in=rows.values("pk"))
+        return queryset.filter(found), False
+
+
+def as_read(model, name):
+    """The column itself; for a code, a telephone or a text of two languages one of the same name and title."""
+    write = OWN_ORDER.get(name) if isinstance(name, str) else None
+    english = f"{name}_en"
+    has_english = get_language() == "en" and english in {field.name for field in model._meta.fields}
+    if not (write or has_english):
+        return name
+    order = Coalesce(NullIf(english, models.Value("")), name) if has_english else name
+
+    @admin.display(description=model._meta.get_field(name).verbose_name, ordering=order)
+    def shown(row):
+        return write(getattr(row, name)) if write else in_language(getattr(row, name), getattr(row, english))
+
+    shown.__name__ = name
+    return shown
+
+
+def column(title, path, write=None, *, order=OF_PATH):
+    """A column of a list, or a line of a form that is only read: what lies at ``path``, as ``write`` gives it.
+
+    It is sorted by ``path``, by ``order``, or not at all (None). Where there is nothing stands a dash. An empty path
+    is the row itself.
+    """
+    value_of = attrgetter(path.replace("__", ".")) if path else lambda row: row
+
+    @admin.display(description=title, ordering=path or None if order is OF_PATH else order)
+    def shown(_admin, row):
+        value = value_of(row)
+        if value is None:
+            return DASH
+        return write(value) if write else value
+
+    return shown
+
+
+def isolated(text):
+    """A name in its own order, whatever stands beside it."""
+    return format_html("<bdi>{}</bdi>", text)
+
+
+def choice_filter(heading, name, choices):
+    """A filter of a list: ``choices`` gives for each value its words, and which of the rows are left."""
+
+    class ChoiceFilter(admin.SimpleListFilter):
+        title, parameter_name = heading, name
+
+        def lookups(self, request, model_admin):
+            return [(value, words) for value, (words, _rows) in choices.items()]
+
+        def queryset(self, request, queryset):
+            return choices[self.value()][1](queryset) if self.value() in choices else queryset
+
+    return ChoiceFilter
+
+
+class JalaliModelAdmin:
+    """Mixin for ModelAdmin and inlines, to stand first: every day is typed, picked and shown Jalali."""
+
+    formfield_overrides = {
+        models.DateTimeField: {"form_class": JalaliDateTimeField, "widget": JalaliDateTimeInput},
+        models.DateField: {"form_class": JalaliDateField, "widget": JalaliDateInput},
+        models.TimeField: {"form_class": LocalTimeField, "widget": TimeInput},
+    }
+
+
+class WorkingDaysAdmin:
+    """Mixin for a ModelAdmin: says after saving which of the days that were typed are official holidays."""
+
+    working_days: tuple[str, ...] = ()  # fields of the form and of the rows below it
+
+    def save_related(self, request, form, formsets, change):
+        super().save_related(request, form, formsets, change)
+        kept = [row for formset in formsets for row in formset.forms if row not in formset.deleted_forms]
+        typed = [(one, name) for one in (form, *kept) for name in self.working_days if name in one.changed_data]
+        warn_of_holidays(request, [value for one, name in typed if (value := one.cleaned_data.get(name))])
+
+
+def jalali_year_filter(field):
+    """A list filter by the Jalali year of a day or a moment; ``field`` may lead over relations (``meeting__held_on``).
+
+    Costs one query for the first and last day that occur.
+    """
+
+    class JalaliYearFilter(admin.SimpleListFilter):
+        title = _("year")
+        parameter_name = f"{field}_year"
+
+        def lookups(self, request, model_admin):
+            ends = model_admin.get_queryset(request).aggregate(first=models.Min(field), last=models.Max(field))
+            if ends["first"] is None:
+                return []
+            first, last = (year_of(day_of(ends[end])) for end in ("first", "last"))
+            return [(str(year), localised(year)) for year in range(last, first - 1, -1)]
+
+        def queryset(self, request, queryset):
+            year = asked_year(self.value())
+            if year is None:
+                return queryset
+            column = get_fields_from_path(queryset.model, field)[-1]
+            lookup = f"{field}__date__range" if isinstance(column, models.DateTimeField) else f"{field}__range"
+            return queryset.filter(**{lookup: year_bounds(year)})
+
+    return JalaliYearFilter
+
+
+def day_of(value):
+    """The day of a date, or of a moment in Tehran."""
+    return localdate(value) if hasattr(value, "hour") else value

@@ -1,0 +1,1 @@
+"""HTTP cache headers for public pages, and the page cache."""

@@ -1,0 +1,23 @@
+"""How people are told to call the portal's command, so that it works where their shell stands.
+
+Import it only after ``cluster_portal.command`` has chosen the folder.
+"""
+
+import os
+from pathlib import Path
+from shlex import quote
+
+from core.paths import IS_INSTALLED, data_folder
+
+
+def command() -> str:
+    """A shell says in ``PWD`` where it stands; only from elsewhere does the command need the folder's name."""
+    if not IS_INSTALLED:
+        return ".venv/bin/python manage.py"
+    folder = data_folder()
+    return "cluster-portal" + (
+        "" if Path(os.environ.get("PWD", "")).resolve() == folder else f" --folder {quote(str(folder))}"
+    )
+
+
+COMMAND = command()

@@ -1,0 +1,1 @@
+"""Database helpers: constraints, history, pagination, timeouts, failover and snapshots."""

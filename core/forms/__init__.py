@@ -1,0 +1,1 @@
+"""The form renderer, form layouts and the display of service errors."""

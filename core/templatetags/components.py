@@ -1,0 +1,103 @@
+"""Parts of pages, known in every template, most of them around others: ``{% section "money" _("Money") %}…``.
+
+``includes/<name>.html`` draws each and says what it takes; it sees that and nothing else of the page.
+"""
+
+from functools import cache
+from typing import Any
+
+from django.template import Context, Engine, Library
+from django.template.loader import render_to_string
+from django.utils.safestring import SafeString
+from django.utils.translation import get_language
+
+from core.forms.errors import refused_reason
+from core.responsive_tables import table
+
+register = Library()
+register.simple_block_tag(table)
+
+
+def drawn(context: Context, name: str, **words: Any) -> SafeString:
+    return Engine.get_default().get_template(f"includes/{name}.html").render(context.new(words))
+
+
+@register.simple_tag(takes_context=True)
+def typed_reason(context: Context, action: str = "") -> str:
+    """The words for the box of a reason, whose step was refused."""
+    return refused_reason(context["request"], action)
+
+
+@register.simple_tag(takes_context=True)
+def breadcrumb(context: Context, *pairs: str) -> SafeString:
+    """The path to this page: words and address in turn; this page's address is empty."""
+    return drawn(context, "breadcrumb", crumbs=list(zip(pairs[::2], pairs[1::2], strict=True)))
+
+
+@register.simple_block_tag(takes_context=True)
+def section(context: Context, content: SafeString, anchor: str, title: str, **words: Any) -> SafeString:
+    """A part of the page under its own heading, to which ``#anchor`` leads."""
+    return drawn(context, "section", id=anchor, title=title, inside=content, **words)
+
+
+@register.simple_block_tag(takes_context=True)
+def card(context: Context, content: SafeString, anchor: str, title: str, **words: Any) -> SafeString:
+    """A card under its own heading."""
+    return drawn(context, "card", id=anchor, title=title, inside=content, **words)
+
+
+@register.simple_block_tag(takes_context=True)
+def fold(context: Context, content: SafeString, title: str, **words: Any) -> SafeString:
+    """What few readers want, folded under its title."""
+    return drawn(context, "fold", title=title, inside=content, **words)
+
+
+@register.simple_block_tag(takes_context=True)
+def leaf(context: Context, content: SafeString, title: str, **words: Any) -> SafeString:
+    """A line of a list that opens to what stands behind it."""
+    return drawn(context, "leaf", title=title, inside=content, **words)
+
+
+@register.inclusion_tag("includes/bar.html")
+def bar(figures: dict[str, str], *, large: bool = False) -> dict[str, Any]:
+    return {**figures, "large": large}
+
+
+@register.inclusion_tag("includes/download.html")
+def download(url: str, kind: str, title: str, detail: str) -> dict[str, str]:
+    return {"url": url, "format": kind, "title": title, "detail": detail}
+
+
+@register.inclusion_tag("includes/figure.html")
+def figure(name: str, value: str, **words: Any) -> dict[str, Any]:
+    return {"name": name, "value": value, **words}
+
+
+@register.inclusion_tag("includes/keys.html")
+def keys(does: str, *keys: str) -> dict[str, Any]:
+    return {"does": does, "keys": keys}
+
+
+@register.simple_tag
+def sample_mark(is_sample: bool) -> str:
+    """The mark of sample content, where there is some."""
+    return mark_in(get_language()) if is_sample else ""
+
+
+@cache
+def mark_in(language: str | None) -> str:
+    """Drawn once for the language that is active: a list has it in each row."""
+    return render_to_string("includes/sample_mark.html")
+
+
+@register.simple_block_tag(takes_context=True)
+def notice(context: Context, content: SafeString, **words: Any) -> SafeString:
+    """A notice of more than one sentence."""
+    return drawn(context, "notice", inside=content, **words)
+
+
+@register.simple_block_tag(takes_context=True)
+def act(context: Context, content: SafeString, name: str, title: str, button: str, **words: Any) -> SafeString:
+    """A form under its own heading with the one button that sends it, as ``act=name``."""
+    with context.push(id=name, title=title, button=button, inside=content, **words):
+        return Engine.get_default().get_template("includes/act.html").render(context)

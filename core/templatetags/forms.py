@@ -1,0 +1,61 @@
+"""What a form's template asks beside the filters of django-crispy-forms; both are known in every template."""
+
+from collections.abc import Collection
+from typing import Any
+
+from django import forms, template
+from django.contrib.admin.helpers import Fieldset, InlineAdminFormSet
+from django.forms.boundfield import BoundWidget
+from django.forms.utils import flatatt
+from django.template.loader import render_to_string
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+
+from core.forms.renderer import DrawnField
+
+register = template.Library()
+
+
+@register.filter
+def english_part(form: forms.BaseForm, only_read: Collection[str] = ()) -> SafeString:
+    """The folded part with everything that the form asks in English too; nothing where it asks nothing."""
+    asked = [field for field in form.visible_fields() if field.name not in only_read]
+    twins = [field for field in asked if isinstance(field, DrawnField) and field.is_english]
+    if not twins:
+        return SafeString("")
+    has_errors = any(field.errors for field in twins)
+    return render_to_string("portal/layout/english.html", {"twins": twins, "has_errors": has_errors})
+
+
+@register.filter
+def box(choice: BoundWidget) -> SafeString:
+    """The box of one choice: ``choice.tag`` without its three templates, since a form may have hundreds."""
+    data = choice.data
+    return format_html(
+        '<input type="{}" name="{}" value="{}"{}>', data["type"], data["name"], data["value"], flatatt(data["attrs"])
+    )
+
+
+@register.filter
+def drawn_lines(fieldset: Fieldset) -> list[list[Any]]:
+    """The lines of a part of an admin's form without what ``english_part`` draws; hidden boxes end the last one."""
+    fields: list[list[Any]] = [list(line) for line in fieldset]
+    hidden = [one for line in fields for one in line if not one.is_readonly and one.field.is_hidden]
+    lines = [shown for line in fields if (shown := [one for one in line if stands_in_line(one)])]
+    return [*lines[:-1], [*lines[-1], *hidden]] if lines else [hidden]
+
+
+def stands_in_line(one: Any) -> bool:
+    """``one``: an AdminField, or an AdminReadonlyField, whose ``field`` is a dict."""
+    if one.is_readonly:
+        return not one.field["is_hidden"]
+    return not (one.field.is_hidden or one.field.is_english)
+
+
+@register.filter
+def refused_rows(formsets: list[InlineAdminFormSet]) -> dict[str, Any]:
+    """What is wrong in the rows below an admin's form: sentences about all of them, and the forms with errors."""
+    return {
+        "problems": [words for one in formsets for words in one.formset.non_form_errors()],
+        "forms": [form for one in formsets for form in one.formset.forms if form.errors],
+    }

@@ -1,0 +1,1 @@
+"""Document writers: PDF through Typst, and Word."""

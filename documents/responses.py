@@ -1,0 +1,12 @@
+"""Documents on their way out."""
+
+from django.http import HttpResponse
+
+from filing.file_types import DOCX
+
+
+def word_response(content: bytes, name: str) -> HttpResponse:
+    """A Word file as a download; ``name`` without its ending."""
+    response = HttpResponse(content, content_type=DOCX)
+    response.headers["Content-Disposition"] = f'attachment; filename="{name}.docx"'
+    return response

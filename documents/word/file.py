@@ -1,0 +1,122 @@
+"""A document for an office's word processor, written from top to bottom.
+
+Paragraphs and runs say their direction themselves, so that they keep it wherever they are copied; how they look is said
+by styles alone (``styles.py``), so that a letterhead's template looks its own way.
+"""
+
+import datetime as dt
+import io
+from collections.abc import Iterable, Sequence
+from zipfile import ZIP_DEFLATED
+
+from django.utils.translation import gettext as _
+from docx import Document
+from docx.oxml.ns import qn
+from docx.shared import Cm, Emu
+
+from core.reproducible_zip import fixed_archive
+from documents.cells import Cell
+from documents.word import markup, tables
+from documents.word.styles import set_styles
+from documents.word.texts import Run, lines_of
+from documents.word.widths import Cells
+
+PAGE, MARGIN = (Cm(21), Cm(29.7)), Cm(2)
+TEXT_WIDTH = Emu(PAGE[0] - 2 * MARGIN)
+TWENTIETH = 635  # of a point, in the units of pictures
+
+
+class WordFile:
+    """``marks``: what the head of every page says beside the title; ``foot``: lines below every page."""
+
+    def __init__(
+        self, *, language: str, title: str, author: str, day: dt.date, marks: Sequence[str], foot: Sequence[Cell]
+    ) -> None:
+        self.is_rtl = language == "fa"
+        self.moment = dt.datetime.combine(day, dt.time())
+        self.document = Document()
+        set_styles(self.document)
+        facts = self.document.core_properties
+        facts.title, facts.author, facts.language, facts.comments = title, author, language, ""
+        facts.created = facts.modified = self.moment
+        section = self.document.sections[0]
+        section.page_width, section.page_height = PAGE
+        section.left_margin = section.right_margin = section.top_margin = section.bottom_margin = MARGIN
+        self.last = self.document.element.body[-1]  # the facts of the section stand behind all that is written
+        if self.is_rtl:
+            self.last.find(qn("w:cols")).addnext(markup.made("w:bidi"))
+        named = ["j", [title, *(["k", mark] for mark in marks if mark)]]
+        section.header.part.element[:] = self.paragraphs(named, "Header")
+        below = self.paragraphs(["+", [line for line in foot if line]], "Footer") if any(foot) else []
+        section.footer.part.element[:] = [*below, self.pages()]
+
+    def pages(self) -> markup.Element:
+        """«Page 1 / 3», counted by the word processor."""
+        line = markup.paragraph([Run(f"{_('Page')} ", self.is_rtl)], "Footer", is_rtl=self.is_rtl)
+        slash = markup.run_of(Run(" / ", self.is_rtl))
+        line.extend([self.counted("PAGE"), slash, self.counted("NUMPAGES")])
+        return line
+
+    def counted(self, name: str) -> markup.Element:
+        return markup.field(name, is_rtl=self.is_rtl)
+
+    def paragraphs(self, cell: Cell, style: str, **more: bool) -> list[markup.Element]:
+        """One for each line."""
+        lines = lines_of(cell, is_rtl=self.is_rtl)
+        return [markup.paragraph(line, style, is_rtl=self.is_rtl, **more) for line in lines]
+
+    def write(self, elements: Iterable[markup.Element]) -> None:
+        for element in elements:
+            self.last.addprevious(element)
+
+    def title(self, cell: Cell) -> None:
+        self.write(self.paragraphs(cell, "Title"))
+
+    def heading(self, cell: Cell, level: int) -> None:
+        self.write(self.paragraphs(cell, f"Heading{level}"))
+
+    def words(self, cell: Cell, style: str = "Normal", *, with_next: bool = False) -> None:
+        """Nothing for an empty cell; ``with_next``: on the same page as what follows."""
+        if cell not in ("", None):
+            self.write(self.paragraphs(cell, style, with_next=with_next))
+
+    def facts(self, rows: Iterable[Sequence[Cell]]) -> None:
+        """Pairs of what and which, without lines around them."""
+        read = [self.read([["m", name], value]) for name, value in rows]
+        self.write_table([], read, [1, 3.4])
+
+    def table(
+        self,
+        head: Sequence[Cell],
+        shares: Sequence[float],
+        rows: Iterable[Sequence[Cell]],
+        foot: Sequence[Cell] | None = None,
+        *,
+        height: int = 0,
+    ) -> None:
+        """``shares``: a number is a share of what is left, 0 what the column needs. ``foot``: one row of sums."""
+        read = [self.read(row) for row in rows]
+        if foot:
+            read.append(self.read([["b", cell] for cell in foot]))
+        self.write_table(self.read(head), read, shares, height)
+
+    def read(self, cells: Sequence[Cell]) -> Cells:
+        return [lines_of(cell, is_rtl=self.is_rtl) for cell in cells]
+
+    def write_table(self, head: Cells, rows: Sequence[Cells], shares: Sequence[float], height: int = 0) -> None:
+        table = tables.table(head, rows, shares, TEXT_WIDTH // TWENTIETH, is_rtl=self.is_rtl, height=height)
+        self.write([table, markup.paragraph([], "TableText", is_rtl=self.is_rtl)])  # else two tables become one
+
+    def picture(self, content: bytes, words: str) -> None:
+        """As wide as the text; ``words`` stand for it where it is not seen."""
+        self.document.add_picture(io.BytesIO(content), width=TEXT_WIDTH)
+        paragraph = self.last.getprevious()
+        paragraph.xpath(".//wp:docPr")[0].set("descr", words)
+        if self.is_rtl:
+            paragraph.get_or_add_pPr().append(markup.made("w:bidi"))
+
+    def content(self) -> bytes:
+        """The same words give the same bytes on one machine."""
+        out = io.BytesIO()
+        self.document.save(out)
+        return fixed_archive(out.getvalue(), self.moment, ZIP_DEFLATED)

@@ -1,0 +1,54 @@
+"""Paragraphs and runs as a Word file holds them: texts go in as texts, so that none can be markup."""
+
+from docx.oxml import OxmlElement
+from docx.oxml.ns import qn
+from docx.oxml.xmlchemy import BaseOxmlElement
+
+from documents.word.texts import PERSIAN, Line, Run
+
+Element = BaseOxmlElement
+SPACE = "{http://www.w3.org/XML/1998/namespace}space"
+
+
+def made(name: str, *children: Element, **attributes: object) -> Element:
+    """``made("w:jc", val="center")``. The order of children is the one that the format prescribes."""
+    found = OxmlElement(name, {qn(f"w:{key}"): str(value) for key, value in attributes.items()})
+    found.extend(children)
+    return found
+
+
+def paragraph(
+    line: Line, style: str, *, is_rtl: bool, with_next: bool = False, is_cell: bool = False, is_at_end: bool = False
+) -> Element:
+    """A wholly Persian one on an English page is read from right to left, too; in a cell it stays at its side."""
+    turns = not is_rtl and bool(line) and all(run.is_rtl for run in line)
+    facts = made("w:pPr", made("w:pStyle", val=style))
+    if with_next:
+        facts.append(made("w:keepNext"))
+    if is_rtl or turns:
+        facts.append(made("w:bidi"))
+    if is_at_end or (turns and is_cell):
+        facts.append(made("w:jc", val="right"))  # where lines end: Word turns the sides of such paragraphs round
+    return made("w:p", facts, *(run_of(run) for run in line))
+
+
+def run_of(run: Run) -> Element:
+    text = made("w:t")
+    text.text = run.text
+    text.set(SPACE, "preserve")
+    return made("w:r", *run_facts(run), text)
+
+
+def run_facts(run: Run) -> list[Element]:
+    """Its style, its direction, and whether its signs are set in the font of Persian."""
+    facts = [made("w:rStyle", val=run.style)] if run.style else []
+    if run.is_rtl:
+        facts.append(made("w:rtl"))
+    elif PERSIAN.search(run.text):
+        facts.append(made("w:cs"))
+    return [made("w:rPr", *facts)] if facts else []
+
+
+def field(name: str, *, is_rtl: bool) -> Element:
+    """What the word processor counts itself: ``PAGE``, ``NUMPAGES``."""
+    return made("w:fldSimple", run_of(Run("1", is_rtl)), instr=name)

@@ -1,0 +1,73 @@
+"""The one page on which a slip in something public is corrected."""
+
+from typing import Any
+
+from django import forms
+from django.contrib import admin, messages
+from django.core.exceptions import PermissionDenied
+from django.db import models, transaction
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from core.admin.admin import JalaliModelAdmin
+from core.admin.pages import read_or_write
+from core.forms.errors import refusal_in
+from filing.corrections import Correctable, as_text, correct_with_consequences, corrections_of, find
+from persian.forms import NormalisedCharField
+
+
+@read_or_write
+def correct_row(request: HttpRequest, label: str, pk: int) -> HttpResponse:
+    """The values as they stand; those that are changed are corrected, with the reason.
+
+    A correction that has consequences is saved only by the button under its own preview.
+    """
+    kind = find(label)
+    if kind is None:
+        raise Http404
+    if not request.user.has_perm(kind.permission):
+        raise PermissionDenied
+    row = get_object_or_404(kind.model, pk=pk)
+    form = form_of(kind)(request.POST or None, initial={name: getattr(row, name) for name in kind.fields})
+    preview: list[str] = []
+    previewed = ""
+    if request.method == "POST" and form.is_valid():
+        values = {name: form.cleaned_data[name] for name in kind.fields}
+        previewed = "|".join(map(as_text, values.values()))
+        with refusal_in(form, at_fields=True), transaction.atomic():
+            reason = form.cleaned_data["reason"]
+            corrected, preview = correct_with_consequences(row=row, values=values, reason=reason, by=request.user)
+            if not preview or request.POST.get("confirm") == previewed:
+                messages.success(request, _("The right value stands in its place, and the correction beside it."))
+                return redirect(kind.page(corrected))
+            transaction.set_rollback(True)
+    context = admin.site.each_context(request) | {
+        "opts": kind.model._meta,
+        "title": _("Correct a slip"),
+        "row": row,
+        "back": kind.page(row),
+        "form": form,
+        "preview": preview,
+        "previewed": previewed,
+        "corrections": corrections_of(row),
+    }
+    return render(request, "admin/filing/correct.html", context)
+
+
+def form_of(kind: Correctable) -> type[forms.Form]:
+    """A box for each value, as the room's own forms ask for it, and the reason."""
+    boxes: dict[str, Any] = {name: box(kind.model._meta.get_field(name)) for name in kind.fields}
+    reason = NormalisedCharField(
+        label=gettext_lazy("Why it is corrected (public)"), max_length=1000, widget=forms.Textarea({"rows": 2})
+    )
+    return type("CorrectForm", (forms.Form,), boxes | {"reason": reason})
+
+
+def box(column: Any) -> Any:
+    for one in type(column).__mro__:
+        if one in JalaliModelAdmin.formfield_overrides:
+            return column.formfield(**JalaliModelAdmin.formfield_overrides[one])
+    rows = {"widget": forms.Textarea({"rows": 3})} if isinstance(column, models.TextField) else {}
+    return column.formfield(**rows)

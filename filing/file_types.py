@@ -1,0 +1,252 @@
+"""What a file truly is: known by its content, whatever it is called. What is not accepted is refused with its cause."""
+
+import io
+import re
+import struct
+import zipfile
+import zlib
+from pathlib import PurePath
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+
+from persian.encodings import BYTE_ORDER_MARKS, decoded
+
+OPEN_XML = "application/vnd.openxmlformats-officedocument."
+OPEN_DOCUMENT = "application/vnd.oasis.opendocument."
+DOCX = OPEN_XML + "wordprocessingml.document"
+XLSX = OPEN_XML + "spreadsheetml.sheet"
+PPTX = OPEN_XML + "presentationml.presentation"
+TYPES = {  # of several endings of a type, the first is given to a file that has none of them
+    ".pdf": "application/pdf",
+    ".png": "image/png",
+    ".jpg": "image/jpeg",
+    ".jpeg": "image/jpeg",
+    ".docx": DOCX,
+    ".xlsx": XLSX,
+    ".pptx": PPTX,
+    ".ppsx": OPEN_XML + "presentationml.slideshow",
+    ".dotx": OPEN_XML + "wordprocessingml.template",
+    ".xltx": OPEN_XML + "spreadsheetml.template",
+    ".potx": OPEN_XML + "presentationml.template",
+    ".doc": "application/msword",
+    ".xls": "application/vnd.ms-excel",
+    ".ppt": "application/vnd.ms-powerpoint",
+    ".pps": "application/vnd.ms-powerpoint",
+    ".odt": OPEN_DOCUMENT + "text",
+    ".ods": OPEN_DOCUMENT + "spreadsheet",
+    ".odp": OPEN_DOCUMENT + "presentation",
+    ".ott": OPEN_DOCUMENT + "text-template",
+    ".ots": OPEN_DOCUMENT + "spreadsheet-template",
+    ".otp": OPEN_DOCUMENT + "presentation-template",
+    ".rtf": "application/rtf",
+    ".csv": "text/csv",
+    ".tsv": "text/tab-separated-values",
+    ".txt": "text/plain",
+}
+ACCEPTED = ",".join(["image/jpeg", "image/png", *TYPES])  # for file boxes: telephones then send their photos as JPEG
+TEXTS = {".csv", ".tsv", ".txt"}
+SHEETS = {".xls", ".xlsx", ".ods"}
+OTHER_ENDINGS = {".jfif", ".jpe", ".heic", ".heif", ".webp", ".gif", ".bmp", ".tif", ".tiff", ".docm", ".xlsm", ".pptm"}
+MAIN_PARTS = {"word/document": DOCX, "xl/workbook.xml": XLSX, "ppt/presentation": PPTX}
+OLD_OFFICE = {"WordDocument": ".doc", "Workbook": ".xls", "Book": ".xls", "PowerPoint Document": ".ppt"}
+ARCHIVES = {"application/zip", "application/x-tar", "application/gzip"} | {
+    f"application/x-{name}" for name in ("rar-compressed", "7z-compressed", "bzip2", "xz")
+}
+MACROS = re.compile(r"^(Basic|Scripts)/|vbaProject")
+OLD_MACROS = {"Macros", "_VBA_PROJECT_CUR"}
+MAX_UNZIPPED_BYTES = 100 * 1024 * 1024
+MAX_ZIP_RATIO = 100
+MAX_ZIP_MEMBERS = 2000
+BAD_ARCHIVE = (zipfile.BadZipFile, zlib.error, ValueError, OSError, EOFError, RuntimeError, KeyError)
+
+
+def ending_of(content_type: str) -> str:
+    """What people call a type: «PDF», «XLSX»; empty for one that has no name of ours."""
+    plain = content_type.partition(";")[0]
+    names = (
+        ending
+        for ending, kind in (*TYPES.items(), (".json", "application/json"), (".zip", "application/zip"))
+        if kind == plain
+    )
+    return next(names, "").lstrip(".").upper()
+
+
+def true_type(content: bytes, name: str) -> str:
+    """Its media type, one of ``TYPES``. Raises ValidationError, in the reader's words, for everything else."""
+    import filetype  # noqa: PLC0415  (needed for uploads only)
+    import olefile  # noqa: PLC0415  (needed for uploads only)
+
+    if not content:
+        raise ValidationError(_("The file is empty. Choose the right file and send it again."), code="empty")
+    start = content[:1024].removeprefix(b"\xef\xbb\xbf").lstrip()
+    if start.startswith(b"%PDF-"):
+        return pdf_type(content)
+    if start.startswith(b"{\\rtf"):
+        return TYPES[".rtf"]
+    if content.startswith(b"PK"):
+        return archive_type(content)
+    if content.startswith(olefile.MAGIC):
+        return old_office_type(content)
+    kind = filetype.guess(content)
+    if kind is None:
+        return text_type(content, name)
+    if kind.mime not in ("image/png", "image/jpeg"):
+        raise refused_kind(kind.mime, kind.extension.upper())
+    return kind.mime
+
+
+def true_name(name: str, content_type: str) -> str:
+    """With an ending that says what the file is. Another ending of a known kind goes, any other is part of the name."""
+    endings = [ending for ending, known in TYPES.items() if known == content_type]
+    ending = PurePath(name).suffix
+    if ending.lower() in endings:
+        return name
+    if ending.lower() in TYPES.keys() | OTHER_ENDINGS:
+        name = name.removesuffix(ending)
+    return name if name.lower().endswith(tuple(endings)) else name + endings[0]
+
+
+def pdf_type(content: bytes) -> str:
+    if b"%%EOF" not in content.rstrip(b"\0\r\n ")[-2048:]:
+        raise refusal(_("The end of this PDF is missing. Copy or make it again, see that it opens, and send that."))
+    return TYPES[".pdf"]
+
+
+def archive_type(content: bytes) -> str:
+    """Files of today's office programs are archives: no bombs, no macros, nothing locked."""
+    try:
+        archive = zipfile.ZipFile(io.BytesIO(content))
+        members = archive.infolist()
+        refuse_bomb(members, len(content))
+        names = [member.filename for member in members]
+        if any(map(MACROS.search, names)):
+            raise macros()
+        if "[Content_Types].xml" in names:
+            return open_xml_type(names, archive.read("[Content_Types].xml"))
+        if "mimetype" in names and "META-INF/manifest.xml" in names:
+            return open_document_type(archive)
+    except BAD_ARCHIVE as error:
+        raise damaged() from error
+    if any(name.endswith(".iwa") for name in names):
+        raise refusal(_("This is a file of Pages, Numbers or Keynote. Export it as Word, Excel or PDF, and send that."))
+    raise refused_kind("application/zip", "ZIP")
+
+
+def refuse_bomb(members: list[zipfile.ZipInfo], size: int) -> None:
+    unzipped = sum(member.file_size for member in members)
+    if len(members) > MAX_ZIP_MEMBERS or unzipped > min(MAX_UNZIPPED_BYTES, MAX_ZIP_RATIO * size):
+        raise ValidationError(_("The file unpacks to far more than it should. Save it again and send it."), code="bomb")
+
+
+def open_xml_type(names: list[str], said: bytes) -> str:
+    """Word, Excel, PowerPoint; ``said`` is the archive's own list of what its parts are."""
+    if b"macroEnabled" in said:
+        raise macros()
+    for part, content_type in MAIN_PARTS.items():
+        if any(name.startswith(part) for name in names):
+            variants = [word for word in ("template", "slideshow") if f".{word}.main+xml".encode() in said]
+            return f"{content_type.rpartition('.')[0]}.{variants[0]}" if variants else content_type
+    raise not_accepted()
+
+
+def open_document_type(archive: zipfile.ZipFile) -> str:
+    if b"encryption-data" in archive.read("META-INF/manifest.xml"):
+        raise locked()
+    said = archive.read("mimetype").decode("ascii", "replace").strip()
+    if said.startswith(OPEN_DOCUMENT) and said in TYPES.values():
+        return said
+    raise not_accepted()
+
+
+def old_office_type(content: bytes) -> str:
+    """Word, Excel and PowerPoint up to 2003, by the names that stand at the top of the file."""
+    import olefile  # noqa: PLC0415  (needed for uploads only)
+
+    try:
+        with olefile.OleFileIO(io.BytesIO(content)) as file:
+            names = {path[0] for path in file.listdir(storages=True)}
+    except (OSError, ValueError, IndexError, struct.error, RecursionError) as error:
+        raise damaged() from error
+    if "EncryptedPackage" in names:
+        raise locked()
+    if names & OLD_MACROS:
+        raise macros()
+    for part, ending in OLD_OFFICE.items():
+        if part in names:
+            return TYPES[ending]
+    raise not_accepted()
+
+
+def text_type(content: bytes, name: str) -> str:
+    """Text that can be read, and no page in disguise. Which kind of text it is, only the name can say."""
+    if content.lstrip(b"\xef\xbb\xbf \t\r\n")[:1] == b"<":
+        raise refusal(
+            _(
+                "This is a web page (HTML or XML), whatever its name says. Open it in Excel, Word or a browser, save "
+                "it as an Excel file, a Word file or a PDF, and send that."
+            )
+        )
+    readable_text(content)
+    ending = PurePath(name).suffix.lower()
+    if ending in TEXTS:
+        return TYPES[ending]
+    return TYPES[".csv" if ending in SHEETS else ".txt"]
+
+
+def readable_text(content: bytes) -> str:
+    """Also as Windows saves it. What has zeros in it and no mark of UTF-16 is no text at all."""
+    if b"\0" in content and not content.startswith(tuple(BYTE_ORDER_MARKS)):
+        raise not_accepted()
+    try:
+        return decoded(content)
+    except ValidationError as error:
+        raise ValidationError(
+            _("The letters of this text cannot be read. Save it as UTF-8 and send it again."), code="encoding"
+        ) from error
+
+
+def refused_kind(mime: str, short: str) -> ValidationError:
+    """The refusal of a kind that is known and not accepted: what it is, and what to send in its place."""
+    if mime == "image/heic":
+        text = _(
+            "This photo is in the format %(kind)s, which many computers cannot open. Send it as JPEG: on an iPhone "
+            "choose “Most Compatible” under Settings, Camera, Formats, and take it again; or send a screenshot of it."
+        )
+    elif mime.startswith("image/"):
+        text = _("This is a picture in the format %(kind)s. Open it, save it as JPEG, PNG or PDF, and send that.")
+    elif mime.startswith(("video/", "audio/")):
+        text = _(
+            "This is a recording (%(kind)s), which is not kept here. Send a photo, or a text that says where it is."
+        )
+    elif mime in ARCHIVES:
+        text = _("This is an archive (%(kind)s). Unpack it and send the files that are in it, one by one.")
+    else:
+        return not_accepted()
+    return ValidationError(text, code="forbidden_type", params={"kind": short})
+
+
+def refusal(text: str) -> ValidationError:
+    return ValidationError(text, code="forbidden_type")
+
+
+def not_accepted() -> ValidationError:
+    """The refusal of everything that is not on the list and has no cause of its own."""
+    return refusal(
+        _(
+            "This kind of file is not accepted. Send a PDF, a photo (JPEG, PNG), a file of Word, Excel, PowerPoint or "
+            "LibreOffice, CSV or a text."
+        )
+    )
+
+
+def damaged() -> ValidationError:
+    return refusal(_("The file is damaged. Save it again and send it."))
+
+
+def locked() -> ValidationError:
+    return refusal(_("The file is locked by a password. Save it without one and send it again."))
+
+
+def macros() -> ValidationError:
+    return refusal(_("The file holds macros. Save it without them, as docx, xlsx or pptx, or as a PDF, and send that."))

@@ -1,0 +1,1 @@
+"""Running the portal: setup, backups, upgrades, monitoring, system checks and server configuration."""

@@ -1,0 +1,16 @@
+from django.apps import AppConfig
+from django.utils.translation import gettext_noop
+
+
+class OpsConfig(AppConfig):
+    name = "ops"
+
+    def ready(self) -> None:
+        from accounts import waiting
+        from ops import checks  # noqa: F401  (importing it registers the system checks)
+        from ops.monitoring import dashboard
+        from post.tasks import clock
+
+        clock.register(gettext_noop("look whether the watcher looks"), dashboard.watch_the_watcher)
+        waiting.register(95, dashboard.waiting_items)
+        waiting.register_desks(95, dashboard.desks)

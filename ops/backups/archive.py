@@ -1,0 +1,142 @@
+"""The one file of a backup: a tar of the settings, the uploads, the database, and at its end the manifest.
+
+It is written and read from front to back, so that it may be larger than the memory and may be sealed with a key.
+"""
+
+import hashlib
+import io
+import json
+import os
+import tarfile
+import time
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Any, BinaryIO, cast
+
+from ops.backups import BackupError
+from ops.backups.encryption import Opened, Sealing, is_sealed
+from ops.backups.folders import private_file
+
+PORTAL = "cluster-portal"
+SETTINGS, MANIFEST, UPLOADS = "settings.env", "manifest.json", "files/"
+MANIFEST_HASH = "manifest.sha256"
+CHUNK = 1024 * 1024
+DAMAGED = "The backup is cut short or was changed. Take another one."
+FOREIGN = "This file is no backup of the portal."
+
+
+class Hashing:
+    """An open file that counts and hashes what is read from it."""
+
+    def __init__(self, stream: Any) -> None:
+        self._stream, self._digest = stream, hashlib.sha256()
+
+    def read(self, size: int = CHUNK) -> bytes:
+        try:
+            content = self._stream.read(size)
+        except tarfile.ReadError as error:
+            raise BackupError(DAMAGED) from error
+        self._digest.update(content)
+        return content
+
+    def __iter__(self) -> Iterator[bytes]:
+        return iter(self.read, b"")
+
+    def hexdigest(self) -> str:
+        """Of the whole file: what was not read yet is read now."""
+        for _chunk in self:
+            pass
+        return self._digest.hexdigest()
+
+
+class Archive:
+    """A backup that is being written. ``hashes`` has every part that the manifest will name."""
+
+    def __init__(self, out: Any) -> None:
+        self.hashes: dict[str, str] = {}
+        self._tar = tarfile.open(fileobj=out, mode="w|", bufsize=CHUNK)  # noqa: SIM115  (closed by written())
+
+    def add(self, name: str, stream: BinaryIO, size: int | None = None) -> None:
+        """An open file as it is now: one that shrinks meanwhile is an error."""
+        info = tarfile.TarInfo(name)
+        info.size = os.fstat(stream.fileno()).st_size if size is None else size
+        info.mode, info.mtime = 0o600, int(time.time())
+        hashing = Hashing(stream)
+        self._tar.addfile(info, cast(BinaryIO, hashing))
+        self._tar.members.clear()  # type: ignore[attr-defined]  # else memory grows with every part
+        self.hashes[name] = hashing.hexdigest()
+
+    def add_text(self, name: str, text: str) -> None:
+        content = text.encode()
+        self.add(name, io.BytesIO(content), len(content))
+
+    def end(self, facts: Mapping[str, Any]) -> None:
+        """The manifest, after which nothing comes."""
+        manifest = {"portal": PORTAL, **facts, "sha256": self.hashes}
+        self.add_text(MANIFEST, json.dumps(manifest, ensure_ascii=False, indent=1))
+        self.add_text(MANIFEST_HASH, self.hashes[MANIFEST])
+        self._tar.close()
+
+    def give_up(self) -> None:
+        """The file goes away unfinished."""
+        with suppress(OSError):
+            self._tar.close()
+
+
+@contextmanager
+def written(path: Path, key: str) -> Iterator[Archive]:
+    """A new archive at ``path``; whole once the block has ended."""
+    with private_file(path) as file:
+        out = Sealing(file, key) if key else file
+        archive = Archive(out)
+        try:
+            yield archive
+        except BaseException:
+            archive.give_up()
+            raise
+        if isinstance(out, Sealing):
+            out.close()
+
+
+def parts(path: Path, key: str) -> Iterator[tuple[str, Hashing]]:
+    """Name and content of each part in turn; a part has to be read before the next one."""
+    is_begun = False
+    with path.open("rb") as file:
+        stream = Opened(file, key) if is_sealed(file) else file
+        try:
+            with tarfile.open(fileobj=cast(BinaryIO, stream), mode="r|", bufsize=CHUNK) as tar:
+                for info in tar:
+                    is_begun = True
+                    tar.members.clear()  # type: ignore[attr-defined]
+                    yield info.name, Hashing(tar.extractfile(info) or io.BytesIO())
+        except tarfile.ReadError as error:
+            raise BackupError(DAMAGED if is_begun else FOREIGN) from error
+
+
+def settings_in(path: Path, key: str) -> str:
+    """The text of the settings, which stand first."""
+    name, content = next(parts(path, key), ("", Hashing(io.BytesIO())))
+    if name != SETTINGS:
+        raise BackupError(FOREIGN)
+    return b"".join(content).decode()
+
+
+def checked(path: Path, key: str, folder: Path) -> dict[str, Any]:
+    """The manifest, after every hash in it was compared. All but the uploads is laid into ``folder`` on the way."""
+    found: dict[str, str] = {}
+    for name, content in parts(path, key):
+        if not found and name != SETTINGS:
+            raise BackupError(FOREIGN)
+        if not name.startswith(UPLOADS):
+            with (folder / Path(name).name).open("wb") as out:
+                out.writelines(content)
+        found[name] = content.hexdigest()
+    if MANIFEST_HASH not in found or (folder / MANIFEST_HASH).read_text(errors="replace") != found.get(MANIFEST):
+        raise BackupError(DAMAGED)
+    manifest: dict[str, Any] = json.loads((folder / MANIFEST).read_bytes())
+    if manifest.get("portal") != PORTAL:
+        raise BackupError(FOREIGN)
+    if any(found.get(name) != sha256 for name, sha256 in manifest["sha256"].items()):
+        raise BackupError(DAMAGED)
+    return manifest

@@ -1,0 +1,140 @@
+"""Making a backup while the portal runs."""
+
+import datetime as dt
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from types import ModuleType
+from typing import BinaryIO, NamedTuple, cast
+
+from django.conf import settings
+from django.core.files.storage import default_storage
+from django.db import connection
+from django.utils import timezone
+
+from filing.models import StoredFile
+from filing.storage import StorageError
+from ops.backups import BackupError, postgresql, sqlite
+from ops.backups.archive import SETTINGS, Archive, written
+from ops.backups.database_copy import Copied
+from ops.backups.folders import give_name, own_folder
+from ops.backups.results import COPY, record_result
+from ops.backups.retention import Backup, copy_away, name_at, remove_outdated, time_of
+from ops.backups.settings_file import settings_in_use
+
+MANY = 500
+
+
+class Made(NamedTuple):
+    """A backup, and what was wrong on the way, each in a sentence."""
+
+    backup: Backup
+    uploads: int
+    rows: int
+    faults: list[str]
+
+
+def engine() -> ModuleType:
+    return postgresql if connection.vendor == "postgresql" else sqlite
+
+
+def make_backup() -> Made:
+    """Complete or not there. A copy that could not be made, or an upload that is damaged, is a fault beside it."""
+    root = Path(settings.BACKUP_ROOT)
+    with naming(root), own_folder(root) as folder:
+        made = write_backup(root, folder)
+        copy_faults = copy_away(made.backup.place)
+        if settings.BACKUP_COPY:
+            record_result(COPY, " ".join(copy_faults))
+        made.faults.extend(copy_faults + remove_outdated(root, time_of(made.backup.place)))
+    return made
+
+
+@contextmanager
+def naming(root: Path) -> Iterator[None]:
+    """A full disk is named, and so is a folder that may not be written."""
+    try:
+        yield
+    except StorageError as error:
+        raise BackupError(f"The uploads cannot be reached: {error}") from error
+    except OSError as error:
+        raise BackupError(f"{error.filename or root}: {error.strerror or error}.") from error
+
+
+def write_backup(root: Path, folder: Path) -> Made:
+    """One file into ``root``; ``folder`` is for what is not finished."""
+    begun = timezone.now()
+    with written(folder / "backup", settings.BACKUP_KEY) as archive:
+        copied, faults = fill(archive, folder, begun)
+    place = free_place(root, begun)
+    give_name(folder / "backup", place)
+    backup = Backup(begun, place.stat().st_size, place)
+    return Made(backup, len(copied.uploads), sum(copied.rows.values()), faults)
+
+
+def fill(archive: Archive, folder: Path, begun: dt.datetime) -> tuple[Copied, list[str]]:
+    """The database first, then the uploads that it names: they are never changed, only removed.
+
+    When one was removed together with its row in between, the database is copied once more, so that both fit.
+    """
+    archive.add_text(SETTINGS, settings_in_use())
+    faults: list[str] = []
+    while True:
+        copied = engine().copy(folder)
+        missing = [sha256 for sha256 in sorted(copied.uploads) if not add_upload(archive, sha256, faults)]
+        still_named = named_now(missing)
+        if len(still_named) == len(missing):
+            break
+    with copied.file.open("rb") as content:
+        archive.add(engine().PART, content)
+    wanted = {path_of(sha256) for sha256 in copied.uploads}
+    for name in [name for name in archive.hashes if name.startswith("files/") and name not in wanted]:
+        del archive.hashes[name]  # removed meanwhile: a restore passes over it
+    archive.end(
+        {
+            "version": settings.PORTAL_VERSION,
+            "time": begun.isoformat(),
+            "engine": connection.vendor,
+            "engine_version": copied.engine_version,
+            "client_version": copied.client_version,
+            "migrations": copied.migrations,
+            "rows": copied.rows,
+        }
+    )
+    return copied, faults + [f"The upload {path_of(sha256)} is missing." for sha256 in still_named]
+
+
+def path_of(sha256: str) -> str:
+    return StoredFile(sha256=sha256).path
+
+
+def add_upload(archive: Archive, sha256: str, faults: list[str]) -> bool:
+    """Whether it is there."""
+    name = path_of(sha256)
+    if name in archive.hashes:
+        return True
+    try:
+        content = default_storage.open(name)
+    except FileNotFoundError:
+        return False
+    with content:
+        archive.add(name, cast(BinaryIO, content), content.size)
+    if archive.hashes[name] != sha256:
+        faults.append(f"The upload {name} is not what was sent.")
+    return True
+
+
+def named_now(hashes: list[str]) -> list[str]:
+    """Those that the living database still names."""
+    found: set[str] = set()
+    for start in range(0, len(hashes), MANY):
+        rows = StoredFile.objects.filter(sha256__in=hashes[start : start + MANY])
+        found.update(rows.values_list("sha256", flat=True))
+    return sorted(found)
+
+
+def free_place(root: Path, begun: dt.datetime) -> Path:
+    """Two backups within one second get names of two seconds."""
+    while (place := root / name_at(begun, is_sealed=bool(settings.BACKUP_KEY))).exists():
+        begun += dt.timedelta(seconds=1)
+    return place

@@ -1,0 +1,128 @@
+"""A file under a key: written and read as a stream, block by block, so that memory does not grow with its size.
+
+scrypt makes the key of each file from the typed one and random salt. AES-256-GCM seals every block with its number and
+with whether it is the last, so that no block can be changed, moved or cut off unseen.
+"""
+
+import os
+import sys
+from getpass import getpass
+from pathlib import Path
+from typing import BinaryIO
+
+from cryptography.exceptions import InvalidTag
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+from cryptography.hazmat.primitives.kdf.scrypt import Scrypt
+
+from core.command_name import COMMAND
+from ops.backups import BackupError
+
+MARK = b"cluster-portal sealed 1\n"
+BLOCK = 1024 * 1024
+SHORTEST_KEY = 16
+WORK = 2**15  # of scrypt: 32 MB and a tenth of a second for each guess
+SALT, PROOF, TAG = 16, 16, 16  # bytes
+
+
+def is_sealed(stream: BinaryIO) -> bool:
+    """Whether an open file begins like one; it is read from its start again afterwards."""
+    begins = stream.read(len(MARK))
+    stream.seek(0)
+    return begins == MARK
+
+
+def key_for(path: Path, known: str) -> str:
+    """The key that this file needs: the known one if it fits, else what is typed at the terminal; none if it is not
+    sealed.
+    """
+    try:
+        with path.open("rb") as file:
+            if not is_sealed(file):
+                return ""
+            if not sys.stdin.isatty() or (known and fits(known, file)):
+                return known
+    except OSError as error:
+        raise BackupError(f"{path}: {error.strerror}.") from error
+    return getpass("The key of the backup: ")
+
+
+def fits(typed: str, file: BinaryIO) -> bool:
+    """Whether the file was sealed with this key."""
+    try:
+        Opened(file, typed)
+    except BackupError:
+        return False
+    return True
+
+
+def keys_from(typed: str, salt: bytes) -> tuple[AESGCM, bytes]:
+    """The key that seals, and a proof that tells a wrong key from a damaged file."""
+    made = Scrypt(salt=salt, length=32 + PROOF, n=WORK, r=8, p=1).derive(typed.encode())
+    return AESGCM(made[:32]), made[32:]
+
+
+def nonce_of(number: int, *, is_last: bool) -> bytes:
+    return number.to_bytes(11, "big") + bytes([is_last])
+
+
+class Sealing:
+    """What is written here reaches ``out`` sealed. Without ``close()`` the file has no end, and nobody accepts it."""
+
+    def __init__(self, out: BinaryIO, typed: str) -> None:
+        if len(typed) < SHORTEST_KEY:
+            raise BackupError(f"BACKUP_KEY is too short: it needs {SHORTEST_KEY} characters or more.")
+        salt = os.urandom(SALT)
+        self._out, self._waiting, self._number = out, bytearray(), 0
+        self._key, proof = keys_from(typed, salt)
+        self._out.write(MARK + salt + proof)
+
+    def write(self, content: bytes) -> int:
+        self._waiting += content
+        while len(self._waiting) > BLOCK:
+            self._seal(bytes(self._waiting[:BLOCK]), is_last=False)
+            del self._waiting[:BLOCK]
+        return len(content)
+
+    def close(self) -> None:
+        self._seal(bytes(self._waiting), is_last=True)
+
+    def _seal(self, block: bytes, *, is_last: bool) -> None:
+        self._out.write(self._key.encrypt(nonce_of(self._number, is_last=is_last), block, None))
+        self._number += 1
+
+
+class Opened:
+    """Reads what ``Sealing`` wrote; gives out nothing that was not proved."""
+
+    def __init__(self, stream: BinaryIO, typed: str) -> None:
+        stream.read(len(MARK))
+        salt, proof = stream.read(SALT), stream.read(PROOF)
+        self._stream, self._ready, self._number = stream, b"", 0
+        self._key, expected = keys_from(typed, salt)
+        if len(proof) == PROOF and proof != expected:
+            what = "was made with another key" if typed else "is encrypted"
+            raise BackupError(
+                f"The backup {what}. Give the key that stood in BACKUP_KEY on that day: "
+                f"BACKUP_KEY='…' {COMMAND} restore …"
+            )
+        self._next = stream.read(BLOCK + TAG)
+
+    def read(self, size: int) -> bytes:
+        parts, missing = [], size
+        while missing and (self._ready or self._open_next()):
+            parts.append(self._ready[:missing])
+            self._ready = self._ready[missing:]
+            missing -= len(parts[-1])
+        return b"".join(parts)
+
+    def _open_next(self) -> bool:
+        """Whether there was another block with something in it."""
+        if not self._next:
+            return False
+        block, self._next = self._next, self._stream.read(BLOCK + TAG)
+        try:
+            self._ready = self._key.decrypt(nonce_of(self._number, is_last=not self._next), block, None)
+        except InvalidTag:
+            raise BackupError("The backup is cut short or was changed. Take another one.") from None
+        self._number += 1
+        return bool(self._ready)

@@ -1,0 +1,62 @@
+"""Files that are complete or not there, readable by their owner only, in folders where one process works at a time."""
+
+import fcntl
+import os
+import shutil
+import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import BinaryIO
+
+from ops.backups import BackupError
+
+UNFINISHED = "unfinished-"
+
+
+@contextmanager
+def own_folder(root: Path) -> Iterator[Path]:
+    """A folder for what is not finished. What a killed process left there goes first."""
+    if not root.exists():
+        root.mkdir(parents=True, mode=0o700)
+        leave_to_owner(root, root.parent)
+    with (root / ".lock").open("a") as lock:
+        leave_to_owner(root / ".lock", root)
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise BackupError("Another backup or restore is running. Wait until it has ended.") from None
+        for left_over in root.glob(f"{UNFINISHED}*"):
+            shutil.rmtree(left_over)
+        with tempfile.TemporaryDirectory(prefix=UNFINISHED, dir=root) as folder:
+            yield Path(folder)
+
+
+def leave_to_owner(path: Path, folder: Path) -> None:
+    """What root writes belongs to whom the folder belongs to: the portal's user has to read and remove it."""
+    if os.geteuid() == 0:
+        owner = folder.stat()
+        with suppress(PermissionError):  # a folder of another machine may not allow it
+            os.chown(path, owner.st_uid, owner.st_gid)
+
+
+@contextmanager
+def private_file(path: Path) -> Iterator[BinaryIO]:
+    """A new file, on the disk when the block ends."""
+    path.unlink(missing_ok=True)
+    handle = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
+    with os.fdopen(handle, "wb") as file:
+        yield file
+        file.flush()
+        os.fsync(file.fileno())
+
+
+def give_name(unfinished: Path, place: Path) -> None:
+    """From now on it is there, whatever happens to the machine."""
+    leave_to_owner(unfinished, place.parent)
+    unfinished.replace(place)
+    handle = os.open(place.parent, os.O_RDONLY)
+    try:
+        os.fsync(handle)
+    finally:
+        os.close(handle)

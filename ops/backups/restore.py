@@ -1,0 +1,152 @@
+"""The way back: everything is checked and loaded beside the living data before one step puts it in their place."""
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from pathlib import Path, PurePath
+from typing import Any, NamedTuple
+
+from django.conf import settings
+from django.contrib.contenttypes.models import ContentType
+from django.core.files.storage import default_storage
+from django.db import connection
+from django.db.migrations.loader import MigrationLoader
+
+from core.command_name import COMMAND
+from filing.content import keep_bytes, sha256_of
+from ops.backups import BackupError, postgresql
+from ops.backups.archive import FOREIGN, SETTINGS, UPLOADS, checked, parts
+from ops.backups.create import engine, naming, write_backup
+from ops.backups.folders import own_folder
+
+ENGINES = {"sqlite": "SQLite", "postgresql": "PostgreSQL"}
+UPLOAD = re.compile(r"files/[0-9a-f]{2}/[0-9a-f]{64}")
+
+
+class Restored(NamedTuple):
+    """What came back. ``former`` is the backup of what stood there, if anything did."""
+
+    manifest: dict[str, Any]
+    settings: str
+    uploads: int
+    former: Path | None
+
+
+def read_backup(file: Path, key: str) -> dict[str, Any]:
+    """The manifest, once the whole file was found right and fit for this portal. Nothing is changed."""
+    root = Path(settings.BACKUP_ROOT)
+    with naming(root), own_folder(root) as folder:
+        return fitting(file, key, folder)
+
+
+def restore_backup(
+    file: Path,
+    key: str,
+    *,
+    bring_up_to_date: Callable[[], None],
+    at_rest: AbstractContextManager[None] | None = None,
+    keep_former: bool = True,
+) -> Restored:
+    """``bring_up_to_date`` is called while this process is connected to the loaded database, not yet to the living.
+
+    ``at_rest`` keeps web and worker from the data meanwhile; it begins once the backup was found good.
+    """
+    root = Path(settings.BACKUP_ROOT)
+    with naming(root), own_folder(root) as folder:
+        manifest = fitting(file, key, folder)
+        with (
+            at_rest or nullcontext(),
+            engine().loaded(folder / engine().PART, folder, manifest["engine_version"]) as beside,
+        ):
+            if beside.rows() != manifest["rows"]:
+                raise BackupError("The loaded database has other rows than the backup says. Take another backup.")
+            with connected_to(beside.name):
+                bring_up_to_date()
+                with connection.cursor() as cursor:
+                    cursor.execute("ANALYZE")
+            uploads = place_uploads(file, key, manifest["sha256"])
+            with beside.alone():
+                former = back_up_first(root, folder) if keep_former and engine().has_data() else None
+                connect(connection.settings_dict["NAME"])
+                beside.take_place()
+        return Restored(manifest, (folder / SETTINGS).read_text(encoding="utf-8"), uploads, former)
+
+
+def fitting(file: Path, key: str, folder: Path) -> dict[str, Any]:
+    manifest = checked(file, key, folder)
+    theirs, ours = ENGINES[manifest["engine"]], ENGINES[connection.vendor]
+    if theirs != ours:
+        way = f" Then `{COMMAND} move_to_postgresql` moves it." if ours == "PostgreSQL" else ""
+        raise BackupError(
+            f"The backup is of {theirs}, and DATABASE_URL names {ours}. Name a database of {theirs}.{way}"
+        )
+    if is_newer(manifest["migrations"]):
+        raise BackupError(
+            f"The backup is of a newer release ({manifest['version']}) than the one installed here. "
+            "Install that release, then restore."
+        )
+    if connection.vendor == "postgresql":
+        postgresql.require_restorable(folder / postgresql.PART, manifest["engine_version"])
+    return manifest
+
+
+def is_newer(migrations: list[str]) -> bool:
+    """Whether a room has one that comes after all we know. Libraries drop old ones, which says nothing."""
+    newest: dict[str, str] = defaultdict(str)
+    for app, name in MigrationLoader(None).disk_migrations:
+        newest[app] = max(newest[app], name)
+    return any(name > newest[app] for app, _, name in (migration.partition(".") for migration in migrations))
+
+
+def back_up_first(root: Path, folder: Path) -> Path:
+    """What stands here now, so that a restore can be taken back. No old backup goes for it: one is being restored."""
+    own = folder / "former"
+    own.mkdir()
+    try:
+        return write_backup(root, own).backup.place
+    except BackupError as error:
+        raise BackupError(
+            f"The present data could not be backed up first: {error} To give them up, restore with --discard-present."
+        ) from error
+
+
+@contextmanager
+def connected_to(name: str) -> Iterator[None]:
+    living = connection.settings_dict["NAME"]
+    connect(name)
+    try:
+        yield
+    finally:
+        connect(living)
+
+
+def connect(name: str) -> None:
+    """From the next query on; nothing stays connected to the database before."""
+    connection.close()
+    getattr(connection, "close_pool", connection.close)()
+    connection.settings_dict["NAME"] = name
+    ContentType.objects.clear_cache()
+
+
+def place_uploads(file: Path, key: str, hashes: dict[str, str]) -> int:
+    """Beside those that are there: a name is a hash, so that none takes the place of another. Gives how many came."""
+    count = 0
+    for name, content in parts(file, key):
+        if name not in hashes or not name.startswith(UPLOADS):
+            continue
+        if not UPLOAD.fullmatch(name):
+            raise BackupError(FOREIGN)
+        count += 1
+        if hash_of(name) in {PurePath(name).name, hashes[name]}:  # what is right here may be damaged there
+            continue
+        default_storage.delete(name)  # it was damaged
+        keep_bytes(name, content)
+    return count
+
+
+def hash_of(name: str) -> str | None:
+    try:
+        return sha256_of(name)
+    except FileNotFoundError:
+        return None

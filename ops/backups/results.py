@@ -1,0 +1,38 @@
+"""The last result of the second copy and of each nightly check, stored beside the backups for the monitor."""
+
+import json
+import time
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+from django.conf import settings
+
+from ops.backups.folders import give_name, private_file
+
+PREFIX = ".result-"
+COPY = "backup_copy"
+LONGEST = 300  # characters of a problem
+
+
+class Result(NamedTuple):
+    at: float
+    problem: str  # empty if all was well
+
+
+def record_result(name: str, problem: str) -> None:
+    """A folder that cannot be written takes no backup either, and that raises its own alert."""
+    path = Path(settings.BACKUP_ROOT) / f"{PREFIX}{name}"
+    unfinished = path.with_name(f"{path.name}.new")
+    with suppress(OSError):
+        path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        with private_file(unfinished) as file:
+            file.write(json.dumps([time.time(), problem[:LONGEST]]).encode())
+        give_name(unfinished, path)
+
+
+def last_result(name: str) -> Result | None:
+    try:
+        return Result(*json.loads((Path(settings.BACKUP_ROOT) / f"{PREFIX}{name}").read_bytes()))
+    except (OSError, ValueError):
+        return None

@@ -1,0 +1,143 @@
+"""The folder of the backups: their names, the newest one, and which of them stay."""
+
+import datetime as dt
+import re
+import secrets
+import shutil
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+from django.conf import settings
+from django.utils import timezone
+
+from ops.backups.folders import UNFINISHED, give_name, leave_to_owner, private_file
+from persian.jalali import to_jalali
+
+_NAME = re.compile(r"portal-(\d{8}T\d{6})Z\.(?:tar|sealed)", re.ASCII)
+OWNER = ".portal"
+OF_ANOTHER = "another portal keeps its backups there. Name a folder of its own in BACKUP_COPY. If that portal is gone,"
+_TIME = "%Y%m%dT%H%M%S"
+FRESH = dt.timedelta(days=2)
+MINUTE = dt.timedelta(minutes=1)  # two backups within one second get names of two seconds
+
+
+class Backup(NamedTuple):
+    """One complete backup. An incomplete one never has a name of this kind."""
+
+    time: dt.datetime
+    size: int  # bytes
+    place: Path
+
+
+def last_backup() -> Backup | None:
+    """The newest good backup, or None where there is none, or none that this process may see.
+
+    One of a day to come was made while the clock was wrong: it says nothing about last night.
+    """
+    latest = timezone.now() + MINUTE
+    return max((backup for backup in backups_in(Path(settings.BACKUP_ROOT)) if backup.time < latest), default=None)
+
+
+def backups_in(folder: Path) -> list[Backup]:
+    try:
+        return sorted(Backup(time_of(path), path.stat().st_size, path) for path in folder.iterdir() if is_backup(path))
+    except OSError:
+        return []
+
+
+def is_backup(path: Path) -> bool:
+    return _NAME.fullmatch(path.name) is not None
+
+
+def time_of(path: Path) -> dt.datetime:
+    """When the backup of this name was begun."""
+    found = _NAME.fullmatch(path.name)
+    if found is None:
+        raise ValueError(path.name)
+    return dt.datetime.strptime(found[1], _TIME).replace(tzinfo=dt.UTC)
+
+
+def name_at(moment: dt.datetime, *, is_sealed: bool) -> str:
+    return f"portal-{moment.astimezone(dt.UTC):{_TIME}}Z.{'sealed' if is_sealed else 'tar'}"
+
+
+def copy_away(place: Path) -> list[str]:
+    """Into the second folder, if one is named; gives what went wrong. The first copy stays in any case."""
+    if not settings.BACKUP_COPY:
+        return []
+    away = Path(settings.BACKUP_COPY)
+    unfinished = away / f"{UNFINISHED}{place.name}"
+    try:
+        name = owner_of(place.parent, secrets.token_hex(16))
+        if owner_of(away, name) != name:
+            return [f"No copy was written to {away}: {OF_ANOTHER} delete {away / OWNER}."]
+        for left_over in away.glob(f"{UNFINISHED}portal-*"):
+            left_over.unlink()
+        with place.open("rb") as content, private_file(unfinished) as out:
+            shutil.copyfileobj(content, out, 1024 * 1024)
+        give_name(unfinished, away / place.name)
+    except OSError as error:
+        with suppress(OSError):
+            unfinished.unlink(missing_ok=True)
+        return [f"No copy was written to {away}: {error.strerror or error}."]
+    return remove_outdated(away, time_of(place))
+
+
+def owner_of(folder: Path, name: str) -> str:
+    """Whose backups lie there; from now on those of ``name``, if nobody's do. Two portals would remove each other's."""
+    mark = folder / OWNER
+    if mark.exists() and (known := mark.read_text()):
+        return known
+    mark.write_text(name)
+    leave_to_owner(mark, folder)
+    return name
+
+
+def remove_outdated(folder: Path, newest: dt.datetime) -> list[str]:
+    """``newest`` was just made. Gives what went wrong."""
+    backups = backups_in(folder)
+    old = outdated([backup.time for backup in backups], settings.BACKUP_KEEP, newest)
+    try:
+        for backup in backups:
+            if backup.time in old:
+                backup.place.unlink()
+    except OSError as error:
+        return [f"Old backups in {folder} could not be removed: {error.strerror or error}."]
+    return []
+
+
+def outdated(times: Iterable[dt.datetime], rule: Sequence[int], newest: dt.datetime) -> set[dt.datetime]:
+    """Those that may go by the rule (days, weeks, months): of each of the last so many, the newest one stays.
+
+    Days, weeks from Saturday on, and Jalali months, all in Tehran. Days without a backup do not count. All of the last
+    two days stay: one may have been made before a step that is still to be taken back. What is later than ``newest``,
+    the one just made, comes from a wrong clock, then or now: it stays, and takes the place of no other.
+    """
+    newest_first = sorted((moment for moment in times if moment <= newest), reverse=True)
+    kept = {moment for moment in newest_first if newest - moment < FRESH}
+    for period, count in zip((_day, _week, _month), rule, strict=True):
+        kept |= _newest_of_each(newest_first, period, count)
+    return set(newest_first) - kept
+
+
+def _newest_of_each(
+    newest_first: Iterable[dt.datetime], period: Callable[[dt.date], object], count: int
+) -> set[dt.datetime]:
+    newest: dict[object, dt.datetime] = {}
+    for moment in newest_first:
+        newest.setdefault(period(timezone.localdate(moment, timezone.get_default_timezone())), moment)
+    return set(list(newest.values())[:count])
+
+
+def _day(day: dt.date) -> object:
+    return day
+
+
+def _week(day: dt.date) -> object:
+    return (day.toordinal() + 1) // 7  # day 6 of the calendar was a Saturday
+
+
+def _month(day: dt.date) -> object:
+    return to_jalali(day)[:2]

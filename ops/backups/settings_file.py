@@ -1,0 +1,62 @@
+"""The portal's ``.env``: into the backup, and back. Nothing here reads Django's settings, which may be missing yet."""
+
+import os
+import re
+import sys
+from pathlib import Path
+
+from core.command_name import COMMAND
+from core.env_file import quoted, read_text, values_in
+from core.paths import PROGRAM, settings_path
+from ops.backups import BackupError
+from ops.backups.archive import settings_in
+from ops.backups.encryption import key_for
+from ops.backups.folders import give_name, private_file
+
+KNOWN = re.compile(r"^(?:# )?([A-Z_]+)=", re.MULTILINE)
+
+
+def settings_in_use() -> str:
+    """The file, with what the environment says otherwise, such as a service's own variables."""
+    return with_environment(read_text(settings_path()))
+
+
+def with_environment(text: str) -> str:
+    """The environment wins over the file: its values take the place of the file's lines."""
+    written = values_in(text)
+    known = set(KNOWN.findall((PROGRAM / ".env.example").read_text(encoding="utf-8"))) - {"ENV_FILE"}
+    others = [name for name in sorted(known & set(os.environ)) if os.environ[name] != written.get(name)]
+    lines = [line for line in text.splitlines() if not set(values_in(line)) & set(others)]
+    return "".join(f"{line}\n" for line in [*lines, *(f"{name}={quoted(os.environ[name])}" for name in others)])
+
+
+def write_settings(text: str, path: Path) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    new = path.with_name(f"{path.name}.new")
+    with private_file(new) as out:
+        out.write(text.encode())
+    give_name(new, path)
+
+
+def prepare_restore(words: list[str]) -> list[str]:
+    """The command line of ``manage.py restore``: where no settings are yet, or they are to be replaced, the backup's
+    are used from here on, and the command is told where to write them.
+    """
+    path = settings_path()
+    is_configured = path.is_file() or "SECRET_KEY" in os.environ
+    file = next((Path(word) for word in words[2:] if not word.startswith("-")), None)
+    if file is None and not is_configured:
+        sys.exit(f"Name the file of a backup: {COMMAND} restore portal-….tar")
+    if file is None or (is_configured and "--with-settings" not in words):
+        return words
+    try:
+        key = key_for(file, os.environ.get("BACKUP_KEY", ""))
+        found = values_in(settings_in(file, key))
+    except BackupError as error:
+        sys.exit(f"Nothing was restored. {error}")
+    for name, value in found.items():
+        os.environ.setdefault(name, value)
+    if key:
+        os.environ["BACKUP_KEY"] = key
+    os.environ["ENV_FILE"] = os.devnull
+    return [*words, f"--settings-to={path}"]

@@ -1,0 +1,132 @@
+"""SQLite: a copy of one moment while others write, and a database that takes the place of the living one."""
+
+import gzip
+import shutil
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+
+from django.db import connection
+
+from ops.backups import BackupError
+from ops.backups.database_copy import Copied, count_rows, read_copy
+
+PART = "database.sqlite3.gz"
+CHUNK = 1024 * 1024
+PAGES = 100  # written in one step; the smallest database has ten times as many
+
+PATIENCE = 20  # seconds to wait for somebody who writes
+TABLES = "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
+IN_USE = "Somebody wrote into the database meanwhile, or is about to. Stop web and worker, and restore again."
+
+
+def living_file() -> Path:
+    return Path(connection.settings_dict["NAME"]).absolute()
+
+
+@contextmanager
+def opened(path: Path) -> Iterator[sqlite3.Connection]:
+    """What SQLite refuses, such as a full disk, is named together with the file."""
+    try:
+        with closing(sqlite3.connect(path, timeout=PATIENCE, isolation_level=None)) as database:
+            yield database
+    except sqlite3.Error as error:
+        raise BackupError(f"{path}: {error}.") from error
+
+
+def has_data() -> bool:
+    """A file that cannot be read has some, too."""
+    file = living_file()
+    return file.exists() and file.stat().st_size > 0
+
+
+def copy(folder: Path) -> Copied:
+    """VACUUM INTO reads one moment, however long it takes, and holds nobody up."""
+    plain, packed = folder / "copy.sqlite3", folder / PART
+    if not living_file().exists():
+        raise BackupError(f"There is no database {living_file()}. Does DATABASE_URL name the right one?")
+    try:
+        with opened(living_file()) as source:
+            source.execute("VACUUM INTO ?", [str(plain)])
+        with opened(plain) as made:
+            copied = read_copy(packed, sqlite3.sqlite_version, made.execute, tables_of(made))
+        with plain.open("rb") as content, gzip.open(packed, "wb", compresslevel=3) as out:
+            shutil.copyfileobj(content, out, CHUNK)
+    finally:
+        plain.unlink(missing_ok=True)
+    return copied
+
+
+def tables_of(database: sqlite3.Connection) -> list[str]:
+    return [name for (name,) in database.execute(TABLES)]
+
+
+class Watch:
+    """Notices whether somebody else writes into the living file."""
+
+    def __init__(self, living: sqlite3.Connection) -> None:
+        living.execute("PRAGMA journal_mode = WAL")  # as the portal has it: else nobody may look while we write
+        self._living = living
+        self._seen = self._version()
+
+    def look(self, status: int, _remaining: int, _total: int) -> None:
+        """Called between two steps: nobody else can write after the first, and the last one commits."""
+        is_held = status in {sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED}  # for all our patience
+        if is_held or (status != sqlite3.SQLITE_DONE and self._version() != self._seen):
+            raise BackupError(IN_USE)
+
+    def _version(self) -> object:
+        return self._living.execute("PRAGMA data_version").fetchone()
+
+
+class Loaded:
+    """A database beside the living one, called ``name``."""
+
+    def __init__(self, file: Path) -> None:
+        self.name = str(file)
+        self._watch: Watch | None = None
+
+    def rows(self) -> dict[str, int]:
+        with opened(Path(self.name)) as made:
+            return count_rows(made.execute, tables_of(made))
+
+    @contextmanager
+    def alone(self) -> Iterator[None]:
+        """Whoever writes into the living data from here on keeps this database from taking their place."""
+        if has_data() and is_database(living_file()):
+            with opened(living_file()) as living:
+                self._watch = Watch(living)
+                yield
+        else:
+            yield
+
+    def take_place(self) -> None:
+        """One transaction in the living file: whoever has it open reads the old data before, and the new ones after."""
+        if has_data() and not is_database(living_file()):
+            set_aside(living_file())
+        look = self._watch.look if self._watch else None
+        living_file().parent.mkdir(parents=True, exist_ok=True)
+        with opened(Path(self.name)) as source, opened(living_file()) as target:
+            source.backup(target, pages=PAGES, progress=look, sleep=0.1)
+
+
+@contextmanager
+def loaded(copied: Path, folder: Path, _engine_version: str) -> Iterator[Loaded]:
+    file = folder / "loaded.sqlite3"
+    with gzip.open(copied) as content, file.open("wb") as out:
+        shutil.copyfileobj(content, out, CHUNK)
+    yield Loaded(file)
+
+
+def is_database(file: Path) -> bool:
+    with file.open("rb") as content:
+        return content.read(16) == b"SQLite format 3\0"
+
+
+def set_aside(file: Path) -> None:
+    """What SQLite cannot read any more stays beside, with its log, which would spoil the new file."""
+    for ending in ("-wal", "-shm", ""):
+        part = file.with_name(f"{file.name}{ending}")
+        if part.exists():
+            part.replace(file.with_name(f"{file.name}.damaged{ending}"))

@@ -1,0 +1,24 @@
+from typing import Any
+
+from django.core.files.storage import default_storage
+from django.core.management.base import BaseCommand, CommandError
+
+from ops.backups import BackupError
+from ops.backups.create import make_backup
+
+
+class Command(BaseCommand):
+    help = "Put database, uploads and settings into one file in BACKUP_ROOT, while the portal runs."
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        """One line says what was done; what was not done is an error, for whoever watches the exit status."""
+        try:
+            made = make_backup()
+        except BackupError as error:
+            raise CommandError(f"No backup was made. {error}") from error
+        megabytes = made.backup.size / 1_000_000
+        bucket = getattr(default_storage, "bucket_name", "")
+        uploads = f"{made.uploads} uploads" + (f" from the bucket {bucket}" if bucket else "")
+        self.stdout.write(f"{made.backup.place}: {made.rows} rows, {uploads}, {megabytes:.1f} MB")
+        if made.faults:
+            raise CommandError("The backup was made, but:\n" + "\n".join(made.faults))

@@ -1,0 +1,94 @@
+import json
+import sys
+from argparse import SUPPRESS, ArgumentParser, RawDescriptionHelpFormatter
+from pathlib import Path
+from typing import Any
+
+from django.core.management.base import BaseCommand
+from django.utils import translation
+
+from core.terminal import command_language
+from ops.backups.settings_file import values_in
+from ops.setup import INTERRUPTED, WRONG_ANSWER, Stop, bootstrap
+from ops.setup.finish import finish
+from ops.setup.questions import QUESTIONS, SECRETS
+from ops.setup.wizard import go_through
+
+LANGUAGES = {"1": "fa", "۱": "fa", "fa": "fa", "2": "en", "۲": "en", "en": "en"}
+EPILOG = f"""\
+Secrets have no flags, which everybody on the machine could read: they are taken from the environment, or from a file
+that --secrets names, with lines NAME=value: {", ".join(SECRETS)}.
+
+Exit status: 0 all is done, 2 an answer is missing or wrong, 3 database, mail server or SMS do not work (in both cases
+no setting was changed), 4 the settings are written but what follows failed, 130 it was interrupted. Answers are kept
+until all is done, and offered when the command is called again.
+"""
+
+
+class Command(BaseCommand):
+    help = (
+        "Set the portal up: settings, database, mail, SMS, first administrator, cluster; each is tried when answered."
+    )
+    requires_system_checks = ()
+
+    def create_parser(self, prog_name: str, subcommand: str, **kwargs: Any) -> Any:
+        return super().create_parser(
+            prog_name, subcommand, epilog=EPILOG, formatter_class=RawDescriptionHelpFormatter, **kwargs
+        )
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        parser.add_argument("--no-input", action="store_true", help="ask nothing: flags, earlier answers and defaults")
+        parser.add_argument("--language", choices=["fa", "en"], help="of the questions")
+        parser.add_argument("--secrets", type=Path, metavar="FILE", help="lines NAME=value, see below")
+        with translation.override("en"):
+            for name, question in QUESTIONS.items():
+                if not question.variable:
+                    choices = f" ({', '.join(question.choices)})" if question.choices else ""
+                    words = f"{question.text}{choices}".replace("%", "%%")
+                    parser.add_argument(f"--{name.replace('_', '-')}", dest=name, metavar="ANSWER", help=words)
+        parser.add_argument(bootstrap.FINISH, action="store_true", help=SUPPRESS)
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        if options["finish"]:
+            told = json.load(sys.stdin)
+            with translation.override(told["language"]):
+                finish(told, self.say)
+            return
+        given = {name: options[name] for name in QUESTIONS if options.get(name) is not None}
+        try:
+            given |= secrets_given(options["secrets"])
+            language = options["language"] or chosen_language(is_asking=not options["no_input"])
+            with translation.override(language):
+                go_through(given, is_asking=not options["no_input"], say=self.say)
+        except Stop as stop:
+            self.stderr.write(str(stop))
+            sys.exit(stop.code)
+
+    def say(self, line: str) -> None:
+        self.stdout.write(line)
+        self.stdout.flush()
+
+
+def secrets_given(file: Path | None) -> dict[str, str]:
+    """From the file, else from the environment."""
+    try:
+        listed = values_in(file.read_text(encoding="utf-8")) if file else {}
+    except OSError as error:
+        raise Stop(f"--secrets: {error}", WRONG_ANSWER) from None
+    found = bootstrap.environment() | listed
+    return {name: found[variable] for variable, name in SECRETS.items() if variable in found}
+
+
+def chosen_language(*, is_asking: bool) -> str:
+    """Asked in both, because nobody has said yet which one they read."""
+    default = command_language()
+    while is_asking:
+        try:
+            typed = (
+                input(f"زبان / Language:  1) فارسی  2) English [{'1' if default == 'fa' else '2'}]: ").strip().lower()
+            )
+        except (EOFError, KeyboardInterrupt):
+            raise Stop("", INTERRUPTED) from None
+        if not typed or typed in LANGUAGES:
+            return LANGUAGES.get(typed, default)
+    return default

@@ -1,0 +1,46 @@
+"""The watcher: one look, then it ends; the machine's own clock calls it every minute."""
+
+from typing import Any
+
+from django.conf import settings
+from django.core.management.base import CommandParser
+
+from core.commands import TranslatedCommand
+from core.db.timeouts import PAGES, limit_waits
+from ops.monitoring.alerts import call, remember_people
+from ops.monitoring.health_checks import read_all
+from ops.monitoring.incidents import has_looked, notice
+from ops.monitoring.probes import (
+    knock_at_the_bucket,
+    knock_at_the_mail_server,
+    knock_at_the_web_server,
+    probe_site,
+)
+
+
+class Command(TranslatedCommand):
+    help = "Look once at everything that may stand still, and write to the administrators when that changed."
+
+    requires_system_checks = []  # the other commands do them; this one begins every minute
+
+    def add_arguments(self, parser: CommandParser) -> None:
+        parser.add_argument("--show", action="store_true", help="print each measure")
+
+    def handle(self, *args: Any, show: bool, **options: Any) -> None:
+        """Silent, as cron likes it. It ends with 1, and does not call WATCH_PING_URL, if there was news for nobody."""
+        limit_waits(PAGES, has_pool=False)
+        has_looked()
+        knock_at_the_mail_server()
+        knock_at_the_web_server()
+        probe_site()
+        knock_at_the_bucket()
+        remember_people()
+        readings = read_all()
+        for reading in readings if show else []:
+            verdict = "WRONG" if reading.is_wrong else "well " if reading.is_known else "?    "
+            self.stdout.write(f"{verdict} {reading.title}: {reading.say()}")
+        if not self.in_portal_language(lambda: notice(readings)):
+            self.stderr.write("Something changed, and nobody could be told.")
+            raise SystemExit(1)
+        if settings.WATCH_PING_URL:
+            call(settings.WATCH_PING_URL)

@@ -1,0 +1,136 @@
+"""Who is told that something is wrong, in which words, and on which ways: one must work whatever else is dead."""
+
+import datetime as dt
+import hashlib
+import logging
+import urllib.request
+from typing import Any
+
+from django.conf import settings
+from django.core.mail import get_connection
+from django.db import DatabaseError
+from django.db.models import Q
+from django.template.loader import render_to_string
+from django.urls import reverse
+from django.utils import translation
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from accounts.models import User
+from accounts.roles import ADMINISTRATOR
+from core import maintenance
+from ops.message_kinds import ALERT
+from ops.monitoring.readings import LOOKS, Reading
+from post.immediate import send_at_once
+from post.models import Message
+from post.services import message
+
+logger = logging.getLogger(__name__)
+ANSWER_WITHIN = 10  # seconds
+MOST_PEOPLE = 50
+KEY = "watch/"
+Person = tuple[str, str]  # address and language
+
+
+def remember_people() -> None:
+    """Who the administrators are, for the time when the database cannot say it. One query."""
+    if maintenance.is_resting():
+        return
+    people = User.objects.filter(Q(is_superuser=True) | Q(groups__name=ADMINISTRATOR), is_active=True)
+    found = people.filter(email__isnull=False).order_by("pk").values_list("email", "language").distinct()
+    try:
+        known = [list(person) for person in found[:MOST_PEOPLE]]
+    except DatabaseError:
+        return  # those of an earlier look stay
+    with LOOKS.change() as kept:
+        kept["people"] = known
+
+
+def people_to_tell() -> list[Person]:
+    """The administrators and the further addresses of the settings."""
+    known = dict(LOOKS.read().get("people", []))
+    return list((dict.fromkeys(settings.WATCH_EMAILS, settings.LANGUAGE_CODE) | known).items())
+
+
+def tell(worse: list[Reading], better: list[Reading], since: dict[str, float]) -> bool:
+    """Write to everybody, and to the address to call; gives whether anybody was reached."""
+    letters = []
+    for address, language in people_to_tell():
+        with translation.override(language):
+            subject, body = words(worse, better, since)
+        news = [[one.name for one in part] for part in (worse, better)]
+        key = f"{KEY}{digest(news, since, address)}"
+        content = {"subject": subject, "body": body, "language": language}
+        letters.append(message(channel="mail", to=address, key=key, kind=ALERT, **content))
+    if better and not maintenance.is_resting():
+        forget_waiting()
+    left = send_at_once(letters, [None, *second_server()])
+    return call_out(worse, better, since) or left > 0
+
+
+def forget_waiting() -> None:
+    """Letters that could not leave say what is wrong; the new one says what is well again, and what is not."""
+    try:
+        waiting = Message.objects.filter(state=Message.State.WAITING, key__startswith=KEY)
+        waiting.update(state=Message.State.CLOSED)
+    except DatabaseError:
+        logger.warning("letters of earlier looks may still leave")
+
+
+def digest(*parts: object) -> str:
+    """The same news to the same person is one letter, however often it is tried."""
+    return hashlib.sha256(repr(parts).encode()).hexdigest()[:32]
+
+
+def words(worse: list[Reading], better: list[Reading], since: dict[str, float]) -> tuple[str, str]:
+    """Subject and text, in the language that is active."""
+    names = pgettext("between the items of a list", ", ").join(str(one.title) for one in worse or better)
+    subject = _("The portal needs attention: %(names)s") if worse else _("The portal works again: %(names)s")
+    context: dict[str, Any] = {
+        "worse": [(one, moment(since[one.name])) for one in worse],
+        "better": [(one, moment(since[one.name])) for one in better],
+        "page": settings.SITE_URL + reverse("admin:watch"),
+    }
+    return subject % {"names": names}, render_to_string("watch/letter.txt", context)
+
+
+def moment(seconds: float) -> dt.datetime:
+    return dt.datetime.fromtimestamp(seconds, dt.UTC)
+
+
+def second_server() -> list[Any]:
+    """A connection to the mail server that is asked when the portal's own takes nothing."""
+    values = settings.WATCH_EMAIL
+    if not values:
+        return []
+    line = get_connection(
+        values["EMAIL_BACKEND"],
+        host=values["EMAIL_HOST"],
+        port=values["EMAIL_PORT"],
+        username=values["EMAIL_HOST_USER"] or "",
+        password=values["EMAIL_HOST_PASSWORD"] or "",
+        use_tls=values.get("EMAIL_USE_TLS", False),
+        use_ssl=values.get("EMAIL_USE_SSL", False),
+    )
+    return [line]
+
+
+def call_out(worse: list[Reading], better: list[Reading], since: dict[str, float]) -> bool:
+    """The same words to the address in ``WATCH_URL``, for a messenger or a telephone."""
+    if not settings.WATCH_URL:
+        return False
+    with translation.override(settings.LANGUAGE_CODE):
+        text = "\n\n".join(words(worse, better, since))
+    return call(settings.WATCH_URL, text)
+
+
+def call(url: str, text: str | None = None) -> bool:
+    """Whether somebody took it there. Only http(s) gets so far: see ``ops.checks``."""
+    data = None if text is None else text.encode()
+    request = urllib.request.Request(url, data, {"Content-Type": "text/plain; charset=utf-8"})  # noqa: S310
+    try:
+        with urllib.request.urlopen(request, timeout=ANSWER_WITHIN):  # noqa: S310
+            return True
+    except (OSError, ValueError) as error:
+        logger.warning("an address to call did not answer: %s", type(error).__name__)  # the address may hold a key
+        return False

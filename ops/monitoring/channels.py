@@ -1,0 +1,53 @@
+"""Whether messages really leave. The queue alone does not show it: a message that is refused at once never waits."""
+
+from django.urls import reverse_lazy
+from django.utils.text import format_lazy
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from ops.monitoring.readings import Reading
+from persian.jalali import format_moment
+from post.channels import can_send_sms
+from post.health import health_of
+from post.models import Message
+
+MAIL, SMS = Message.Channel.MAIL.value, Message.Channel.SMS.value
+TITLES = {MAIL: _("Email delivery"), SMS: _("SMS delivery")}
+ADVICE = {
+    MAIL: _(
+        "The list of messages shows what the mail server answered. Check EMAIL_URL and DEFAULT_FROM_EMAIL, and the "
+        "SPF and DKIM records of the sender's domain."
+    ),
+    SMS: _(
+        "The list of messages shows what the provider answered. Check the account's credit, SMS_KEY and SMS_SENDER."
+    ),
+}
+
+
+def channels() -> list[Reading]:
+    """One reading for each channel in use. Two queries each."""
+    return [reading_of(name) for name in ([MAIL, SMS] if can_send_sms() else [MAIL])]
+
+
+def reading_of(channel: str) -> Reading:
+    health = health_of(channel)
+    is_wrong = health.is_paused or health.is_failing
+
+    def say() -> str:
+        if not is_wrong or health.since is None:
+            return gettext("No repeated failures.")
+        if health.is_paused:
+            text = gettext("Nothing has been accepted since %(moment)s. Messages are kept and tried again.")
+        else:
+            text = gettext("All recent messages have failed, since %(moment)s.")
+        return text % {"moment": format_moment(health.since)}
+
+    return Reading(
+        f"{channel}_delivery",
+        TITLES[channel],
+        say,
+        is_wrong=is_wrong,
+        advice=ADVICE[channel],
+        url=format_lazy("{}?channel__exact={}", reverse_lazy("admin:post_message_changelist"), channel),
+        because=frozenset({"mail_server"} if channel == MAIL else ()),
+    )

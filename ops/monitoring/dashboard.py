@@ -1,0 +1,39 @@
+"""What the desk's first page and the worker's clock know of the watch."""
+
+from typing import Any
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from accounts.waiting import Desk, Kind, WaitingItem
+from ops.monitoring.health_checks import backup, errors, mail_server, slow_pages, watcher
+from ops.monitoring.incidents import notice
+from ops.monitoring.machine import disks, site, web_server
+from ops.monitoring.nightly import nightly_results
+
+MAY_LOOK = "post.view_setaside"  # who reads what the clock could not do
+
+
+def desks(user: Any) -> list[Desk]:
+    """No query."""
+    return [Desk(_("Is everything running?"), reverse("admin:watch"))] if user.has_perm(MAY_LOOK) else []
+
+
+def waiting_items(user: Any) -> list[WaitingItem]:
+    """What is wrong and stands in no other queue of that page. No query."""
+    if not user.has_perm(MAY_LOOK):
+        return []
+    readings = [*web_server(), site(), mail_server(), backup(), *nightly_results(), *disks(), errors(), slow_pages()]
+    wrong = [reading for reading in readings if reading.is_wrong]
+    hint = " · ".join(f"{reading.title}: {reading.say()}" for reading in wrong) or _(
+        "Mail server, backup, disks, error pages."
+    )
+    title, url = _("Faults of the machine"), reverse("admin:watch")
+    return [WaitingItem(len(wrong), title, url, hint, urgent=True, is_task=False, kind=Kind.LATE)]
+
+
+def watch_the_watcher() -> None:
+    """The worker's turn: once somebody set the watcher up, its silence is told too."""
+    reading = watcher()
+    if any(reading.figures.values()):
+        notice([reading])

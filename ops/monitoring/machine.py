@@ -1,0 +1,115 @@
+"""What the portal stands on: the web server before it, and the disks below it."""
+
+import datetime as dt
+import shutil
+import time
+from http import HTTPStatus
+from pathlib import Path
+
+from django.conf import settings
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from core.paths import IS_INSTALLED
+from ops.disk_space import database_folder, existing
+from ops.monitoring.readings import LOOKS, TWICE, Reading, Words, moment_of
+from persian.digits import localised
+from persian.numbers import file_size
+
+TENTH, ENOUGH = 0.1, 10 * 1024**3  # of a disk's bytes
+CERTIFICATE_LEFT = dt.timedelta(days=14)  # Let's Encrypt's is renewed thirty days before its end
+
+
+def web_server() -> list[Reading]:
+    """nginx and its certificate, where they are on this machine: the watcher has met them there."""
+    met = LOOKS.read().get("web")
+    if not met:
+        return []
+    ends = met.get("certificate_ends")
+    found = [
+        Reading(
+            "web_server",
+            _("Web server"),
+            lambda: gettext("It does not answer.") if met["fault"] else gettext("It answers."),
+            is_wrong=bool(met["fault"]),
+            advice=_("Nobody can open the portal. Start the web server again; if it does not start, it says why."),
+            command="nginx -t && systemctl restart nginx",
+            figures={"web_server_up": int(not met["fault"])},
+            patience=TWICE,
+        )
+    ]
+    if ends is None:
+        return found
+    return [
+        *found,
+        Reading(
+            "certificate",
+            _("Certificate of the website"),
+            lambda: gettext("Valid until %(moment)s.") % {"moment": moment_of(ends)},
+            is_wrong=ends - time.time() < CERTIFICATE_LEFT.total_seconds(),
+            advice=_(
+                "After that browsers let nobody in. Get a new one now and read what the command says: often port 80 "
+                "is no longer open. Where it was bought, buy the next."
+            ),
+            command="certbot renew" if IS_INSTALLED else f"{settings.BASE_DIR}/deploy/certificate.sh",
+            figures={"certificate_end_timestamp_seconds": ends},
+        ),
+    ]
+
+
+def site() -> Reading:
+    """Whether a visitor got an uncached page when the monitor last asked for one."""
+    met = LOOKS.read().get("page")
+
+    def say() -> str:
+        if met is None:
+            return gettext("Not checked. If the web server runs on another machine, name it in WATCH_FRONT.")
+        if met["status"] == HTTPStatus.OK:
+            return gettext("A page opened at %(moment)s.") % {"moment": moment_of(met["at"])}
+        text = gettext("Error %(status)s at %(moment)s.") if met["status"] else gettext("No response at %(moment)s.")
+        return text % {"status": localised(met["status"]), "moment": moment_of(met["at"])}
+
+    is_up = met is not None and met["status"] == HTTPStatus.OK
+    return Reading(
+        "site",
+        _("Pages, as a visitor sees them"),
+        say,
+        is_wrong=met is not None and not is_up,
+        is_known=met is not None,
+        advice=_("Visitors get only cached pages and cannot send anything. Restart the web process and read its log."),
+        command="systemctl restart cluster-portal-web; journalctl --unit=cluster-portal-web --lines=50",
+        figures={"site_up": int(is_up)} if met else {},
+        patience=TWICE,
+        because=frozenset({"web_server", "database"}),
+    )
+
+
+def disks() -> list[Reading]:
+    """Of the uploads, and of the database where that lies on this machine."""
+    uploads, rows = existing(Path(settings.MEDIA_ROOT)), database_folder()
+    found = [disk("uploads", _("Disk of the uploads"), uploads)]
+    if rows is not None:
+        is_same = rows.stat().st_dev == uploads.stat().st_dev
+        because = frozenset({"disk_uploads"} if is_same else ())
+        found.append(disk("database", _("Disk of the database"), rows, because))
+    return found
+
+
+def disk(name: str, title: Words, folder: Path, because: frozenset[str] = frozenset()) -> Reading:
+    """Wrong from a tenth on, of large disks from ten gigabytes on."""
+    room = shutil.disk_usage(folder)
+
+    def say() -> str:
+        sizes = {"free": file_size(room.free), "all": file_size(room.total)}
+        return gettext("%(free)s of %(all)s free") % sizes
+
+    return Reading(
+        f"disk_{name}",
+        title,
+        say,
+        is_wrong=room.free < min(room.total * TENTH, ENOUGH),
+        advice=_("Soon nothing can be saved. Delete old backups and logs from this disk, or have it enlarged."),
+        command=f"journalctl --vacuum-size=200M; ls -lh {settings.BACKUP_ROOT}",
+        figures={f'disk_free_bytes{{disk="{name}"}}': room.free, f'disk_size_bytes{{disk="{name}"}}': room.total},
+        because=because,
+    )

@@ -1,0 +1,84 @@
+"""Pages that failed or were slow today, counted for all processes together.
+
+A good page costs two looks at the clock; only one that failed or was slow writes, into a note that all processes share.
+"""
+
+import logging
+import time
+from collections.abc import Callable
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.utils import timezone
+
+from ops.monitoring.shared_state import Note
+from persian.jalali import today
+
+logger = logging.getLogger(__name__)
+SLOW = 2.0  # seconds until the answer begins
+AWAY = 503  # the database's, which is watched by itself
+ERRORS, SLOW_PAGES = "errors", "slow"
+MOST_NAMES = 100  # of pages that are named; the others count together
+LATEST = 20  # whose times are kept, so that it is known how fast they come
+UNKNOWN = "–"  # an address that leads to no page
+CUT_OFF = "cut off"  # by gunicorn, which does not say which page it was
+NOTE = Note("pages", 32 * 1024)
+
+
+class CountingMiddleware:
+    """The outermost one: what all others do counts too."""
+
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
+        self.get_response = get_response
+
+    def __call__(self, request: HttpRequest) -> HttpResponse:
+        begun = time.monotonic()
+        response = self.get_response(request)
+        took = time.monotonic() - begun
+        if response.status_code >= 500:
+            count(ERRORS, page_of(request), took, is_fault=response.status_code != AWAY)
+        elif took >= SLOW:
+            count(SLOW_PAGES, page_of(request), took)
+        return response
+
+
+def page_of(request: HttpRequest) -> str:
+    """The name of its address, which says nothing of whoever opened it."""
+    match = request.resolver_match
+    return (match.view_name or UNKNOWN) if match else UNKNOWN
+
+
+def count(kind: str, page: str, took: float, *, is_fault: bool = True) -> None:
+    """Whatever happens to the note, the visitor gets the answer."""
+    try:
+        with NOTE.change() as book:
+            add(of_today(book)[kind], page, took, is_fault=is_fault)
+    except (OSError, ValueError):
+        logger.warning("%s: a page could not be counted", kind)
+
+
+def of_today(book: dict[str, Any]) -> dict[str, Any]:
+    """The day in Tehran begins with nothing."""
+    day = today().isoformat()
+    if book.get("day") != day:
+        latest = {kind: book.get(kind, {}).get("latest", []) for kind in (ERRORS, SLOW_PAGES)}
+        book.clear()
+        book |= {"day": day} | {kind: {"latest": latest[kind], "pages": {}} for kind in latest}
+    return book
+
+
+def add(tally: dict[str, Any], page: str, took: float, *, is_fault: bool) -> None:
+    pages = tally["pages"]
+    name = page if page in pages or len(pages) < MOST_NAMES else UNKNOWN
+    times, longest = pages.get(name, (0, 0))
+    pages[name] = [times + 1, max(longest, round(took, 1))]
+    if is_fault:
+        tally["latest"] = [*tally["latest"], int(timezone.now().timestamp())][-LATEST:]
+
+
+def counted(kind: str) -> dict[str, Any]:
+    """``pages``: ``{name: [times, longest in seconds]}`` of today; ``latest``: when the last ones came.
+
+    What a database that was away kept from visitors counts, but is not among the latest.
+    """
+    return dict(of_today(NOTE.read())[kind])

@@ -1,0 +1,76 @@
+"""How the portal stands, for people at the desk and for Prometheus."""
+
+from typing import Any
+
+from django.conf import settings
+from django.contrib import admin
+from django.core.exceptions import PermissionDenied
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import path
+from django.utils import translation
+from django.utils.crypto import constant_time_compare
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_safe
+
+from ops.monitoring import request_metrics
+from ops.monitoring.dashboard import MAY_LOOK
+from ops.monitoring.health_checks import read_all
+from ops.monitoring.readings import Reading
+
+MOST_PAGES = 10
+
+
+@require_safe
+@never_cache
+def watch(request: HttpRequest) -> HttpResponse:
+    """Every measure with what to do where it is wrong, and today's pages that failed or were slow."""
+    if not request.user.has_perm(MAY_LOOK):
+        raise PermissionDenied
+    readings = read_all()
+    context = admin.site.each_context(request) | {
+        "title": _("Is everything running?"),
+        "wrong": [reading for reading in readings if reading.is_wrong],
+        "well": [reading for reading in readings if reading.is_known and not reading.is_wrong],
+        "unknown": [reading for reading in readings if not reading.is_known and not reading.is_wrong],
+        "failed": worst(request_metrics.ERRORS),
+        "slow": worst(request_metrics.SLOW_PAGES),
+    }
+    return render(request, "admin/watch.html", context)
+
+
+def worst(kind: str) -> list[tuple[str, int, float]]:
+    """Names of pages with how often and the longest time, the most frequent first."""
+    pages = [(name, times, longest) for name, (times, longest) in request_metrics.counted(kind)["pages"].items()]
+    return sorted(pages, key=lambda page: (-page[1], page[0]))[:MOST_PAGES]
+
+
+@never_cache
+def metrics(request: HttpRequest) -> HttpResponse:
+    """Prometheus' text. Who does not show the token learns nothing, not even that it is there."""
+    shown = request.headers.get("Authorization", "").removeprefix("Bearer ")
+    is_read = request.method in {"GET", "HEAD"}
+    if not is_read or not settings.METRICS_TOKEN or not constant_time_compare(shown, settings.METRICS_TOKEN):
+        raise Http404
+    with translation.override("en"):
+        text = "".join(as_text(read_all()))
+    return HttpResponse(text, content_type="text/plain; version=0.0.4; charset=utf-8")
+
+
+def as_text(readings: list[Reading]) -> list[str]:
+    """Each name once with its meaning, and all its values below it, as the format wants it."""
+    families: dict[str, list[str]] = {}
+    families["wrong"] = ["# HELP portal_wrong Whether administrators are told of it\n", "# TYPE portal_wrong gauge\n"]
+    families["wrong"] += [f'portal_wrong{{measure="{reading.name}"}} {int(reading.is_wrong)}\n' for reading in readings]
+    for reading in readings:
+        for name, value in reading.figures.items():
+            family = name.partition("{")[0]
+            head = [f"# HELP portal_{family} {reading.title}\n", f"# TYPE portal_{family} gauge\n"]
+            families.setdefault(family, head).append(f"portal_{name} {value}\n")
+    return [line for lines in families.values() for line in lines]
+
+
+def watch_urls(site: Any) -> list[Any]:
+    """Below ``/admin/``, behind the desk's own door."""
+    return [path("watch/", site.admin_view(watch), name="watch")]

@@ -1,0 +1,123 @@
+"""The files of nginx and systemd for this machine: ``deploy/server/`` filled with the portal's own settings.
+
+Nothing here is asked for twice: names, folders, the greatest upload and the number of proxies are read where the portal
+itself reads them, and the address of the web process where gunicorn reads it.
+"""
+
+import os
+import re
+import runpy
+import socket
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+
+from django.conf import settings
+from django.http.request import validate_host
+from django.template import Context, Engine
+
+from core.paths import IS_INSTALLED
+from members.services.drafts import MOST_DOCUMENTS  # the form that takes the most files at once
+from ops.checks import LOCAL_HOSTS
+
+TEMPLATES = Path("deploy/server")
+UNITS = ("web.service", "worker.service", "backup.service", "backup.timer", "watch.service", "watch.timer")
+COMMAND = "usr/local/bin/cluster-portal"
+TARGETS = {"nginx.conf": "etc/nginx/conf.d/cluster-portal.conf", "cluster-portal": COMMAND} | {
+    unit: f"etc/systemd/system/cluster-portal-{unit}" for unit in UNITS
+}
+CERTIFICATE = "etc/ssl/cluster-portal"
+WORDS_OF_A_FORM = 1024 * 1024  # bytes beside the files
+PLAIN = re.compile(r"[\w./:@+-]+", re.ASCII)  # what needs no quotes in either kind of file
+
+
+class ServerFilesError(Exception):
+    """Why no server can be set up from these settings, with what to do."""
+
+
+def server_files(root: Path, *, user: str = "", listen: tuple[str, ...] = (), http_port: int = 80) -> dict[Path, str]:
+    """The texts by their places below ``root``, which is ``/`` on a real machine."""
+    refuse_what_cannot_serve()
+    values = site() | machine(root, user) | {"addresses": listen or every_address(), "http_port": http_port}
+    refuse_odd_signs(values)
+    engine = Engine(dirs=[str(settings.BASE_DIR / TEMPLATES)], autoescape=False)
+    texts: dict[Path, str] = {}
+    for template, target in TARGETS.items():
+        origin = f"Written by `manage.py write_server_files` from {TEMPLATES / template} and .env: change those."
+        texts[root / target] = engine.get_template(template).render(Context(values | {"written_by": origin}))
+    return texts
+
+
+def refuse_odd_signs(values: dict[str, Any]) -> None:
+    """nginx and systemd each have their own quotes; paths and names that need none are right in both."""
+    words = [values[name] for name in ("root", "folder", "static_root", "web", "env_file")]
+    for word in [*words, *values["names"], *values["writable"]]:
+        if str(word) and not PLAIN.fullmatch(str(word)):
+            raise ServerFilesError(f"Choose another name, of letters, digits, dots and dashes alone, for: {word}")
+
+
+def refuse_what_cannot_serve() -> None:
+    """Settings under which the portal would lead in circles or refuse its own visitors."""
+    if IS_INSTALLED:
+        raise ServerFilesError("nginx and systemd are set up from a checkout of the portal: docs/operations.md.")
+    host = urlsplit(settings.SITE_URL).hostname or ""
+    if settings.INSECURE:
+        raise ServerFilesError("DEBUG, DEMO and PLAIN_HTTP are for one's own machine: take them out of .env.")
+    if not settings.SITE_URL.startswith("https://"):
+        raise ServerFilesError("Set SITE_URL to the address of the portal, such as https://portal.example.org.")
+    if not validate_host(host, settings.ALLOWED_HOSTS):
+        raise ServerFilesError(f"ALLOWED_HOSTS lacks {host}, which stands in SITE_URL.")
+    if not settings.BEHIND_PROXY:
+        raise ServerFilesError("Set BEHIND_PROXY=1: nginx stands before the portal, which must believe what it says.")
+
+
+def site() -> dict[str, Any]:
+    """What visitors meet."""
+    address = urlsplit(settings.SITE_URL)
+    others = [host for host in settings.ALLOWED_HOSTS if host not in LOCAL_HOSTS]
+    return {
+        "host": address.hostname,
+        "names": list(dict.fromkeys([str(address.hostname), *others])),
+        "https_port": address.port or 443,
+        "port_in_links": f":{address.port}" if address.port else "",
+        "greatest_body": MOST_DOCUMENTS * settings.UPLOAD_MAX_BYTES + WORDS_OF_A_FORM,
+        "files_in_one_form": MOST_DOCUMENTS,
+        "behind_others": settings.TRUSTED_PROXIES > 1,
+        "session_cookie": settings.SESSION_COOKIE_NAME,
+        "static_url": settings.STATIC_URL,
+    }
+
+
+def machine(root: Path, user: str) -> dict[str, Any]:
+    """Where things lie, and who runs them: the owner of the project's folder, unless another is named."""
+    folder = Path(settings.BASE_DIR)
+    runner = user or folder.owner()
+    if runner == "root":
+        raise ServerFilesError(
+            f"{folder} belongs to root: give it to a user of its own, as which the portal then runs."
+        )
+    writable = [Path(settings.MEDIA_ROOT), Path(settings.BACKUP_ROOT)]
+    uploads = settings.STORAGES["default"]
+    if uploads["BACKEND"] == "filing.storage.MountedFolder":
+        writable.append(Path(uploads["OPTIONS"]["location"]))
+    if settings.BACKUP_COPY:
+        writable.append(Path(settings.BACKUP_COPY))
+    if settings.DATABASES["default"]["ENGINE"].endswith("sqlite3"):
+        writable.append(Path(settings.DATABASES["default"]["NAME"]).parent)
+    at_home = any(path.is_relative_to(home) for path in [folder, *writable] for home in ("/home", "/root"))
+    return {
+        "root": "" if root == Path("/") else root,
+        "certificate": root / CERTIFICATE,
+        "folder": folder,
+        "static_root": Path(settings.STATIC_ROOT),
+        "user": runner,
+        "writable": writable,
+        "protect_home": "read-only" if at_home else "yes",
+        "env_file": os.environ.get("ENV_FILE", ""),
+        "web": runpy.run_path(str(folder / "gunicorn.conf.py"))["bind"],
+        "time_zone": settings.TIME_ZONE,
+    }
+
+
+def every_address() -> tuple[str, ...]:
+    return ("0.0.0.0", "[::]") if socket.has_dualstack_ipv6() else ("0.0.0.0",)  # noqa: S104  (a public site)

@@ -1,0 +1,40 @@
+"""Django begins on settings of its own for this one command: neither a missing nor a broken ``.env`` is in its way."""
+
+import os
+import secrets
+from pathlib import Path
+
+from core.paths import PROGRAM, settings_path
+from ops.backups.settings_file import KNOWN
+
+EXAMPLE = PROGRAM / ".env.example"
+FINISH = "--finish"  # the second half runs under the settings that the first has written
+given: dict[str, str] = {}  # settings that stand in the environment; they win over the file
+place: list[Path] = []
+
+
+def prepare_setup(words: list[str]) -> None:
+    if FINISH in words:
+        return
+    place[:] = [settings_path()]
+    for name in set(KNOWN.findall(EXAMPLE.read_text(encoding="utf-8"))) - {"ENV_FILE"}:
+        if name in os.environ:
+            given[name] = os.environ.pop(name)
+    os.environ |= {"ENV_FILE": os.devnull, "SECRET_KEY": secrets.token_urlsafe(50), "LOG_LEVEL": "ERROR"}
+
+
+def environment_of(file: Path, written: set[str]) -> dict[str, str]:
+    """For a process under the new settings: what the file says is not overruled by what stood in the environment."""
+    ours = {name: value for name, value in os.environ.items() if name not in ("SECRET_KEY", "LOG_LEVEL")}
+    kept = {name: value for name, value in given.items() if name not in written}
+    return ours | kept | {"ENV_FILE": str(file)}
+
+
+def overruled(values: dict[str, str]) -> list[str]:
+    """Names whose value in the environment is another than in the file: there the environment will win."""
+    return sorted(name for name, value in values.items() if given.get(name, value) != value)
+
+
+def environment() -> dict[str, str]:
+    """As it was when the command was called."""
+    return dict(os.environ) | given

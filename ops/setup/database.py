@@ -1,0 +1,138 @@
+"""The database that was named, tried: its version, its encoding, and a table made in it and taken back."""
+
+import sqlite3
+from collections.abc import Callable
+from contextlib import closing
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
+
+import psycopg
+from django.conf import settings
+from django.db.backends.postgresql.base import DatabaseWrapper as Postgres
+from django.db.backends.sqlite3.base import DatabaseWrapper as Sqlite
+from django.utils.translation import gettext as _
+from environ import Env
+
+from ops.setup import Problem
+from persian.digits import localised
+
+ANSWER_WITHIN = 5  # seconds
+TRIAL = "CREATE TABLE portal_setup_trial (id integer)"
+
+
+@dataclass(frozen=True)
+class Found:
+    """What the database says: its version, and what of a portal it holds already."""
+
+    version: str
+    administrators: int = 0
+    cluster: str = ""
+
+
+def postgres_url(*, host: str, port: str, name: str, user: str, password: str) -> str:
+    who = quote(user, safe="") + (f":{quote(password, safe='')}" if password else "")
+    if host.startswith("/"):
+        return f"postgres://{who}@/{quote(name, safe='')}?host={quote(host)}" + (f"&port={port}" if port else "")
+    return f"postgres://{who}@{host}:{port}/{quote(name, safe='')}"
+
+
+def try_database(url: str) -> Found:
+    """An empty address is the SQLite file that the portal takes by itself. Raises Problem."""
+    if url and not url.startswith("sqlite"):
+        return try_postgres(url)
+    return try_sqlite(Path(Env.db_url_config(url)["NAME"] if url else settings.DATABASES["default"]["NAME"]))
+
+
+def try_sqlite(path: Path) -> Found:
+    if sqlite3.sqlite_version_info < (Sqlite.features_class.minimum_database_version or ()):
+        raise Problem(_("This SQLite is too old: %(version)s.") % {"version": sqlite3.sqlite_version})
+    was_there = path.exists()
+    try:
+        with closing(sqlite3.connect(path, timeout=ANSWER_WITHIN, isolation_level=None)) as connection:
+            connection.execute("BEGIN IMMEDIATE")
+            connection.execute(TRIAL)
+            connection.execute("ROLLBACK")
+            found = what_is_there(lambda query: connection.execute(query).fetchone())
+    except sqlite3.Error as error:
+        words = _("%(file)s cannot be written: %(error)s")
+        raise Problem(words % {"file": path, "error": error}) from None
+    if not was_there:
+        path.unlink(missing_ok=True)
+    return Found(f"SQLite {sqlite3.sqlite_version}", *found)
+
+
+def try_postgres(url: str) -> Found:
+    config = Env.db_url_config(url)
+    names = {"NAME": "dbname", "USER": "user", "PASSWORD": "password", "HOST": "host", "PORT": "port"}
+    options = {ours: config[theirs] for theirs, ours in names.items() if config.get(theirs)}
+    options |= {"connect_timeout": ANSWER_WITHIN} | config.get("OPTIONS", {})
+    try:
+        connection = psycopg.connect(**options)
+    except psycopg.Error as error:
+        raise Problem(why_not_connected(str(error), config)) from None
+    with closing(connection):
+        return tried(connection, config)
+
+
+def tried(connection: psycopg.Connection[Any], config: dict[str, Any]) -> Found:
+    least = (Postgres.features_class.minimum_database_version or (0,))[0]
+    version = connection.info.server_version // 10_000
+    if version < least:
+        words = _("PostgreSQL %(version)s is too old: the portal needs %(least)s or later.")
+        raise Problem(words % {"version": localised(version), "least": localised(least)})
+    encoding = connection.execute("SHOW server_encoding").fetchone()
+    if encoding != ("UTF8",):
+        words = _("The database «%(name)s» does not keep UTF8. Make it anew: %(command)s")
+        raise Problem(words % {"name": config["NAME"], "command": creation(config)})
+    try:
+        connection.execute(TRIAL)
+    except psycopg.Error:
+        words = _("The user may not make tables there. As the server's administrator: %(command)s")
+        command = f'ALTER DATABASE "{config["NAME"]}" OWNER TO "{connection.info.user}"'
+        raise Problem(words % {"command": f"psql --command='{command}'"}) from None
+    finally:
+        connection.rollback()
+    return Found(f"PostgreSQL {version}", *what_is_there(lambda query: connection.execute(query).fetchone()))
+
+
+def creation(config: dict[str, Any]) -> str:
+    """Of its own encoding: where the machine has no language set, Debian's server keeps bytes only."""
+    owner = f"--owner={config['USER']} " if config.get("USER") else ""
+    return f"createdb {owner}--template=template0 --encoding=UTF8 --locale=C.UTF-8 {config['NAME']}"
+
+
+def what_is_there(ask: Callable[[str], Any]) -> tuple[int, str]:
+    """(administrators, name of the cluster) of a portal whose tables are there already."""
+    try:
+        administrators = ask("SELECT count(*) FROM accounts_user WHERE is_superuser AND is_active")[0]
+        cluster = ask("SELECT name FROM council_cluster")
+    except (sqlite3.Error, psycopg.Error):
+        return 0, ""
+    return administrators, cluster[0] if cluster else ""
+
+
+def why_not_connected(said: str, config: dict[str, Any]) -> str:
+    """libpq gives no codes here, only words; those of another language are shown as they are."""
+    reasons = {
+        "password authentication failed": _("The server does not take this user name or password."),
+        "no password supplied": _("The server asks for a password."),
+        "Peer authentication failed": _(
+            "Through its socket the server takes only the system's user of the same name. Name the server localhost."
+        ),
+        "no pg_hba.conf entry": _("The server does not let this machine in: add a line for it to pg_hba.conf."),
+        "Connection refused": _("Nobody answers there: is PostgreSQL running, and is the port right?"),
+        "No such file or directory": _("There is no socket in this folder: is PostgreSQL running?"),
+        "timeout": _("The server did not answer in time: a wrong name, or a firewall between."),
+        "could not translate host name": _("There is no server of this name."),
+        "failed to resolve host": _("There is no server of this name."),
+    }
+    if "database" in said and "does not exist" in said:
+        words = _("There is no database «%(name)s». As the server's administrator: %(command)s")
+        return words % {"name": config["NAME"], "command": creation(config)}
+    if "role" in said and "does not exist" in said:
+        words = _("The server knows no user «%(name)s». As its administrator: %(command)s")
+        return words % {"name": config["USER"], "command": f"createuser --pwprompt {config['USER']}"}
+    reason = next((words for sign, words in reasons.items() if sign in said), _("PostgreSQL cannot be used."))
+    return f"{reason} ({' '.join(said.split())})"

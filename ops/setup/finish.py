@@ -1,0 +1,59 @@
+"""The second half, under the settings that the first has written: tables, administrator, cluster."""
+
+import json
+import subprocess
+import sys
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.core.management import call_command
+from django.core.management.base import CommandError
+from django.db import transaction
+from django.utils.translation import get_language, override
+from django.utils.translation import gettext as _
+
+from accounts.models import User, canonical
+from core.paths import PROGRAM
+from ops.setup.bootstrap import FINISH, environment_of
+from ops.upgrade import UpgradeError
+from ops.upgrade.runner import upgrade
+
+MANAGE = PROGRAM / "manage.py"
+
+
+def finish_elsewhere(file: Path, written: set[str], *, administrator: dict[str, str] | None, cluster: str) -> bool:
+    """In a process of its own; whether all went well. What it is told stands in no list of processes."""
+    told = json.dumps({"administrator": administrator, "cluster": cluster, "language": get_language()})
+    command = [sys.executable, str(MANAGE), "setup", FINISH]
+    sys.stdout.flush()
+    done = subprocess.run(command, input=told, env=environment_of(file, written), text=True, check=False)  # noqa: S603
+    return done.returncode == 0
+
+
+def finish(told: dict[str, Any], say: Callable[[str], Any]) -> None:
+    """Each part may be done again. Raises CommandError."""
+    say(_("The database is made ready; this takes a minute."))
+    try:
+        with override(settings.LANGUAGE_CODE):  # what it stores must not depend on the operator's language
+            upgrade(lambda _line: None)
+    except UpgradeError as error:
+        raise CommandError(str(error)) from error
+    if told["administrator"]:
+        make_administrator(**told["administrator"])
+        say(f"  ✓ {_('The administrator can sign in.')}")
+    if told["cluster"]:
+        call_command("load_cluster", told["cluster"], verbosity=0)
+        say(f"  ✓ {_('The cluster is loaded.')}")
+
+
+@transaction.atomic
+def make_administrator(*, name: str, address: str, password: str) -> None:
+    """Whoever has the address already becomes one, and keeps the rest. ``password`` is hashed."""
+    user = User.objects.find(address)
+    if user is None:
+        user = User.objects.create_superuser(**canonical(address), full_name=name)
+        user.password = password
+    user.is_staff = user.is_superuser = user.is_active = True
+    user.save()

@@ -1,0 +1,87 @@
+"""The ``.env``: read for what is offered, shown without its secrets, changed line by line with a copy kept."""
+
+import re
+import secrets
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+
+from django.utils import timezone
+from environ import Env
+
+from core.env_file import read_text, values_in, with_values
+from ops.backups.folders import private_file
+from ops.backups.settings_file import write_settings
+from ops.setup.mail import SCHEMES
+from ops.setup.parsers import GATEWAYS
+
+SECRET = re.compile(r"KEY|PASSWORD|TOKEN|SECRET|FALLBACKS")
+LOGIN = re.compile(r"(?<=://)([^:/@]*):[^@]*@")
+HIDDEN = "••••"
+FIRST_LINE = "# What each line means, and every other one that may stand here: .env.example\n"
+
+
+def shown(text: str) -> list[str]:
+    """Its settings as anybody at the screen may see them."""
+    return [
+        f"{name}={HIDDEN if value and SECRET.search(name) else without_password(value)}"
+        for name, value in values_in(text).items()
+    ]
+
+
+def without_password(address: str) -> str:
+    return LOGIN.sub(rf"\1:{HIDDEN}@", address)
+
+
+def changed(text: str, values: dict[str, str]) -> str:
+    return with_values(text or FIRST_LINE, values)
+
+
+def write(path: Path, values: dict[str, str]) -> Path | None:
+    """Write them, readable by their owner only. Gives the copy of what stood there, if anything did."""
+    before, copy = read_text(path), None
+    if "SECRET_KEY" not in values_in(before) or not values_in(before)["SECRET_KEY"]:
+        values = {"SECRET_KEY": secrets.token_urlsafe(50)} | values
+    text = changed(before, values)
+    if before and text != before:
+        now: datetime = timezone.localtime()
+        copy = path.with_name(f"{path.name}.{now:%Y%m%d-%H%M%S}")
+        with private_file(copy) as file:
+            file.write(before.encode())
+    write_settings(text, path)
+    return copy
+
+
+def answers_in(values: dict[str, str]) -> dict[str, str]:
+    """What the questions would have been answered to get these settings; what nobody said is left out."""
+    answers = {
+        "site": urlsplit(values.get("SITE_URL", "")).netloc,
+        "database": values.get("DATABASE_URL", ""),
+        "mail_from": values.get("DEFAULT_FROM_EMAIL", ""),
+        "sms_user": values.get("SMS_USER", ""),
+        "sms_key": values.get("SMS_KEY", ""),
+        "sms_sender": values.get("SMS_SENDER", ""),
+        "sms_code_template": values.get("SMS_CODE_TEMPLATE", ""),
+    }
+    gateway = values.get("SMS_GATEWAY", "")
+    shipped = {gateway: name for name, gateway in GATEWAYS.items()}
+    if gateway and not gateway.startswith("post.channels."):
+        answers |= {"sms": shipped.get(gateway, "own"), "sms_gateway": gateway}
+    return {name: value for name, value in (answers | mail_answers(values.get("EMAIL_URL", ""))).items() if value}
+
+
+def mail_answers(url: str) -> dict[str, str]:
+    kinds = {scheme: security for security, scheme in SCHEMES.items()} | {"smtps": "starttls"}
+    scheme = url.partition("://")[0]
+    if scheme not in kinds:
+        return {}
+    config: dict[str, Any] = Env.email_url_config(url)
+    return {
+        "mail": "server",
+        "mail_server": config["EMAIL_HOST"] or "",
+        "mail_port": str(config["EMAIL_PORT"] or ""),
+        "mail_security": kinds[scheme],
+        "mail_user": config["EMAIL_HOST_USER"] or "",
+        "mail_password": config["EMAIL_HOST_PASSWORD"] or "",
+    }

@@ -1,0 +1,146 @@
+"""The questions in their order; each part gives the settings that follow from its answers."""
+
+import secrets
+from pathlib import Path
+
+from django.utils.module_loading import import_string
+from django.utils.translation import gettext as _
+
+from ops.setup import bootstrap, mail, sms
+from ops.setup.database import Found, postgres_url, try_database
+from ops.setup.parsers import GATEWAYS, LOCAL, read_password
+from ops.setup.prompts import Talk
+from reports.own_cluster import empty_cluster_text, template_text, write_new
+
+Settings = dict[str, str]
+DEMO_PORT = "8000"
+
+
+def ask_site(talk: Talk) -> Settings:
+    """On this machine alone the portal is served without HTTPS."""
+    site = talk.ask("site", "localhost")
+    host, _colon, port = site.partition(":")
+    if host in LOCAL:
+        address = f"http://{host}:{port or DEMO_PORT}"
+        values = {"SITE_URL": address, "ALLOWED_HOSTS": ",".join(LOCAL), "PLAIN_HTTP": "1", "BEHIND_PROXY": "0"}
+        return values | {"DEMO": "0"}
+    values = {"SITE_URL": f"https://{site}", "ALLOWED_HOSTS": site, "PLAIN_HTTP": "", "BEHIND_PROXY": "1"}
+    return values | {"DEMO": "0", "DEBUG": ""}
+
+
+def ask_database(talk: Talk) -> tuple[Settings, Found]:
+    """SQLite lies where the portal looks by itself: an empty address."""
+    tried: list[tuple[str, Found]] = []
+
+    def attempt() -> str:
+        url = database_url(talk)
+        tried[:] = [(url, try_database(url))]
+        return _("%(version)s works: a table could be made there.") % {"version": tried[0][1].version}
+
+    parts = [f"database{part}" for part in ("", "_host", "_port", "_name", "_user", "_password")]
+    talk.until_it_works(attempt, parts)
+    url, found = tried[0]
+    return {"DATABASE_URL": url}, found
+
+
+def database_url(talk: Talk) -> str:
+    kind = talk.ask("database", "sqlite")
+    if kind == "sqlite":
+        said = bootstrap.given.get("DATABASE_URL", "")
+        return said if said.startswith("sqlite") else ""
+    if kind != "postgresql":
+        return kind
+    return postgres_url(
+        host=talk.ask("database_host", "localhost"),
+        port=talk.ask("database_port", "5432"),
+        name=talk.ask("database_name", "portal"),
+        user=talk.ask("database_user", "portal"),
+        password=talk.ask("database_password"),
+    )
+
+
+def ask_mail(talk: Talk, site: Settings) -> Settings:
+    if talk.ask("mail", "none" if site["PLAIN_HTTP"] else "server") == "none":
+        return {"EMAIL_URL": "consolemail://"}
+    values: Settings = {}
+
+    def attempt() -> str:
+        server = mail_server(talk)
+        sender = talk.ask("mail_from", server.user if "@" in server.user else "")
+        address = sender.rpartition("<")[2].rstrip(">")
+        values.update(EMAIL_URL=server.url, DEFAULT_FROM_EMAIL=sender, SECURITY_CONTACT=f"mailto:{address}")
+        return mail.send_test_letter(server, sender=sender, to=talk.ask("test_mail_to", address), site=site["SITE_URL"])
+
+    parts = ["mail_server", "mail_port", "mail_security", "mail_user", "mail_password", "mail_from", "test_mail_to"]
+    talk.until_it_works(attempt, parts, skip=_("go on with these answers, untried"))
+    return values
+
+
+def mail_server(talk: Talk) -> mail.MailServer:
+    """The port says which encryption is usual there."""
+    name, _colon, port = talk.ask("mail_server").partition(":")
+    port = port or talk.ask("mail_port", mail.PORTS["starttls"])
+    security = talk.ask("mail_security", mail.SECURITY.get(port, "starttls"))
+    user = talk.ask("mail_user")
+    return mail.MailServer(name, port, security, user, talk.ask("mail_password") if user else "")
+
+
+def ask_sms(talk: Talk, site: Settings) -> Settings:
+    provider = talk.ask("sms", "none")
+    if provider == "none":
+        return {"SMS_GATEWAY": ""}
+    values: Settings = {}
+
+    def attempt() -> str:
+        values.clear()
+        values["SMS_GATEWAY"] = GATEWAYS.get(provider) or talk.ask("sms_gateway")
+        needs = getattr(import_string(values["SMS_GATEWAY"]), "needs", ())
+        for name in ("SMS_KEY", "SMS_USER", "SMS_SENDER", "SMS_CODE_TEMPLATE"):
+            if name in needs or name == "SMS_SENDER" or provider == "own":
+                values[name] = talk.ask(name.lower(), may_be_empty=name not in needs)
+        return sms.send_test_sms(values, to=talk.ask("test_sms_to"), site=site["SITE_URL"])
+
+    parts = ["sms_gateway", "sms_user", "sms_key", "sms_sender", "sms_code_template", "test_sms_to"]
+    talk.until_it_works(attempt, parts, skip=_("go on with these answers, untried"))
+    return values
+
+
+def ask_administrator(talk: Talk) -> dict[str, str]:
+    """The password goes on as the database keeps it; one that is made up is shown here, and nowhere else."""
+    name, address = talk.ask("admin_name"), talk.ask("admin")
+    password = talk.ask("admin_password")
+    if not password:
+        made = secrets.token_urlsafe(12)
+        talk.say(f"  {_('Password of the administrator, shown this once: %(password)s') % {'password': made}}")
+        password = read_password(made)
+        talk.draft.keep("admin_password", password)
+    return {"name": name, "address": address, "password": password}
+
+
+def ask_cluster(talk: Talk, folder: Path) -> tuple[str, str]:
+    """(file to load, file to fill in), of which at most one is named."""
+    kind = talk.ask("cluster", "empty")
+    if kind == "file":
+        return talk.ask("cluster_file"), ""
+    if kind == "later":
+        return "", ""
+    text = template_text()
+    if kind == "empty":
+        text = empty_cluster_text(name=talk.ask("cluster_name"), province=talk.ask("cluster_province"))
+    path = free_name(folder, text)
+    return (str(path), "") if kind == "empty" else ("", str(path))
+
+
+def free_name(folder: Path, text: str) -> Path:
+    """``cluster.toml``, or with a number where another one lies: nothing is overwritten."""
+    number = 1
+    while True:
+        path = folder / (f"cluster-{number}.toml" if number > 1 else "cluster.toml")
+        try:
+            write_new(path, text)
+        except FileExistsError:
+            if path.read_text(encoding="utf-8", errors="replace") == text:
+                return path
+            number += 1
+        else:
+            return path

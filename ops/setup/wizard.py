@@ -1,0 +1,123 @@
+"""The whole way of the setup, from the first question to what comes next."""
+
+from collections.abc import Callable
+from pathlib import Path
+from shlex import quote
+from typing import Any
+from urllib.parse import urlsplit
+
+from django.utils.translation import gettext as _
+
+from core.command_name import COMMAND
+from core.env_file import read_text, values_in
+from core.paths import IS_INSTALLED, settings_path
+from ops.setup import INTERRUPTED, NOT_FINISHED, WRONG_ANSWER, Stop, bootstrap, settings_file, steps
+from ops.setup.database import Found, try_database
+from ops.setup.finish import finish_elsewhere
+from ops.setup.prompts import Draft, Talk
+
+Say = Callable[[str], Any]
+
+
+def go_through(given: dict[str, str], *, is_asking: bool, say: Say) -> None:
+    """Raises Stop with the exit status."""
+    path = bootstrap.place[0] if bootstrap.place else settings_path()
+    if path.exists() and not path.is_file():
+        raise Stop(_("%(file)s is no file that settings can be written into.") % {"file": path}, WRONG_ANSWER)
+    text = read_text(path)
+    known = values_in(text) | bootstrap.given  # as the portal reads them
+    draft = Draft(path.with_name(f"{path.name}.answers"))
+    earlier = settings_file.answers_in(known)
+    talk = Talk(given=given, earlier=earlier, draft=draft, is_asking=is_asking, say=say)
+    try:
+        take_steps(talk, path, text, known)
+    except (EOFError, KeyboardInterrupt):
+        words = _("Your answers are kept: call the command again, and they are offered.")
+        raise Stop(f"\n{words}", INTERRUPTED) from None
+    draft.throw_away()
+
+
+def take_steps(talk: Talk, path: Path, text: str, known: dict[str, str]) -> None:
+    if wants_change(talk, path, text):
+        values, found = ask_settings(talk)
+    else:
+        values, found = {}, try_what_is_there(known)
+    administrator = steps.ask_administrator(talk) if not found.administrators else None
+    to_load, to_fill_in = ("", "") if found.cluster else steps.ask_cluster(talk, path.parent)
+    if values:
+        write_down(talk.say, path, values)
+    while not finish_elsewhere(path, set(values), administrator=administrator, cluster=to_load):
+        words = _(
+            "The settings are written, the rest is not done. Correct what stands above, and press Enter to try again"
+        )
+        if not talk.is_asking:
+            raise Stop(_("The settings are written, the rest is not done. Call the command again."), NOT_FINISHED)
+        input(f"{words}: ")
+    for line in what_next(known | values, administrator, to_fill_in):
+        talk.say(line)
+
+
+def wants_change(talk: Talk, path: Path, text: str) -> bool:
+    """What stands there is shown, and changed only by whoever says so."""
+    if not values_in(text).get("SECRET_KEY"):
+        return True
+    talk.say(f"{path}:")
+    for line in settings_file.shown(text):
+        talk.say(f"  {line}")
+    talk.earlier.pop("existing", None)
+    if not talk.is_asking and "existing" not in talk.given:
+        words = _("%(file)s is there already. Say --existing keep or --existing change.")
+        raise Stop(words % {"file": path}, WRONG_ANSWER)
+    answer = talk.ask("existing", "keep" if "SITE_URL" in values_in(text) else "change")
+    if answer == "stop":
+        raise Stop(_("Nothing was changed."), 0)
+    return answer == "change"
+
+
+def ask_settings(talk: Talk) -> tuple[dict[str, str], Found]:
+    site = steps.ask_site(talk)
+    database, found = steps.ask_database(talk)
+    return site | database | steps.ask_mail(talk, site) | steps.ask_sms(talk, site), found
+
+
+def try_what_is_there(known: dict[str, str]) -> Found:
+    return try_database(known.get("DATABASE_URL", ""))
+
+
+def write_down(say: Say, path: Path, values: dict[str, str]) -> None:
+    copy = settings_file.write(path, values)
+    say("")
+    say(_("The settings stand in %(file)s, which only you can read.") % {"file": path})
+    if copy:
+        say(_("What stood there before: %(file)s") % {"file": copy})
+    if names := bootstrap.overruled(values):
+        words = _("The environment has other values, which win over the file: %(names)s. Take them out there.")
+        say(words % {"names": ", ".join(names)})
+
+
+def what_next(values: dict[str, str], administrator: dict[str, str] | None, to_fill_in: str) -> list[str]:
+    """Three lines."""
+    site = values.get("SITE_URL", "http://localhost:8000")
+    who = administrator["address"] if administrator else _("administrator")
+    sign_in = _("2. Sign in at %(address)s as %(person)s.")
+    if site.startswith("https://"):
+        sign_in = _("2. Sign in at %(address)s as %(person)s, and set up the second factor that staff need.")
+    last = _("3. Enter the council, its seats and its rule there; the help of the desk says how.")
+    if to_fill_in:
+        words = _("3. Fill in %(file)s, and load it: %(command)s")
+        last = words % {"file": to_fill_in, "command": f"{COMMAND} load_cluster {quote(to_fill_in)}"}
+    return [
+        "",
+        _("1. Start the portal: %(serve)s   and in a second window what sends its messages: %(worker)s")
+        % {"serve": serving(site), "worker": f"{COMMAND} worker"},
+        sign_in % {"address": f"{site}/admin/", "person": who},
+        last,
+    ]
+
+
+def serving(site: str) -> str:
+    """On this machine alone browsers come without a proxy between, and keep connections open."""
+    port = urlsplit(site).port if site.startswith("http://") else None
+    if IS_INSTALLED:
+        return f"{COMMAND} serve" + (f" --port {port}" if port else "")
+    return (f"BIND=127.0.0.1:{port} WEB_THREADS=8 " if port else "") + ".venv/bin/gunicorn -c gunicorn.conf.py"

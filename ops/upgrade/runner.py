@@ -1,0 +1,187 @@
+"""The way from one release to the next, and back to where it was when a step fails."""
+
+import fcntl
+import os
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from django.conf import settings
+from django.core.management.base import CommandError
+from django.db import connection
+
+from core import maintenance
+from core.command_name import COMMAND
+from core.db.failover import has_several
+from ops.backups.create import make_backup
+from ops.backups.encryption import key_for
+from ops.backups.restore import restore_backup
+from ops.upgrade import UpgradeError, processes
+from ops.upgrade.pending_migrations import has_tables, missing_migrations, needs_rest, unknown_migrations
+from ops.upgrade.steps import ON_THE_TABLES, WHILE_PAGES_GO_ON, ComplaintError, Step, checks, said_by
+
+OBEYS_SINCE = "post.0005_returned_letters"  # releases without this table do not know the maintenance page
+OTHER_MACHINES = (
+    "SELECT DISTINCT host(client_addr) FROM pg_stat_activity"
+    " WHERE datname = current_database() AND usename = current_user AND client_addr <> inet_client_addr()"
+)
+QUIET_AFTER = 12  # seconds: the worker ends what it has in hand, and pages that were asked for are answered
+GOES_ON = (
+    "The release that runs can use the tables as they are now and goes on. Nothing was taken back, so that nothing is "
+    "lost that people wrote meanwhile."
+)
+AGAIN = f"Mend what stands above and call `{COMMAND} upgrade` again."
+
+
+def upgrade(say: Callable[[str], None], *, is_stopped: bool = False, despite_checks: bool = False) -> None:
+    """Everything that a new release needs; ``say`` gets one line for each step."""
+    with alone():
+        refuse_newer_tables()
+        missing = missing_migrations()
+        rests = has_tables() and (needs_rest(missing) or backup_of_interrupted() is not None)
+        if rests and OBEYS_SINCE in missing and not is_stopped:
+            raise UpgradeError(
+                "The release that ran here until now does not know the maintenance page. Nothing was changed. "
+                f"Stop web and worker, then call: {COMMAND} upgrade --stopped"
+            )
+        if rests:
+            refuse_while_others_work()
+            refuse_without_way_back()
+        for step in WHILE_PAGES_GO_ON:
+            take(step, say, f"Nothing was changed; the portal goes on as before. {AGAIN}")
+        if rests and backup_of_interrupted() is None:
+            maintenance.begin()
+            say("Maintenance page: shown")
+            time.sleep(0 if is_stopped else QUIET_AFTER)  # nobody tells when the last page was answered
+        change_tables(say, missing, rests=rests, despite_checks=despite_checks)
+        if rests:
+            maintenance.finish()
+        say(processes.begin_anew())
+
+
+@contextmanager
+def alone(command: str = "upgrade") -> Iterator[None]:
+    """One upgrade or restore at a time, by whom the portal belongs to: web and worker could not change the files of
+    another.
+    """
+    if os.geteuid() == 0 and (owner := Path(settings.DATA_DIR).owner()) != "root":
+        raise UpgradeError(f"Call it as the user of the portal: sudo -u {owner} {COMMAND} {command}")
+    uploads = Path(settings.MEDIA_ROOT)  # each portal has its own
+    uploads.mkdir(parents=True, exist_ok=True)
+    handle = os.open(uploads / ".upgrade", os.O_RDWR | os.O_CREAT, 0o600)  # a mounted folder locks no folders
+    try:
+        try:
+            fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise UpgradeError("Another upgrade or restore is running. Wait until it has ended.") from None
+        yield
+    finally:
+        os.close(handle)
+
+
+def refuse_newer_tables() -> None:
+    if unknown := unknown_migrations():
+        raise UpgradeError(
+            f"The database is of a later release than this one, {settings.PORTAL_VERSION}: it has {unknown[-1]}. "
+            "Nothing was changed. Put the later release into this folder."
+        )
+
+
+def refuse_while_others_work() -> None:
+    """Where the portal has several machines, the others need not see the maintenance page of this one."""
+    if not has_several():
+        return
+    with connection.cursor() as cursor:
+        cursor.execute(OTHER_MACHINES)
+        others = ", ".join(address for (address,) in cursor.fetchall())
+    if others:
+        raise UpgradeError(
+            f"Another machine of the portal works with the database: {others}. Nothing was changed. Stop it there, and "
+            "call this again: systemctl stop cluster-portal-web cluster-portal-worker"
+        )
+
+
+def refuse_without_way_back() -> None:
+    """On PostgreSQL a backup is brought back into a new database: whether that may be made has to be known before."""
+    if connection.vendor != "postgresql":
+        return
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT rolname FROM pg_roles WHERE rolname = current_user AND NOT (rolcreatedb OR rolsuper)")
+        found = cursor.fetchone()
+    if found:
+        raise UpgradeError(
+            "The way back needs a new database, which this user may not make. Nothing was changed. Allow it, and call "
+            f"this again: sudo -u postgres psql --command='ALTER ROLE \"{found[0]}\" CREATEDB'"
+        )
+
+
+def change_tables(say: Callable[[str], None], missing: list[str], *, rests: bool, despite_checks: bool) -> None:
+    """All of it, or nothing where everybody rests: then no one wrote since the backup."""
+    backup = None
+    try:
+        if rests or (missing and has_tables()):
+            backup = back_up(say)
+        if rests:
+            maintenance.note(backup=str(backup))
+        for step in ON_THE_TABLES:
+            take(step, say)
+        for name in checks():
+            check(name, say, despite_checks=despite_checks)
+    except BaseException as error:  # also Ctrl-C
+        how_it_stands = go_back(backup) if rests else GOES_ON
+        raise UpgradeError(f"{error or type(error).__name__}\n{how_it_stands}\n{AGAIN}") from error
+
+
+def take(step: Step, say: Callable[[str], None], how_it_stands: str = "") -> None:
+    try:
+        say(f"{step.name}: {step.act()}")
+    except Exception as error:
+        raise UpgradeError(f"{step.name}: {type(error).__name__}: {error}\n{how_it_stands}".strip()) from error
+
+
+def check(name: str, say: Callable[[str], None], *, despite_checks: bool) -> None:
+    try:
+        say(f"{name}: {said_by(name) or 'all is well'}")
+    except (ComplaintError, CommandError) as complaint:
+        if not despite_checks:
+            raise UpgradeError(
+                f"{name} complains:\n{complaint}\n"
+                f"If that was so before the upgrade too, call: {COMMAND} upgrade --despite-checks"
+            ) from complaint
+        say(f"{name} complains, and the upgrade goes on:\n{complaint}")
+
+
+def back_up(say: Callable[[str], None]) -> Path:
+    """That of an upgrade which was killed is still the way back."""
+    if (known := backup_of_interrupted()) is not None:
+        say(f"Backup: {known}, from the upgrade that was interrupted")
+        return known
+    made = make_backup()
+    say(f"Backup: {made.backup.place}")
+    for fault in made.faults:
+        say(f"  {fault}")
+    return made.backup.place
+
+
+def backup_of_interrupted() -> Path | None:
+    facts = maintenance.read()
+    if facts is None or facts["is_done"] or "backup" not in facts["notes"]:
+        return None
+    return Path(facts["notes"]["backup"])
+
+
+def go_back(backup: Path | None) -> str:
+    """Gives how the portal stands then."""
+    try:
+        if backup is not None:
+            restore_backup(
+                backup, key_for(backup, settings.BACKUP_KEY), bring_up_to_date=lambda: None, keep_former=False
+            )
+    except Exception as error:  # noqa: BLE001  (whatever it is, the page stays and a person is told)
+        return f"The database could not be brought back from {backup}: {error}\nThe maintenance page stays."
+    maintenance.end()
+    return (
+        "The database is as it was before the upgrade, and the release before goes on. Before web or worker are "
+        "started again, put its code back into this folder (docs/upgrading.md)."
+    )

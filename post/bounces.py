@@ -1,0 +1,149 @@
+"""Letters that come back: delivery status notifications (RFC 3464), read from the mailbox that RETURNS_URL names.
+
+A server that takes a letter and finds out later that nobody lives there writes to the sender. Its report names the
+letter by its Message-ID, and the letter then counts as given up: staff see it beside those that were refused at once.
+"""
+
+import email
+import logging
+import poplib
+import re
+import ssl
+from collections.abc import Iterator
+from email.message import Message as Mail
+from typing import Any
+from urllib.parse import SplitResult, unquote, urlsplit
+
+from django.conf import settings
+from django.core.cache import cache
+
+from post.delivery import came_back
+from post.models import Message
+from post.tasks import heartbeat
+
+logger = logging.getLogger(__name__)
+EVERY = 5 * 60 - 5  # seconds; the clock comes each minute, and providers mind who signs in all the time
+AT_ONCE = 200  # reports of one look
+OUR_ID = re.compile(r"<([0-9a-f]{32})@")
+
+
+def look_now_and_then() -> None:
+    """What the clock does, where there is such a mailbox."""
+    if settings.RETURNS_URL and cache.add("post/returns", 1, EVERY):
+        read_returns()
+
+
+def read_returns() -> int:
+    """Note every letter that came back since the last look; gives how many. What is no report is left alone."""
+    url = urlsplit(settings.RETURNS_URL)
+    found = 0
+    for report in BOXES[url.scheme](url):
+        heartbeat.move()
+        found += sum(came_back(key, why) for key, why in failures(email.message_from_bytes(report)))
+    return found
+
+
+# The report ------------------------------------------------------------------
+def failures(report: Mail) -> Iterator[tuple[str, str]]:
+    """The key of our letter and why it did not arrive; nothing for a delay, a receipt, or somebody else's letter."""
+    parts: list[Any] = list(report.walk())  # what a part holds depends on its type
+    key = key_in(report)
+    if key is None:
+        return
+    for part in parts:
+        if part.get_content_type() == "message/delivery-status":
+            for fields in part.get_payload():
+                if text_of(fields, "Action").lower() == "failed":
+                    yield key, reason(fields)
+                    return
+
+
+def key_in(report: Mail) -> str | None:
+    """Of the message that the report is about, if its Message-ID has the form of ours."""
+    return next((found[1] for text in ids_in(report, list(report.walk())) if (found := OUR_ID.search(text))), None)
+
+
+def is_ours(report: Mail) -> bool:
+    """Whether it is about a message that this portal sent. The mailbox may be a person's, or another program's too."""
+    key = key_in(report)
+    return key is not None and Message.objects.filter(sent_as=key).exists()
+
+
+def ids_in(report: Mail, parts: list[Any]) -> Iterator[str]:
+    """Where the Message-ID of the letter may stand: in the copy of it or of its headers, else in the report's own."""
+    for part in parts:
+        if part.get_content_type() == "message/rfc822":
+            yield text_of(part.get_payload()[0], "Message-ID")
+        elif part.get_content_type() == "text/rfc822-headers":
+            headers = part.get_payload(decode=True).decode("ascii", "replace")
+            yield text_of(email.message_from_string(headers), "Message-ID")
+    yield text_of(report, "In-Reply-To")
+    yield text_of(report, "References")
+
+
+def reason(fields: Mail) -> str:
+    """``Returned: 5.1.1; smtp; 550 no such user``, on one line."""
+    words = [text_of(fields, "Status"), text_of(fields, "Diagnostic-Code")]
+    return "Returned: " + "; ".join(word for word in words if word)
+
+
+def text_of(mail: Mail, name: str) -> str:
+    """A header on one line; '' for none. Servers write their own language into it, in plain UTF-8."""
+    found = next((str(value) for key, value in mail.raw_items() if key.lower() == name.lower()), "")
+    return " ".join(found.encode("utf-8", "surrogateescape").decode("utf-8", "replace").split())
+
+
+# The mailbox -----------------------------------------------------------------
+def imap_reports(url: SplitResult) -> Iterator[bytes]:
+    """Unread reports; each counts as read once the caller comes for the next one."""
+    import imaplib  # noqa: PLC0415  (the worker's only)
+
+    host: str = url.hostname or ""
+    box: imaplib.IMAP4
+    if url.scheme == "imaps":
+        box = imaplib.IMAP4_SSL(host, url.port or 993, ssl_context=trust(), timeout=settings.SEND_TIMEOUT)
+    else:
+        box = imaplib.IMAP4(host, url.port or 143, timeout=settings.SEND_TIMEOUT)
+    with box:
+        box.login(unquote(url.username or ""), unquote(url.password or ""))
+        answer, told = box.select(unquote(url.path.strip("/")) or "INBOX")
+        if answer != "OK":
+            raise imaplib.IMAP4.error(f"the folder of RETURNS_URL cannot be opened: {told[0]!r}")
+        _answer, found = box.uid("SEARCH", "UNSEEN", "HEADER", "Content-Type", "delivery-status")
+        for uid in (found[0] or b"").split()[:AT_ONCE]:
+            _answer, parts = box.uid("FETCH", uid.decode(), "(BODY.PEEK[])")
+            yield next(part[1] for part in parts if isinstance(part, tuple))
+            box.uid("STORE", uid.decode(), "+FLAGS", r"(\Seen)")
+
+
+def pop_reports(url: SplitResult) -> Iterator[bytes]:
+    """The newest delivery reports about our messages. POP knows no «read», so they are deleted; all else stays."""
+    host: str = url.hostname or ""
+    box: poplib.POP3
+    if url.scheme == "pop3s":
+        box = poplib.POP3_SSL(host, url.port or 995, context=trust(), timeout=settings.SEND_TIMEOUT)
+    else:
+        box = poplib.POP3(host, url.port or 110, timeout=settings.SEND_TIMEOUT)
+    try:
+        box.user(unquote(url.username or ""))
+        box.pass_(unquote(url.password or ""))
+        count = box.stat()[0]
+        for number in range(count, max(0, count - AT_ONCE), -1):
+            head = email.message_from_bytes(b"\r\n".join(box.top(number, 0)[1]))
+            if str(head.get_param("report-type")).lower() != "delivery-status":
+                continue
+            report = b"\r\n".join(box.retr(number)[1])
+            if is_ours(email.message_from_bytes(report)):
+                yield report
+                box.dele(number)
+        box.quit()
+    finally:
+        box.close()
+
+
+def trust() -> ssl.SSLContext:
+    """The standard library's mailboxes believe every certificate unless told otherwise."""
+    return ssl.create_default_context()
+
+
+BOXES = {"imaps": imap_reports, "imap": imap_reports, "pop3s": pop_reports, "pop3": pop_reports}

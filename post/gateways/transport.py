@@ -1,0 +1,62 @@
+"""One question to a provider over HTTPS."""
+
+import json
+from http.client import HTTPException
+from typing import Any
+from urllib.error import HTTPError
+from urllib.parse import urlencode
+from urllib.request import HTTPRedirectHandler, Request, build_opener
+
+from django.conf import settings
+
+from post.gateways.responses import SILENT, UNREADABLE, Busy
+
+LONGEST = 2**20  # bytes of an answer
+
+
+class NoRedirect(HTTPRedirectHandler):
+    """Keys and texts go to the provider's own address and to no other."""
+
+    def redirect_request(self, *_answer: Any) -> None:
+        return None
+
+
+def ask(url: str, fields: dict[str, Any]) -> dict[str, Any]:
+    """The JSON of the answer, whatever its HTTP status: providers explain a refusal there.
+
+    What goes wrong is said without the address, which may hold the key.
+    """
+    try:
+        text = fetch(url, fields)
+    except (OSError, HTTPException, ValueError):
+        raise Busy(SILENT) from None
+    try:
+        answer = json.loads(text)
+    except (ValueError, RecursionError):
+        answer = None
+    if not isinstance(answer, dict):
+        raise Busy(UNREADABLE)
+    return answer
+
+
+def fetch(url: str, fields: dict[str, Any]) -> bytes:
+    request = Request(url, urlencode(fields, doseq=True).encode(), {"Accept": "application/json"})  # noqa: S310
+    try:
+        answer = build_opener(NoRedirect).open(request, timeout=settings.SEND_TIMEOUT)
+    except HTTPError as error:
+        answer = error
+    with answer:
+        return answer.read(LONGEST)
+
+
+def number_in(value: Any) -> int | None:
+    """A whole number, also one written as text; None for all else."""
+    try:
+        return int(value) if isinstance(value, int | str) else None
+    except ValueError:
+        return None
+
+
+def number_in_iran(to: str) -> str:
+    """``+989161234567`` as providers there write it: ``09161234567``."""
+    return f"0{to.removeprefix('+98')}" if to.startswith("+98") else to

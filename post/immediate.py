@@ -1,0 +1,75 @@
+"""Letters that cannot wait for the worker, because they may be about it. The outbox keeps them as all others."""
+
+import logging
+from typing import Any
+
+from django.db import DatabaseError
+from django.utils import timezone
+
+from core import maintenance
+from post.channels import one_mail_line, send_mail
+from post.delivery import LEASE, after_failure, claim, note_sent
+from post.failures import is_of_channel
+from post.models import Message
+from post.services import put
+
+logger = logging.getLogger(__name__)
+
+
+def send_at_once(letters: list[Message], lines: list[Any]) -> int:
+    """Send what ``post.services.message()`` made, over the first connection that takes it; gives how many left.
+
+    None is the portal's own mail server. What no server takes stays in the outbox, where the worker tries it again.
+    Without a database letters are sent all the same.
+    """
+    rows = [row for letter in letters if (row := write(letter))]
+    left = [row for row in rows if row.state == Message.State.SENT]
+    waiting = [row for row in rows if row.state == Message.State.WAITING]
+    for line in lines:
+        with one_mail_line(line):
+            left += send_over(waiting)
+        waiting = [row for row in waiting if row not in left]
+    return len(left)
+
+
+def write(letter: Message) -> Message | None:
+    """Its row, claimed before the worker sees it; the letter itself while the database is away or must be left alone.
+
+    One that was written before is tried when its time has come, and None until then.
+    """
+    if maintenance.is_resting():
+        return letter
+    now = timezone.now()
+    letter.attempts, letter.next_try_at = 1, now + LEASE
+    try:
+        row = put(letter)
+        is_ours = row.next_try_at == letter.next_try_at or (row.next_try_at <= now and claim(row))
+    except DatabaseError:
+        return letter
+    return row if is_ours or row.state == Message.State.SENT else None
+
+
+def send_over(letters: list[Message]) -> list[Message]:
+    """Those that the server took. One that answers nothing is not asked for each."""
+    left = []
+    for letter in letters:
+        try:
+            send_mail(letter)
+        except Exception as error:  # noqa: BLE001  (a mail library may raise anything; the next server is asked)
+            logger.warning("a letter of the watcher did not leave: %s", type(error).__name__)
+            note(letter, lambda letter=letter, error=error: after_failure(letter, error))
+            if is_of_channel(error):
+                break
+        else:
+            left.append(letter)
+            note(letter, lambda letter=letter: note_sent(letter))
+    return left
+
+
+def note(letter: Message, write_down: Any) -> None:
+    """In its row, where there is one."""
+    try:
+        if letter.pk:
+            write_down()
+    except DatabaseError:
+        logger.warning("the outbox could not be written")

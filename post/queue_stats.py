@@ -1,0 +1,62 @@
+"""How the outbox and the ordered work stand: counted here for the desk, for machines and for letters alike."""
+
+import datetime as dt
+from dataclasses import dataclass
+from typing import Any
+
+from django.apps import apps
+from django.db.models import Count, Min, Q, QuerySet, Value
+from django.utils import timezone
+
+from post.models import Message, OrderedWork, SetAside
+from post.tasks.leases import FAILED
+
+State = Message.State
+TRIES_IN_AN_HOUR = 5  # see the waits of ``post.delivery``
+OF_ITS_READER = "SMTPRecipientsRefused"  # the server said no to one address, and takes all others
+
+
+@dataclass(frozen=True)
+class Waiting:
+    """``code_since``: since when the oldest code waits; one whose address alone is refused does not count."""
+
+    messages: int
+    due_since: dt.datetime | None
+    code_since: dt.datetime | None
+
+
+def undelivered(rows: QuerySet[Message]) -> QuerySet[Message]:
+    """Given up, or tried in vain for more than an hour; then nobody may be taking anything."""
+    # A void code and a letter to a removed person are empty: nobody can send them again.
+    lost = Q(state=State.FAILED) & ~Q(body="") | Q(state=State.WAITING, attempts__gte=TRIES_IN_AN_HOUR)
+    return rows.filter(lost, state__in=[State.FAILED, State.WAITING])  # by the index, not all that was sent
+
+
+def not_arrived() -> dict[str, int]:
+    """How many are ``undelivered``, by state."""
+    return dict(undelivered(Message.objects.all()).order_by().values_list("state").annotate(Count("pk")))
+
+
+def waiting() -> Waiting:
+    """What is in the outbox and did not leave yet. One query."""
+    is_code = Q(secret_until__gt=timezone.now()) & ~Q(last_error__startswith=OF_ITS_READER)
+    found = Message.objects.filter(state=State.WAITING).aggregate(
+        messages=Count("pk"),
+        due_since=Min("next_try_at", filter=Q(by_day=False)),
+        code_since=Min("created_at", filter=is_code),
+    )
+    return Waiting(**found)
+
+
+def set_aside() -> dict[str, int]:
+    """``rows`` that the clock set aside, ``again``: those that failed more than once. One query."""
+    return SetAside.objects.aggregate(rows=Count("pk"), again=Count("pk", filter=Q(tries__gt=1)))
+
+
+def failed_jobs(since: dt.datetime) -> int:
+    """How much ordered work ended with a failure since then, in all rooms. One query."""
+    models: list[Any] = [model for model in apps.get_models() if issubclass(model, OrderedWork)]
+    jobs = [
+        model.objects.filter(state=FAILED, ended_at__gte=since).order_by().values_list(Value(1)) for model in models
+    ]
+    return jobs[0].union(*jobs[1:], all=True).count() if jobs else 0

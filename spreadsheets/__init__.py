@@ -1,0 +1,1 @@
+"""Spreadsheets for every app: reading files, the import wizard and safe export."""

@@ -1,0 +1,1 @@
+"""Writing spreadsheets in which text is never run as a formula."""

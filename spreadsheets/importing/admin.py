@@ -1,0 +1,76 @@
+"""A list of the desk that also fills from a spreadsheet: its page offers the way in and the file to fill in."""
+
+from typing import Any
+
+from django.core.exceptions import PermissionDenied
+from django.http import FileResponse, HttpRequest, HttpResponse
+from django.urls import path, reverse
+from django.utils.decorators import method_decorator
+from django.views.decorators.http import require_safe
+
+from core.admin.admin import ListedAdmin
+from core.admin.pages import read_or_write
+from spreadsheets.importing.blank_file import BlankSheet, blank_file, sent_file
+from spreadsheets.importing.spec import Importer
+from spreadsheets.importing.wizard import import_steps
+
+
+class ImportingAdmin(ListedAdmin):
+    """Put it first. ``import_about``: what a row has to say; ``import_help``: the page of the help."""
+
+    change_list_template = "admin/filing/importing_list.html"
+    import_permission = ""
+    import_title: Any = ""
+    import_about: Any = ""
+    import_help = ""
+
+    def importer(self, request: HttpRequest) -> Importer:
+        """What becomes of the rows. Each list has its own, so there is none to fall back on."""
+        raise NotImplementedError
+
+    def blank_sheet(self) -> BlankSheet:
+        """The file to fill in, with this list's own columns; as above."""
+        raise NotImplementedError
+
+    def get_urls(self) -> list[Any]:
+        view, name = self.admin_site.admin_view, f"{self.opts.app_label}_{self.opts.model_name}"
+        return [
+            path("import/", view(self.import_view), name=f"{name}_import"),
+            path("import/blank/", view(self.import_blank), name=f"{name}_blank"),
+            *super().get_urls(),
+        ]
+
+    def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
+        extra = {"may_import": request.user.has_perm(self.import_permission), "import_title": self.import_title}
+        return super().changelist_view(request, extra | self.import_addresses() | (extra_context or {}))
+
+    def import_addresses(self) -> dict[str, str]:
+        name = f"admin:{self.opts.app_label}_{self.opts.model_name}"
+        return {
+            "import_address": reverse(f"{name}_import"),
+            "blank_address": reverse(f"{name}_blank"),
+            "list_address": reverse(f"{name}_changelist"),
+        }
+
+    @method_decorator(read_or_write)
+    def import_view(self, request: HttpRequest) -> HttpResponse:
+        if not request.user.has_perm(self.import_permission):
+            raise PermissionDenied
+        addresses = self.import_addresses()
+        return import_steps(
+            request,
+            self.importer(request),
+            done=lambda: addresses["list_address"],
+            template="admin/filing/import_records.html",
+            title=self.import_title,
+            about=self.import_about,
+            help_page=self.import_help,
+            opts=self.opts,
+            **addresses,
+        )
+
+    @method_decorator(require_safe)
+    def import_blank(self, request: HttpRequest) -> FileResponse:
+        if not request.user.has_perm(self.import_permission):
+            raise PermissionDenied
+        return sent_file(blank_file([self.blank_sheet()]), f"{self.opts.model_name}s")

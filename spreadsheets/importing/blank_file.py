@@ -1,0 +1,115 @@
+"""The file that people fill in: right to left in Persian, a fixed row of heads, drop-downs, codes and days as text.
+
+What can be chosen stands on a hidden sheet, because a rule of a cell holds no long lists.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import partial
+from tempfile import TemporaryFile
+from typing import IO, Any
+
+from django.http import FileResponse
+from django.utils.translation import get_language
+from django.utils.translation import gettext as _
+
+from spreadsheets.export.spreadsheets import FORMULA_STARTS
+
+CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+FILLED = 2_000  # rows that have the rules
+TEXT = "@"
+NO_TITLE = dict.fromkeys(map(ord, "[]:*?/\\'"), " ")  # signs that the name of a sheet may not have
+
+
+@dataclass(frozen=True)
+class BlankColumn:
+    """``choices`` are offered; with ``of`` (sheet, column) what stands there is. ``is_number``: it is reckoned with."""
+
+    title: Any
+    width: int = 16
+    choices: Sequence[str] = ()
+    of: tuple[int, int] | None = None
+    is_number: bool = False
+    hint: Any = ""
+
+
+@dataclass(frozen=True)
+class BlankSheet:
+    """``rows``: what stands there already."""
+
+    title: Any
+    columns: Sequence[BlankColumn]
+    rows: Sequence[Sequence[Any]] = ()
+
+
+def sent_file(file: IO[bytes], name: str) -> FileResponse:
+    return FileResponse(file, as_attachment=True, filename=f"{name}.xlsx", content_type=CONTENT_TYPE)
+
+
+def blank_file(sheets: Sequence[BlankSheet]) -> IO[bytes]:
+    """A temporary file that is open at its start."""
+    from openpyxl import Workbook  # noqa: PLC0415  (slow to import, needed for downloads only)
+
+    book = Workbook()
+    book.remove(book.active)
+    made = [book.create_sheet(str(sheet.title).translate(NO_TITLE)[:31]) for sheet in sheets]
+    offered = book.create_sheet(_("Choices"))
+    offered.sheet_state = "hidden"
+    for page, sheet in zip(made, sheets, strict=True):
+        page.sheet_view.rightToLeft = get_language() == "fa"
+        page.freeze_panes = "A2"
+        for place, column in enumerate(sheet.columns, 1):
+            write_column(page, place, column, partial(range_of, made, offered, column))
+        for row in sheet.rows:
+            page.append(list(row))
+        for cells in page.iter_rows(min_row=2):
+            for cell in cells:
+                if isinstance(cell.value, str):
+                    cell.data_type, cell.number_format = "s", TEXT
+                    cell.quotePrefix = cell.value.startswith(FORMULA_STARTS)
+    out = TemporaryFile()  # noqa: SIM115  (the response closes it)
+    book.save(out)
+    out.seek(0)
+    return out
+
+
+def write_column(page: Any, place: int, column: BlankColumn, choices: Any) -> None:
+    from openpyxl.styles import Alignment, Font, PatternFill  # noqa: PLC0415  (slow to import)
+    from openpyxl.utils import get_column_letter  # noqa: PLC0415
+    from openpyxl.worksheet.datavalidation import DataValidation  # noqa: PLC0415
+
+    letter = get_column_letter(place)
+    page.column_dimensions[letter].width = column.width
+    if not column.is_number:
+        page.column_dimensions[letter].number_format = TEXT
+    head = page.cell(1, place, str(column.title))
+    head.font, head.fill = Font(bold=True, color="FFFFFF"), PatternFill("solid", fgColor="0B6E75")
+    head.alignment = Alignment(vertical="center", wrap_text=True)
+    rule = None
+    if column.choices or column.of:
+        rule = DataValidation(type="list", formula1=choices(), allow_blank=True, errorStyle="warning")
+        rule.error = _("This is none of the offered values. The portal will ask what it means.")
+        rule.showErrorMessage = True
+    elif column.hint:
+        rule = DataValidation(allow_blank=True)
+    if rule is not None:
+        if column.hint:
+            rule.prompt, rule.showInputMessage = str(column.hint)[:250], True
+        rule.add(f"{letter}2:{letter}{FILLED}")
+        page.add_data_validation(rule)
+
+
+def range_of(made: list[Any], offered: Any, column: BlankColumn) -> str:
+    """Where the choices stand: in a column of another sheet, or written down on the hidden one."""
+    from openpyxl.utils import get_column_letter  # noqa: PLC0415  (slow to import)
+
+    if column.of:
+        sheet, place = column.of
+        letter = get_column_letter(place + 1)
+        return f"'{made[sheet].title}'!${letter}$2:${letter}${FILLED}"
+    place = offered.max_column + 1 if offered.max_row > 1 or offered["A1"].value else 1
+    for row, text in enumerate(column.choices, 1):
+        cell = offered.cell(row, place, text)
+        cell.data_type = "s"
+    letter = get_column_letter(place)
+    return f"'{offered.title}'!${letter}$1:${letter}${len(column.choices)}"

@@ -1,0 +1,188 @@
+"""Accounts for a whole file before any importer reads it: each sheet, row and column is read, named or asked about."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from persian.digits import localised
+from persian.text import plain, search_key
+from persian.typed_days import MONTHS
+from spreadsheets.importing.findings import place_of
+from spreadsheets.importing.money import factors_in
+from spreadsheets.importing.spec import Answers, Checked, Missing
+from spreadsheets.reading.cells import cell_text, says_nothing
+from spreadsheets.reading.columns import FIRST, PASSED, Columns, head_key, question_key
+from spreadsheets.reading.extra_rows import is_nothing
+from spreadsheets.reading.sheets import Grouping, Kind, Sheet
+from spreadsheets.reading.table import Table
+
+INCLUDE, OMIT = "include", "omit"
+DEFAULT_SHEET_NAME = re.compile(r"(?:sheet|table|برگه?|کاربرگ|ورق|شیت|جدول) ?\d*|(?:سال )?1[34]\d\d")
+
+
+def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked: Checked) -> list[Sheet]:
+    """Place the columns, and return the sheets with only their rows to import. The rest goes into ``checked``.
+
+    A sheet keeps its name only where the file has several, so that messages about a single one do not repeat it.
+    """
+    by_name, taken = {kind.name: kind for kind in kinds}, []
+    for name, why in (one for sheet in sheets for one in sheet.unread):
+        checked.skipped.add(why, name)
+    for sheet in sheets:
+        kind, table = by_name[sheet.kind], sheet.table
+        columns = Columns(kind.columns, answers.heads.get(kind.name))
+        table.place(columns, kind.arranged(table.heads, columns, answers.values, table.empty_columns))
+        if sheet.is_doubtful and not is_included(sheet, answers, checked):
+            continue
+        copy = Sheet(sheet.kind, sheet.name if len(sheets) > 1 else "", replace(table))
+        account_for_columns(copy, checked)
+        leave_out_hidden(copy, answers, checked)
+        if kind.grouping:
+            has_twins = sum(other.kind == sheet.kind for other in sheets) > 1
+            assign_groups(copy, kind.grouping, first_group(sheet, kind.grouping, has_twins=has_twins))
+        account_for_rows(copy, checked)
+        taken.append(copy)
+    if len(taken) > 1:
+        counts = [f"{one.name} ({localised(len(one.table.rows))})" for one in taken]
+        checked.note(_("Rows read from each sheet: %(sheets)s.") % {"sheets": _(", ").join(counts)})
+    return taken
+
+
+def is_included(sheet: Sheet, answers: Answers, checked: Checked) -> bool:
+    key = question_key("sheet", sheet.name)
+    answer = answers.values.get(key)
+    if answer == OMIT:
+        checked.skipped.add(_("You chose to leave it out."), sheet.name)
+    elif answer != INCLUDE:
+        title = _("The sheet “%(name)s” has other columns than the main one. Is it part of the list?")
+        choices = ((INCLUDE, _("Import it")), (OMIT, _("Leave it out")))
+        checked.ask(Missing(key, title % {"name": sheet.name}, choices, _(", ").join(filter(None, sheet.table.heads))))
+    return answer == INCLUDE
+
+
+def account_for_columns(sheet: Sheet, checked: Checked) -> None:
+    table, placement = sheet.table, sheet.table.placement
+    for head in table.doubled:
+        checked.refuse(sheet.name, table.head_row, head, [_("This column stands twice.")])
+    for key, (field, places) in placement.rivals.items():
+        title = _("Several columns could be “%(field)s”. Which one is?") % {"field": table.columns.title(field)}
+        labels = [f"{table.heads[at]}: {_(', ').join(table.samples(at))}" for at in places]
+        checked.ask(Missing(key, title, tuple((str(index), label) for index, label in enumerate(labels))))
+    for place, (head, name) in enumerate(zip(table.heads, table.names, strict=True)):
+        if place in placement.outranked:
+            text = _("Column “%(head)s”: “%(other)s” is read in its place.")
+            checked.skipped.add(text % {"head": head, "other": table.heads[placement.outranked[place]]}, sheet.name)
+        elif name is None:
+            findings = checked.warnings if factors_in(head) else checked.skipped  # amounts are seldom a side note
+            findings.add(_("Column “%(head)s”: the portal has no field for it.") % {"head": head}, sheet.name)
+        elif name == PASSED and head:
+            checked.skipped.add(_("Column “%(head)s”: not needed.") % {"head": head}, sheet.name)
+        elif name != PASSED and place in table.hidden_columns:
+            checked.warnings.add(_("The column “%(head)s” is hidden, and is imported.") % {"head": head}, sheet.name)
+    for name, places in placement.joined.items():
+        if table.columns.columns[name].join == FIRST:
+            name_second_values(sheet, name, places, checked)
+
+
+def name_second_values(sheet: Sheet, name: str, places: list[int], checked: Checked) -> None:
+    """A field that holds one value, such as a telephone number, where a row has several."""
+    table = sheet.table
+    text = _("“%(field)s” holds one value, so that of “%(head)s” is not stored.")
+    texts = {at: text % {"field": table.columns.title(name), "head": table.heads[at]} for at in places}
+    for number, cells in table.rows:
+        filled = [at for at in places if at < len(cells) and not (says_nothing(cells[at]) or is_nothing(cells[at]))]
+        for at in filled[1:]:
+            if cells[at] != cells[filled[0]]:
+                checked.skipped.add(texts[at], sheet.name, number)
+
+
+def leave_out_hidden(sheet: Sheet, answers: Answers, checked: Checked) -> None:
+    table, hidden = sheet.table, set(sheet.table.hidden_rows)
+    if not hidden:
+        return
+    key = question_key("hidden", sheet.name)
+    answer = answers.values.get(key)
+    if answer == OMIT:
+        checked.skipped.add(_("Hidden or filtered out in the file."), sheet.name, *hidden)
+        table.rows = [row for row in table.rows if row[0] not in hidden]
+    elif answer == INCLUDE:
+        checked.warnings.add(_("Hidden or filtered out in the file, and imported all the same."), sheet.name, *hidden)
+    else:
+        choices = ((OMIT, _("Import only the visible rows")), (INCLUDE, _("Import the hidden rows too")))
+        title = _("Some rows are hidden or filtered out. Are they part of the list?")
+        checked.ask(Missing(key, title, choices, place_of(sheet.name, hidden)))
+
+
+def account_for_rows(sheet: Sheet, checked: Checked) -> None:
+    table = sheet.table
+    for number, why in table.passed:
+        checked.skipped.add(why, sheet.name, number)
+    for number, _text in table.titles:
+        checked.skipped.add(_("A title or a remark."), sheet.name, number)
+    for number, text in table.bands:
+        checked.skipped.add(_("“%(text)s” is a heading between the rows.") % {"text": text[:80]}, sheet.name, number)
+    for number, cells in table.rows:
+        if not table.is_read(cells):
+            checked.skipped.add(_("It has values only in columns that are not read."), sheet.name, number)
+    if table.other_heads:
+        text = _("Another table starts here, and is not imported. Put it on a sheet of its own.")
+        checked.warnings.add(text, sheet.name, *table.other_heads)
+    if table.stray:
+        checked.warnings.add(_("A cell has no heading above it, and is not imported."), sheet.name, *table.stray)
+    text = _("The row has more cells than headings. Put quotation marks around a value with a comma, or use xlsx.")
+    for number in table.overlong:
+        checked.refuse(sheet.name, number, "", [text])
+
+
+def first_group(sheet: Sheet, grouping: Grouping, *, has_twins: bool) -> str:
+    """The group of the rows before the first band: by a title, or by the name of one of several sheets."""
+    table = sheet.table
+    titles = [text for number, text in table.titles if number < table.head_row]
+    if set(grouping.columns) & set(table.names):
+        return ""
+    for text in (*reversed(titles), sheet.name):
+        if found := grouping.label.fullmatch(text):
+            return found["name"]
+    if titles and table.bands and table.bands[0][0] > table.rows[0][0]:  # the headings are repeated below each band
+        return titles[-1]
+    is_telling = not (DEFAULT_SHEET_NAME.fullmatch(search_key(sheet.name)) or head_key(sheet.name) in MONTHS)
+    return sheet.name if has_twins and is_telling else ""
+
+
+def assign_groups(sheet: Sheet, grouping: Grouping, group: str) -> None:
+    """A band holds for the rows below it until one names its own group. Bands that no row takes stay in ``bands``."""
+    table, bands = sheet.table, dict(sheet.table.bands)
+    own = [at for at, name in enumerate(table.names) if name in grouping.columns]
+    bands |= {number: text for number, cells in table.rows if (text := label_of(table, cells, grouping, own))}
+    table.rows = [row for row in table.rows if row[0] not in bands]
+    rows, band_row = dict(table.rows), 0
+    for number in sorted([*bands, *rows]):
+        if number not in rows:
+            found = grouping.label.fullmatch(bands[number])
+            group, band_row = found["name"] if found else bands[number], number
+        elif any(at < len(rows[number]) and not is_nothing(rows[number][at]) for at in own):
+            group = ""
+        elif group:
+            sheet.groups[number] = group
+            bands.pop(band_row, None)
+    table.bands = sorted(bands.items())
+
+
+def label_of(table: Table, cells: tuple[Any, ...], grouping: Grouping, own: list[int]) -> str:
+    """The text of a band that is not merged, as a text file has it."""
+    filled = [(at, cell) for at, cell in enumerate(cells) if not is_nothing(cell) and table.names[at] != PASSED]
+    if len(filled) != 1 or filled[0][0] in own or not isinstance(filled[0][1], str):
+        return ""
+    text = cell_text(filled[0][1])
+    return text if grouping.label.fullmatch(plain(text)) else ""
+
+
+def shown_heads(sheets: list[Sheet]) -> list[dict[str, Any]]:
+    """By sheet each heading with its samples and what is known of it."""
+    return [
+        {"number": number, "name": sheet.name if len(sheets) > 1 else "", "heads": sheet.table.shown()}
+        for number, sheet in enumerate(sheets)
+    ]

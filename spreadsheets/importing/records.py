@@ -1,0 +1,98 @@
+"""Lists of which each row is one record: validated without writing, then written by the app's own service."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from persian.digits import localised
+from spreadsheets.importing.rows import Line, lines_of
+from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
+from spreadsheets.importing.undo import Undo
+from spreadsheets.reading.sheets import Kind, Sheet
+
+
+class PassedOver(Exception):  # noqa: N818  (no fault)
+    """The row is not imported. The preview names it with the reason, unless it has been named already."""
+
+
+class Records:
+    """One check of one file. A preview must not take the write lock, so only ``write`` writes."""
+
+    heads: tuple[Any, ...] = ()
+
+    def __init__(self, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
+        self.sheets, self.checked, self.answers = sheets, checked, answers
+
+    def questions(self) -> tuple[Missing, ...]:
+        """Columns for which one answer may hold for the whole list."""
+        return ()
+
+    def read(self, line: Line) -> Any:
+        """The unsaved record of a row. Raises PassedOver."""
+        raise NotImplementedError
+
+    def finish(self) -> None:
+        """Called when all rows are read."""
+
+    def validate(self, line: Line, record: Any) -> None:
+        """Raises ValidationError for what ``write`` would refuse, also because of the rows before this one."""
+        raise NotImplementedError
+
+    def shown(self, record: Any) -> list[str]:
+        """The texts under ``heads``."""
+        raise NotImplementedError
+
+    def totals(self, records: list[Any]) -> list[tuple[Any, str]]:
+        return []
+
+    def write(self, record: Any) -> Any:
+        """Returns the saved row."""
+        raise NotImplementedError
+
+
+Factory = Callable[[list[Sheet], Checked, Answers], Records]
+
+
+def importer_of(key: str, kind: Kind, factory: Factory, undo: Undo, references: tuple[str, ...] = ()) -> Importer:
+    return Importer(key, (kind,), partial(check_records, factory), write_records, undo, references=references)
+
+
+def check_records(factory: Factory, sheets: list[Sheet], answers: Answers) -> Checked:
+    checked, passed = Checked(), 0
+    reader = factory(sheets, checked, answers)
+    for question in reader.questions():
+        if question.name not in answers.values and any(question.name not in one.table.names for one in sheets):
+            checked.ask(question)
+    if checked.missing:
+        return checked
+    rows: list[tuple[Line, Any]] = []
+    for line in (line for sheet in sheets for line in lines_of(sheet, checked, answers)):
+        try:
+            rows.append((line, reader.read(line)))
+        except PassedOver as reason:
+            passed += 1
+            if reason.args:
+                line.skip(reason.args[0])
+    reader.finish()
+    for line, record in rows if checked.is_good else ():
+        try:
+            reader.validate(line, record)
+        except ValidationError as refusal:
+            line.refuse_all(refusal)
+    records = [record for _line, record in rows]
+    checked.content = (reader, records)
+    checked.figures = [(_("New"), localised(len(rows))), (_("Passed over"), localised(passed))]
+    if checked.is_good and records:
+        checked.heads, checked.rows = list(reader.heads), list(map(reader.shown, records))
+        checked.figures += reader.totals(records)
+    return checked
+
+
+def write_records(checked: Checked) -> Written:
+    reader, records = checked.content
+    text = ngettext("%(count)s row was written.", "%(count)s rows were written.", len(records))
+    return Written(text % {"count": localised(len(records))}, list(map(reader.write, records)))

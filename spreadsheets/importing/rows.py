@@ -1,0 +1,146 @@
+"""One row of a list that was sent: each value by the one reader of its kind, each mistake with its place."""
+
+import datetime as dt
+import re
+from collections import ChainMap
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from decimal import Decimal
+from typing import Any
+
+from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from persian.text import normalise
+from spreadsheets.importing.spec import LEFT_OUT, Answers, Checked, Unknown
+from spreadsheets.importing.values import PERCENT, day_of, quantity_of, split_names
+from spreadsheets.reading.cells import cell_text, is_merged, says_nothing, unmerged
+from spreadsheets.reading.columns import head_key
+from spreadsheets.reading.sheets import Sheet
+
+EXPLAINED = re.compile(r"[(:]")
+MOST_ASKED = 100  # words on one page; the others follow on the next
+Choices = dict[str, str]
+
+
+class Line:
+    """A cell that is blank, a dash or «ندارد» says nothing, unless one value holds for all.
+
+    A cell that is merged with the one above has that one's value, unless its column ``is_per_row``. ``bad``: the
+    columns in which something was refused. ``group``: what the row inherits from a band, a title or its sheet.
+    """
+
+    def __init__(self, sheet: Sheet, row: int, cells: dict[str, Any], checked: Checked, answers: Answers) -> None:
+        self.sheet, self.row, self.cells = sheet, row, cells
+        self.checked, self.answers = checked, answers
+        self.bad: set[str] = set()
+        self.group = sheet.groups.get(row, "")
+        self.merged = {name: cell for name, cell in cells.items() if is_merged(cell)}
+        for name, cell in self.merged.items():
+            cells[name] = "" if sheet.table.columns.columns[name].is_per_row else unmerged(cell)
+
+    def has(self, name: str) -> bool:
+        return not says_nothing(self.cells.get(name))
+
+    def cell(self, name: str) -> Any:
+        return self.cells[name] if self.has(name) else self.answers.values.get(name, "")
+
+    def head(self, name: str) -> str:
+        names = self.sheet.table.names
+        return self.sheet.table.heads[names.index(name)] if name in names else ""
+
+    def refuse(self, name: str, *reasons: Any) -> None:
+        self.bad.add(name)
+        self.checked.refuse(self.sheet.name, self.row, self.head(name), reasons)
+
+    def refuse_all(self, refusal: ValidationError, columns: Mapping[str, str] | None = None) -> None:
+        """What a model refuses, at the file's ``columns`` for its fields; not what was refused there already."""
+        told = refusal.message_dict if hasattr(refusal, "error_dict") else {NON_FIELD_ERRORS: refusal.messages}
+        for field, reasons in told.items():
+            if (name := (columns or {}).get(field, field)) not in self.bad:
+                self.refuse(name, *reasons)
+
+    def refuse_merged(self, name: str) -> bool:
+        """For a number that could be one for all the rows that it spans, or the same for each."""
+        cell = self.merged.get(name)
+        if cell is None or cell.is_across or says_nothing(cell.origin):
+            return False
+        self.refuse(name, *cell.refusal().messages)
+        return True
+
+    def warn(self, text: Any) -> None:
+        self.checked.warnings.add(text, self.sheet.name, self.row)
+
+    def skip(self, reason: Any) -> None:
+        self.checked.skipped.add(reason, self.sheet.name, self.row)
+
+    def read(self, name: str, reader: Callable[[Any], Any]) -> Any:
+        """None, with the reason among the problems, for what cannot be read."""
+        try:
+            return reader(self.cell(name))
+        except ValidationError as refusal:
+            self.refuse(name, *refusal.messages)
+        except ValueError as refusal:
+            self.refuse(name, refusal)
+        return None
+
+    def text(self, name: str, *, one_line: bool = True) -> str:
+        return self.read(name, lambda cell: normalise(cell_text(cell), one_line=one_line)) or ""
+
+    def day(self, name: str) -> dt.date | None:
+        return self.read(name, day_of)
+
+    def quantity(self, name: str, *, is_percent: bool = False) -> tuple[Decimal | None, str]:
+        return self.read(name, lambda cell: quantity_of(cell, is_percent=is_percent)) or (None, "")
+
+    def percent(self, name: str) -> Decimal | None:
+        """With six decimals, so that the shares of a formula can be rounded together."""
+        value, unit = self.quantity(name, is_percent=True)
+        if value is not None and (unit not in ("", PERCENT) or abs(value) >= 10**6):
+            self.refuse(name, _("Write a percent, such as 25."))
+            return None
+        return None if value is None else round(value, 6)
+
+    def choice(self, name: str, words: Choices, choices: Iterable[tuple[str, Any]], **asked: Any) -> str:
+        """The key of one of the ``words`` (see ``words_of``); what is none of them is asked once, see ``Unknown``."""
+        text = self.text(name)
+        return self.known(name, text, words, choices, **asked) if text else ""
+
+    def several(self, name: str, words: Choices, choices: Iterable[tuple[str, Any]]) -> list[str]:
+        known = ChainMap(words, self.answers.words.get(name, {}))
+        texts = split_names(self.text(name, one_line=False), lambda text: head_key(text) in known)
+        keys = [self.known(name, text, words, choices) for text in texts if not says_nothing(text)]
+        return list(dict.fromkeys(filter(None, keys)))
+
+    def known(
+        self, name: str, text: str, words: Choices, choices: Iterable[tuple[str, Any]], otherwise: Any = LEFT_OUT
+    ) -> str:
+        """'' for what was left out or is still asked. An answer that is none of the ``choices`` is asked again."""
+        key, choices = head_key(text) or text, tuple(choices)
+        said = self.answers.words.get(name, {}).get(key)
+        if said and any(said == choice for choice, _label in choices):
+            return said
+        if key in words and said != "":
+            return words[key]
+        if said == "" and otherwise is not None:
+            self.skip(_("“%(text)s”: %(answer)s, as you chose.") % {"text": text[:200], "answer": otherwise})
+        elif (name, key) in self.checked.unknown or len(self.checked.unknown) < MOST_ASKED:
+            unknown = Unknown(name, self.head(name) or self.sheet.name, text[:200], choices, otherwise)
+            self.checked.unknown.setdefault((name, key), unknown).rows += 1
+        return ""
+
+
+def lines_of(sheet: Sheet, checked: Checked, answers: Answers) -> Iterator[Line]:
+    for number, cells in sheet.table.listed():
+        yield Line(sheet, number, cells, checked, answers)
+
+
+def words_of(choices: Iterable[tuple[str, Any]]) -> Choices:
+    """Every way to say a choice: its key, and its label in either language, also without what explains it."""
+    found: Choices = {}
+    for key, label in choices:
+        for language in ("fa", "en"):
+            with translation.override(language):
+                found |= {head_key(text): key for text in (str(label), *EXPLAINED.split(str(label))[:1])}
+        found[head_key(key)] = key
+    return found

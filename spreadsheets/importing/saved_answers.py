@@ -1,0 +1,44 @@
+"""What people said of the words in their lists, so that the next file is read without a question."""
+
+from collections.abc import Iterable
+
+from filing.models import ListWord
+from spreadsheets.importing.spec import Answers
+
+LONGEST = 200
+EVERYTHING = "*"  # words that were too many to ask
+
+
+def recalled(key: str, kinds: Iterable[str]) -> Answers:
+    """What was said before of lists with this key; ``kinds`` as in ``Importer``. One query."""
+    named = {of_kind(key, kind): kind for kind in kinds}
+    answers = Answers({kind: {} for kind in named.values()})
+    for row in ListWord.objects.filter(of__in=[key, *named]):
+        if row.column:
+            answers.words.setdefault(row.column, {})[row.word] = row.meaning
+        else:
+            answers.heads[named[row.of]][row.word] = row.meaning
+    return answers
+
+
+def remember(key: str, answers: Answers, *, with_nameless: bool = False) -> None:
+    """The last word counts. ``with_nameless``: what was left out too, where no word can be a person's name."""
+    said = [
+        *((of_kind(key, kind), "", words) for kind, words in answers.heads.items()),
+        *((key, column, words) for column, words in answers.words.items()),
+    ]
+    ListWord.objects.bulk_create(
+        [
+            ListWord(of=of, column=column, word=word, meaning=meaning)
+            for of, column, words in said
+            for word, meaning in words.items()
+            if len(word) <= LONGEST and (meaning or not column or (with_nameless and word != EVERYTHING))
+        ],
+        update_conflicts=True,
+        unique_fields=["of", "column", "word"],
+        update_fields=["meaning", "said_at"],
+    )
+
+
+def of_kind(key: str, kind: str) -> str:
+    return f"{key}.{kind}"

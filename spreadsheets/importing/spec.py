@@ -1,0 +1,148 @@
+"""What a room says of its list, what it finds in a file, and what the person answers."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
+from typing import Any, Self
+
+from django.utils.functional import cached_property
+from django.utils.translation import gettext_lazy as _
+
+from spreadsheets.importing.findings import Findings
+from spreadsheets.importing.undo import Undo
+from spreadsheets.reading.columns import Column
+from spreadsheets.reading.sheets import Kind, Sheet
+
+MOST_PROBLEMS = 200
+LEFT_OUT = _("leave it out")
+
+
+@dataclass
+class Answers:
+    """``heads``: by kind {key of a head: column, '' for none}; ``values``: {column: what holds for rows without it},
+    and the answers about the file's layout; ``words``: {column: {what stands in the file: the key that it means, ''
+    for nothing}}.
+    """
+
+    heads: dict[str, dict[str, str]] = field(default_factory=dict)
+    values: dict[str, str] = field(default_factory=dict)
+    words: dict[str, dict[str, str]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class Missing:
+    """What the file does not say and one answer says for the whole list. Without ``choices`` it is typed.
+
+    ``is_column``: each row has its own, so that only a column can say it. ``said``: what was answered before, or is
+    proposed; without it no choice is selected.
+    """
+
+    name: str
+    title: Any
+    choices: tuple[tuple[str, Any], ...] = ()
+    hint: Any = ""
+    is_column: bool = False
+    said: str = ""
+
+
+@dataclass
+class Unknown:
+    """A value that is none of the known ones, asked once however often it stands in the file.
+
+    ``otherwise``: what becomes of it when none of the ``choices`` is meant; None if one has to be.
+    """
+
+    column: str
+    title: str
+    text: str
+    choices: tuple[tuple[str, Any], ...]
+    otherwise: Any = LEFT_OUT
+    rows: int = 0
+
+
+class Changed(str):
+    """A text of the preview, and the ``old`` one whose place it takes."""
+
+    def __new__(cls, text: str, old: str) -> Self:
+        made = super().__new__(cls, text)
+        made.old = old
+        return made
+
+    old: str
+
+
+@dataclass
+class Checked:
+    """``problems``: sheet, row, head and reason of each. ``figures``, ``heads`` and ``rows``: what the preview shows.
+
+    ``is_grouped``: rows without a first cell belong to the one above. ``warnings``: what may be wrong; ``skipped``:
+    what is not imported, and why; ``notes``: how the file was understood. ``unasked``: unknown words that were too
+    many to ask. ``content``: for the room, when it writes.
+    """
+
+    problems: list[tuple[str, int, str, str]] = field(default_factory=list)
+    missing: list[Missing] = field(default_factory=list)
+    unknown: dict[tuple[str, str], Unknown] = field(default_factory=dict)
+    unasked: int = 0
+    figures: list[tuple[Any, str]] = field(default_factory=list)
+    heads: list[Any] = field(default_factory=list)
+    rows: list[list[str]] = field(default_factory=list)
+    is_grouped: bool = False
+    notes: list[str] = field(default_factory=list)
+    warnings: Findings = field(default_factory=Findings)
+    skipped: Findings = field(default_factory=Findings)
+    content: Any = None
+
+    def refuse(self, sheet: str, row: int, head: str, reasons: Iterable[Any]) -> None:
+        for reason in reasons:
+            problem = (sheet, row, head, str(reason))
+            if len(self.problems) < MOST_PROBLEMS and problem not in self.problems:
+                self.problems.append(problem)
+
+    def ask(self, question: Missing) -> None:
+        if all(one.name != question.name for one in self.missing):
+            self.missing.append(question)
+
+    def note(self, text: str) -> None:
+        if text not in self.notes:
+            self.notes.append(text)
+
+    @property
+    def is_good(self) -> bool:
+        return not (self.problems or self.missing or self.unknown)
+
+
+@dataclass
+class Written:
+    """What an accepted import did. ``changed``: rows that were there, each with what restores it, as JSON."""
+
+    message: str
+    created: list[Any] = field(default_factory=list)
+    changed: list[tuple[Any, Any]] = field(default_factory=list)
+
+
+@dataclass(frozen=True)
+class Importer:
+    """``key``: under which answers are remembered. ``check(sheets, answers)`` only reads the database.
+
+    ``write(checked)`` writes all or raises ValidationError. ``references``: columns that name records; what their
+    words mean is not remembered, because the same words name another record next year.
+    """
+
+    key: str
+    kinds: tuple[Kind, ...]
+    check: Callable[[list[Sheet], Answers], Checked]
+    write: Callable[[Checked], Written]
+    undo: Undo
+    most: int = 2_000
+    references: tuple[str, ...] = ()
+
+    @cached_property
+    def columns(self) -> dict[str, Column]:
+        """All columns, whichever list they stand in; the first one gives the title."""
+        found: dict[str, Column] = {}
+        for column in (column for kind in self.kinds for column in kind.columns):
+            found.setdefault(column.name, column)
+        return found
+
+    def kind(self, name: str) -> Kind:
+        return next(kind for kind in self.kinds if kind.name == name)

@@ -1,0 +1,221 @@
+"""The page of a list that is sent: the file, what is open in it, what it would write, and the word to write it.
+
+Nothing of the file is kept: the list goes along with the page, signed, and is checked anew at each step.
+"""
+
+import uuid
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, replace
+from typing import Any
+
+from django import forms
+from django.contrib import admin, messages
+from django.core import signing
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from core.forms.errors import refusal_in
+from filing.services import claim_key
+from persian.digits import localised
+from spreadsheets.importing.answers import take_answers
+from spreadsheets.importing.history import history_context, requested_batch, undo_step, with_undo_link
+from spreadsheets.importing.inspection import shown_heads, survey
+from spreadsheets.importing.saved_answers import recalled, remember
+from spreadsheets.importing.spec import Answers, Checked, Importer, Missing
+from spreadsheets.importing.undo import Undo, record_import
+from spreadsheets.reading.columns import FILE_ANSWER, Column
+from spreadsheets.reading.limits import ENDINGS, MAX_BYTES, refuse_hostile
+from spreadsheets.reading.sheets import Sheet, read_sheets
+from spreadsheets.reading.signed_table import packed_table, unpacked_table
+
+REFUSED, PREVIEWED = 422, 50
+SALT = "import.2."  # its number changes with the layout of what is sealed
+KEPT_FOR = 8 * 60 * 60  # seconds between the file and its word, as long as a sign-in lasts
+
+
+class FileForm(forms.Form):
+    file = forms.FileField(label=gettext_lazy("Spreadsheet"), widget=forms.FileInput({"accept": ",".join(ENDINGS)}))
+
+
+@dataclass
+class Sent:
+    """A list on its way through the steps. ``key``: of the file, so that it is written once."""
+
+    sheets: list[Sheet]
+    answers: Answers
+    key: str
+    name: str = ""
+
+    def sealed(self, request: HttpRequest, importer: Importer) -> str:
+        sheets = [[one.kind, one.name, packed_table(one.table), one.is_doubtful, one.unread] for one in self.sheets]
+        facts = [request.user.pk, self.key, self.name, vars(self.answers), sheets]
+        return signing.dumps(facts, salt=SALT + importer.key, compress=True)
+
+
+def import_steps(
+    request: HttpRequest, importer: Importer, *, done: Callable[[], str], template: str, **context: Any
+) -> HttpResponse:
+    """``done()``: the address after writing; ``template`` extends ``admin/filing/import.html``."""
+    if "undo" in request.GET:
+        return undo_page(request, importer.undo, template, admin.site.each_context(request) | context)
+    form, sent, checked, is_matching = FileForm(), None, None, False
+    if request.method == "POST" and "list" in request.POST:
+        sent = reopened(request, importer)
+        if sent is None:
+            messages.error(request, _("This preview is no longer valid. Send the file again."))
+        else:
+            act = request.POST.get("act", "")
+            is_matching = act == "match" or (act == "answer" and not is_answered(request, importer, sent))
+    elif request.method == "POST":
+        form = FileForm(request.POST, request.FILES)
+        if form.is_valid():
+            with refusal_in(form, at_fields=True):
+                sent = opened(form.cleaned_data["file"], importer)
+    if sent is not None:
+        checked = check(importer, sent)
+        if checked.is_good and request.POST.get("act") == "write" and written(request, importer, sent, checked):
+            return redirect(done())
+    return page(request, importer, form, sent, checked, is_matching, template, context)
+
+
+def undo_page(request: HttpRequest, undo: Undo, template: str, context: dict[str, Any]) -> HttpResponse:
+    """What undoing the import in ``?undo=`` would do, or what prevents it. Afterwards the importer's page again."""
+    step = undo_step(request, undo, requested_batch(request, undo))
+    if step is None:
+        return redirect(request.path)
+    return render(request, template, context | step, status=REFUSED if request.method == "POST" else 200)
+
+
+def opened(upload: Any, importer: Importer) -> Sent:
+    """A new file with what was answered before. Raises ValidationError for one that cannot be read."""
+    content = upload.read()
+    refuse_hostile(content, upload.name)
+    answers = recalled(importer.key, [kind.name for kind in importer.kinds])
+    answers = without_references(answers, importer)
+    sheets = read_sheets(content, importer.kinds, answers.heads)
+    if sum(len(sheet.table.rows) for sheet in sheets) > importer.most:
+        text = _("At most %(rows)s rows in one file. Send it in parts.") % {"rows": localised(importer.most)}
+        raise ValidationError({"file": text})
+    return Sent(sheets, answers, uuid.uuid4().hex, upload.name)
+
+
+def without_references(answers: Answers, importer: Importer) -> Answers:
+    words = {column: said for column, said in answers.words.items() if column not in importer.references}
+    return replace(answers, words=words)
+
+
+def reopened(request: HttpRequest, importer: Importer) -> Sent | None:
+    """The list that came with the page; None when it is too old, or another's."""
+    try:
+        facts = signing.loads(request.POST["list"], salt=SALT + importer.key, max_age=KEPT_FOR)
+    except signing.BadSignature:
+        return None
+    by, key, name, answers, sheets = facts
+    if by != request.user.pk:
+        return None
+    tables = [Sheet(kind, title, unpacked_table(table), *more) for kind, title, table, *more in sheets]
+    return Sent(tables, Answers(**answers), key, name)
+
+
+def is_answered(request: HttpRequest, importer: Importer, sent: Sent) -> bool:
+    """Takes over what was answered, for the next file too. False, with the reason told, when it cannot be so."""
+    survey(sent.sheets, importer.kinds, sent.answers, Checked())  # places the columns as the page showed them
+    heads = [(sheet.kind, sheet.table.shown()) for sheet in sent.sheets]
+    try:
+        take_answers(request.POST, sent.answers, importer.columns, heads)
+    except ValidationError as refusal:
+        messages.error(request, " ".join(refusal.messages))
+        return False
+    remember(importer.key, without_references(sent.answers, importer))
+    return True
+
+
+def check(importer: Importer, sent: Sent) -> Checked:
+    """Settle the file's layout, then ask the app."""
+    layout = Checked()
+    sheets = survey(sent.sheets, importer.kinds, sent.answers, layout)
+    for sheet in sheets:
+        found = {*sheet.table.names, *(name for name, _places in sheet.table.placement.rivals.values())}
+        for column in importer.kind(sheet.kind).columns:
+            is_answered_once = column.name in sent.answers.values and not column.is_per_row
+            if column.is_required and column.name not in found and not is_answered_once:
+                layout.ask(Missing(column.name, column.title, is_column=column.is_per_row))
+    if not layout.is_good:
+        return layout
+    checked = importer.check(sheets, sent.answers)
+    checked.notes += layout.notes
+    checked.warnings.extend(layout.warnings)
+    checked.skipped.extend(layout.skipped)
+    return checked
+
+
+def written(request: HttpRequest, importer: Importer, sent: Sent, checked: Checked) -> bool:
+    """All or nothing; of the same page sent twice the first one writes. False, with the reason told, when refused."""
+    try:
+        with transaction.atomic():
+            _key, is_first = claim_key(key=f"import-{sent.key}", action=f"import {importer.key}", user=request.user)
+            if is_first:
+                done = importer.write(checked)
+                batch = record_import(
+                    importer.undo, name=sent.name, by=request.user, created=done.created, changed=done.changed
+                )
+                messages.success(request, with_undo_link(done.message, request, importer.undo, batch))
+    except ValidationError as refusal:
+        messages.error(request, " ".join(refusal.messages))
+        return False
+    return True
+
+
+def page(
+    request: HttpRequest,
+    importer: Importer,
+    form: FileForm,
+    sent: Sent | None,
+    checked: Checked | None,
+    is_matching: bool,
+    template: str,
+    context: dict[str, Any],
+) -> HttpResponse:
+    tables = [sheet.table for sheet in sent.sheets] if sent else []
+    heads = shown_heads(sent.sheets) if sent else []
+    context = admin.site.each_context(request) | context | file_facts(form, importer.most)
+    context |= shown(checked, importer.columns.values(), heads, is_matching=is_matching)
+    context |= {
+        "list": sent.sealed(request, importer) if sent else "",
+        "unread": [head for table in tables for head in table.unread],
+        "is_empty": checked is not None and not checked.rows,
+    }
+    context |= {} if sent else history_context(request, importer.undo)
+    is_refused = request.method == "POST" and (checked is None or bool(checked.problems))
+    return render(request, template, context, status=REFUSED if is_refused else 200)
+
+
+def file_facts(form: FileForm, most: int) -> dict[str, Any]:
+    """What the page says where a file is chosen."""
+    return {"form": form, "most": most, "most_megabytes": MAX_BYTES // 2**20}
+
+
+def shown(
+    checked: Checked | None, columns: Iterable[Column], heads: list[dict[str, Any]], *, is_matching: bool
+) -> dict[str, Any]:
+    """What the page says of a file: what is open or wrong, or what would be written. ``heads``: as ``shown_heads``."""
+    is_good = checked is not None and checked.is_good
+    asks = is_matching or (checked is not None and not checked.problems and not is_good)
+    missing = checked.missing if checked else []
+    return {
+        "checked": checked,
+        "asks": asks,
+        "is_matching": is_matching,
+        "is_good": is_good and not is_matching,
+        "matched": heads if asks else [],
+        "layout_questions": [one for one in missing if one.name.startswith(FILE_ANSWER)],
+        "value_questions": [one for one in missing if not one.name.startswith(FILE_ANSWER)],
+        "can_match": bool(heads),
+        "columns": [(column.name, column.title) for column in columns],
+        "rows": checked.rows[:PREVIEWED] if checked else [],
+        "left": max(len(checked.rows) - PREVIEWED, 0) if checked else 0,
+    }

@@ -1,0 +1,131 @@
+"""Rows of a list that are no records: totals, signatures, remarks, bands, repeated headings, units."""
+
+import datetime as dt
+import re
+from collections.abc import Collection, Iterable, Sequence
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from persian.text import normalise, plain, search_key
+from spreadsheets.reading.cells import Fault, cell_text, is_blank, is_merged
+from spreadsheets.reading.columns import NUMBERING, head_key
+
+LETTER = re.compile(r"[^\W\d_]")
+IN_BRACKETS = re.compile(r"[(\[].*[)\]]")
+UNIT = re.compile(
+    r"(?:(?:هزار|میلیون|میلیارد|thousand|million|billion)\s*)?"
+    r"(?:ریال|﷼|تومان|rials?|irr|tomans?|درصد|[%٪]|percent|نفر|people|persons?|عدد|فقره|مورد|ساعت|hours?|روز|days?|ماه|سال)",
+    re.IGNORECASE,
+)
+# These are matched against ``search_key``, which has no accents and a space for a ZWNJ.
+TOTAL = re.compile(
+    r"(?:جمع(?: ?کل)?|مجموع|سرجمع|(?:grand |sub[ -]?)?totals?|sum)\b(?! (?:اوری|بندی|سپاری|خوانی|کردن|up))"
+)
+PLAIN_TOTAL = re.compile(rf"{TOTAL.pattern}(?: (?:کل|جزء?|برنامه|پروژه|طرح|plan|project))?[\d :]*")
+AMOUNT_IN_WORDS = re.compile(r".*(?:ریال|تومان|درصد|نفر|rials?|tomans?)\)?")
+DAY = re.compile(r"\d{2,4}[-/.]\d{1,2}[-/.]\d{1,4}")
+NOT_A_NAME = re.compile(r"[\d@]")
+SIGNATURE = re.compile(
+    r"(?:(?:محل|مهر و|نام و|نام و نام خانوادگی و) )*امضا[ءی]?"
+    r"(?: و (?:مهر|تاریخ)| (?:مدیر|رییس|دبیر|عامل|مسوول|مسیول|ناظر|کارشناس|حسابدار|مدرس).*)? ?(?::.*)?"
+    r"|(?:(?:تهیه|تنظیم|تایید|تصویب|کنترل)(?: و \w+)? ?کننده|(?:prepared|approved|checked|signed) by|signature)"
+    r" ?(?::.*)?"
+)
+REMARK = re.compile(
+    r"(?:توضیح|توضیحات|تذکر|نکته|منبع|ماخذ|یادداشت|notes?|source) ?:.+"
+    r"|\W*(?:(?:کلیه|همه|تمام|all) )?(?:ارقام|مبالغ|اعداد|واحد|amounts|figures)\b.*(?:ریال|تومان|rial|toman).*"
+)
+# What the patterns above can begin with; it saves normalising the cells of ordinary rows.
+HINT = re.compile(r"جمع|مجموع|امض|ننده|total|sum|sign| by", re.IGNORECASE)
+
+
+def is_nothing(cell: Any) -> bool:
+    return is_blank(cell) or is_merged(cell)
+
+
+class RowSorter:
+    """Classifies the rows below the headings, from top to bottom."""
+
+    RECORD, EMPTY, TOTAL, BAND, REMARK, OTHER = range(6)
+
+    def __init__(self, heads: list[str], head_cells: Sequence[Any], free_text: Collection[int] = ()) -> None:
+        """``free_text``: the columns in which «مجموع …» may be a name, such as that of an indicator."""
+        self.free_text = free_text
+        self.heads, self.head_cells = heads, [cell for cell in head_cells if not is_nothing(cell)]
+        numbering = set(map(head_key, NUMBERING))
+        self.numbering = {at for at, head in enumerate(heads) if head_key(head) in numbering}
+        self.above: tuple[Any, ...] = ()
+        self.signed: set[int] = set()  # where the row above has the labels of signatures
+
+    def sort(self, cells: tuple[Any, ...]) -> tuple[int, str]:
+        """The kind of the row, and the text of a band or remark, or the reason why it is skipped."""
+        places = [at for at, cell in enumerate(cells) if not is_nothing(cell)]
+        filled = [cells[at] for at in places]
+        words = [cell for cell in filled if isinstance(cell, str) and LETTER.search(cell)]
+        if not words and self.numbering.issuperset(places):
+            return self.EMPTY, ""
+        labels = [search_key(word) for word in words if HINT.search(word)]
+        if labels and self.is_total(cells, filled, words):
+            return self.TOTAL, _("A total or subtotal.")
+        is_labelled = bool(labels) and bool(SIGNATURE.fullmatch(search_key(words[0])))
+        is_below_labels = self.signed.issuperset(places) and not NOT_A_NAME.search(" ".join(words))
+        self.signed = set(places) if is_labelled else set()
+        if (is_labelled or is_below_labels) and len(words) == len(filled):
+            return self.OTHER, _("Signatures.")
+        if (len(filled) > 1 and filled == self.head_cells) or is_heads(cells, self.heads):
+            return self.OTHER, _("The headings are repeated.")
+        if len(filled) == len(words) == 1:
+            is_remark = REMARK.fullmatch(search_key(words[0]))
+            if is_remark or places[0] in self.numbering or self.spans_columns(cells, places[0]):
+                return self.REMARK if is_remark else self.BAND, normalise(words[0], one_line=True)[:400]
+        self.above = cells
+        return self.RECORD, ""
+
+    def is_total(self, cells: tuple[Any, ...], filled: list[Any], words: list[str]) -> bool:
+        """«جمع …» beside numbers. Other words make it a record, unless a subtotal repeats those of the row above."""
+        label = next((word for word in words if TOTAL.match(search_key(word))), None)
+        if label is None or any(isinstance(one, dt.date) or DAY.fullmatch(plain(str(one))) for one in filled):
+            return False
+        if cells.index(label) in self.free_text and not PLAIN_TOTAL.fullmatch(search_key(label)):
+            return False
+        others = [word for word in words if word is not label and not AMOUNT_IN_WORDS.fullmatch(search_key(word))]
+        is_plain = bool(PLAIN_TOTAL.fullmatch(search_key(label))) and any(map(is_nothing, cells))
+        return not others or (is_plain and all(word in self.above for word in others))
+
+    def spans_columns(self, cells: tuple[Any, ...], place: int) -> bool:
+        """Whether the cell is merged into a column that has a heading of its own."""
+        for cell, head in zip(cells[place + 1 :], self.heads[place + 1 :], strict=False):
+            if not (is_merged(cell) and cell.is_across):
+                return False
+            if head:
+                return True
+        return False
+
+
+def is_heads(cells: tuple[Any, ...], heads: list[str]) -> bool:
+    """Whether whatever stands there is the name of its column."""
+    named = 0
+    for head, cell in zip(heads, cells, strict=False):
+        if not is_nothing(cell):
+            text = normalise(cell, one_line=True) if isinstance(cell, str) and len(cell) <= len(head) + 20 else ""
+            if not text or not (head.startswith(text) or text.replace("(", "").replace(")", "") in head[1:]):
+                return False
+            named += len(text) > 1
+    return named > 1
+
+
+def why_under_heads(cells: Iterable[Any]) -> str:
+    """Why the row right under the heads belongs to them; '' for one that does not."""
+    texts = [plain(cell_text(cell)) for cell in cells if not (is_nothing(cell) or isinstance(cell, Fault))]
+    if texts and all(UNIT.fullmatch(text) or IN_BRACKETS.fullmatch(text) for text in texts):
+        return _("The units of the columns.")
+    if len(texts) > 2 and texts == [str(number) for number in range(1, len(texts) + 1)]:
+        return _("The numbers of the columns.")
+    return ""
+
+
+def with_unit(head: str, cell: Any) -> str:
+    """«بودجه» over «میلیون ریال» is «بودجه (میلیون ریال)»."""
+    unit = normalise(cell_text(cell), one_line=True).strip("()[] ") if isinstance(cell, str) else ""
+    return f"{head} ({unit[:40]})" if head and UNIT.search(unit) else head

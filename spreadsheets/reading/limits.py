@@ -1,0 +1,219 @@
+"""What a list may be: looked at before anything is parsed, so that a small file cannot make big work."""
+
+import io
+import re
+import struct
+import zipfile
+from collections.abc import Iterator
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+
+from persian.digits import localised
+from persian.encodings import decoded
+
+MAX_BYTES = 20 * 1024 * 1024
+MAX_UNZIPPED = 160 * 1024 * 1024
+MAX_PART = 128 * 1024 * 1024
+MAX_RATIO = 100
+MAX_PARTS = 200
+MAX_ROWS, MAX_COLUMNS = 20_000, 60
+MAX_OLD_CELLS = 5_000_000  # empty ones too, in all sheets of an XLS file
+MAX_STRINGS = 30 * MAX_ROWS
+CHUNK = 1024 * 1024
+ABOVE = 100  # rows of titles over the heads
+# Cells that hold something; a border is nothing. BI is the sixty-first column.
+FILLED = rb"[^>]*(?<!/)>(?!</)"
+FAR = rb'r="(?:[A-Z]{3,}|[C-Z][A-Z]|B[J-Z])\d+"'
+FAR_NAME, FAR_CELL = re.compile(FAR), re.compile(rb"<c [^>]*?" + FAR + FILLED)
+LOW_CELL = re.compile(rb'<c [^>]*?r="[A-Z]+(\d{5,9})"' + FILLED)
+# Records of XLS that hold a number, a text or a formula: kind, length, row, column, style.
+OLD_CELL = re.compile(
+    rb"(?s)(?:\xfd\x00\x0a\x00|\x03\x02\x0e\x00|\x7e\x02\x0a\x00|[\x06\xbd]\x00[\x0e-\xff]\x00|\x04\x02[\x08-\xff]\x00)"
+    rb"(..)(.)\x00.[\x00-\x0f]"
+)
+OLD_CELLS = {0x0006, 0x00BD, 0x00FD, 0x0203, 0x0204, 0x027E}  # the kinds of the same records
+OLD_PASSWORD, OLD_SHEET_START = 0x002F, 0x0809
+OLD_SHEETS = ("Workbook", "Book")
+REPEATED = re.compile(rb'number-(rows|columns)-repeated="(\d{2,9})"[^>]*(?<!/)>(?=[^/]*?(?:office:value|<text:p))')
+ENDINGS = (".xlsx", ".xls", ".ods", ".csv", ".tsv", ".tab", ".txt")
+DECLARATIONS = (b"<!DOCTYPE", b"<!ENTITY")
+OVERLAP = 200
+ODS_MANIFEST = "META-INF/manifest.xml"
+OLD_EXCEL = b"\xd0\xcf\x11\xe0"
+
+
+def refuse_hostile(content: bytes, name: str) -> None:
+    """Raises ValidationError, in the reader's words, when the file is too large or is not what it says."""
+    if len(content) > MAX_BYTES:
+        megabytes = localised(MAX_BYTES // (1024 * 1024))
+        raise refused(_("The file is larger than %(limit)s MB. Send it in parts.") % {"limit": megabytes})
+    if not name.lower().endswith(ENDINGS):
+        raise no_list()
+    if content.startswith(b"PK"):
+        refuse_archive(content)
+    elif content.startswith(OLD_EXCEL):
+        refuse_far_cells(content)
+    else:
+        refuse_text(content)
+
+
+def no_list() -> ValidationError:
+    return refused(_("Send a spreadsheet: an Excel file (xlsx, xls), an OpenDocument one (ods), or CSV."))
+
+
+def refused(text: str) -> ValidationError:
+    return ValidationError(text, code="refused")
+
+
+def damaged() -> ValidationError:
+    return refused(_("The file is damaged. Save it again and send it."))
+
+
+def locked() -> ValidationError:
+    return refused(_("The file is locked by a password. Save it without one and send it again."))
+
+
+def too_many_rows() -> ValidationError:
+    words = {"rows": localised(MAX_ROWS), "columns": localised(MAX_COLUMNS)}
+    return refused(_("A file may have at most %(rows)s rows and %(columns)s columns. Send it in parts.") % words)
+
+
+def refuse_far_cells(content: bytes) -> None:
+    """XLS: the reader makes room for every cell up to the last one, a gigabyte for a single one in the far corner."""
+    corners: dict[int, tuple[int, int]] = {}
+    for sheet, row, column in old_cells(content):
+        bottom, right = corners.get(sheet, (0, 0))
+        corners[sheet] = max(bottom, row), max(right, column)
+    if corners and all(is_beyond(*corner) for corner in corners.values()):
+        raise too_many_rows()
+    if sum((bottom + 1) * (right + 1) for bottom, right in corners.values()) > MAX_OLD_CELLS:
+        raise refused(_("The sheets of this file are too large together. Save it as xlsx and send that."))
+
+
+def is_beyond(row: int, column: int) -> bool:
+    """Whether a cell, counted from 0, lies outside what is read."""
+    return row > MAX_ROWS + ABOVE or column >= MAX_COLUMNS
+
+
+def old_stream(content: bytes) -> bytes | None:
+    """The records of an XLS file; None where it is no whole container. Raises ValidationError for a locked XLSX."""
+    import olefile  # noqa: PLC0415  (needed for uploads only)
+
+    try:
+        with olefile.OleFileIO(io.BytesIO(content)) as file:
+            if file.exists("EncryptedPackage"):
+                raise locked()
+            name = next((name for name in OLD_SHEETS if file.exists(name)), None)
+            if name is None:  # such as a Word document
+                raise no_list()
+            return bytes(file.openstream(name).read())
+    except OSError:  # also what olefile raises itself
+        return None
+
+
+def old_records(stream: bytes) -> Iterator[tuple[int, int, bytes]]:
+    """Offset, type and data of each."""
+    place = 0
+    while place + 4 <= len(stream):
+        kind, size = struct.unpack_from("<2H", stream, place)
+        yield place, kind, stream[place + 4 : place + 4 + size]
+        place += 4 + size
+
+
+def old_cells(content: bytes) -> Iterator[tuple[int, int, int]]:
+    """Sheet, row and column of each; where the file is no whole container, of all that looks like one."""
+    stream = old_stream(content)
+    if stream is None:
+        yield from ((0, int.from_bytes(found[1], "little"), found[2][0]) for found in OLD_CELL.finditer(content))
+        return
+    sheet = 0
+    for offset, kind, data in old_records(stream):
+        if kind == OLD_PASSWORD:
+            raise locked()
+        if kind == OLD_SHEET_START:
+            sheet = offset
+        elif kind in OLD_CELLS and len(data) >= 6:
+            row, column = struct.unpack_from("<2H", data)
+            yield sheet, row, column
+
+
+def refuse_text(content: bytes) -> None:
+    if decoded(content).count("\n") > MAX_ROWS * 4:  # an address may have several lines
+        raise too_many_rows()
+
+
+def refuse_archive(content: bytes) -> None:
+    """The parts' sizes by the archive's own list, then each part as it unpacks, never more than was said."""
+    try:
+        archive = zipfile.ZipFile(io.BytesIO(content))
+        parts = archive.infolist()
+    except (zipfile.BadZipFile, ValueError, OSError) as error:
+        raise no_list() from error
+    unzipped = sum(part.file_size for part in parts)
+    largest = max((part.file_size for part in parts), default=0)
+    if len(parts) > MAX_PARTS:
+        raise refused(_("The file has too many sheets or pictures. Copy the list into a new file and send that."))
+    if largest > MAX_PART or unzipped > min(MAX_UNZIPPED, MAX_RATIO * len(content)):
+        raise refused(_("The file unpacks to far more than it should. Save it again and send it."))
+    names = {part.filename for part in parts}
+    if any("vbaProject" in name for name in names):
+        raise refused(_("The file holds macros. Save it as an Excel file without them (xlsx) and send that."))
+    if "encrypted-package" in names:
+        raise locked()
+    if not names & {"xl/workbook.xml", "content.xml"}:
+        raise no_list()
+    try:
+        refuse_parts(archive, [part.filename for part in parts])
+    except (zipfile.BadZipFile, NotImplementedError, RuntimeError, EOFError, OSError) as error:
+        raise damaged() from error
+
+
+def refuse_parts(archive: zipfile.ZipFile, names: list[str]) -> None:
+    """Power Query and add-ins write UTF-16 into ``customXml``, which is never read. One sheet must fit the limits."""
+    if ODS_MANIFEST in names and any(b"encryption-data" in text for text, _new in chunks(archive, ODS_MANIFEST)):
+        raise locked()
+    for name in names:
+        if name.endswith((".xml", ".rels")) and not name.startswith("customXml/"):
+            refuse_part(archive, name)
+    sheets = [name for name in names if name.startswith("xl/worksheets/") and name.endswith(".xml")]
+    if sheets and all(is_oversized(archive, name) for name in sheets):
+        raise too_many_rows()
+
+
+def is_too_often(repeated: tuple[bytes, bytes]) -> bool:
+    what, times = repeated
+    return int(times) > (MAX_ROWS if what == b"rows" else MAX_COLUMNS)
+
+
+def chunks(archive: zipfile.ZipFile, name: str) -> Iterator[tuple[bytes, bytes]]:
+    """Each piece of a part with the end of the one before it, and alone."""
+    with archive.open(name) as stream:
+        before = b""
+        while chunk := stream.read(CHUNK):
+            yield before + chunk, chunk
+            before = chunk[-OVERLAP:]
+
+
+def refuse_part(archive: zipfile.ZipFile, name: str) -> None:
+    """No declarations (entities are declared there), no other encoding to hide them in, no more texts than may be."""
+    strings = 0
+    for text, chunk in chunks(archive, name):
+        if any(sign in text for sign in DECLARATIONS) or b"\0" in chunk:
+            raise damaged()
+        if name == "content.xml" and any(map(is_too_often, REPEATED.findall(text))):
+            raise too_many_rows()
+        strings += chunk.count(b"<si") if name == "xl/sharedStrings.xml" else 0
+        if strings > MAX_STRINGS:
+            raise refused(_("The file holds too many different texts. Copy the list into a new file and send that."))
+
+
+def is_oversized(archive: zipfile.ZipFile, name: str) -> bool:
+    """Whether a sheet of an XLSX file has a value beyond the last row or column that is read."""
+    bare_rows = 0
+    for text, chunk in chunks(archive, name):
+        bare_rows += chunk.count(b"<row>")  # without a number of their own
+        low = max(map(int, LOW_CELL.findall(text)), default=0)
+        if max(bare_rows, low) > MAX_ROWS + ABOVE or (FAR_NAME.search(text) and FAR_CELL.search(text)):
+            return True
+    return False

@@ -1,0 +1,236 @@
+"""One list out of a file: the sheet and the row that hold the heads, wherever they are, and the rows below them."""
+
+import csv
+import logging
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from itertools import zip_longest
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+
+from persian.encodings import decoded, is_unicode, lost_letters
+from spreadsheets.reading.cells import LOST, Fault, cell_text, is_blank, judged, says_nothing, unmerged
+from spreadsheets.reading.columns import FIRST, LAST_NAME, PASSED, Columns, Placement, head_key
+from spreadsheets.reading.delimited import text_rows
+from spreadsheets.reading.extra_rows import RowSorter, is_nothing, why_under_heads, with_unit
+from spreadsheets.reading.headings import SEARCHED, find_headings, find_heads, is_heading_row, is_lost, text_of
+from spreadsheets.reading.limits import MAX_COLUMNS, MAX_ROWS, damaged, too_many_rows
+from spreadsheets.reading.workbooks import Book, Grid
+
+LOOKED_AT, SAMPLES = 20, 3  # rows, and values that show what a column holds
+logger = logging.getLogger(__name__)
+BOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+Row = tuple[int, tuple[Any, ...]]
+
+
+@dataclass
+class Table:
+    """``names`` gives the column of each place, None where its head is unknown; ``rows`` are pairs of number and cells.
+
+    Rows are numbered as the spreadsheet shows them. ``passed``: rows that are no records, with the reason; ``totals``:
+    those of them that hold sums. ``titles``: texts above the headings and remarks below them; ``bands``: texts that
+    span the table between its rows. ``stray``: rows with a cell under no heading; ``overlong``: rows of a text file
+    with more cells than its headings; ``other_heads``: rows above the headings that head another table. What the
+    columns hold is said by ``listed()``, once they are placed.
+    """
+
+    heads: list[str]
+    names: list[str | None]
+    head_row: int
+    rows: list[Row] = field(default_factory=list)
+    passed: list[tuple[int, str]] = field(default_factory=list)
+    totals: list[Row] = field(default_factory=list)
+    titles: list[tuple[int, str]] = field(default_factory=list)
+    bands: list[tuple[int, str]] = field(default_factory=list)
+    hidden_rows: list[int] = field(default_factory=list)
+    hidden_columns: list[int] = field(default_factory=list)
+    stray: list[int] = field(default_factory=list)
+    overlong: list[int] = field(default_factory=list)
+    other_heads: list[int] = field(default_factory=list)
+    placement: Placement = field(default_factory=lambda: Placement([]))
+    columns: Columns = field(default_factory=lambda: Columns([]))
+
+    def place(self, columns: Columns, placement: Placement) -> None:
+        self.columns, self.placement, self.names = columns, placement, placement.names
+
+    @property
+    def unknown(self) -> list[str]:
+        return [head for head, name in zip(self.heads, self.names, strict=True) if name is None]
+
+    @property
+    def unread(self) -> list[str]:
+        """The columns that are passed over, known or not."""
+        pairs = zip(self.heads, self.names, strict=True)
+        return [head for head, name in pairs if head and name in (None, PASSED)]
+
+    @property
+    def doubled(self) -> list[str]:
+        """Columns that the portal itself calls the same as one before."""
+        single = [None if name in (PASSED, *self.placement.joined) else name for name in self.names]
+        return [self.heads[at] for at, name in enumerate(single) if name and name in single[:at]]
+
+    @property
+    def empty_columns(self) -> set[int]:
+        places = range(len(self.heads))
+        return {at for at in places if all(at >= len(cells) or is_blank(cells[at]) for _number, cells in self.rows)}
+
+    def shown(self) -> list[dict[str, Any]]:
+        """Each column with what is known of it and some of its values, for a person to match."""
+        return [
+            {"place": at, "head": head, "name": "" if name in (None, PASSED) else name, "samples": self.samples(at)}
+            for at, (head, name) in enumerate(zip(self.heads, self.names, strict=True))
+            if head
+        ]
+
+    def samples(self, place: int) -> list[str]:
+        below = [cells[place] for _number, cells in self.rows[:LOOKED_AT] if place < len(cells)]
+        texts = [cell_text(cell)[:40] for cell in below if not (is_blank(cell) or isinstance(cell, Fault))]
+        return list(dict.fromkeys(texts))[:SAMPLES]
+
+    def listed(self) -> Iterator[tuple[int, dict[str, Any]]]:
+        """Each row with something in a column that is known: its number, and its cells by column."""
+        for number, cells in self.rows:
+            if self.is_read(cells):
+                yield number, self.values(cells)
+
+    def is_read(self, cells: tuple[Any, ...]) -> bool:
+        pairs = zip(self.names, cells, strict=False)
+        return any(name is not None and name != PASSED and not is_nothing(cell) for name, cell in pairs)
+
+    def values(self, cells: tuple[Any, ...]) -> dict[str, Any]:
+        """By column; a row that ends early has nothing in the others."""
+        values = {name: cell for name, cell in zip_longest(self.names, cells) if name is not None and name != PASSED}
+        for name, places in self.placement.joined.items():
+            values[name] = joined([cells[at] for at in places if at < len(cells)], self.columns.columns[name].join)
+        if self.columns.person and LAST_NAME.name in values:
+            values[self.columns.person] = full_name(values.get(self.columns.person), values.pop(LAST_NAME.name))
+        return values
+
+
+def joined(cells: Sequence[Any], separator: str | None) -> Any:
+    """One cell out of several. A fault among them stays one."""
+    filled = [cell for cell in map(unmerged, cells) if not says_nothing(cell)]
+    faults = [cell for cell in filled if isinstance(cell, Fault)]
+    if len(filled) < 2 or separator == FIRST or faults:
+        return next(iter(faults or filled or map(unmerged, cells)), None)
+    return str(separator).join(dict.fromkeys(map(cell_text, filled)))
+
+
+def full_name(first: Any, last: Any) -> Any:
+    """The first column may hold the last name already. A merged cell gives its value to each row."""
+    first, last = unmerged(first), unmerged(last)
+    is_whole = isinstance(first, str) and isinstance(last, str) and " " in first and first.endswith(f" {last}")
+    return first if is_whole and head_key(last) else joined([first, last], " ")
+
+
+def read_table(content: bytes, columns: Columns) -> Table:
+    """The best sheet alone; importers use ``sheets.read_sheets``.
+
+    Raises ValidationError for a file that cannot be read, is too long or holds nothing.
+    """
+    with faults_told():
+        if not content.startswith(BOOKS):
+            return table_of(text_grid(content), columns)
+        book = Book(content)
+        if not book.sheets:
+            raise nothing()
+        name = max(book.sheets, key=lambda name: find_heads(book.rows(name, SEARCHED), columns)[1])
+        return table_of(book.grid(name), columns)
+
+
+@contextmanager
+def faults_told() -> Iterator[None]:
+    """Whatever a file makes the libraries stumble over becomes a ValidationError that says what to do."""
+    try:
+        yield
+    except csv.Error as error:
+        text = _("A quotation mark in this text does not close. Save it as an Excel file (xlsx) and send that.")
+        if "field limit" in str(error):
+            text = _("A cell is far too long, or a quotation mark does not close. Save the file as xlsx and send that.")
+        raise ValidationError(text, code="refused") from error
+    except ValidationError:
+        raise
+    except Exception as error:  # the libraries raise whatever a damaged file makes them stumble over
+        logger.warning("a list could not be read", exc_info=True)
+        raise damaged() from error
+
+
+def text_grid(content: bytes) -> Grid:
+    rows = text_rows(decoded(content))
+    if b"?" in content and not is_unicode(content):
+        rows = (tuple(Fault(LOST) if lost_letters(cell) else cell for cell in row) for row in rows)
+    return Grid([list(map(judged, row)) for row in rows], is_text=True)
+
+
+def table_of(grid: Grid, columns: Columns) -> Table:
+    rows, headings = grid.rows, find_headings(grid.rows, columns)
+    if any(is_lost(cell) for row in rows[: headings.last + 1] for cell in row):  # a title may have named the unit
+        raise Fault(LOST).refusal()
+    if not headings.texts:
+        raise nothing()
+    heads, last = headings.texts, headings.last
+    if len(heads) > MAX_COLUMNS:
+        raise too_many_rows()
+    table = Table(heads, [], last + 1, hidden_columns=sorted(at for at in grid.hidden_columns if at < len(heads)))
+    for number, row in enumerate(rows[: headings.first], 1):
+        if title := " ".join(cell_text(cell) for cell in row if text_of(cell)):
+            table.titles.append((number, title[:400]))
+            table.other_heads += [number] if is_heading_row(row, columns) else []
+    while len(rows) > last + 1 and (why := why_under_heads(rows[last + 1])):
+        last += 1
+        table.passed.append((last + 1, why))
+        for at, cell in enumerate(rows[last][: len(heads)]):
+            heads[at] = with_unit(heads[at], cell)
+    table.place(columns, columns.arranged(heads, columns.candidates(heads)))
+    sort_rows(table, grid, last + 1)
+    if not table.rows:
+        raise ValidationError(_("No row stands below the names of the columns."), code="empty")
+    if len(table.rows) > MAX_ROWS:
+        raise too_many_rows()
+    table.overlong = overlong_rows(table, rows) if grid.is_text else []
+    return table
+
+
+def sort_rows(table: Table, grid: Grid, start: int) -> None:
+    """Tell the records from the other rows."""
+    columns = table.columns.columns
+    free_text = {at for at, name in enumerate(table.names) if name in columns and columns[name].may_name_a_sum}
+    width, sorter = len(table.heads), RowSorter(table.heads, grid.rows[table.head_row - 1], free_text)
+    unnamed = [at for at, head in enumerate(table.heads) if not head]
+    for number, row in enumerate(grid.rows[start:], start + 1):
+        cells = tuple(row[:width])
+        kind, text = sorter.sort(cells)
+        if kind == RowSorter.RECORD:
+            table.rows.append((number, cells))
+            if number - 1 in grid.hidden_rows:
+                table.hidden_rows.append(number)
+        elif kind == RowSorter.BAND:
+            table.bands.append((number, text))
+        elif kind == RowSorter.REMARK:
+            table.titles.append((number, text))
+        elif kind != RowSorter.EMPTY:
+            table.passed.append((number, text))
+            table.totals += [(number, cells)] if kind == RowSorter.TOTAL else []
+        outside = [*row[width:], *(cells[at] for at in unnamed if at < len(cells) and kind == RowSorter.RECORD)]
+        if not all(map(is_nothing, outside)):
+            table.stray.append(number)
+
+
+def overlong_rows(table: Table, rows: list[list[Any]]) -> list[int]:
+    """A separator inside a value without quotation marks shifts the cells. Some programs end every row with one."""
+    width = len(rows[table.head_row - 1])
+    usual = min(Counter(len(rows[number - 1]) for number, _cells in table.rows).most_common(1)[0][0], width + 1)
+    return [
+        number
+        for number, _cells in table.rows
+        if len(rows[number - 1]) > max(width, usual) or not all(map(is_blank, rows[number - 1][width:]))
+    ]
+
+
+def nothing() -> ValidationError:
+    text = _("The file holds no list. A row must name the columns, the rows below it hold the values.")
+    return ValidationError(text, code="empty")

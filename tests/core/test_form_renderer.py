@@ -1,0 +1,109 @@
+"""How a form is drawn, and what it says of an empty field."""
+
+import re
+
+import pytest
+from django import forms
+from django.template import engines
+from django.utils import translation
+
+from core.forms.layouts import Drawn, English, Group, laid_out
+from tests.page_forms import Forms
+
+
+@pytest.fixture(autouse=True)
+def english():
+    with translation.override("en"):
+        yield
+
+
+class TownForm(forms.Form):
+    town = forms.CharField(label="town", help_text="Where the firm is.")
+    town_en = forms.CharField(label="the town in English")
+    kind = forms.ChoiceField(label="kind", choices=[("a", "A"), ("b", "B")], widget=forms.RadioSelect)
+    roles = forms.MultipleChoiceField(label="roles", choices=[("x", "X")], widget=forms.CheckboxSelectMultiple)
+    paper = forms.FileField(label="paper")
+    is_sure = forms.BooleanField(label="I am sure")
+    code = forms.CharField(error_messages={"required": "Write the six digits."})
+    note = forms.CharField(label="note", required=False)
+
+
+def drawn(source, **context):
+    return engines["django"].from_string(source).render(context)
+
+
+def test_an_empty_field_is_told_by_its_name_and_a_field_may_have_its_own_words():
+    assert {name: errors[0] for name, errors in TownForm({}).errors.items()} == {
+        "town": "Fill in “Town”.",
+        "town_en": "Fill in “The town in English”.",
+        "kind": "Choose one for “Kind”.",
+        "roles": "Choose at least one for “Roles”.",
+        "paper": "Choose a file for “Paper”.",
+        "is_sure": "Tick “I am sure” to go on.",
+        "code": "Write the six digits.",
+    }
+
+
+def test_a_box_is_described_by_its_hint_and_its_error():
+    html = drawn("{{ form.town|as_crispy_field }}", form=TownForm({}))
+
+    assert '<label for="id_town">' in html
+    assert 'aria-describedby="id_town_helptext id_town_error"' in html
+    assert 'aria-invalid="true"' in html
+    assert set(re.findall(r'\sid="(\w+)"', html)) == {"id_town_helptext", "id_town_error", "id_town"}
+
+
+def test_boxes_to_choose_from_are_a_group_with_its_name_and_error():
+    html = drawn("{{ form.kind|as_crispy_field }}", form=TownForm({}))
+
+    assert re.search(r'<fieldset[^>]+id="id_kind"[^>]+aria-describedby="id_kind_error"', html)
+    assert re.search(r"<legend>\s*Kind\s*</legend>", html)
+    assert html.count('type="radio"') == 2
+
+
+def test_the_summary_leads_to_each_field_and_names_it_once():
+    html = drawn("{{ form|as_crispy_errors }}", form=TownForm({}))
+
+    assert '<a href="#id_town">Fill in “Town”.</a>' in html
+    assert '<a href="#id_code">Code: Write the six digits.</a>' in html
+    assert drawn("{{ form|as_crispy_errors }}", form=TownForm()).strip() == ""
+
+
+def test_a_whole_form_folds_what_it_asks_in_english_until_that_has_an_error():
+    fresh, refused = (drawn("{{ form|crispy }}", form=form) for form in (TownForm(), TownForm({})))
+
+    assert '<details class="english">' in fresh
+    assert '<details class="english" open>' in refused
+    assert fresh.index('name="note"') < fresh.index('name="town_en"')
+    assert "(optional)" in fresh.split('for="id_note"')[1].split("</label>")[0]
+
+
+def test_a_layout_draws_each_field_once_and_passes_over_those_taken_out():
+    form = TownForm({"town_en": "Ahvaz"})
+    del form.fields["paper"]
+    form.helper = laid_out(Group("town", "paper", English("town_en"), title="Place"), Drawn("note", only="a"))
+
+    html = drawn("{% crispy form %}", form=form)
+    reader = Forms()
+    reader.feed(f"<form>{html}</form>")
+    assert list(reader.forms[0]) == ["town", "town_en", "note"]
+    assert 'data-only="a"' in html
+    assert '<details class="english">' in html
+
+
+def test_a_box_to_choose_is_the_one_that_django_draws():
+    form = TownForm({"kind": "b", "roles": ["x"]})
+
+    for choice in [*form["kind"], *form["roles"]]:
+        ours, theirs = (drawn(source, choice=choice) for source in ("{{ choice|box }}", "{{ choice.tag }}"))
+        assert sorted(ours.strip("<>").split()) == sorted(theirs.strip("<>").split())
+
+
+def test_an_act_is_a_form_under_its_heading_whose_button_says_which():
+    page = """{% load parts %}{% act "reject" title "Reject" look="danger" %}<p>Why</p>{% endact %}"""
+
+    html = " ".join(drawn(page, title="Reject <it>").split())
+
+    assert html.startswith('<form method="post" class="card stack" novalidate aria-labelledby="h-reject">')
+    assert '<h2 id="h-reject">Reject &lt;it&gt;</h2> <p>Why</p>' in html
+    assert '<button class="btn danger" name="act" value="reject">Reject</button>' in html

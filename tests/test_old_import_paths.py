@@ -1,0 +1,81 @@
+"""Import paths of earlier releases keep working, with a warning; our own code uses none of them."""
+
+import importlib
+import re
+import subprocess
+import sys
+from pathlib import Path
+from unittest import mock
+
+import pytest
+
+from compat.aliases import OLD_MODULES
+from compat.moved import MODULES, NAMES
+from core.db import timeouts
+from tests.test_architecture import code_of, python_files
+
+ROOT = Path(__file__).resolve().parent.parent
+
+
+def public_names(module):
+    return [name for name, value in vars(module).items() if getattr(value, "__module__", "") == module.__name__]
+
+
+def test_every_moved_module_gives_the_same_objects_with_a_warning():
+    compared = 0
+    for old, new in MODULES.items():
+        alias, module = importlib.import_module(old), importlib.import_module(new)
+        for name in public_names(module):
+            with pytest.warns(DeprecationWarning, match=re.escape(f"{old}.{name} has moved to")):
+                assert getattr(alias, name) is getattr(module, name)
+            compared += 1
+
+    assert compared > len(MODULES)
+
+
+@pytest.mark.parametrize(("old", "new"), NAMES.items())
+def test_a_name_that_left_its_module_is_found(old, new):
+    (old_module, _, old_name), (new_module, _, new_name) = old.rpartition("."), new.rpartition(".")
+
+    with pytest.warns(DeprecationWarning, match=re.escape(new)):
+        value = getattr(importlib.import_module(old_module), old_name)
+
+    assert value is getattr(importlib.import_module(new_module), new_name)
+
+
+def test_old_paths_work_in_every_form_of_import_before_django_is_configured():
+    program = (
+        "from filing.places import *; from filing.backups import sealed; import cluster_portal.version as v;"
+        "print(data_folder.__module__, sealed.key_for.__module__, v.portal_version.__module__)"
+    )
+    done = subprocess.run([sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, check=True)
+
+    assert done.stdout.split() == ["core.paths", "ops.backups.encryption", "core.version"]
+    assert "DeprecationWarning: filing.backups.sealed.key_for has moved" in done.stderr
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_patching_an_old_path_patches_the_new_module():
+    name = public_names(timeouts)[0]
+    before = getattr(timeouts, name)
+
+    with mock.patch(f"post.patience.{name}", "patched"):
+        assert getattr(timeouts, name) == "patched"
+
+    assert getattr(timeouts, name) is before
+
+
+def test_an_unknown_name_is_still_an_error():
+    with pytest.raises(AttributeError):
+        importlib.import_module("post.clock").no_such_name  # noqa: B018
+
+
+def test_our_own_code_imports_only_the_new_paths():
+    found = [
+        f"{path.relative_to(ROOT)}:{number}"
+        for path in python_files()
+        for number, (module, *names) in code_of(path).imports
+        if OLD_MODULES & {module, *(f"{module}.{name}".lstrip(".") for name in names)}
+    ]
+
+    assert found == []
