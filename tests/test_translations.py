@@ -16,6 +16,7 @@ import messages  # noqa: E402  (the tool lives beside the catalogue)
 def house(tmp_path, monkeypatch):
     """A tiny house of one room and one template, with an empty catalogue."""
     (tmp_path / "room").mkdir()
+    (tmp_path / "room" / "__init__.py").touch()
     (tmp_path / "room" / "apps.py").write_text('name = _("Room")\nmany = ngettext("%(n)d firm", "%(n)d firms", n)\n')
     (tmp_path / "templates").mkdir()
     page = (

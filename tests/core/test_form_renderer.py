@@ -100,7 +100,7 @@ def test_a_box_to_choose_is_the_one_that_django_draws():
 
 
 def test_an_act_is_a_form_under_its_heading_whose_button_says_which():
-    page = """{% load parts %}{% act "reject" title "Reject" look="danger" %}<p>Why</p>{% endact %}"""
+    page = """{% load components %}{% act "reject" title "Reject" look="danger" %}<p>Why</p>{% endact %}"""
 
     html = " ".join(drawn(page, title="Reject <it>").split())
 
