@@ -4,7 +4,6 @@ Behind a buffering proxy a process takes one request at a time. Without a proxy 
 they say nothing, so each process needs threads: ``WEB_THREADS``, which the demo sets.
 """
 
-import ctypes
 import os
 
 from django.db import connections
@@ -14,7 +13,6 @@ wsgi_app = "cluster_portal.wsgi:application"
 bind = os.environ.get("BIND", f"127.0.0.1:{os.environ.get('PORT', '8000')}")
 workers = int(os.environ.get("WEB_CONCURRENCY", "3"))
 threads = int(os.environ.get("WEB_THREADS", "1"))
-worker_class = "cluster_portal.web_worker.KeptSyncWorker"  # with threads gunicorn takes its own
 preload_app = True  # one import for all workers: they start fast and share memory
 timeout = 60
 graceful_timeout = 10
@@ -25,14 +23,6 @@ loglevel = "warning"
 logger_class = "ops.gunicorn_logs.WebLogger"
 accesslog = None  # the proxy writes it
 
-# glibc keeps what a large page took for the next one, in each process: from 64 kB on it shall give it back.
-TRIM_THRESHOLD, MMAP_THRESHOLD, LARGE = -1, -3, 64 * 1024  # as in malloc.h
-memory = ctypes.CDLL(None)
-choose = getattr(memory, "mallopt", None)  # others than glibc have none
-if choose:
-    choose(TRIM_THRESHOLD, LARGE)
-    choose(MMAP_THRESHOLD, LARGE)
-
 
 def when_ready(server):
     """Before the first process is forked; whoever comes meanwhile waits a second and is not refused."""
@@ -41,8 +31,6 @@ def when_ready(server):
 
     read_all_files()
     prepare()
-    if choose:
-        memory.malloc_trim(0)  # each process would get its own copy of what loading has left over
 
 
 def post_fork(server, worker):

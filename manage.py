@@ -1,8 +1,6 @@
 #!/usr/bin/env python
 """Django's command line for the cluster portal."""
 
-import atexit
-import gc
 import os
 import sys
 
@@ -11,7 +9,6 @@ from django.core.exceptions import ImproperlyConfigured
 from django.core.management import execute_from_command_line
 from django.utils import translation
 
-from cluster_portal.call_stack import call_with_room
 from core.terminal import command_language
 from core.version import portal_version
 
@@ -33,10 +30,7 @@ def main():
     if words[1:2] in (["createsuperuser"], ["changepassword"]):  # Django's own commands that ask in translated words
         django.setup()
         translation.activate(command_language())
-    if words[1:2] not in (["worker"], ["runserver"]):  # these run for long
-        gc.set_threshold(20_000)  # look for garbage less often: loading the portal leaves little
-    atexit.register(gc.freeze)  # and not at all at the end
-    call_with_room(execute_from_command_line, words)
+    execute_from_command_line(words)
 
 
 if __name__ == "__main__":

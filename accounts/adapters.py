@@ -6,7 +6,6 @@ import time
 
 from allauth.account.adapter import DefaultAccountAdapter
 from allauth.core import context
-from allauth.core.internal import ratelimit
 from allauth.mfa.adapter import DefaultMFAAdapter
 from cryptography.fernet import Fernet, MultiFernet
 from django.conf import settings
@@ -19,6 +18,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
 from accounts import known_browsers, letters, waits, words
+from accounts.allauth_internals import ratelimit
 from accounts.kept import forms as kept_forms
 from accounts.models import canonical
 from accounts.proof import proved_addresses, settle_addresses

@@ -2,17 +2,10 @@ from django.apps import AppConfig
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import gettext_noop
 
-from accounts.passkeys_later import load_passkeys_later
-
 
 class AccountsConfig(AppConfig):
     name = "accounts"
     verbose_name = _("Accounts")
-
-    def import_models(self):
-        """Before any room is ready, and imports the pages of signing in."""
-        load_passkeys_later()
-        super().import_models()
 
     def ready(self):
         from accounts import addresses_to_mend, morning, queues, start, waiting

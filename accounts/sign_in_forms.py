@@ -1,9 +1,7 @@
 """allauth's forms with our fields and words. Each keeps what allauth does with it."""
 
 from allauth.account import forms as account
-from allauth.account.internal.flows.password_reset_by_code import PasswordResetVerificationProcess
 from allauth.core import context, ratelimit
-from allauth.core.internal.ratelimit import get_ip as ratelimit_network
 from allauth.mfa.base import forms as mfa
 from allauth.mfa.models import Authenticator
 from allauth.mfa.totp.forms import ActivateTOTPForm
@@ -14,7 +12,7 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext_lazy as _
 
-from accounts import known_browsers, waits
+from accounts import allauth_internals, known_browsers, waits
 from accounts.letters import notify
 from accounts.proof import give_up_claim, opens, take_over
 from accounts.sign_in_fields import AddressField, CodeField, IdentifierField
@@ -125,7 +123,7 @@ class RequestCodeForm(account.RequestLoginCodeForm):
         own = known_browsers.counter_of(context.request, self._user)
         if own:
             return [{"action": "known_browser_code", "key": own}]
-        here = f"{address} {ratelimit_network(context.request)}"
+        here = f"{address} {allauth_internals.ratelimit.get_ip(context.request)}"
         return [{"action": "code_here", "key": here}, {"action": "request_login_code", "key": address}]
 
 
@@ -182,7 +180,7 @@ class ConfirmResetCodeForm(account.ConfirmPasswordResetCodeForm):
 
     def clean_code(self):
         code = super().clean_code()
-        process = PasswordResetVerificationProcess.resume(context.request)
+        process = allauth_internals.PasswordResetVerificationProcess.resume(context.request)
         take_over(process.user, process.state["email"])
         return code
 

@@ -3,11 +3,11 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from allauth.core.internal import ratelimit
 from allauth.core.ratelimit import RateLimited
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
+from accounts.allauth_internals import ratelimit
 from accounts.waits import note_wait, seconds_left, wait_of
 from accounts.waits import too_many as words
 

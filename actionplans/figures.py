@@ -26,7 +26,6 @@ from actionplans.facts_read import put_together, read_baselines, read_entries, s
 from actionplans.models import ActionPlan, Baseline
 from council.models import ProgramYear
 from persian import jalali
-from persian.questions import prepared
 
 PLAN_COLUMNS = [
     "year_id", "number", "title", "title_en", "pillar", "weight", "state", "stopped_on", "is_sample",
@@ -117,9 +116,8 @@ def progress_of_years(years, *, user) -> list[YearProgress]:
     ]
 
 
-@prepared
 def plans_of_year(user, year):
-    return read_plans(user).filter(year=year)
+    return list(read_plans(user).filter(year=year))
 
 
 def read_plans(user):

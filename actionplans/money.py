@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from actionplans.figures import default_day
 from actionplans.models import Funding, Payment
 from persian.jalali import today
-from persian.questions import prepared
 
 
 @dataclass(frozen=True)
@@ -105,10 +104,9 @@ def year_money(year, *, user, day):
     return lines_of(fundings_of(user, year.pk, until), user, until)
 
 
-@prepared
 def fundings_of(user, year, day):
     fundings = Funding.objects.filter(plan__year=year).order_by("plan__number", "pk").select_related("plan")
-    return seen_fundings(fundings, user, day)
+    return list(seen_fundings(fundings, user, day))
 
 
 def institution_money(institution, *, user):

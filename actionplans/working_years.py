@@ -2,25 +2,22 @@
 
 from dataclasses import dataclass
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q
 
 from actionplans.models import Activity, Funding, IndicatorReading, ProgressEntry
 from council.models import ProgramYear
-from persian.questions import prepared
 
 State = ProgramYear.State
 
 
-@prepared
-def running_years() -> QuerySet[ProgramYear]:
+def running_years() -> list[ProgramYear]:
     """Newest first: a year may still run when the next one begins. One query."""
-    return ProgramYear.objects.filter(state=State.RUNNING).order_by("-year")
+    return list(ProgramYear.objects.filter(state=State.RUNNING).order_by("-year"))
 
 
-@prepared
-def years_at_work() -> QuerySet[ProgramYear]:
+def years_at_work() -> list[ProgramYear]:
     """Running ones, and closed ones with reports, money or work that is pending. Newest first. One query."""
-    return ProgramYear.objects.filter(Q(state=State.RUNNING) | pending()).order_by("-year")
+    return list(ProgramYear.objects.filter(Q(state=State.RUNNING) | pending()).order_by("-year"))
 
 
 def pending() -> Q:

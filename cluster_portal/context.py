@@ -17,7 +17,6 @@ from core.db.failover import is_reading_only
 from core.version import portal_version
 from council.models import Cluster, Meeting, Seat, Section, Source
 from persian.jalali import today
-from persian.questions import prepared
 from post.channels import can_send_sms
 
 
@@ -109,13 +108,12 @@ class Portal:
         return self.cluster is not None and self.cluster.has_sample
 
 
-@prepared
 def clusters():
     """The one question of the frame."""
     samples = [Exists(model.objects.filter(is_sample=True)) for model in (Section, Seat, Meeting, ActionPlan)]
     rows = Cluster.objects.select_related("host_institution")
     rows = rows.annotate(has_sample=reduce(or_, samples), has_source=Exists(Source.objects.all()))
-    return rows.order_by("pk")[:1]
+    return list(rows.order_by("pk")[:1])
 
 
 def portal(request):

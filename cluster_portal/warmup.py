@@ -1,6 +1,6 @@
 """What the first visitor of each process would wait for is done once, before the processes are forked.
 
-Each takes from then on what lies in memory: addresses, statements, templates, the figures of the year.
+Each takes from then on what lies in memory: URL patterns, templates, the figures of the year.
 """
 
 import gc
@@ -14,8 +14,6 @@ from django.db import DatabaseError, connections
 from django.urls import resolve, reverse
 from django.utils.translation import override
 
-from cluster_portal.address_lists import list_addresses
-from cluster_portal.packed_texts import pack_texts
 from core import maintenance
 from council.models import ProgramYear
 
@@ -24,8 +22,6 @@ logger = logging.getLogger(__name__)
 
 def prepare() -> None:
     """Draw the heaviest pages, and keep what came of it from being looked through for garbage and copied."""
-    pack_texts()
-    list_addresses()
     if not maintenance.is_resting():
         with override(settings.LANGUAGE_CODE):
             for path in heaviest_pages():

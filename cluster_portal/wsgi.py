@@ -1,13 +1,11 @@
 """The WSGI entry point that gunicorn serves. It refuses to start on settings that would lose data."""
 
 import os
-from functools import partial
 
 from django.conf import settings
 from django.core.wsgi import get_wsgi_application
 
-from cluster_portal.call_stack import call_with_room
-from core.cache.page_cache import KeptAnswers
+from core.cache.page_cache import Application, KeptAnswers
 from core.db.failover import read_from_standby
 from core.db.timeouts import PAGES, limit_waits
 from core.maintenance import end_if_finished
@@ -15,7 +13,7 @@ from ops.checks import refuse_to_start
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_portal.settings")
 
-application = partial(call_with_room, get_wsgi_application())
+application: Application = get_wsgi_application()
 refuse_to_start()
 limit_waits(PAGES)
 read_from_standby()

@@ -112,7 +112,6 @@ MODULES = {
     "persian.desk": "core.admin.pages",
     "persian.django_words": "core.admin.django_words",
     "persian.drawing": "core.forms.renderer",
-    "persian.history": "core.db.history",
     "persian.layout": "core.forms.layouts",
     "persian.offering": "core.admin.autocomplete",
     "persian.refusals": "core.forms.errors",
@@ -135,7 +134,7 @@ MODULES = {
     "post.set_aside": "post.tasks.failed_jobs",
     "post.sqlite3": "core.db.sqlite3",
     "post.sqlite3.base": "core.db.sqlite3.base",
-    "post.sqlite3.compiler": "core.db.sqlite3.compiler",
+    "post.sqlite3.compiler": "django.db.models.sql.compiler",
     "post.standby": "core.db.failover",
     "post.standing": "post.queue_stats",
     "post.watching": "post.tasks.supervisor",
@@ -144,7 +143,11 @@ MODULES = {
 
 # Single names that went elsewhere than the rest of their module.
 NAMES = {
+    "cluster_portal.web_worker.KeptSyncWorker": "gunicorn.workers.sync.SyncWorker",  # in copies of gunicorn.conf.py
     "filing.tables.texts.BYTE_ORDER_MARKS": "persian.encodings.BYTE_ORDER_MARKS",
     "filing.tables.texts.decoded": "persian.encodings.decoded",
     "filing.tables.texts.encoding_of": "persian.encodings.encoding_of",
+    "persian.history.History": "simple_history.models.HistoricalRecords",
+    "persian.questions.prepared": "compat.retired.prepared",
+    "persian.written_rules.WrittenRule": "django.db.models.CheckConstraint",
 }

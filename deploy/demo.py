@@ -21,7 +21,6 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))  # this file is called by its path
 
-from cluster_portal.call_stack import call_with_room  # noqa: E402  (found by the line above)
 from core.env_file import read_text, values_in  # noqa: E402  (found by the line above)
 from core.paths import IS_INSTALLED, data_folder, settings_path  # noqa: E402  (found by the line above)
 
@@ -165,7 +164,7 @@ def serve():
     from gunicorn.app.wsgiapp import run  # noqa: PLC0415  (only this step needs gunicorn)
 
     django.setup()
-    preparing = multiprocessing.get_context("fork").Process(target=call_with_room, args=[prepare])
+    preparing = multiprocessing.get_context("fork").Process(target=prepare)
     preparing.start()
     preparing.join()
     if preparing.exitcode:

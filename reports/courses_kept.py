@@ -19,7 +19,6 @@ from django.db.models.functions import JSONArray
 from core.db.pagination import how_many
 from council.models import ProgramYear
 from filing.models import StateChange
-from persian.questions import prepared
 from reports.json_lists import JSONList
 from reports.measures import TRAINED
 from trainings.distributions import CHOICES, GRADES, Distribution, Kind, summed
@@ -148,9 +147,8 @@ def closed_courses() -> QuerySet[Course]:
     return Course.objects.filter(state=Course.State.CLOSED).order_by()
 
 
-@prepared
-def every_course() -> QuerySet[Any]:
-    return with_results(closed_courses())
+def every_course() -> list[Any]:
+    return list(with_results(closed_courses()))
 
 
 def with_results(courses: QuerySet[Course]) -> QuerySet[Any]:
@@ -236,14 +234,13 @@ def read_mark() -> dict[str, Any]:
     return {}
 
 
-@prepared
-def marks() -> QuerySet[Any]:
+def marks() -> list[Any]:
     columns = [how_many(closed_courses())]
     summing = "(SELECT SUM(id) FROM (%(subquery)s) AS newest)"
     for rows, known_by, window in LOGS.values():
         columns += [Subquery(rows().values(name)[:1]) for name in ("id", known_by)]
         columns.append(Subquery(rows().values("id")[:window], IntegerField(), template=summing))
-    return ProgramYear.objects.order_by("pk").values_list(*columns)[:1]
+    return list(ProgramYear.objects.order_by("pk").values_list(*columns)[:1])
 
 
 def goes_on(before: dict[str, Any], now: dict[str, Any]) -> bool:

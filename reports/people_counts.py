@@ -12,7 +12,6 @@ from typing import Any
 from actionplans.measures import with_live
 from actionplans.models import Indicator
 from members.snapshots import snapshot_of
-from persian.questions import prepared
 from reports.courses_kept import KEPT, Reach
 from reports.measures import PLEASED
 
@@ -74,8 +73,7 @@ def jobs(year: Any) -> int | None:
     return total.staff if total else None
 
 
-@prepared
 def counted_now(measures: frozenset[tuple[int, str]]) -> Any:
     """(key, count) of these indicators."""
     keys, counting = zip(*measures, strict=True)
-    return with_live(Indicator.objects.filter(pk__in=keys).order_by(), only=counting).values_list("pk", "live")
+    return list(with_live(Indicator.objects.filter(pk__in=keys).order_by(), only=counting).values_list("pk", "live"))

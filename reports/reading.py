@@ -15,7 +15,6 @@ from core.db.pagination import how_many
 from council.models import Decision, Meeting, ProgramYear, Section
 from members.models import Firm
 from persian.jalali import today
-from persian.questions import prepared
 from reports.measures import TRAINED
 from reports.people_counts import add_people
 from reports.year_counts import counted_years, with_registered_counts
@@ -83,14 +82,12 @@ def read_years(user, *, counted=False):
     return add_people(years_with_counts(user)) if counted else years_with_returns(user)
 
 
-@prepared
 def years_with_returns(user):
-    return ProgramYear.objects.visible_to(user).select_related("return_round").order_by("year")
+    return list(ProgramYear.objects.visible_to(user).select_related("return_round").order_by("year"))
 
 
-@prepared
 def years_with_counts(user):
-    return counted_years().visible_to(user).select_related("return_round").order_by("year")
+    return list(counted_years().visible_to(user).select_related("return_round").order_by("year"))
 
 
 def list_years(user):
@@ -184,7 +181,6 @@ def read_decisions(year, user):
     return newest_decisions(user, year.pk)
 
 
-@prepared
 def newest_decisions(user, year):
     """The same by the year's key.
 
@@ -196,7 +192,7 @@ def newest_decisions(user, year):
         .filter(agenda_item__meeting__year=year)
         .order_by("-adopted_on", "-number")
     )
-    return (
+    rows = (
         adopted.filter(Q(pk__in=adopted.values("pk")[: DECISIONS_SHOWN + 1]) | Q(source__isnull=False))
         .select_related("agenda_item__meeting", "source")
         .only(
@@ -204,6 +200,7 @@ def newest_decisions(user, year):
             "source__number", "source__title", "agenda_item__meeting__number", "agenda_item__meeting__source",
         )
     )  # fmt: skip
+    return list(rows)
 
 
 def read_obstacles(plans, day):
@@ -212,7 +209,6 @@ def read_obstacles(plans, day):
     return {row["plan"]: row for row in sorted(told, key=itemgetter("as_of", "pk"))}
 
 
-@prepared
 def newest_obstacles(plans, day):
     """That entry of each activity, None where there is none: an index ends there, which of a whole plan it cannot."""
     fields = ("pk", "as_of", "obstacle", "obstacle_en", "corrective_action", "corrective_action_en")
@@ -224,4 +220,4 @@ def newest_obstacles(plans, day):
         .values(row=JSONObject(plan=OuterRef("plan"), **{name: name for name in fields}))
     )
     activities = Activity.objects.filter(plan__in=plans).order_by()
-    return activities.values_list(Subquery(telling[:1], output_field=JSONField()), flat=True)
+    return list(activities.values_list(Subquery(telling[:1], output_field=JSONField()), flat=True))

@@ -22,7 +22,6 @@ from django.utils import translation
 from hypothesis import settings as hypothesis_settings
 
 from accounts import roles
-from cluster_portal.call_stack import call_with_room
 from persian import holidays
 from tests import build, changes, costs, first_rows, prepared_databases, serials, signing_in, statements, widths
 from tests.live import LivePortal
@@ -107,24 +106,6 @@ def pytest_collection_finish():
     """What was imported stays until the end: to look through all of it for garbage again and again takes long."""
     gc.collect()
     gc.freeze()
-
-
-@pytest.hookimpl(wrapper=True)
-def pytest_collection(session):
-    collected = yield
-    run_with_room(session.config.hook)
-    return collected
-
-
-def run_with_room(hooks):
-    """As commands and pages are called. No hook of pytest's can stand below its loop, so one call of it is ours."""
-    loop = hooks.pytest_runtestloop
-
-    def run(**given):
-        hooks.pytest_runtestloop = loop
-        return call_with_room(loop, **given)
-
-    hooks.pytest_runtestloop = run
 
 
 @pytest.fixture(autouse=True)

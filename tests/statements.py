@@ -26,7 +26,6 @@ from django.db import DEFAULT_DB_ALIAS, DatabaseError, connections
 from django.db.backends.signals import connection_created
 from django.db.models.sql.compiler import SQLCompiler
 
-from cluster_portal import call_stack
 from tests.changes import LEVEL, TESTS
 from tests.costs import file_of
 from tests.prepared_databases import KEPT, ROOT
@@ -102,8 +101,7 @@ def is_asked_by_portal():
 
 @cache
 def is_of_a_room(file):
-    """Every test runs below ``call_with_room``, which asks nothing."""
-    return file != call_stack.__file__ and any(file.startswith(f"{ROOT / room}/") for room in LEVEL)
+    return any(file.startswith(f"{ROOT / room}/") for room in LEVEL)
 
 
 def note(execute, sql, params, many, context):

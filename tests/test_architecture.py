@@ -147,7 +147,7 @@ def test_an_upward_relation_would_be_found():
 def test_no_model_writes_its_own_save_and_no_signal_is_used():
     assert saves(apps.get_models()) == []
     lines = [line(path, number) for path in rooms_files() for number in signals(path)]
-    assert [one.split(":")[0] for one in lines] == ["opendata/ninja_alone.py"]  # hands them to ninja, and uses none
+    assert lines == []
 
 
 def test_a_model_that_writes_its_own_save_would_be_found():

@@ -8,6 +8,9 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
+from gunicorn.config import Config
+from gunicorn.workers.gthread import ThreadWorker
+from gunicorn.workers.sync import SyncWorker
 
 from compat.aliases import OLD_MODULES
 from compat.moved import MODULES, NAMES
@@ -63,6 +66,27 @@ def test_patching_an_old_path_patches_the_new_module():
         assert getattr(timeouts, name) == "patched"
 
     assert getattr(timeouts, name) is before
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+@pytest.mark.parametrize(("threads", "worker"), [(1, SyncWorker), (8, ThreadWorker)])
+def test_a_gunicorn_configuration_of_an_earlier_release_loads(threads, worker):
+    config = Config()
+    config.set("worker_class", "cluster_portal.web_worker.KeptSyncWorker")
+    config.set("logger_class", "cluster_portal.web_logs.WebLogger")
+    config.set("threads", threads)
+
+    assert (config.worker_class, config.logger_class.__module__) == (worker, "ops.gunicorn_logs")
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_prepared_is_a_plain_call_that_returns_a_list():
+    rows = [1]
+    read = importlib.import_module("persian.questions").prepared(lambda extra: iter([*rows, extra]))
+
+    assert read(2) == [1, 2]
+    rows.clear()
+    assert read(2) == [2]
 
 
 def test_an_unknown_name_is_still_an_error():

@@ -9,11 +9,11 @@ from django.db.models import Exists, F, OuterRef, Q, Sum
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from simple_history.models import HistoricalRecords
 
 from actionplans.models.plan import ActionPlan
 from actionplans.models.undecided import undecided
 from core.db.constraints import always
-from core.db.history import History
 from council import subjects
 from council.models import Decision, Institution
 from filing.append_only import AppendOnlyQuerySet
@@ -74,7 +74,7 @@ class Funding(models.Model):
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = FundingQuerySet.as_manager()
-    history = History()
+    history = HistoricalRecords()
 
     class Meta:
         verbose_name = _("funding")

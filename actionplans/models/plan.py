@@ -8,12 +8,12 @@ from django.db import models
 from django.db.models import Exists, F, Max, OuterRef, Q, Subquery
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
+from simple_history.models import HistoricalRecords
 
 from actionplans.arithmetic import baseline_in_force
 from actionplans.models.plan_state import PlanStateMixin, not_stopped, running
 from actionplans.models.undecided import undecided
 from core.db.constraints import always, once
-from core.db.history import History
 from council import subjects
 from council.models import Decision, Institution, ProgramYear, Section
 from council.models.cluster import in_language
@@ -107,7 +107,7 @@ class ActionPlan(PlanStateMixin, models.Model):
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = ActionPlanQuerySet.as_manager()
-    history = History(m2m_fields=[sections, partners], excluded_fields=["copied_from"])
+    history = HistoricalRecords(m2m_fields=[sections, partners], excluded_fields=["copied_from"])
 
     class Meta:
         verbose_name = _("action plan")
@@ -286,7 +286,7 @@ class Activity(models.Model):
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = ActivityQuerySet.as_manager()
-    history = History()
+    history = HistoricalRecords()
 
     class Meta:
         verbose_name = _("activity")
@@ -362,7 +362,7 @@ class Indicator(models.Model):
     copied_from = optional_link("self", _("copied from"), related_name="copies", **COPY)
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
-    history = History(excluded_fields=["copied_from"])
+    history = HistoricalRecords(excluded_fields=["copied_from"])
 
     class Meta:
         verbose_name = _("indicator")

@@ -6,11 +6,9 @@ from django.core.exceptions import ValidationError
 from django.db.models import CheckConstraint, Q, UniqueConstraint, Value
 from django.forms.models import BaseInlineFormSet
 
-from persian.written_rules import WrittenRule
-
 
 def always(condition: Q, name: str, words: Any = None) -> CheckConstraint:
-    return WrittenRule(condition=condition, name=name, violation_error_message=words)
+    return CheckConstraint(condition=condition, name=name, violation_error_message=words)
 
 
 def once(fields: list[str], name: str, words: Any = None, **more: Any) -> UniqueConstraint:

@@ -7,10 +7,10 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
+from simple_history.models import HistoricalRecords
 
 from core.db import periods
 from core.db.constraints import always, once
-from core.db.history import History
 from council.models.cluster import in_language
 from council.models.decision import Decision, is_open_on
 from council.models.institution import Institution, Seat
@@ -95,7 +95,7 @@ class ActionItem(models.Model):
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = ActionItemQuerySet.as_manager()
-    history = History()
+    history = HistoricalRecords()
 
     class Meta:
         verbose_name = _("action item")
@@ -170,7 +170,7 @@ class Agreement(models.Model):
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
     objects = AgreementQuerySet.as_manager()
-    history = History()
+    history = HistoricalRecords()
 
     class Meta:
         verbose_name = _("agreement")

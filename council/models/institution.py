@@ -8,10 +8,10 @@ from django.core.validators import MinValueValidator
 from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
+from simple_history.models import HistoricalRecords
 
 from core.db import periods
 from core.db.constraints import always, once
-from core.db.history import History
 from council.models.cluster import in_language
 from persian.fields import EmailField, NormalisedCharField, SortKeyField, WebsiteField, optional_link, user_link
 from persian.pairs import shown
@@ -49,7 +49,7 @@ class Institution(models.Model):
     sort_text = SortKeyField(source="name")
 
     objects = InstitutionQuerySet.as_manager()
-    history = History(excluded_fields=["sort_text"])
+    history = HistoricalRecords(excluded_fields=["sort_text"])
 
     class Meta:
         verbose_name = _("institution")
@@ -112,7 +112,7 @@ class Seat(models.Model):
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = SeatQuerySet.as_manager()
-    history = History()
+    history = HistoricalRecords()
 
     class Meta:
         verbose_name = _("seat")

@@ -6,9 +6,9 @@ from django.db import models
 from django.db.models import Exists, OuterRef, Q, Subquery
 from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
+from simple_history.models import HistoricalRecords
 
 from core.db.constraints import always, once
-from core.db.history import History
 from council.models.cluster import ProgramYear, Source
 from council.models.institution import Institution, Seat
 from persian.digits import localised
@@ -79,7 +79,7 @@ class Meeting(models.Model):
 
     objects = MeetingManager()
     rows = MeetingQuerySet.as_manager()  # with those for what is decided between meetings
-    history = History()
+    history = HistoricalRecords()
 
     class Meta:
         verbose_name = _("meeting")

@@ -8,9 +8,9 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from simple_history.models import HistoricalRecords
 
 from core.db.constraints import always
-from core.db.history import History
 from core.db.periods import in_force, is_in_force
 from council.models import Section
 from council.models.cluster import in_language
@@ -57,7 +57,7 @@ class IdeaCall(models.Model):
     created_at = models.DateTimeField(_("created at"), default=timezone.now, editable=False)
 
     objects = IdeaCallQuerySet.as_manager()
-    history = History(excluded_fields=["row_version"], m2m_fields=[sections])
+    history = HistoricalRecords(excluded_fields=["row_version"], m2m_fields=[sections])
 
     class Meta:
         verbose_name = _("call for ideas")

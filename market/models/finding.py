@@ -11,10 +11,10 @@ from django.db import models
 from django.db.models import Exists, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
 from django.utils.translation import gettext_lazy as _
+from simple_history.models import HistoricalRecords
 
 from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry, Verification
 from core.db.constraints import always, once
-from core.db.history import History
 from core.db.periods import has_ended, in_force
 from council.models import AgendaItem, Institution, Seat, Section
 from persian.digits import localised
@@ -144,7 +144,7 @@ class Finding(models.Model):
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = FindingQuerySet.as_manager()
-    history = History(excluded_fields=["row_version"])
+    history = HistoricalRecords(excluded_fields=["row_version"])
 
     class Meta:
         verbose_name = _("finding")

@@ -43,4 +43,3 @@ def texts(columns, firms):
     """Three queries; two more, once, for the names of the lists."""
     for firm in firms.prefetch_related("sections", "capabilities"):
         yield [columns.kinds[name].write(getattr(firm, name)) for name in COLUMNS]
-        vars(firm).clear()  # it and its lists hold each other: thousands would wait for the collector of garbage

@@ -9,9 +9,9 @@ from django.db import models
 from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from simple_history.models import HistoricalRecords
 
 from core.db.constraints import always, once
-from core.db.history import History
 from core.db.periods import in_force, is_in_force
 from council.models import Section
 from council.models.cluster import in_language
@@ -188,7 +188,7 @@ class Firm(models.Model):
     sort_text = SortKeyField(source="name")
 
     objects = FirmQuerySet.as_manager()
-    history = History(m2m_fields=[sections, capabilities])
+    history = HistoricalRecords(m2m_fields=[sections, capabilities])
 
     class Meta:
         verbose_name = _("firm")

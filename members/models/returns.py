@@ -5,9 +5,9 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from simple_history.models import HistoricalRecords
 
 from core.db.constraints import always, once
-from core.db.history import History
 from council.models import ProgramYear
 from members.models.firm import Firm
 from persian.fields import user_link
@@ -119,7 +119,7 @@ class FirmReturn(models.Model):
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = FirmReturnQuerySet.as_manager()
-    history = History()
+    history = HistoricalRecords()
 
     class Meta:
         verbose_name = _("yearly return")

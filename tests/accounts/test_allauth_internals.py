@@ -3,9 +3,9 @@
 import inspect
 
 import pytest
-from allauth.account.internal.flows.password_reset_by_code import PasswordResetVerificationProcess
-from allauth.core.internal import ratelimit
 
+from accounts.allauth_internals import PasswordResetVerificationProcess, ratelimit
+from tests.test_architecture import ROOT, code_of, rooms_files
 from tests.test_house import read
 
 USED = {
@@ -25,3 +25,14 @@ def test_it_takes_the_same_arguments(function):
 
 def test_the_series_is_pinned_so_that_a_change_is_a_decision():
     assert "django-allauth[mfa]~=65.23.1" in read("requirements.in").split()
+
+
+def test_one_module_imports_them():
+    found = {
+        str(path.relative_to(ROOT))
+        for path in rooms_files()
+        for _number, (module, *names) in code_of(path).imports
+        if module.startswith("allauth") and "internal" in [*module.split("."), *names]
+    }
+
+    assert found == {"accounts/allauth_internals.py"}

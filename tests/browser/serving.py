@@ -5,7 +5,6 @@ from django.conf import settings
 from django.contrib.staticfiles.handlers import StaticFilesHandler
 from django.http import FileResponse, HttpResponse
 
-from cluster_portal.call_stack import call_with_room
 from cluster_portal.storage import OURS, as_served
 
 AXE = "/static/axe.js"
@@ -41,4 +40,4 @@ class KeptFiles(StaticFilesHandler):
             kept = [(name, ANEW if is_page and name == "Cache-Control" else value) for name, value in headers]
             return start_response(status, kept, *rest)
 
-        return call_with_room(super().__call__, environ, start)
+        return super().__call__(environ, start)

@@ -5,11 +5,8 @@ import runpy
 from django.conf import settings
 from django.template import engines
 from django.template.loaders import filesystem
-from django.urls import clear_url_caches, get_resolver
-from django.utils.translation import trans_real
 
 from cluster_portal import warmup
-from cluster_portal.packed_texts import PackedTexts
 
 
 def test_pages_go_on_while_the_files_of_the_next_release_lie_there(client, db, monkeypatch):
@@ -27,15 +24,3 @@ def test_pages_go_on_while_the_files_of_the_next_release_lie_there(client, db, m
 
     pages = ["/", "/en/", "/members/", "/accounts/login/", "/nowhere/"]
     assert [client.get(page).status_code for page in pages] == [200, 200, 200, 200, 404]
-
-
-def test_texts_and_addresses_are_made_ready_to_be_shared(db, monkeypatch):
-    monkeypatch.setattr(warmup, "hang_up", lambda: None)
-    monkeypatch.setattr(warmup, "draw", lambda path: None)
-    monkeypatch.setattr(trans_real, "_translations", {})
-    clear_url_caches()
-
-    warmup.prepare()
-
-    assert type(trans_real.translation("fa")._catalog._catalogs[0]) is PackedTexts
-    assert not {"fa", "en"} & set(get_resolver().namespace_dict["admin"][1]._reverse_dict)

@@ -19,7 +19,6 @@ from core.cache import page_cache
 from core.cache.page_cache import KeptAnswers
 from council.models import Cluster
 from tests import build
-from tests.cluster_portal.plain_requests import given_at_once
 from tests.reports.build_year import small_year
 from tests.trainings import build_trainings
 
@@ -50,7 +49,7 @@ class Server:
     """The portal as gunicorn calls it; ``drawn`` counts what Django had to answer."""
 
     def __init__(self):
-        self.drawn, self.at_once, django = 0, 0, WSGIHandler()
+        self.drawn, django = 0, WSGIHandler()
 
         def portal(environ, start):
             self.drawn += 1
@@ -65,13 +64,7 @@ class Server:
         if cookies:
             given["HTTP_COOKIE"] = "; ".join(f"{name}={value}" for name, value in dict(cookies).items())
         environ = RequestFactory()._base_environ(PATH_INFO=path, QUERY_STRING=query, REQUEST_METHOD=method, **given)
-        written = {name.removeprefix("HTTP_").replace("_", "-").title(): value for name, value in given.items()}
-        at_once = given_at_once(self.kept, f"{method} {path}{_mark}{query}", written)
-        found = self.called(environ)
-        if at_once:
-            self.at_once += 1
-            assert at_once == found
-        return found
+        return self.called(environ)
 
     def called(self, environ):
         said = []
@@ -101,7 +94,7 @@ def test_the_second_visitor_gets_the_page_that_the_first_one_waited_for(web, clo
     clock.now += 5
     status, headers, second = web.ask(YEAR, cookies=FORMS_LEAVE)
 
-    assert (status, second, web.drawn, web.at_once) == (200, first, 1, 1)
+    assert (status, second, web.drawn) == (200, first, 1)
     assert (first_headers.pop("Age"), headers.pop("Age")) == ("0", "5")
     assert (first_headers.pop("X-Accel-Expires"), headers.pop("X-Accel-Expires")) == ("8", "3")
     assert headers == first_headers

@@ -2,10 +2,8 @@
 
 import csv
 import datetime as dt
-import gc
 import io
 from pathlib import Path
-from weakref import WeakValueDictionary
 
 import pytest
 import time_machine
@@ -13,7 +11,6 @@ from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.core.management import call_command
 from django.db import IntegrityError, connection, transaction
-from django.db.models.signals import post_init
 from django.utils import timezone, translation
 from openpyxl import load_workbook
 
@@ -310,24 +307,6 @@ def test_an_order_asks_few_questions(staff, firms, django_assert_num_queries):
     locks = 1 if connection.vendor == "postgresql" else 0  # of the book, where writers do not queue anyway
     with django_assert_num_queries(13 + locks):  # four of them savepoints
         ordered(user)
-
-
-def test_a_firm_that_is_written_leaves_the_memory_at_once(staff, firms):
-    """Not when the collector of garbage comes by, which may be thousands of firms later."""
-    sheet, read = lists.open_list("firms", staff, ""), WeakValueDictionary()
-
-    def note(instance, **_signal):
-        read[instance.pk] = instance
-
-    post_init.connect(note, sender=Firm)
-    gc.disable()
-    try:
-        lines = list(sheet.lines(sheet.rows.all()))
-    finally:
-        gc.enable()
-        post_init.disconnect(note, sender=Firm)
-
-    assert (len(lines), len(read)) == (len(firms), 0)
 
 
 def test_nobody_orders_without_the_permission(client, council_member, administrator, firms):

@@ -8,10 +8,10 @@ from django.db import models
 from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from simple_history.models import HistoricalRecords
 
 from actionplans.models import ActionPlan
 from core.db.constraints import always, once
-from core.db.history import History
 from core.db.pagination import how_many
 from council.models import Institution, Section
 from council.models.cluster import in_language
@@ -169,7 +169,7 @@ class Course(models.Model):
     sort_text = SortKeyField(source="title")
 
     objects = CourseQuerySet.as_manager()
-    history = History(
+    history = HistoricalRecords(
         excluded_fields=["taken", "last_number", "row_version", "sort_text", "asked_all_at", "revised_at"]
     )
 

@@ -1,0 +1,15 @@
+"""Plain replacements for retired helpers, reached through their old names in ``compat.moved``."""
+
+from collections.abc import Callable, Iterable
+from functools import wraps
+from typing import Any
+
+
+def prepared(make: Callable[..., Iterable[Any]]) -> Callable[..., list[Any]]:
+    """Decorate a function that returns a queryset, so that it returns the rows as a list."""
+
+    @wraps(make)
+    def rows(*arguments: Any) -> list[Any]:
+        return list(make(*arguments))
+
+    return rows
