@@ -13,6 +13,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from persiantools.jdatetime import JalaliDate
 
+from persian import clock
 from persian.digits import localised, to_persian
 from persian.text import plain
 from persian.typed_days import GREGORIAN_EN, MONTHS_EN, MONTHS_FA, TypedDay, read_form, weekday_name
@@ -24,7 +25,7 @@ YEAR = re.compile(r"(?:(?:سال|year)\s*)?(\d)[٬،,. ]?(\d{3})", re.ASCII | re
 
 def today():
     """Today's date in Tehran, where the day of the portal changes, wherever the server or the reader is."""
-    return timezone.localdate(timezone=timezone.get_default_timezone())
+    return timezone.localdate(clock.now(), timezone.get_default_timezone())
 
 
 @lru_cache(maxsize=8192)

@@ -14,6 +14,7 @@ from simple_history.utils import bulk_create_with_history
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, ProgramYear, Section
 from filing.services import record_change
+from persian import clock
 from persian.digits import localised
 from spreadsheets.reading.columns import head_key
 
@@ -69,7 +70,7 @@ def write_parts(plan: ActionPlan, draft: Draft, by: Any) -> None:
             if number is not None:
                 row.number = number + place
             row.full_clean(exclude=["plan"], validate_unique=False)
-        bulk_create_with_history(rows, model, default_user=by)
+        bulk_create_with_history(rows, model, default_user=by, default_date=clock.now())
 
 
 def replace_draft(plan: ActionPlan, draft: Draft, by: Any) -> ActionPlan:

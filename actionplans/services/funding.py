@@ -11,6 +11,7 @@ from council.services import lock, raise_version
 from filing.models import StoredFile
 from filing.services import record_change
 from filing.uploads import store_file
+from persian import clock
 from persian.digits import localised
 from persian.jalali import today
 from persian.text import normalise
@@ -96,7 +97,9 @@ def record_payment(*, funding, amount, paid_on, by, note="", file=None):
     field. Not guarded against being sent twice: that is the page's.
     """
     funding = held(funding)
-    payment = Payment(funding=funding, amount=amount, paid_on=paid_on, note=note, recorded_by=by)
+    payment = Payment(
+        funding=funding, amount=amount, paid_on=paid_on, note=note, recorded_by=by, recorded_at=clock.now()
+    )
     payment.full_clean()
     payment.file = kept(file, by)
     payment.save(force_insert=True)

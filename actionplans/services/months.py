@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from actionplans.models import MonthLock
 from council.models import ProgramYear
 from filing.services import record_change
-from persian import jalali
+from persian import clock, jalali
 
 OPEN, LOCKED = "open", "locked"
 
@@ -37,6 +37,7 @@ def unlock_month(*, year, month, by, reason):
 
 
 def saved(row, by, old, new):
+    row.at = clock.now()
     row.save(force_insert=True)
     record_change(row, by=by, old=old, new=new, why=row.reason)
     return row

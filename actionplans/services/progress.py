@@ -13,6 +13,7 @@ from actionplans.services.year_rows import hold_year
 from filing.models import StoredFile
 from filing.services import record_change
 from filing.uploads import store_file
+from persian import clock
 
 RECORDED = "recorded"
 
@@ -75,6 +76,7 @@ def record_reading(*, indicator, as_of, value, by, note="", files=()):
 
 
 def save_recorded(row, files, by):
+    row.recorded_at = clock.now()
     row.full_clean()
     row.save(force_insert=True)
     add_evidence(row, files, by)
@@ -93,6 +95,7 @@ def add_evidence(row, files, by):
             caption=attachment.caption or file.name,
             is_public=attachment.is_public,
             added_by=by,
+            added_at=row.recorded_at,
             **{link: row},
         )
         evidence.full_clean()

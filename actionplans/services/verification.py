@@ -7,6 +7,7 @@ from actionplans.next_indicators import following_copies, restart
 from actionplans.services.closing import settle_closed
 from actionplans.services.progress import RECORDED, hold_year
 from filing.services import record_change
+from persian import clock
 
 Verdict = Verification.Verdict
 
@@ -53,7 +54,7 @@ def hold(model, row):
 
 
 def give_verdict(row, by, verification):
-    verification.by = by
+    verification.by, verification.at = by, clock.now()
     verification.full_clean()
     before = row.verifications.order_by("-pk").values_list("verdict", flat=True).first()
     copies = following_copies(row.indicator) if isinstance(row, IndicatorReading) else []

@@ -8,6 +8,7 @@ from actionplans.models import ActionPlan, SupervisionVisit
 from actionplans.services.funding import kept
 from actionplans.services.progress import RECORDED, hold_year
 from filing.services import record_change
+from persian import clock
 
 
 @transaction.atomic
@@ -24,6 +25,7 @@ def record_visit(*, year, visited_on, plans, findings, by, findings_en="", file=
         findings_en=findings_en,
         is_file_public=is_file_public,
         by=by,
+        at=clock.now(),
     )
     visit.full_clean()
     seen = seen_plans(year, plans)

@@ -4,7 +4,6 @@ import hashlib
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from council import effects, subjects
@@ -13,6 +12,7 @@ from council.models import Decision, Meeting, Vote
 from council.services.locks import SETTLED, lock, raise_version
 from council.services.words import keep_words
 from filing.services import record_change
+from persian import clock
 from persian.numbers import number
 from persian.text import normalise
 
@@ -278,7 +278,7 @@ def freeze(decision, meeting, *, by, why="", day=None):
     decision.state, decision.reason = Decision.State.ADOPTED, None
     decision.adopted_on = day or meeting.held_on
     decision.recorded_by = by
-    decision.recorded_at = timezone.now()
+    decision.recorded_at = clock.now()
     if decision.supersedes_id:  # held, so that of two decisions only one takes its place
         Decision.objects.select_for_update().get(pk=decision.supersedes_id)
     decision.full_clean(exclude=["recorded_by"])

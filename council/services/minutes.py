@@ -8,6 +8,7 @@ from council.documents.canonical import digest, minutes_document
 from council.models import Correction, Meeting, Minutes
 from council.services.locks import SETTLED
 from filing.services import record_change
+from persian import clock
 from persian.text import normalise
 
 CORRECTED = "corrected"
@@ -16,7 +17,9 @@ CORRECTED = "corrected"
 def freeze_minutes(meeting, *, by):
     """Freeze what the rows of the meeting say now. Called by the step that confirms them, under the meeting's lock."""
     document = minutes_document(meeting)
-    return Minutes.objects.create(meeting=meeting, document=document, sha256=digest(document), confirmed_by=by)
+    return Minutes.objects.create(
+        meeting=meeting, document=document, sha256=digest(document), confirmed_by=by, confirmed_at=clock.now()
+    )
 
 
 @transaction.atomic

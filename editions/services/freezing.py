@@ -4,7 +4,6 @@ from io import BytesIO
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from core.db.moment import one_moment
@@ -21,6 +20,7 @@ from editions.todo import missing_of
 from filing.made import keep_made
 from filing.models import Seal
 from filing.services import record_change, seal_changes
+from persian import clock
 
 State = YearEdition.State
 TRIES = 3
@@ -87,7 +87,7 @@ def keep(edition, document, text, seal, files, *, notes, by, at=None):
         return None
     held.document, held.sha256, held.seal = text, sha256_of(text), seal
     (held.previous, held.place), held.is_sample = (tail[0], tail[1] + 1), is_sample
-    held.state, held.frozen_by, held.frozen_at = State.FROZEN, by, at or timezone.now()
+    held.state, held.frozen_by, held.frozen_at = State.FROZEN, by, at or clock.now()
     held.save()
     kept = [keep_file(held, made) for made in files]
     line = FrozenWords(document["chain"]["kind"], held.sha256, files_digest(kept))

@@ -2,7 +2,6 @@
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from actionplans.models.undecided import is_undecided
@@ -11,6 +10,7 @@ from council.services import lock, raise_version
 from editions.models import TakenBackEdition, YearEdition
 from editions.sums import sha256_of
 from filing.services import record_change
+from persian import clock
 from persian.text import normalise
 
 State = YearEdition.State
@@ -124,7 +124,7 @@ def publish(edition, decision, *, by, at=None):
     earlier = published.filter(year=edition.year, state=State.PUBLISHED).first()
     if earlier is not None and earlier.number > edition.number:
         raise ValidationError(_("A later edition of this year is published already."))
-    at = at or timezone.now()
+    at = at or clock.now()
     if earlier is not None:
         move(earlier, State.SUPERSEDED, by=by, why=edition.key, at=at)
     edition.decision, edition.published_at = decision, at

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 
 from filing.audit.dry_run import hear
 from filing.models import IdempotencyKey, Seal, StateChange
+from persian import clock
 
 
 def line_hash(change):
@@ -37,7 +38,7 @@ def record_change(obj, *, by, old, new, why="", at=None):
     """
     hear(obj, old, new)
     hold_seals_off()
-    change = line_of(obj, by=by, role=role_of(by), old=old, new=new, why=why, at=at or timezone.now())
+    change = line_of(obj, by=by, role=role_of(by), old=old, new=new, why=why, at=at or clock.now())
     change.save(force_insert=True)
     return change
 
@@ -50,7 +51,7 @@ def record_changes(objects, *, by, old, new, at=None, why_of=lambda _obj: ""):
     for obj in objects:
         hear(obj, old, new)
     hold_seals_off()
-    role, at = role_of(by), at or timezone.now()
+    role, at = role_of(by), at or clock.now()
     lines = [line_of(obj, by=by, role=role, old=old, new=new, why=why_of(obj), at=at) for obj in objects]
     return StateChange.objects.bulk_create(lines)
 

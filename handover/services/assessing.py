@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 
 from filing.services import record_change
 from handover.models import Assessment, AssessmentEvidence, Criterion
+from persian import clock
 
 ASSESS = "handover.assess_criterion"
 NOT_ASSESSED = "not assessed"
@@ -22,7 +23,7 @@ def assess(*, criterion, as_of, score, note, by, evidence=()):
     if not by.has_perm(ASSESS):
         raise PermissionDenied(_("Only the technical supervisor assesses the criteria."))
     held = Criterion.objects.select_for_update().get(pk=criterion.pk)
-    made = Assessment(criterion=held, as_of=as_of, score=score, note=note, by=by)
+    made = Assessment(criterion=held, as_of=as_of, score=score, note=note, by=by, at=clock.now())
     made.full_clean()
     before = held.assessments.order_by("-as_of", "-pk").values_list("score", flat=True).first()
     made.save(force_insert=True)

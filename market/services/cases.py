@@ -3,7 +3,6 @@
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from council.models import Seat
@@ -13,6 +12,7 @@ from market.models import CaseEvidence, ProcurementCase
 from market.services.disclosure import lock_batch, may_show_amount
 from members.matching import match_key
 from members.models import Firm
+from persian import clock
 from persian.codes import random_code
 from persian.jalali import to_jalali, today
 
@@ -190,7 +190,7 @@ def check_case(*, case, by, seen, supply, able_members=None, buyer=None, note=""
     case.checked_supply, case.able_members = supply, able_members if supply == Supply.YES else None
     case.buyer, case.note = buyer or case.buyer, note
     refuse_own(case, by)  # the buyer may have become an institution for which this person stands
-    case.checked_by, case.checked_at = by, timezone.now()
+    case.checked_by, case.checked_at = by, clock.now()
     fields = ["checked_supply", "able_members", "buyer", "note", "checked_by", "checked_at"]
     found = f"{supply} {able_members}" if supply == Supply.YES else supply
     return move(case, State.CHECKED, by=by, why=found, fields=fields)
@@ -208,7 +208,7 @@ def count_case(*, case, by, seen, is_other=False):
     twin = look_alikes(case).filter(state=State.COUNTED).first()
     if twin and not is_other:
         raise ValidationError({"is_other": twin_words(twin)}, code="look_alike")
-    case.decided_by, case.decided_at = by, timezone.now()
+    case.decided_by, case.decided_at = by, clock.now()
     move(case, State.COUNTED, by=by, fields=["decided_by", "decided_at"])
     tell_filer(case)
     return case
@@ -226,7 +226,7 @@ def reject_case(*, case, by, seen, reason):
     case.rejected_because = reason.strip()
     if not case.rejected_because:
         raise ValidationError({"reason": _("Give the reason; the filer reads it.")}, code="reason")
-    case.decided_by, case.decided_at = by, timezone.now()
+    case.decided_by, case.decided_at = by, clock.now()
     fields = ["decided_by", "decided_at", "rejected_because"]
     move(case, State.REJECTED, by=by, why=case.rejected_because, fields=fields)
     tell_filer(case)
@@ -251,7 +251,7 @@ def release_case(*, case, by, seen, names_buyer, names_firm, why):
     if case.released_at is None or case.amount_withheld:
         case.amount_withheld = not ((names_buyer or names_firm) and may_show_amount(case))
     case.names_buyer, case.names_firm = names_buyer, names_firm
-    case.released_by, case.released_at = by, timezone.now()
+    case.released_by, case.released_at = by, clock.now()
     case.row_version += 1
     names = ["names_buyer", "names_firm", "amount_withheld"]
     case.save(update_fields=[*names, "released_by", "released_at", "row_version"])

@@ -2,7 +2,6 @@
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from council.models import Section
@@ -13,6 +12,7 @@ from members.notices.returns import tell_of_change
 from members.services.growth import count_growth, returns_around
 from members.services.snapshots import publish_snapshot
 from members.services.states import lock_firm
+from persian import clock
 from persian.digits import localised
 from persian.jalali import format_day, today
 
@@ -155,7 +155,7 @@ def write_return(filed, figures, sections, *, by, at=None):
     for name in FIGURES:
         setattr(filed, name, figures[name])
     filed.cell = cell_of([section.pk for section in sections], filed.staff)
-    filed.filed_by, filed.filed_at = by, at or timezone.now()
+    filed.filed_by, filed.filed_at = by, at or clock.now()
     filed.is_sample = filed.firm.is_sample
     filed.row_version += 1
     filed.full_clean(exclude=["filed_by"])

@@ -1,10 +1,9 @@
 """A firm's way from state to state: under lock, with its review row and its line in the book."""
 
-from django.utils import timezone
-
 from filing import services
 from filing.services import record_change
 from members.models import Firm, FirmReview
+from persian import clock
 
 
 def lock_firm(firm):
@@ -37,5 +36,5 @@ def move_firm(firm, *, state, act, by, message="", note="", reasons=(), checklis
         note=note,
         checklist=list(checklist),
         by=by,
-        at=timezone.now(),
+        at=clock.now(),
     )
