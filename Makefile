@@ -2,15 +2,15 @@
 SHELL := /bin/sh
 .DEFAULT_GOAL := help
 .SUFFIXES:
-.PHONY: help run test old-browsers check coverage lint proofs messages lock audit bench deploy-check simulate
-.PHONY: on-sqlite marked-on-postgresql on-postgresql
+.PHONY: help run test test-postgresql old-browsers check coverage lint proofs messages lock audit bench deploy-check
+.PHONY: simulate
 
 # Compiled modules are kept, whatever the environment says: without them each of the many processes compiles all anew.
 export PYTHONDONTWRITEBYTECODE :=
 
 PYTHON := .venv/bin/python
 PYTEST := $(PYTHON) -m pytest
-WORKERS ?= 2
+export WORKERS ?= 2
 MINUTES ?= 10
 # A production-like environment for the deployment check; none of these values is used anywhere else.
 PRODUCTION := ENV_FILE=/dev/null DEBUG=0 DEMO=0 TESTING=0 ALLOWED_HOSTS=portal.example SITE_URL=https://portal.example \
@@ -21,48 +21,36 @@ ON_SQLITE := env -u DATABASE_URL
 QUIET_ENV := ENV_FILE=/dev/null DEBUG=1 DATABASE_URL=sqlite:///:memory:
 
 help: ## show this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: .venv/.installed ## open the portal with its sample year at http://localhost:8000 (PORT, DATABASE_URL)
 	@exec $(PYTHON) deploy/demo.py
 
-test: .venv/.installed-dev ## everything: lint, proofs, the suite on SQLite and in a browser, its SQL on PostgreSQL
-	@deploy/chromium.sh >/dev/null && deploy/nginx.sh >/dev/null
-	@mkdir -p .run && date +%s >.run/began
-	@$(MAKE) --no-print-directory --jobs=3 lint proofs .run/tests
-	@$(PYTHON) deploy/with_postgres.py $(MAKE) --no-print-directory --jobs=2 on-postgresql
-	@echo "== What took longest on SQLite, in processor seconds" && cat .run/tests/longest.txt
-	@s=$$(( $$(date +%s) - $$(cat .run/began) )); echo "== All is well after $$((s / 60)) minutes and $$((s % 60)) seconds"
+test: .venv/.installed-dev ## lint, the whole suite on SQLite with the browser, and the marked tests on PostgreSQL
+	@$(MAKE) --no-print-directory --jobs=2 lint proofs
+	@deploy/run_tests.sh sqlite postgresql-marked
 
-# The first time the tests are compiled once, not by each process. What fails here fails in the suite, which says why.
-.run/tests: | .venv/.installed-dev
-	@$(ON_SQLITE) $(PYTEST) --collect-only >/dev/null; mkdir -p $@
-
-on-sqlite:
-	@echo "== The suite on SQLite, browser tests among it"
-	CHROMIUM=$$(deploy/chromium.sh) $(ON_SQLITE) $(PYTEST) -n $(WORKERS) --part sqlite
-
-# Browsers and races both wait much, so they run side by side. This one speaks when the other is done, or if it fails.
-marked-on-postgresql:
-	@$(PYTEST) --part marked >.run/marked.log 2>&1 || { cat .run/marked.log; exit 1; }
-
-on-postgresql: on-sqlite marked-on-postgresql
-	@echo "== Meanwhile: every race and trigger on PostgreSQL" && cat .run/marked.log
-	@echo "== Every other statement on PostgreSQL"
-	$(PYTEST) -n $(WORKERS) --part postgresql
+# `make test test-postgresql` runs the marked tests only once.
+test-postgresql: .venv/.installed-dev ## everything but the browser on PostgreSQL
+	@deploy/run_tests.sh $(if $(filter test,$(MAKECMDGOALS)),postgresql-unmarked,postgresql)
 
 old-browsers: .venv/.installed-dev ## look at ten pages with Chrome 90 and with Firefox ESR; installs both
 	@deploy/old_browsers.sh
 	$(ON_SQLITE) $(PYTEST) tests/browser/test_old_browsers.py
 
-check: .venv/.installed-dev ## the short way: lint, proofs, quick tests of the rooms that changed and those above them
+# The test folders of the packages that differ from main, and the test files that do.
+CHANGED = $(shell { git diff --name-only $$(git merge-base HEAD main || echo HEAD); git ls-files --others --exclude-standard; } \
+	| sed -E 's,^(tests|templates/admin|templates)/,,; s,/.*,,' | grep -E '^(test_.*|[^.]*)$$')
+TESTS ?= $(sort $(wildcard $(addprefix tests/,$(CHANGED) test_architecture.py test_house.py test_translations.py)))
+
+check: .venv/.installed-dev ## the short way: lint, and the quick tests of the packages that differ from main (TESTS)
 	@$(MAKE) --no-print-directory --jobs=2 lint proofs
-	$(ON_SQLITE) $(PYTEST) -n $(WORKERS) --part changed
+	$(ON_SQLITE) $(PYTEST) -n $(WORKERS) -m "not (browser or race or long)" $(TESTS)
 
 simulate: .venv/.installed-dev ## play random years: MINUTES for each machine (MACHINE, SEED, ENGINE=postgresql, SHRINK seconds)
 	SIMULATE_MINUTES=$(MINUTES) SIMULATE_SEED=$(SEED) SIMULATE_SHRINK_SECONDS=$(or $(SHRINK),300) \
 		$(if $(filter postgresql,$(ENGINE)),$(PYTHON) deploy/with_postgres.py,$(ON_SQLITE)) \
-		$(PYTEST) tests/simulation -m simulation -k "$(MACHINE)" -s --tb=short -o faulthandler_timeout=0
+		$(PYTEST) tests/simulation -m simulation -k "$(MACHINE)" -s --tb=short --timeout=0 -o faulthandler_timeout=0
 
 coverage: .venv/.installed-dev ## which lines the suite runs, on SQLite; fails under 95 percent
 	$(ON_SQLITE) $(PYTEST) -n $(WORKERS) -m "not browser" --cov --cov-report=term:skip-covered

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Print the path of a Chromium for the browser tests; install Debian's when there is none and we may. The one without a
-# window does the same with a third less work.
+# Print the path of a Chromium for the browser tests: the machine's, else Debian's, else the one that Playwright
+# downloads for this user. The headless shell comes first, because it needs a third less processor time.
 set -eu
 find_one() {
     for name in "${CHROMIUM:-}" chromium-headless-shell chromium chromium-browser google-chrome google-chrome-stable; do
@@ -9,12 +9,16 @@ find_one() {
     return 1
 }
 find_one && exit 0
-if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
-    echo "Installing chromium for the browser tests ..." >&2
-    export DEBIAN_FRONTEND=noninteractive
-    apt-get update -qq >&2
-    apt-get install -y -qq chromium-headless-shell >&2 || apt-get install -y -qq chromium >&2
-    find_one && exit 0
+here=$(dirname "$0")
+{ "$here/apt_install.sh" chromium-headless-shell || "$here/apt_install.sh" chromium; } && find_one && exit 0
+
+python=$here/../.venv/bin/python
+echo "Using Playwright's own Chromium ..." >&2
+if "$python" -m playwright install --no-shell chromium >&2; then
+    path=$("$python" -c 'from playwright.sync_api import sync_playwright
+with sync_playwright() as playwright: print(playwright.chromium.executable_path)')
+    # The download does not include the system libraries that the browser needs.
+    "$path" --version >&2 && echo "$path" && exit 0
 fi
 echo "The browser tests need Chromium: install chromium or Chrome, or put the path of one into CHROMIUM." >&2
 exit 1

@@ -8,9 +8,6 @@ find_one() {
     return 1
 }
 find_one && exit 0
-if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
-    echo "Installing nginx for the check ..." >&2
-    apt-get update -qq >&2 && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq nginx >&2 && find_one && exit 0
-fi
+"$(dirname "$0")/apt_install.sh" nginx && find_one && exit 0
 echo "The check needs nginx: install it, or put the path of one into NGINX." >&2
 exit 1

@@ -2,12 +2,9 @@
 # Install what the tests of old browsers look with: Chrome 90, which comes with Qt 6.2, and Firefox ESR of Debian.
 set -eu
 cd "$(dirname "$0")/.."
-if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
-    export DEBIAN_FRONTEND=noninteractive
-    command -v firefox-esr >/dev/null || { apt-get update -qq && apt-get install -y -qq firefox-esr; } >&2
-    apt-get install -y -qq libegl1 libgl1 libnss3 libasound2 libxkbcommon0 libdbus-1-3 libxcomposite1 libxdamage1 \
-        libxrandr2 libxtst6 libxkbfile1 libfontconfig1 >&2
-fi
+command -v firefox-esr >/dev/null || deploy/apt_install.sh firefox-esr || echo "Firefox ESR was not installed." >&2
+deploy/apt_install.sh libegl1 libgl1 libnss3 libasound2 libxkbcommon0 libdbus-1-3 libxcomposite1 libxdamage1 \
+    libxrandr2 libxtst6 libxkbfile1 libfontconfig1 || echo "The libraries of Chrome 90 were not installed." >&2
 if ! .run/chrome90/bin/python -c "import PyQt6.QtWebEngineWidgets" 2>/dev/null; then
     rm -rf .run/chrome90
     python3 -m venv .run/chrome90

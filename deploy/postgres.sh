@@ -9,9 +9,6 @@ find_one() {
     return 1
 }
 find_one && exit 0
-if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
-    echo "Installing postgresql for the tests ..." >&2
-    apt-get update -qq >&2 && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq postgresql >&2 && find_one && exit 0
-fi
+"$(dirname "$0")/apt_install.sh" postgresql && find_one && exit 0
 echo "No PostgreSQL of the distribution was found: install it, or put the folder of its initdb into POSTGRES_BIN." >&2
 exit 1

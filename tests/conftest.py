@@ -4,7 +4,6 @@ The cast are the nine roles of the product: nobody (``client``), a pending firm,
 supervisor, facilitator, staff and administrator. Each is a person in the group that ``apply_roles()`` makes.
 """
 
-import gc
 import ipaddress
 import itertools
 import os
@@ -17,16 +16,15 @@ from django.conf import settings
 from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
 from django.db import connection, models, transaction
-from django.test import Client, TransactionTestCase
+from django.test import TransactionTestCase
 from django.utils import translation
 from hypothesis import settings as hypothesis_settings
 
 from accounts import roles
 from persian import holidays
-from tests import build, changes, costs, first_rows, prepared_databases, serials, signing_in, statements, widths
+from tests import build, first_rows, prepared_databases, serials, widths
 from tests.live import LivePortal
 from tests.settings import SCRATCH
-from tests.taking_over import FilesTakenOver
 
 # The guard of the branch needs no luck: the same generated cases every time. HYPOTHESIS_PROFILE=default searches anew.
 hypothesis_settings.register_profile("steady", derandomize=True, deadline=None)
@@ -45,67 +43,26 @@ ROLE_OF = {
 NO_DESK = {"pending_firm", "firm_a", "firm_b"}
 _numbers = itertools.count()
 _shared_people = {}  # of the file whose tests run, by role
-# What the Makefile runs, and the rules by which tests belong to it.
-PARTS = {
-    "sqlite": [statements.rule_for_sqlite],  # all but races that SQLite's single writer decides; takes notes
-    "marked": [statements.rule_for_marked],  # what belongs on PostgreSQL whatever those notes say
-    "postgresql": [statements.rule_for_postgresql],  # what those notes leave to it besides
-    "changed": [costs.rule_for_quick, changes.rule_for_changed],  # while working
-}
 
 
 def pytest_addoption(parser):
     parser.addoption("--write-access", action="store_true", help="write tests/access_table.txt as it is met")
-    parser.addoption("--part", choices=list(PARTS), help="a part of the suite, for the Makefile: see tests/conftest.py")
-
-
-def is_whole(config):
-    """Whether all tests run, so that what is noted of them holds for the runs to come."""
-    return not config.option.collectonly and config.args_source == config.ArgsSource.TESTPATHS
 
 
 def pytest_configure(config):
-    gc.set_threshold(50_000, 20, 20)  # before the tests are collected, which leaves little garbage
-    if config.getoption("--part") in {"marked", "postgresql"} and connection.vendor != "postgresql":
-        raise pytest.UsageError("This part is for PostgreSQL: call it through deploy/with_postgres.py.")
-    is_noting = config.getoption("--part") == "sqlite" and is_whole(config)
-    config.pluginmanager.register(costs)
     config.pluginmanager.register(serials)
-    if is_noting:
-        config.pluginmanager.register(statements)
-        statements.begin()
-    if not hasattr(config, "workerinput"):  # the process that steers the others
-        is_order_kept = config.getoption("--part") in {"sqlite", "postgresql"} and is_whole(config)
-        config.pluginmanager.register(costs.Costs(is_kept=is_noting, is_order_kept=is_order_kept))
-        if is_noting:
-            config.pluginmanager.register(statements.Statements())
-
-
-def pytest_ignore_collect(collection_path, config):
-    return True if config.getoption("--part") == "postgresql" and statements.is_needless(collection_path) else None
 
 
 def pytest_collection_modifyitems(config, items):
-    """Leave out what this run does not ask for, and begin with the browsers and the files that take longest."""
-    part = config.getoption("--part")
-    rules = [rule() for rule in PARTS.get(part, [])]
-    other = "sqlite" if connection.vendor == "postgresql" else "postgresql"
-    rules.append(lambda item: item.get_closest_marker(other) is None)
-    wanted = [item for item in items if all(rule(item) for rule in rules)]
-    left_out = set(items) - set(wanted)
-    config.hook.pytest_deselected(items=list(left_out))
-    items[:] = costs.longest_first(wanted)
+    """Deselect the tests of the other database engine, and order the rest by file.
 
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_xdist_make_scheduler(config, log):
-    return FilesTakenOver(config, log) if config.getvalue("dist") == "loadfile" else None
-
-
-def pytest_collection_finish():
-    """What was imported stays until the end: to look through all of it for garbage again and again takes long."""
-    gc.collect()
-    gc.freeze()
+    Slow files come first, so that the workers finish together. A file's tests stay together for its module fixtures.
+    """
+    other_engine = "sqlite" if connection.vendor == "postgresql" else "postgresql"
+    config.hook.pytest_deselected(items=[item for item in items if item.get_closest_marker(other_engine)])
+    selected = [item for item in items if not item.get_closest_marker(other_engine)]
+    slow_files = {item.path for item in selected if any(map(item.get_closest_marker, ("browser", "long")))}
+    items[:] = sorted(selected, key=lambda item: (item.path not in slow_files, item.path))
 
 
 @pytest.fixture(autouse=True)
@@ -165,14 +122,6 @@ def strict_widths():
         yield
 
 
-@pytest.fixture(scope="session", autouse=True)
-def quick_sign_in():
-    """Most tests sign somebody in."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(Client, "force_login", signing_in.force_login)
-        yield
-
-
 @pytest.fixture(scope="session")
 def django_db_setup(django_test_environment, django_db_blocker):
     """A copy of the migrated database (see ``tests/prepared_databases.py``). The groups are made once for all tests,
@@ -183,7 +132,6 @@ def django_db_setup(django_test_environment, django_db_blocker):
         roles.apply_roles()
         first_rows.keep()
         assert connection.features.supports_json_field  # asked once a process, so not in a test that counts questions
-        statements.met.clear()  # each process asks this, whatever it runs
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(TransactionTestCase, "_fixture_teardown", lambda case: first_rows.put_back())
         yield

@@ -1,25 +1,22 @@
 """One person goes through the whole portal: each address is asked once, and every question is put to that answer."""
 
 import logging
-import re
 from collections import Counter, defaultdict
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager
 from copy import copy
 from dataclasses import dataclass, field, replace
 from http.cookies import SimpleCookie
 
-from django.conf import settings
 from django.contrib.auth.backends import ModelBackend
 from django.contrib.sessions.backends.db import SessionStore
 from django.db import transaction
 from django.template.backends.django import Template
-from django.urls import resolve, reverse
+from django.urls import reverse
 from django.utils import translation
 
 from accounts.models import User
 from tests.asked_of import AskedOf, would_reply
-from tests.statements import part
-from tests.walking import links_of, name_of
+from tests.walking import links_of
 
 LETTER = {200: "o", 302: ">", 400: "b", 403: "x", 404: "n", 405: "m", 409: "c", 422: "r"}
 MEANS = {
@@ -33,12 +30,10 @@ MEANS = {
     "r": "refused with its form",
     "c": "told that its subject is closed",
 }
-UNASKED = "."
 OF_ALL_ROLES = 3  # so many questions are put to one address: they are answered alike to whoever may see it
 ENOUGH = 3  # so many roles read a page outside the desk; whoever comes after them reads its status, but for staff
 OF_THE_PERSON = {"accounts:home"}  # its links lead to what this very person may do
 BACK = "_changelist_filters="  # the page of a row that remembers its list
-FOLLOWED, LED = "followed", "led"
 ALIKE = {"403.html", "404.html"}  # once drawn, they are drawn
 SEARCHED = "?q=%D8%B2%D9%85%DB%8C%D9%86"  # a word of the confidential decision
 FOR_EVERYBODY = {}  # (how, name) of what never looked who asks: its answer to nobody is that to everybody
@@ -127,22 +122,6 @@ def letter_of(response):
     return LETTER.get(response.status_code, f"[{response.status_code}]")
 
 
-def batched(steps):
-    """Two by two."""
-    return zip(steps[::2], steps[1::2], strict=True)
-
-
-def links_to(name, answer):
-    return [path for path, linked in answer.links if linked == name]
-
-
-def is_steady(path):
-    """Whether the path holds only numbers, which are the same in every run, and no token, code or made-up name."""
-    with translation.override(settings.LANGUAGE_CODE):
-        match = resolve(path.split("?")[0])
-    return all(re.fullmatch(r"[\d-]+", str(value)) for value in (*match.args, *match.kwargs.values()))
-
-
 class Drawing:
     """Drawing is half of what a page costs: it is left out where nobody reads the page (``unread``)."""
 
@@ -178,7 +157,7 @@ class Crawl:
     """Everything that one role meets.
 
     ``letters``: for each name, what GET and an empty POST met; ``wrong``: a sentence for each fault, with the address.
-    ``look(name, answer)`` gives what is wrong with an answer, in words; ``parts``: what alone is asked, None for all.
+    ``look(name, answer)`` gives what is wrong with an answer, in words.
     """
 
     alike = defaultdict(list)  # by (method, name): answers that others meet too if they would give the same replies
@@ -188,26 +167,15 @@ class Crawl:
     filtered = Counter()  # how often somebody opened an address with a question, such as a filter or an order
     followed = set()  # paths of rows and lists beside the table's that somebody opened
 
-    def __init__(self, role, visitor, drawing, look, parts=None):
-        self.role, self.visitor, self.drawing, self.look, self.parts = role, visitor, drawing, look, parts
-        self.letters, self.wrong, self.asked, self.paths = {}, [], {}, {}
-        self._leads, self._waiting, self._ways = {}, [], {}
+    def __init__(self, role, visitor, drawing, look):
+        self.role, self.visitor, self.drawing, self.look = role, visitor, drawing, look
+        self.letters, self.wrong, self.asked = {}, [], {}
+        self._leads, self._waiting = {}, []
         drawing.begin = visitor.asked_of.end
-
-    @property
-    def is_whole(self):
-        return self.parts is None
-
-    def is_asked(self, one):
-        return self.is_whole or one in self.parts
 
     def open(self, name, path):
         """Read the address and send it an empty form."""
-        self.paths[name] = path
-        self.letters[name] = tuple(
-            self.meet(method, name, path).letter if self.is_asked(f"{method} {name}") else UNASKED
-            for method in ("get", "post")
-        )
+        self.letters[name] = tuple(self.meet(method, name, path).letter for method in ("get", "post"))
 
     def meet(self, method, name, path):
         if (method, name) in FOR_EVERYBODY:
@@ -216,7 +184,7 @@ class Crawl:
             is_unread = name in self.drawn_posts if method == "post" else self.is_known(name)
             answer = self.known_answer(method, name, is_unread=is_unread)
             if answer is None:
-                with self.drawing.unread(is_unread), part(f"{method} {name}"):
+                with self.drawing.unread(is_unread):
                     answer = self.visitor.ask(method, path)
                 if answer.replies is not None:
                     self.alike[method, name].append(answer)
@@ -282,43 +250,14 @@ class Crawl:
                     self.filtered[name, is_back] += "?" in path
                     self._go(name, path, page)
 
-    def follow_again(self):
-        """Open what a whole crawl came to by links, where these parts of it were chosen."""
-        for one in sorted(self.parts):
-            how, _space, where = one.partition(" ")
-            if how == FOLLOWED:
-                self._go(name_of(where.split("?")[0]), where, "a page")
-            elif how == LED:
-                begin, *steps = where.split()
-                path = self.paths.get(begin, begin)
-                for name, number in batched(steps):
-                    page = self.visitor.ask("get", path)
-                    path = links_to(name, page)[int(number)]
-                self._go(name, path, page.path)
-
     def _go(self, name, path, page):
         self.followed.add(path)
-        with self._named(name, path, page):
-            answer = self.visitor.ask("get", path)
+        answer = self.visitor.ask("get", path)
         self.read(name, answer)
         self._note_links(name, answer)
         answer.content = b""
         if answer.letter == "n":
             self.wrong.append(f"{self.role} at {page}: the link to {path} leads nowhere")
-
-    def _named(self, name, path, page):
-        """A part under the path where numbers alone tell the row, else under the way there: from an address of the
-        table or such a path, the place of each link among those of its kind on its page.
-        """
-        if is_steady(path):
-            return part(f"{FOLLOWED} {path}")
-        opened = next((opened for opened, at in self.paths.items() if at == page), None)
-        begin = opened or self._ways.get(page) or (page if page in self.asked and is_steady(page) else None)
-        alike = links_to(name, self.asked[page]) if begin and page in self.asked else []  # a part may begin behind it
-        if path not in alike:
-            return nullcontext()
-        self._ways[path] = f"{begin} {name} {alike.index(path)}"
-        return part(f"{LED} {self._ways[path]}")
 
     def reached(self):
         """Names of the addresses to which links lead from the first page."""
@@ -332,12 +271,9 @@ class Crawl:
     def read_in(self, language, name, path):
         """The page in this language, and once more with something searched for where it heeds what is asked."""
         for query in ("", SEARCHED):
-            one = f"{language}{query} {name}"
-            if not self.is_asked(one):
-                continue
             answer = FOR_EVERYBODY.get((language + query, name)) or self.asked.get(path + query)
             if answer is None:
-                with translation.override(language), part(one):
+                with translation.override(language):
                     answer = self.visitor.ask("get", path + query)
                 self.read(name, answer)
                 self.keep(language + query, name, answer)

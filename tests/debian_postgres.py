@@ -5,11 +5,17 @@ import shutil
 import signal
 import subprocess
 import tempfile
+from functools import cache
 from pathlib import Path
 
 from tests.live import free_port
 
-PROGRAMS = max(Path("/usr/lib/postgresql").glob("*/bin"))
+
+@cache
+def programs():
+    """The folder of the server's programs."""
+    script = Path(__file__).resolve().parent.parent / "deploy" / "postgres.sh"
+    return Path(subprocess.run([script], stdout=subprocess.PIPE, text=True, check=True).stdout.strip())
 
 
 class DebianPostgres:
@@ -64,7 +70,7 @@ class DebianPostgres:
         return (self.folder / "postmaster.pid").exists()
 
     def run(self, program, *words):
-        command = [str(PROGRAMS / program), f"--pgdata={self.folder}", *words]
+        command = [str(programs() / program), f"--pgdata={self.folder}", *words]
         if os.geteuid() == 0:  # PostgreSQL refuses root
             command = ["runuser", "-u", "postgres", "--", *command]
         subprocess.run(command, cwd="/", stdout=subprocess.DEVNULL, check=True, timeout=60)

@@ -1,6 +1,6 @@
 """The migrated database: made once, kept, and copied for each process of the tests.
 
-Migrating takes 13 seconds, copying a few milliseconds. On SQLite the file lies in ``.run/tests`` under a digest of all
+Migrating takes a minute, copying a few milliseconds. On SQLite the file lies in ``.run/tests`` under a digest of all
 that it is made from; on PostgreSQL it is a template in the server of the tests, under the same digest.
 """
 

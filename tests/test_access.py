@@ -18,10 +18,10 @@ from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
 from django.utils import translation
 
-from tests import build, statements
+from tests import build
 from tests.addresses import address, named_addresses
 from tests.council.build_minutes import rich_meeting, secret_plan
-from tests.crawling import MEANS, UNASKED, Crawl, Drawing, Visitor, letter_of
+from tests.crawling import MEANS, Crawl, Drawing, Visitor, letter_of
 from tests.first_rows import count_from_the_first
 from tests.page_faults import faults_of, write_markup
 from tests.walking_rules import WALKERS, unreached
@@ -73,10 +73,9 @@ def media(tmp_path_factory):
 @pytest.fixture(scope="module")
 def world(media, shared_cast):
     """One row of everything that an address can speak of, and a second year."""
-    with statements.part("world"):
-        count_from_the_first()
-        made = make_world(shared_cast)
-        build.year(1402)
+    count_from_the_first()
+    made = make_world(shared_cast)
+    build.year(1402)
     return made
 
 
@@ -92,26 +91,17 @@ def write_confidential():
 @pytest.mark.long
 @pytest.mark.parametrize("role", ROLES)
 def test_each_role_meets_what_it_should_and_nothing_else(client, db, shared_cast, world, role, request, monkeypatch):
-    with statements.part("begin"):
-        confidential = write_confidential() if role in OUTSIDERS else {}
-        write_markup()
-        visitor = Visitor(client, shared_cast[role], monkeypatch)
-    crawl = Crawl(
-        role,
-        visitor,
-        Drawing(monkeypatch),
-        partial(faults_of, is_outsider=role in OUTSIDERS),
-        statements.parts_to_run(request.node),
-    )
+    confidential = write_confidential() if role in OUTSIDERS else {}
+    write_markup()
+    visitor = Visitor(client, shared_cast[role], monkeypatch)
+    crawl = Crawl(role, visitor, Drawing(monkeypatch), partial(faults_of, is_outsider=role in OUTSIDERS))
     for name, parameters in addresses().items():
         crawl.open(name, address(name, parameters, world))
     if request.config.getoption("--write-access"):
         write(role, crawl.letters)
 
     wrong = differences(role, crawl.letters)
-    if not crawl.is_whole:
-        crawl.follow_again()
-    elif role in WALKERS:
+    if role in WALKERS:
         crawl.follow(WALKERS[role])
         may = {name for name, (gets, _posts) in read_table().items() if gets[ROLES.index(role)] == "o"}
         wrong += [f"{role}: no link leads to {name}" for name in unreached(may, crawl.reached())]
@@ -129,7 +119,7 @@ def differences(role, letters):
             wrong.append(f"{name} stands only {'among the addresses' if name in letters else 'in the table'}")
             continue
         for method, met, columns in zip(("GET", "POST"), letters[name], table[name], strict=True):
-            if met not in {columns[place], UNASKED}:
+            if met != columns[place]:
                 said = MEANS.get(columns[place], columns[place])
                 wrong.append(f"{role}, {method} {name}: {MEANS.get(met, met)}; the table says: {said}")
     return wrong
@@ -145,7 +135,7 @@ def read_what_is_public(crawl, world, languages):
                 crawl.read_in(language, name, path)
     closed = address("council:decision_detail", ["slug"], world)
     is_open = any(path.endswith(closed) and answer.letter == "o" for path, answer in crawl.asked.items())
-    assert is_open or not crawl.is_whole  # only its words are kept back
+    assert is_open  # only its words are kept back
 
 
 def write(role, met):

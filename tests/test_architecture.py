@@ -2,6 +2,7 @@
 
 import ast
 import re
+import tomllib
 from functools import cache
 from pathlib import Path
 
@@ -9,9 +10,9 @@ import pytest
 from django.apps import apps
 from django.conf import settings
 
-from tests.changes import LEVEL
-
 ROOT = Path(__file__).resolve().parent.parent
+LAYERS = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["importlinter"]["contracts"][0]["layers"]
+LEVEL = {package: level for level, layer in enumerate(reversed(LAYERS)) for package in layer.split(" | ")}
 FORBIDDEN_MODULES = {"utils", "helpers", "common", "signals"}
 LONGEST_FILE, LONGEST_FUNCTION = 400, 60
 IMPORTS = (ast.Import, ast.ImportFrom)

@@ -72,6 +72,7 @@ def test_the_helping_target_names_every_other_one():
             "help",
             "run",
             "test",
+            "test-postgresql",
             "old-browsers",
             "check",
             "simulate",

@@ -21,7 +21,7 @@ from django.conf import settings
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from tests import prepared_databases, statements
+from tests import prepared_databases
 from tests.live import free_port
 from tests.post.mail_server import MailServer
 from tests.post.provider import Provider
@@ -184,9 +184,7 @@ def test_the_rooms_are_on_the_path_of_the_command_alone(program, tmp_path):
 def sample_year(django_db_setup, django_db_blocker):
     """As an earlier release loaded it: to load it takes longer than all the rest."""
     with django_db_blocker.unblock():
-        made = prepared_databases.upgraded_file(RELEASES / "5741afa" / "used.sqlite3.gz")
-    statements.met.clear()  # the migrations run on PostgreSQL in tests/releases
-    return made
+        return prepared_databases.upgraded_file(RELEASES / "5741afa" / "used.sqlite3.gz")
 
 
 def test_the_installed_demo_opens_its_pages_and_makes_pdfs(program, sample_year, tmp_path):

@@ -140,6 +140,7 @@ class Writer:
 
 @pytest.mark.long
 @pytest.mark.postgresql
+@pytest.mark.system_postgresql
 def test_when_a_database_dies_everybody_reads_on_and_nothing_that_was_saved_is_lost(servers, machines):
     first, second, session = servers
     writers = [

@@ -198,6 +198,7 @@ def test_two_at_once_do_not_meet(folder):
 
 
 @pytest.mark.postgresql
+@pytest.mark.system_postgresql
 def test_its_programs_are_found_without_a_path_and_must_be_as_new_as_the_server(monkeypatch, tmp_path):
     monkeypatch.setenv("PATH", "")
     call_command("backup")

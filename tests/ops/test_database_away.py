@@ -40,6 +40,7 @@ def portal_of_one(server, tmp_path, monkeypatch):
 
 
 @pytest.mark.race
+@pytest.mark.system_postgresql
 def test_while_the_database_is_away_everybody_is_told_within_seconds(server, portal_of_one):
     assert portal_of_one.session().get("/readyz").status == 200
     server.stop()
@@ -58,6 +59,7 @@ def test_while_the_database_is_away_everybody_is_told_within_seconds(server, por
 
 
 @pytest.mark.race
+@pytest.mark.system_postgresql
 def test_after_a_restart_of_the_database_nobody_meets_an_error(server, portal_of_one):
     assert portal_of_one.session().get("/readyz").status == 200
     server.stop()

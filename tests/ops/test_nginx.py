@@ -37,6 +37,7 @@ http {{
     include {root}/etc/nginx/conf.d/*.conf;
 }}
 """
+pytestmark = pytest.mark.nginx
 
 
 class Portal(ThreadingHTTPServer):

@@ -11,11 +11,10 @@ from django.test.utils import CaptureQueriesContext
 
 from accounts.models import User
 from filing.models import StateChange
-from tests import statements
 from tests.releases import stored
 from tests.walking import Walk
 
-pytestmark = pytest.mark.engines
+pytestmark = [pytest.mark.engines, pytest.mark.long]
 STORED = {
     "sqlite": [("5741afa", "used"), ("2b71e74e", "used"), ("2b71e74e", "sample")],
     "postgresql": [("5741afa", "sample"), ("2b71e74e", "sample")],
@@ -62,14 +61,8 @@ def media(release):
     return settings.MEDIA_ROOT
 
 
-@pytest.fixture(autouse=True)
-def unnoted():
-    """The engines open different databases, so what one asks here says nothing about the other."""
-    yield
-    statements.met.clear()
-
-
 @pytest.mark.postgresql
+@pytest.mark.system_postgresql
 def test_no_statement_of_the_front_page_is_compiled(release):
     """PostgreSQL as the distribution delivers it compiles what looks costly; the portal's connections ask it not to."""
     with connection.cursor() as cursor:
@@ -106,7 +99,6 @@ def test_an_upgrade_that_fails_leaves_everything_as_it_was(release):
 
 
 def test_its_tables_are_those_of_a_new_portal(release):
-    """Most of them were made by Django's own way through the migrations: see ``migrate.py`` of the portal."""
     assert stored.schema() == release.new
 
 
