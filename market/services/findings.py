@@ -4,11 +4,11 @@ Whoever ties a plan holds the plan's row first and the finding's second, as the 
 """
 
 from django.core.exceptions import ValidationError
-from django.db import IntegrityError, transaction
-from django.db.models import Max
+from django.db import transaction
 from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan, Evidence, IndicatorReading, ProgressEntry, Verification
+from core.db import numbering
 from core.db.periods import has_ended
 from filing.services import move_row, record_change, require_step
 from market.findings.coverage import addressed_since
@@ -17,24 +17,16 @@ from persian.jalali import format_day, today
 from persian.text import normalise
 
 State = Finding.State
-TRIES = 3
+TRIES = numbering.TRIES  # a public name of earlier releases
 FOLLOWING_PLANS = (State.ACCEPTED, State.ADDRESSED, State.CLOSED)
 
 
+@transaction.atomic
 def add_finding(*, finding, by, at=None):
     """Write a new finding with the next number; of two at once each gets one of its own. ``at``: for loading."""
-    for attempt in range(1, TRIES + 1):
-        finding.number = (Finding.objects.aggregate(last=Max("number"))["last"] or 0) + 1
-        try:
-            with transaction.atomic():
-                finding.save(force_insert=True)
-                record_change(finding, by=by, old="", new=State.IDENTIFIED, at=at)
-            return finding
-        except IntegrityError:
-            finding.pk = None
-            if attempt == TRIES:
-                raise
-    return None
+    numbering.insert_with_next_number(finding)
+    record_change(finding, by=by, old="", new=State.IDENTIFIED, at=at)
+    return finding
 
 
 @transaction.atomic

@@ -3,11 +3,12 @@
 from contextlib import suppress
 
 from django.core.exceptions import ValidationError
-from django.db import IntegrityError, transaction
-from django.db.models import Case, Max, Q, When
+from django.db import transaction
+from django.db.models import Case, Q, When
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from core.db.numbering import insert_with_next_number
 from filing import services
 from filing.services import record_change, record_changes
 from market.models import AnswerPartner, Need, NeedAddendum, NeedAnswer, NeedLetters
@@ -36,14 +37,7 @@ def lock_need(need):
 def draft_need(*, need, capabilities, by):
     """Write a new need as a draft and give it its number; two at once get two numbers."""
     need.posted_by = by
-    for _try in range(3):
-        need.number = (Need.objects.aggregate(last=Max("number"))["last"] or 0) + 1
-        try:
-            with transaction.atomic():
-                need.save(force_insert=True)
-            break
-        except IntegrityError:
-            need.pk = None
+    insert_with_next_number(need)
     need.capabilities.set(capabilities)
     record_change(need, by=by, old="", new=State.DRAFT)
     return need

@@ -1,7 +1,7 @@
 """Courses as staff write them: one form with the days in it. What happens to a course are pages of their own."""
 
 from django.contrib import admin
-from django.db import IntegrityError, models, transaction
+from django.db import models
 from django.db.models import OuterRef
 from django.urls import path, reverse
 from django.utils import timezone
@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts import waiting
 from core.admin.admin import WorkingDaysAdmin, column, isolated, jalali_year_filter
+from core.db.numbering import insert_with_unique
 from core.db.pagination import how_many
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin, TypedAdmin
 from council.admin.meetings import RowsShownAdmin
@@ -155,14 +156,7 @@ class CourseAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin, 
 
     def add_course(self, request, obj):
         """Of two courses of one name that are added at once, each gets an address of its own."""
-        for _try in range(3):
-            obj.slug = slug_for(obj)
-            try:
-                with transaction.atomic():
-                    obj.save(force_insert=True)
-                break
-            except IntegrityError:
-                obj.pk = None
+        insert_with_unique(obj, "slug", lambda: slug_for(obj))
         record_change(obj, by=request.user, old="", new=State.DRAFT)
 
     def save_related(self, request, form, formsets, change):

@@ -4,11 +4,12 @@ import datetime as dt
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.db import IntegrityError, transaction
-from django.db.models import Max, Q, QuerySet
+from django.db import transaction
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from core.db.numbering import insert_with_next_number
 from filing.services import record_change
 from members.models import Firm
 from persian.digits import localised
@@ -47,14 +48,7 @@ def check_last_day(day: dt.date) -> dt.date:
 def post_vacancy(*, vacancy: Vacancy, by: Any) -> Vacancy:
     """Everybody finds it from now on; the worker writes to those whom it fits. Two at once get two numbers."""
     vacancy.posted_by = by
-    for _try in range(3):
-        vacancy.number = (Vacancy.objects.aggregate(last=Max("number"))["last"] or 0) + 1
-        try:
-            with transaction.atomic():
-                vacancy.save(force_insert=True)
-            break
-        except IntegrityError:
-            vacancy.pk = None
+    insert_with_next_number(vacancy)
     record_change(vacancy, by=by, old="", new=State.OPEN)
     return vacancy
 

@@ -1,0 +1,29 @@
+"""Insert a row under the next free number or slug, retrying when a concurrent insert takes it first."""
+
+from collections.abc import Callable
+
+from django.db import IntegrityError, models, transaction
+from django.db.models import Max
+
+TRIES = 3
+
+
+def insert_with_next_number(row: models.Model) -> None:
+    """Insert ``row`` with the highest ``number`` of its table plus one."""
+    rows = row._meta.default_manager
+    insert_with_unique(row, "number", lambda: (rows.aggregate(last=Max("number"))["last"] or 0) + 1)
+
+
+def insert_with_unique(row: models.Model, field: str, next_value: Callable[[], object]) -> None:
+    """Insert ``row`` with ``next_value()`` in its unique ``field``. Raises IntegrityError if the last attempt fails."""
+    for attempt in range(1, TRIES + 1):
+        setattr(row, field, next_value())
+        try:
+            with transaction.atomic():
+                row.save(force_insert=True)
+        except IntegrityError:
+            row.pk = None
+            if attempt == TRIES:
+                raise
+        else:
+            return
