@@ -73,12 +73,12 @@ def test_the_facilitator_adds_activities_with_persian_digits_and_jalali_days(des
 @pytest.mark.parametrize(
     ("box", "value", "message"),
     [
-        ("weight", "101", "عددی بین"),
-        ("weight", "nan", "عددی بین"),
-        ("finish", "1404/12/30", ""),
-        ("finish", "1403/13/01", ""),
-        ("finish", "1404/01/01", ""),
-        ("start", "x" * 500, ""),
+        ("weight", "101", "کوچکتر و یا مساوی"),
+        ("weight", "nan", "عددی با حداکثر دو رقم اعشار"),
+        ("finish", "1404/12/30", "اسفند ۱۴۰۴ تنها ۲۹ روز دارد"),
+        ("finish", "1403/13/01", "ماه ۱۳ وجود ندارد"),
+        ("finish", "1404/01/01", "بیرون از سال برنامه ۱۴۰۳"),
+        ("start", "x" * 500, "به شکل سال/ماه/روز"),
     ],
 )
 def test_a_wrong_box_is_an_error_at_the_box_and_nothing_is_lost(desk, draft, box, value, message):
@@ -87,6 +87,7 @@ def test_a_wrong_box_is_an_error_at_the_box_and_nothing_is_lost(desk, draft, box
     formset = response.context["inline_admin_formsets"][0].formset
     assert response.status_code == 200
     assert list(formset.errors[0]) == [box]
+    assert message in formset.errors[0][box][0]
     assert formset.forms[0]["title"].value() == "فعالیت تازه"
     assert draft.activities.count() == 0
 

@@ -1,5 +1,6 @@
 """The turn of a year by the pages alone: the next one is planned and approved, the old one closed, nothing is lost."""
 
+import datetime as dt
 from decimal import Decimal
 
 import pytest
@@ -134,6 +135,8 @@ def correct_the_day(desk):
     desk.write("#id_reason", "روز نادرست نوشته شده بود.")
     desk.press("اصلاح", "#content-main form")
     meeting = Meeting.objects.get(call=2)
+    assert meeting.held_on == dt.date(2025, 3, 10)  # the consequences are previewed first
+    desk.press("اصلاح", "#content-main form")
     desk.page.goto(f"/council/meetings/{meeting.key}/")
     text = desk.page.inner_text("main")
     assert ("۲۱ اسفند ۱۴۰۳" in text, "۲۰ اسفند ۱۴۰۳" in text) == (True, True)

@@ -141,6 +141,7 @@ def test_staff_see_what_waits_at_their_desk_and_come_there_by_one_press(client, 
     assert "<b>۱</b>" in waits
     assert 'href="/admin/market/' in waits
     assert re.search(r'<a class="btn" href="/admin/">', page)
+    build.seat(user=council_member)  # without a seat there is no member's page to go to
     client.force_login(council_member)
     page = client.get(HOME).text
     assert re.search(r'<a class="btn" href="/council/desk/">', page)

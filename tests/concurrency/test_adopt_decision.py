@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from council.editor.cells import fingerprint
 from council.models import Attendance, Decision, EditorDraft, Meeting, Minutes, Vote
+from council.services.decisions import as_shown
 from filing.models import StateChange
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
@@ -121,6 +122,7 @@ def test_minutes_confirmed_while_somebody_writes_keep_what_was_confirmed(portal,
 
 
 def test_a_proposal_written_while_it_is_adopted_is_never_changed_afterwards(portal, facilitator, staff):
+    """Either the wording that the adopter saw is adopted, or the edit came first and the adoption is refused."""
     build.rule()
     meeting = held_meeting(council(3))
     secretary, adopter = portal.session(facilitator), portal.session(staff)
@@ -130,11 +132,13 @@ def test_a_proposal_written_while_it_is_adopted_is_never_changed_afterwards(port
         meeting.refresh_from_db()
         data = {"text": "متن دوم", "row_version": meeting.row_version}
         write = partial(secretary.post, change_url(decision), data)
-        met = at_once([write, partial(adopter.post, decide_url(decision), ADOPT)])
+        met = at_once([write, partial(adopter.post, decide_url(decision), ADOPT | {"shown": as_shown(decision)})])
 
         decision.refresh_from_db()
-        assert (met[0], met[1], decision.state) == (302, 302, "adopted")
-        assert decision.text in {"متن نخست", "متن دوم"}
+        assert (*met, decision.state, decision.text) in {
+            (302, 302, "adopted", "متن نخست"),
+            (302, 200, "proposed", "متن دوم"),
+        }
 
 
 def test_what_the_editor_saves_while_the_minutes_are_confirmed_is_in_them_or_nowhere(portal, facilitator, staff):

@@ -1,12 +1,13 @@
 """The outbox: written with its cause, delivered by the worker, tried again, seen by staff."""
 
 import datetime as dt
+from unittest.mock import Mock
 
 import pytest
 import time_machine
 from django.core import mail
 from django.core.management import call_command
-from django.db import connection, transaction
+from django.db import OperationalError, connection, transaction
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone, translation
@@ -149,14 +150,26 @@ def test_one_failing_job_of_the_clock_does_not_stop_the_others(monkeypatch, caps
     assert capsys.readouterr().err.strip().endswith("failed: bad")
 
 
-def test_the_worker_survives_a_failing_clock(monkeypatch):
-    monkeypatch.setattr(clock, "_jobs", {"bad": lambda: 1 / 0})
+def test_the_worker_survives_a_failing_clock(monkeypatch, caplog):
+    job = Mock(side_effect=ZeroDivisionError)
+    monkeypatch.setattr(clock, "_jobs", {"bad": job})
+
     call_command("worker", once=True)
 
+    job.assert_called_once_with()
+    assert "the clock had failures" in caplog.text
 
-def test_the_worker_survives_a_database_that_is_away(monkeypatch):
-    monkeypatch.setattr("post.management.commands.worker.deliver_due", lambda: 1 / 0)
+
+def test_the_worker_survives_a_database_that_is_away(monkeypatch, caplog):
+    deliver, later_job = Mock(side_effect=OperationalError("connection refused")), Mock(return_value=None)
+    monkeypatch.setattr("post.management.commands.worker.deliver_due", deliver)
+    monkeypatch.setattr(clock, "_jobs", {"later": later_job})
+
     call_command("worker", once=True)
+
+    deliver.assert_called_once_with()
+    later_job.assert_called_once_with()
+    assert "connection refused" in caplog.text
 
 
 def test_staff_read_a_message_of_a_readable_kind_as_it_was_sent(client, staff):
