@@ -74,7 +74,7 @@ class AccountAdapter(DefaultAccountAdapter):
         """The owner of the earlier number is told that it opens the account no more."""
         lost = [user.mobile] if user.mobile and user.is_mobile_verified and user.mobile != phone else []
         if lost:
-            letters.write("notice", user.mobile, text=_("The mobile number of your account was changed."))
+            letters.write("notice", user.mobile, text=_("The mobile number on your account was changed."))
         user.mobile, user.is_mobile_verified = phone, verified
         user.save(update_fields=["mobile", "is_mobile_verified"])
         settle_addresses(user, lost)
@@ -211,8 +211,8 @@ class SecondFactorAdapter(DefaultMFAAdapter):
     """Secrets of authenticator apps are kept encrypted: a copy of the database alone opens no door."""
 
     error_messages = DefaultMFAAdapter.error_messages | {
-        "incorrect_code": _("The code is not right. Check it and try again."),
-        "unverified_email": _("Confirm your e-mail address first."),
+        "incorrect_code": _("Incorrect code. Check it and try again."),
+        "unverified_email": _("Confirm your email address first."),
     }
 
     def encrypt(self, text):

@@ -107,7 +107,7 @@ def pseudonymise(request, person, form):
     """Whether it was done; the form says why it was not."""
     with refusal_in(form):
         pseudonymise_user(user=person, by=request.user)
-        messages.success(request, _("The person's data was removed; what they did stays under a number."))
+        messages.success(request, _("The person’s data was removed. Their activity is now recorded under a number."))
         return True
     return False
 
@@ -127,7 +127,7 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     fieldsets = [
         (None, {"fields": ["full_name", "email", "mobile", "shown_proof", "language", "password"]}),
         (_("Role"), {"fields": ["groups", "is_staff", "is_active"]}),
-        (_("Times"), {"fields": ["invited_at", "last_login", "joined_at"]}),
+        (_("Dates and times"), {"fields": ["invited_at", "last_login", "joined_at"]}),
     ]
     actions = ["invite_again", "remove_second_factors"]
     add_fieldsets = [
@@ -146,23 +146,28 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
         super().save_related(request, form, formsets, change)
         settle_edit(form.instance, form.facts_before, request.user)
 
-    @admin.display(description=_("proved addresses"))
+    @admin.display(description=_("verified contacts"))
     def shown_proof(self, user):
         """Only by these can the person sign in."""
         return format_html_join(" ", "<bdi dir=ltr>{}</bdi>", ((one,) for one in sorted(proved_addresses(user)))) or "–"
 
-    @admin.action(description=_("Invite the chosen again, who have not opened their account"), permissions=["change"])
+    @admin.action(
+        description=_("Resend invitations to selected users who have not activated their accounts"),
+        permissions=["change"],
+    )
     def invite_again(self, request, queryset):
         people = [user for user in queryset.filter(is_active=True) if not proved_addresses(user)]
         sent = [user for user in people if can_reach(user.get_username()) and tell_appointed(user, account_words)]
         Outcome(len(sent), unreachable=tuple(str(user) for user in people if user not in sent)).report(request)
 
-    @admin.action(description=_("Remove the second factors of the chosen, who lost them"), permissions=["change"])
+    @admin.action(
+        description=_("Reset two-factor authentication for selected users who have lost access"), permissions=["change"]
+    )
     def remove_second_factors(self, request, queryset):
         count = sum(bool(services.remove_second_factors(user=user, by=request.user)) for user in queryset)
         done = ngettext(
-            "%(count)d person signs in by password and sets up a new second factor.",
-            "%(count)d people sign in by password and set up a new second factor.",
+            "%(count)d person can now sign in with a password and set up two-factor authentication again.",
+            "%(count)d people can now sign in with a password and set up two-factor authentication again.",
             count,
         )
         messages.success(request, done % {"count": count})

@@ -73,7 +73,7 @@ def refusal(proof, *, is_allowed):
     """What a page says of a code that did not open; ``is_allowed`` False: it was not even looked at."""
     if not is_allowed:
         return too_many(max(wait_of(context.request), 1))
-    return _("The code is not right.") if may_guess(proof) else _("This code is void. Have a new one sent.")
+    return _("Incorrect code.") if may_guess(proof) else _("This code is no longer valid. Request a new one.")
 
 
 def may_guess(proof):

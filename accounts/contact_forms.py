@@ -13,8 +13,10 @@ class StartForm(forms.Form):
     use_required_attribute = False
 
     contact = ContactField(
-        help_text=_("A six-digit code is sent there. In any digits; such as 09123456789."),
-        mail_help=_("A link and a six-digit code are sent there."),
+        help_text=_(
+            "We will send a six-digit code to this number. Use Persian or Latin digits, for example 09123456789."
+        ),
+        mail_help=_("We will send a link and a six-digit code to this address."),
     )
 
 
@@ -25,7 +27,7 @@ class CodeForm(forms.Form):
 
     code = CodeField(
         label=_("Code from the message"),
-        error_messages={"required": _("Write the six-digit code that was sent to you.")},
+        error_messages={"required": _("Enter the six-digit code we sent you.")},
         widget=latin_input(inputmode="numeric", autocomplete="one-time-code"),
     )
 

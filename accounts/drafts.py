@@ -36,7 +36,7 @@ class AlreadySent(ValidationError):  # noqa: N818  (what happened, not a fault)
 
     def __init__(self, draft: ContactDraft) -> None:
         self.draft = draft
-        super().__init__(_("This was sent already."), code="sent")
+        super().__init__(_("This has already been submitted."), code="sent")
 
 
 def draft_token(draft: Any, *, proves_contact: bool = False) -> str:

@@ -53,7 +53,11 @@ def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *
     lost = [address for address in before.get("proved", ()) if address not in (user.email, user.mobile)]
     with translation.override(user.language):
         for address in lost:
-            letters.write("notice", address, text=_("This address opens your account no more: it was changed."))
+            letters.write(
+                "notice",
+                address,
+                text=_("The address on your account was changed. You can no longer sign in with this one."),
+            )
         if before["is_active"] and not user.is_active:
             address = next(iter(proved_addresses(user)), None)
             if address:
@@ -65,12 +69,12 @@ def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *
 
 
 def account_words() -> str:
-    return _("There is an account for you, with this address.")
+    return _("An account has been set up for you with this address.")
 
 
 def role_words(given: list[str]) -> str:
     if not given:
-        return _("You may open the desk now.")
+        return _("You now have access to the admin.")
     return _("Your role in the portal: %(roles)s.") % {
         "roles": get_text_list([str(roles.word(role)) for role in given], _("and"))
     }

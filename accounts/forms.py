@@ -23,7 +23,7 @@ class MobileHintMixin:
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["mobile"].help_text = _("Such as 09123456789.")
+        self.fields["mobile"].help_text = _("For example, 09123456789.")
 
 
 class UserAddForm(MobileHintMixin, AdminUserCreationForm):
@@ -52,7 +52,9 @@ def permission_words(permission):
     verb, _rest, name = permission.codename.partition("_")
     if verb in VERBS and name == permission.content_type.model:
         return VERBS[verb]
-    return gettext(permission.name)
+    model = permission.content_type.model_class()
+    labels = dict(model._meta.permissions) if model else {}  # the stored name is that of the release that created it
+    return gettext(str(labels.get(permission.codename, permission.name)))
 
 
 class GroupForm(forms.ModelForm):
@@ -70,8 +72,8 @@ class UserChangeForm(MobileHintMixin, DjangoUserChangeForm):
         widgets = {"groups": forms.CheckboxSelectMultiple}
         help_texts = {
             "groups": _(
-                "The role “council member” gives no access after the person's seat has ended. For somebody who never"
-                " had a seat, it lasts until you remove it."
+                "The “council member” role stops giving access when the person’s seat ends. For someone who has never "
+                "held a seat, it lasts until you remove it."
             )
         }
 
@@ -79,12 +81,14 @@ class UserChangeForm(MobileHintMixin, DjangoUserChangeForm):
 class PasswordByAdministratorForm(AdminPasswordChangeForm):
     """A password that somebody else set ends all sessions, and the owner is told."""
 
-    usable_password_help_text = _("Without a password they sign in with a code; the one they have now is lost.")
+    usable_password_help_text = _(
+        "Without a password, they will sign in with a code. Their current password will be deleted."
+    )
 
     def save(self, commit=True):
         user = super().save(commit)
         end_sessions(user)
-        notify(user, _("An administrator changed the password of your account."))
+        notify(user, _("An administrator changed your password."))
         return user
 
 
@@ -92,9 +96,9 @@ class PseudonymiseForm(forms.Form):
     """The name is typed, because nothing brings the data back."""
 
     name = NormalisedCharField(
-        label=_("Type the full name of the person to go on"),
+        label=_("Type the person’s full name to continue"),
         max_length=120,
-        error_messages={"required": _("Type the full name of the person to go on")},
+        error_messages={"required": _("Type the person’s full name to continue")},
     )
 
     def __init__(self, *args, person, **kwargs):
@@ -107,5 +111,5 @@ class PseudonymiseForm(forms.Form):
             search_key(text).replace(" ", "") for text in (self.cleaned_data["name"], self.person.full_name)
         )
         if typed != wanted:
-            raise ValidationError(_("This is not the name of the person."))
+            raise ValidationError(_("This does not match the person’s name."))
         return self.cleaned_data["name"]

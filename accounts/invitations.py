@@ -63,7 +63,9 @@ def tell_appointed(user: User, what: Callable[[], str], page: str = "accounts:ho
             to,
             "accounts/email/appointed",
             context,
-            subject=_("Your invitation to the portal") if is_invited else _("You were given a task in the portal"),
+            subject=_("Your invitation to the portal")
+            if is_invited
+            else _("You have been assigned a task in the portal"),
             key=f"appointed/{uuid.uuid4()}",
             kind=INVITATION if is_invited else APPOINTMENT,
             about=user,

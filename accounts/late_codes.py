@@ -40,7 +40,8 @@ def explained(
             return response
         if len(messages.get_messages(request)) == before:
             text = _(
-                "This code opens no more: it is valid for ten minutes, once, and for three tries. Ask for a new one."
+                "This code is no longer valid. A code lasts ten minutes, works once and allows three attempts. "
+                "Request a new one."
             )
             messages.error(request, text)
         wanted = request.POST.get(REDIRECT_FIELD_NAME) or request.GET.get(REDIRECT_FIELD_NAME) or ""

@@ -17,13 +17,13 @@ from post.services import send_letter
 SUBJECTS = {
     "code": gettext_lazy("Your one-time code"),
     "unknown_account": gettext_lazy("There is no account with this address"),
-    "account_already_exists": gettext_lazy("You have an account already"),
-    "notice": gettext_lazy("Your account was changed"),
+    "account_already_exists": gettext_lazy("You already have an account"),
+    "notice": gettext_lazy("Your account was updated"),
 }
 PURPOSES = {
-    "sign_in": gettext_lazy("Code for signing in"),
-    "confirm": gettext_lazy("Code for confirming this address"),
-    "reset": gettext_lazy("Code for a new password"),
+    "sign_in": gettext_lazy("Sign-in code"),
+    "confirm": gettext_lazy("Address confirmation code"),
+    "reset": gettext_lazy("Password reset code"),
 }
 
 
@@ -71,13 +71,13 @@ def addresses():
 def notice_text(what):
     """What happened to an account, in one sentence; None for what nobody needs to be told."""
     return {
-        "account/email/password_changed": _("The password was changed."),
+        "account/email/password_changed": _("Your password was changed."),
         "account/email/password_set": _("A password was set."),
-        "account/email/password_reset": _("The forgotten password was replaced."),
-        "account/email/email_changed": _("The e-mail address was changed."),
+        "account/email/password_reset": _("Your password was reset."),
+        "account/email/email_changed": _("Your email address was changed."),
         "mfa/email/totp_activated": _("An authenticator app was set up."),
         "mfa/email/totp_deactivated": _("The authenticator app was removed."),
         "mfa/email/webauthn_added": _("A passkey was added."),
         "mfa/email/webauthn_removed": _("A passkey was removed."),
-        "mfa/email/recovery_codes_generated": _("New recovery codes were made; the earlier ones are void."),
+        "mfa/email/recovery_codes_generated": _("New recovery codes were generated. The old ones are no longer valid."),
     }.get(what)

@@ -42,7 +42,10 @@ def require_demo():
     """Known names with one password belong on one's own machine. Raises ValidationError."""
     if not (settings.DEMO or settings.DEBUG):
         raise ValidationError(
-            _("The sample with its accounts is for demonstrations only: set DEMO=1 (or DEBUG=1), or load without it.")
+            _(
+                "The sample data and its accounts are for demonstrations only. Set DEMO=1 (or DEBUG=1), or load "
+                "without the sample data."
+            )
         )
 
 

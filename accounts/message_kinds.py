@@ -20,7 +20,7 @@ def is_from_today(message: Message) -> bool:
 
 
 CODE = kinds.register("accounts.code", _("One-time code"))
-NOTICE = kinds.register("accounts.notice", _("Security notice about an account"))
-INVITATION = kinds.register("accounts.invitation", _("Invitation to open an account"), check=is_still_invited)
+NOTICE = kinds.register("accounts.notice", _("Account security notice"))
+INVITATION = kinds.register("accounts.invitation", _("Invitation to activate an account"), check=is_still_invited)
 APPOINTMENT = kinds.register("accounts.appointment", _("New role or task"))
 SUMMARY = kinds.register("accounts.summary", _("Daily summary of pending work"), check=is_from_today)

@@ -56,7 +56,7 @@ def check_mobile(value):
     try:
         check_form_of_mobile(value or "")
     except ValidationError:
-        raise ValidationError(_("Enter an e-mail address, or a mobile number such as 09123456789.")) from None
+        raise ValidationError(_("Enter an email address, or a mobile number such as 09123456789.")) from None
 
 
 def pseudonym_address(pk):
@@ -97,15 +97,15 @@ class UserManager(BaseUserManager):
 
 
 class User(AbstractBaseUser, PermissionsMixin):
-    email = EmailField(_("e-mail address"), unique=True, null=True, blank=True)
+    email = EmailField(_("email address"), unique=True, null=True, blank=True)
     mobile = MobileField(_("mobile number"), max_length=16, unique=True, null=True, blank=True)
     is_mobile_verified = models.BooleanField(_("mobile number confirmed"), default=False, editable=False)
     full_name = NormalisedCharField(_("full name"), max_length=120)
     language = models.CharField(
         _("language"), max_length=2, choices=[("fa", _("Persian")), ("en", _("English"))], default="fa"
     )
-    is_staff = models.BooleanField(_("may open the desk"), default=False)
-    is_active = models.BooleanField(_("may sign in"), default=True)
+    is_staff = models.BooleanField(_("staff access"), default=False)
+    is_active = models.BooleanField(_("can sign in"), default=True)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     joined_at = models.DateTimeField(_("joined at"), default=timezone.now, editable=False)
 
@@ -121,12 +121,12 @@ class User(AbstractBaseUser, PermissionsMixin):
         verbose_name = _("user")
         verbose_name_plural = _("users")
         ordering = ["full_name", "pk"]
-        permissions = [("pseudonymise_user", _("May replace a person's data by a number"))]
+        permissions = [("pseudonymise_user", _("Can replace a person’s data with a number"))]
         constraints = [
             always(
                 Q(email__isnull=False) | Q(mobile__isnull=False),
                 "user_email_or_mobile",
-                _("Give an e-mail address, a mobile number, or both."),
+                _("Enter an email address, a mobile number or both."),
             ),
             always(~Q(email=""), "user_email_null_not_empty"),
             always(~Q(mobile=""), "user_mobile_null_not_empty"),
@@ -171,8 +171,8 @@ class EarlierAddress(models.Model):
     is_replaced = models.BooleanField(default=True, db_default=True)  # see ``accounts.address_changes``
 
     class Meta:
-        verbose_name = _("earlier address")
-        verbose_name_plural = _("earlier addresses")
+        verbose_name = _("previous address")
+        verbose_name_plural = _("previous addresses")
         constraints = [once(["user", "address"], "earlier_address_once")]
 
     def __str__(self):
@@ -182,7 +182,7 @@ class EarlierAddress(models.Model):
 class ContactProof(models.Model):
     """Part of what somebody began with an address that they have yet to prove: see ``accounts.contact_codes``."""
 
-    contact = models.CharField(_("e-mail or mobile number"), max_length=254)
+    contact = models.CharField(_("email or mobile number"), max_length=254)
     code_hash = models.CharField(max_length=128, blank=True, editable=False)
     code_sent_at = models.DateTimeField(null=True, blank=True, editable=False)
     code_tries = models.PositiveSmallIntegerField(default=0, editable=False)
@@ -201,11 +201,11 @@ class ContactDraft(ContactProof):
     LINK_SALT: str
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    payload = models.JSONField(_("what was typed"), default=dict)
+    payload = models.JSONField(_("entered data"), default=dict)
     language = models.CharField(max_length=2, default="fa")
     row_version = models.PositiveIntegerField(default=0, editable=False)
-    created_at = models.DateTimeField(_("begun at"), default=timezone.now, editable=False)
-    touched_at = models.DateTimeField(_("last change at"), default=timezone.now, editable=False, db_index=True)
+    created_at = models.DateTimeField(_("started at"), default=timezone.now, editable=False)
+    touched_at = models.DateTimeField(_("last changed at"), default=timezone.now, editable=False, db_index=True)
     sent_at = models.DateTimeField(_("sent at"), null=True, blank=True, editable=False)
 
     class Meta:
@@ -236,13 +236,13 @@ class WaitingNote(models.Model):
     """What a person with a desk was last told of the work that waits there: see ``accounts.morning``."""
 
     user = models.OneToOneField(User, on_delete=models.CASCADE, related_name="waiting_note")
-    counts = models.JSONField(_("what waited"), default=dict)
-    checked_on = models.DateField(_("looked at on"))
-    told_on = models.DateField(_("last letter on"), null=True, blank=True)
+    counts = models.JSONField(_("pending items"), default=dict)
+    checked_on = models.DateField(_("checked on"))
+    told_on = models.DateField(_("last message sent on"), null=True, blank=True)
 
     class Meta:
-        verbose_name = _("note on waiting work")
-        verbose_name_plural = _("notes on waiting work")
+        verbose_name = _("pending work note")
+        verbose_name_plural = _("pending work notes")
 
     def __str__(self) -> str:
         return str(self.user)

@@ -52,5 +52,5 @@ def write(user: User, items: list[WaitingItem], day: dt.date) -> None:
         "site": settings.SITE_URL,
         "desk": reverse("admin:index" if user.is_staff else "accounts:home"),
     }
-    subject, key = _("What waits for you at the desk"), f"waiting/{user.pk}/{day.isoformat()}"
+    subject, key = _("Your pending tasks in the admin"), f"waiting/{user.pk}/{day.isoformat()}"
     send_letter(user.email, "accounts/email/waiting", context, subject=subject, key=key, kind=SUMMARY, owner=user)

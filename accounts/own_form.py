@@ -12,7 +12,10 @@ class OwnNameForm(forms.Form):
         label=_("Full name"), max_length=120, widget=forms.TextInput({"autocomplete": "name"})
     )
     language = forms.ChoiceField(
-        label=_("Language of messages"),
-        help_text=_("Mails and short messages come in it. The pages have their own switch at the top."),
+        label=_("Language for messages"),
+        help_text=_(
+            "Emails and SMS messages are sent in this language. To change the site language, use the switch at the "
+            "top of the page."
+        ),
         choices=User._meta.get_field("language").choices,
     )

@@ -66,9 +66,9 @@ def pseudonymise_user(*, user, by):
     """
     user = get_user_model().objects.select_for_update().get(pk=user.pk)
     if user == by:
-        raise ValidationError(_("Nobody removes themselves: ask another administrator."))
+        raise ValidationError(_("You cannot remove your own data. Ask another administrator."))
     if user.is_pseudonym:
-        raise ValidationError(_("This person was removed already."))
+        raise ValidationError(_("This person’s data has already been removed."))
     claimed = set() if proved_addresses(user) else {user.email, user.mobile}  # beside a verified one it may be a typo
     addresses = addresses_of(user) | claimed
     for eraser in erasers().values():

@@ -67,7 +67,9 @@ def take_over(user: User, contact: str) -> bool:
     if contact in proved:
         return False
     if proved or contact not in (user.email, user.mobile):
-        raise ValidationError(_("This address opens your account no more: it was changed."), code="changed")
+        raise ValidationError(
+            _("The address on your account was changed. You can no longer sign in with this one."), code="changed"
+        )
     factors = Authenticator.objects.filter(user=user)
     if factors.exists():
         factors.delete()

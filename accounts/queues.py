@@ -29,27 +29,31 @@ def lost_messages(user):
     state = State.WAITING if set(counts) == {State.WAITING} else State.FAILED
     may_send = user.has_perm("post.change_message")
     if state == State.WAITING:
-        hint = _("They are tried again and again. Each says why the mail server or the gateway does not take it.")
+        hint = _("The portal keeps retrying them. Each one shows why the mail server or SMS gateway is refusing it.")
     elif may_send:
-        hint = _("Correct the cause, then send them again.")
+        hint = _("Fix the cause, then resend them.")
     else:
-        hint = _("An administrator can send them again.")
+        hint = _("An administrator can resend them.")
     url = f"{reverse('admin:post_message_changelist')}?waits=not-arrived"
-    return WaitingItem(sum(counts.values()), _("Messages that did not arrive"), url, hint, urgent=True, kind=Kind.LATE)
+    return WaitingItem(sum(counts.values()), _("Undelivered messages"), url, hint, urgent=True, kind=Kind.LATE)
 
 
 def worker_item():
     """One when letters, codes, files and reminders stand still because nobody works on them."""
     sign = last_sign()
-    seen = _("Last sign of life: %(moment)s.") % {"moment": format_moment(sign.at)} if sign else _("Never seen.")
+    seen = _("Last active: %(moment)s.") % {"moment": format_moment(sign.at)} if sign else _("No activity yet.")
     is_silent = sign is None or sign.is_silent
-    hint = f"{seen} {_('Codes and messages are not being sent: have the worker started.')}" if is_silent else seen
+    hint = (
+        f"{seen} {_('Codes and messages are not being sent. Ask for the background worker to be started.')}"
+        if is_silent
+        else seen
+    )
     url = f"{reverse('admin:post_message_changelist')}?{urlencode({'state__exact': State.WAITING})}"
-    return WaitingItem(int(is_silent), _("Standstill of the worker"), url, hint, urgent=True, kind=Kind.LATE)
+    return WaitingItem(int(is_silent), _("Background worker stopped"), url, hint, urgent=True, kind=Kind.LATE)
 
 
 def undone_work():
-    hint = _("The portal tries each again by itself, later and later; all its other work goes on.")
-    title = _("Work that the portal could not do by itself")
+    hint = _("The portal retries each one automatically, at increasing intervals. Its other work is not affected.")
+    title = _("Jobs the portal could not complete")
     url = reverse("admin:post_setaside_changelist")
     return WaitingItem(SetAside.objects.count(), title, url, hint, urgent=True, kind=Kind.LATE)

@@ -14,7 +14,7 @@ ADMINISTRATOR = "administrator"
 WORDS = {
     FACILITATOR: _("facilitator"),
     SUPERVISOR: _("technical supervisor"),
-    STAFF: _("industrial-parks staff"),
+    STAFF: _("industrial parks staff"),
     COUNCIL_MEMBER: _("council member"),
     ADMINISTRATOR: _("administrator"),
     FIRM_REPRESENTATIVE: _("firm representative"),

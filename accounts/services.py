@@ -24,7 +24,7 @@ def open_account(*, identifier, full_name, password=None, is_proved=True):
     is not valid or has an account: the caller asks ``User.objects.find()`` first.
     """
     if get_user_model().objects.find(identifier) is not None:
-        raise ValidationError(_("There is an account with this address already."), code="taken")
+        raise ValidationError(_("An account with this address already exists."), code="taken")
     return get_user_model().objects.create_user(
         full_name=full_name, password=password, is_proved=is_proved, **canonical(identifier)
     )
@@ -60,7 +60,9 @@ def describe_oneself(*, user, full_name, language):
     user.save(update_fields=["full_name", "language"])
 
 
-FACTORS_GONE = gettext_lazy("An administrator took away the second factors of your account: you sign in without them.")
+FACTORS_GONE = gettext_lazy(
+    "An administrator removed two-factor authentication from your account. You can now sign in without it."
+)
 
 
 @transaction.atomic

@@ -10,7 +10,7 @@ from persian.digits import to_latin
 from persian.text import normalise
 from post.channels import can_send_sms
 
-EITHER, MAIL_ONLY = _("E-mail address or mobile number"), _("E-mail address")
+EITHER, MAIL_ONLY = _("Email address or mobile number"), _("Email address")
 
 
 def latin_input(**attrs):
@@ -26,7 +26,9 @@ def by_gateway(with_sms, without):
 def refuse_unreachable(address):
     """Raise ValidationError for a mobile number to which nothing could be sent."""
     if address and "@" not in address and not can_send_sms():
-        raise ValidationError(_("Enter an e-mail address: the portal cannot send SMS at present."), code="no_sms")
+        raise ValidationError(
+            _("Enter an email address. The portal cannot send SMS messages at the moment."), code="no_sms"
+        )
 
 
 class MobileField(forms.CharField):
@@ -34,7 +36,7 @@ class MobileField(forms.CharField):
 
     def __init__(self, **kwargs):
         kwargs.setdefault("label", _("Mobile number"))
-        kwargs.setdefault("help_text", _("Such as 09123456789."))
+        kwargs.setdefault("help_text", _("For example, 09123456789."))
         kwargs["widget"] = latin_input(inputmode="tel", autocomplete="tel")
         super().__init__(**({"max_length": 30} | kwargs))
 

@@ -18,7 +18,7 @@ from accounts.proof import give_up_claim, opens, take_over
 from accounts.sign_in_fields import AddressField, CodeField, IdentifierField
 from persian.forms import EmailField, NormalisedCharField
 
-PASSWORD_HINT = _("At least ten characters; not only digits, and no password that many people use.")
+PASSWORD_HINT = _("Use at least ten characters. It cannot be all digits or a commonly used password.")
 
 
 def new_password(label, **kwargs):
@@ -69,7 +69,8 @@ class SignUpForm(account.SignupForm):
             label=_("Full name"), max_length=120, widget=forms.TextInput(attrs={"autocomplete": "name"})
         )
         self.fields["login"] = AddressField(
-            help_text=_("Such as 09123456789. We send a code there."), mail_help=_("We send a code there.")
+            help_text=_("For example, 09123456789. We will send a code to this number."),
+            mail_help=_("We will send a code to this address."),
         )
         self.fields["password1"] = new_password(_("Password"), help_text=PASSWORD_HINT)
         self.order_fields(self.field_order)
@@ -195,7 +196,7 @@ class TwoNewPasswords:
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         own, again = self.fields["password1"], self.fields["password2"]
-        own.label, again.label = _("New password"), _("New password, once more")
+        own.label, again.label = _("New password"), _("Confirm new password")
         own.help_text = PASSWORD_HINT
         for field in (own, again):
             field.widget.attrs.pop("placeholder", None)
@@ -216,7 +217,7 @@ class ChangePasswordForm(TwoNewPasswords, account.ChangePasswordForm):
 
 
 class ChangeEmailForm(account.AddEmailForm):
-    email = EmailField(label=_("New e-mail address"), max_length=254)
+    email = EmailField(label=_("New email address"), max_length=254)
 
 
 class ChangeMobileForm(account.ChangePhoneForm):
@@ -233,7 +234,7 @@ class ToldRecoveryCode:
     def save(self):
         super().save()
         if self.authenticator.type == Authenticator.Type.RECOVERY_CODES:
-            notify(self.user, _("A recovery code was used to sign in to your account. It opens no more."))
+            notify(self.user, _("A recovery code was used to sign in to your account. That code cannot be used again."))
 
 
 class SecondFactorForm(ToldRecoveryCode, mfa.AuthenticateForm):
@@ -245,22 +246,23 @@ class SecondFactorAgainForm(ToldRecoveryCode, mfa.ReauthenticateForm):
 
 
 class ActivateAppForm(ActivateTOTPForm):
-    code = CodeField(label=_("Code that the app shows"))
+    code = CodeField(label=_("Code from your app"))
 
 
 class AddKeyForm(webauthn.AddWebAuthnForm):
     """A passkey by default: it opens the door alone, with its own PIN or fingerprint."""
 
-    name = NormalisedCharField(label=_("Name of the passkey"), max_length=60, required=False)
+    name = NormalisedCharField(label=_("Passkey name"), max_length=60, required=False)
     passwordless = forms.BooleanField(
-        label=_("Sign in with it alone"),
+        label=_("Sign in with this passkey alone"),
         required=False,
         initial=True,
         help_text=_(
-            "The device then asks for its PIN, fingerprint or face. Without it the passkey only follows a password."
+            "Your device will ask for your PIN, fingerprint or face. Without this option, the passkey can only be "
+            "used after your password."
         ),
     )
 
 
 class RenameKeyForm(webauthn.EditWebAuthnForm):
-    name = NormalisedCharField(label=_("Name of the passkey"), max_length=60)
+    name = NormalisedCharField(label=_("Passkey name"), max_length=60)

@@ -152,5 +152,5 @@ def waits_at_the_desk(user: Any) -> list[Panel]:
         return []
     items = [item for item in items_for(user) if item.count and item.is_task]
     waiting = sorted(items, key=lambda item: HASTE.index(item.kind))
-    title = _("What waits for you at the desk")
+    title = _("Your pending tasks in the admin")
     return [Panel(title=title, template=WAYS, context={"ways": waiting[:WAITING_SHOWN], "is_desk": True})]

@@ -76,7 +76,7 @@ def desks_of(user, *offered):
 class WaitsFilter(SimpleListFilter):
     """The same queues as a filter of that page; a room says which ``queues``."""
 
-    title = _("what waits")
+    title = _("pending")
     parameter_name = "waits"
     queues = {}
 

@@ -115,13 +115,15 @@ def words_of(seconds: int) -> str:
 def too_many(seconds: int) -> str:
     """The refusal with its true wait; without one it was a code that three wrong tries made void."""
     if not seconds:
-        return _("Too many wrong tries: this code is void. Have a new one sent; you need not wait.")
+        return _(
+            "Too many incorrect attempts. This code is no longer valid, but you can request a new one straight away."
+        )
     return _("Too many attempts. Try again in %(wait)s.") % {"wait": words_of(seconds)}
 
 
 def too_many_passwords(seconds: int) -> str:
     """As above where a password was typed: a code opens at once."""
     return _(
-        "Too many wrong passwords, for this account or from this network. Sign in by a code: that is possible at once. "
-        "A password can be tried again in %(wait)s."
+        "Too many incorrect passwords for this account or from this network. You can sign in with a code now, or try "
+        "a password again in %(wait)s."
     ) % {"wait": words_of(max(seconds, 1))}

@@ -64,7 +64,7 @@ def page_of_plan(row: Any) -> str:
 
 def refuse(plan: Any) -> None:
     if plan.approved_by_id is None:
-        raise ValidationError(_("This plan is a draft: write what is right in its form."), code="draft")
+        raise ValidationError(_("This plan is a draft, so you can edit it directly."), code="draft")
     plan.require_unlocked()
 
 
@@ -72,7 +72,9 @@ def refuse_part(row: Any) -> None:
     """An activity or indicator that the council approved with its plan."""
     refuse(row.plan)
     if not row.baseline_rows.exists():
-        raise ValidationError(_("The council has not approved this: only what is public is corrected."), code="draft")
+        raise ValidationError(
+            _("The council has not approved this. Corrections apply only to public information."), code="draft"
+        )
 
 
 def note_slip(activity: Any, correction: ValueCorrection, by: Any) -> None:

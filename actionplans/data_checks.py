@@ -50,7 +50,8 @@ def wrong_starts() -> Iterator[Finding]:
         right, _day = next_start(Indicator.objects.select_related("plan__year").get(pk=row.source))
         if right != row.baseline_value:
             text = _(
-                "“%(indicator)s” starts at %(start)s. By last year's verified figures it should start at %(right)s."
+                "“%(indicator)s” starts at %(start)s. Based on last year’s verified figures, it should start at "
+                "%(right)s."
             )
             words = {"indicator": row, "start": number(row.baseline_value), "right": number(right)}
             yield plan_finding(row.pk, row.plan, text % words)
@@ -71,7 +72,7 @@ def changed_during_ballots() -> Iterator[Finding]:
         for pledge in decision.fundings.approved().select_related("plan__year"):
             then = pledge.history.filter(history_date__lte=sent).order_by("history_date", "history_id").last()
             if then and then.pledged != pledge.approved:
-                text = _("The ballot was sent for %(sent)s, but decision %(number)s approved %(approved)s.")
+                text = _("The vote was on %(sent)s, but decision %(number)s approved %(approved)s.")
                 words = {"sent": rial(then.pledged), "approved": rial(pledge.approved), "number": reference}
                 yield plan_finding(f"pledge/{pledge.pk}", pledge.plan, text % words)
         during = Q(history_date__gt=sent, history_date__lt=decision.recorded_at)
@@ -92,7 +93,7 @@ def lost_corrections() -> Iterator[Finding]:
         for name in WORDS:
             correction = last.get((plan.pk, name))
             if correction and getattr(plan, name) == correction.former:
-                text = _("A revocation brought back “%(former)s”, which had been corrected to “%(value)s”.")
+                text = _("Revoking a decision restored “%(former)s”, which had been corrected to “%(value)s”.")
                 yield plan_finding(correction.pk, plan, text % {"former": correction.former, "value": correction.value})
 
 
@@ -101,15 +102,19 @@ def stranded() -> Iterator[Finding]:
     open_ = PlanProposal.objects.filter(undecided() | Q(decision__state=Decision.State.DEFERRED), plan=OuterRef("pk"))
     rows = ActionPlan.objects.filter(~Exists(open_), state=ActionPlan.State.PROPOSED)
     for plan in rows.exclude(year__state=ProgramYear.State.CLOSED).select_related("year"):
-        yield plan_finding(plan.pk, plan, _("Its proposal was not adopted. Propose it again, or make it a draft."))
+        yield plan_finding(
+            plan.pk,
+            plan,
+            _("The proposal for this plan was not adopted. Propose the plan again, or return it to draft."),
+        )
 
 
 def register_checks() -> None:
     for name, title, find in (
         ("copied_twice", gettext_lazy("Plans that may have been copied twice"), copied_twice),
-        ("wrong_starts", gettext_lazy("Indicators that start at the wrong value"), wrong_starts),
-        ("changed_during_ballots", gettext_lazy("Plans and pledges changed during a ballot"), changed_during_ballots),
+        ("wrong_starts", gettext_lazy("Indicators with the wrong starting value"), wrong_starts),
+        ("changed_during_ballots", gettext_lazy("Plans and pledges changed during a vote"), changed_during_ballots),
         ("lost_corrections", gettext_lazy("Corrections undone by a revocation"), lost_corrections),
-        ("stranded", gettext_lazy("Proposed plans that await no decision"), stranded),
+        ("stranded", gettext_lazy("Proposed plans with no pending decision"), stranded),
     ):
         register(DataCheck(f"plans.{name}", title, EDIT, find))

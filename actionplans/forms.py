@@ -45,7 +45,7 @@ class PlanForm(VersionedModelForm):
     class Meta:
         model = ActionPlan
         fields = "__all__"
-        help_texts = {"weight": _("In percent of the year; the plans of a year sum to 100.")}
+        help_texts = {"weight": _("As a percentage of the year. A year’s plan weights must add up to 100.")}
         widgets = {
             "objective": forms.Textarea({"rows": 3}),
             "objective_en": forms.Textarea({"rows": 3}),
@@ -60,7 +60,10 @@ class PlanForm(VersionedModelForm):
         offers_weights = any(name.endswith(("-weight", "-target")) for name in self.data)
         if self.instance.pk and not self.instance.is_draft and typed and offers_weights:
             raise ValidationError(
-                _("The plan was approved in the meantime: its weights, dates and targets change by a decision only.")
+                _(
+                    "The plan has since been approved. Its weights, dates and targets can now be changed only by a "
+                    "council decision."
+                )
             )
         return cleaned
 
@@ -84,7 +87,7 @@ class ActivityForm(NumberedForm):
 class IndicatorForm(NumberedForm):
     """``measure``: one of those that the rooms above offer; one that is offered no more stays until it is changed."""
 
-    measure = forms.ChoiceField(label=_("counted by the portal"), required=False)
+    measure = forms.ChoiceField(label=_("counted automatically"), required=False)
 
     class Meta:
         model = Indicator
@@ -126,7 +129,9 @@ class FundingForm(VersionedModelForm):
     class Meta:
         model = Funding
         fields = "__all__"
-        help_texts = {"pledged": _("Whole rials, such as 1,500,000. Goods and work are valued in rials too.")}
+        help_texts = {
+            "pledged": _("In whole rials, for example 1,500,000. Give the value of goods and work in rials too.")
+        }
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
@@ -140,7 +145,7 @@ class FundingProposalForm(forms.Form):
     """Which pledges go to one proposed decision."""
 
     fundings = forms.ModelMultipleChoiceField(
-        Funding.objects.none(), label=_("Pledges that no decision names"), widget=forms.CheckboxSelectMultiple
+        Funding.objects.none(), label=_("Pledges not included in a decision"), widget=forms.CheckboxSelectMultiple
     )
 
     def __init__(self, *args, year, **kwargs):
@@ -182,7 +187,7 @@ class WeightsForm(forms.Form):
             if (name := f"weight-{plan.pk}") in cleaned and name in self.changed_data and cleaned[name] != plan.weight
         }
         if not self.changes and not self.errors:
-            raise ValidationError(_("No weight was changed."))
+            raise ValidationError(_("No weights were changed."))
         return cleaned
 
 

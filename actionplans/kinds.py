@@ -16,7 +16,7 @@ def plan_kinds():
     """Approve, amend, stop: each is told by the proposals that hang on the decision."""
     return [
         Kind("approve_plan", _("approval of plans"), Q(plan_proposals__act=Act.APPROVE), propose_url),
-        Kind("amend_plan", _("change of plans"), Q(plan_proposals__act=Act.AMEND), year_url),
+        Kind("amend_plan", _("changes to plans"), Q(plan_proposals__act=Act.AMEND), year_url),
         Kind("stop_plan", _("stopping a plan"), Q(plan_proposals__act=Act.STOP)),
     ]
 
@@ -42,7 +42,7 @@ def funding_url(decision):
 
 ACCEPT_FUNDING = Kind(
     "accept_funding",
-    _("accepting a funding commitment"),
+    _("approval of a pledge"),
     Q(Exists(Funding.objects.filter(decision=OuterRef("pk")))),
     funding_url,
 )

@@ -43,5 +43,5 @@ MONTHLY_REQUEST = kinds.register(
     "plans.monthly_request", _("Monthly request for a progress report"), check=report_is_still_awaited
 )
 VISIT_DUE = kinds.register(
-    "plans.visit_due", _("Reminder of a supervision visit"), staff_readable=True, check=visit_is_still_due
+    "plans.visit_due", _("Supervision visit reminder"), staff_readable=True, check=visit_is_still_due
 )

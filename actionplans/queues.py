@@ -7,6 +7,7 @@ from django.db.models import Count, Exists, OuterRef
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from accounts.waiting import Desk, Kind, WaitingItem
 from actionplans.figures import default_day
@@ -93,11 +94,11 @@ def items_by_year(years, counts, *, title, url, hint="", urgent=False, kind=Kind
 def desks(user):
     """Where progress is recorded, verified and closed; each desk opens the running year by itself. No query of rows."""
     offered = [
-        (("add_actionplan",), _("Plan a year"), "admin:actionplans_planning"),
+        (("add_actionplan",), _("Year planning"), "admin:actionplans_planning"),
         (("record_progress",), _("Record progress"), "admin:actionplans_progress_desk"),
-        (("verify_progress",), _("Verify progress"), "admin:actionplans_verify_desk"),
-        (("add_indicatorreading",), _("Automatic counts"), "admin:actionplans_live"),
-        (("lock_month", "unlock_month"), _("Locked months"), "admin:actionplans_month_locks"),
+        (("verify_progress",), pgettext("actionplans", "Verification"), "admin:actionplans_verify_desk"),
+        (("add_indicatorreading",), _("Automatic indicators"), "admin:actionplans_live"),
+        (("lock_month", "unlock_month"), _("Monthly close"), "admin:actionplans_month_locks"),
     ]
     return [
         Desk(title, reverse(name))
@@ -112,8 +113,8 @@ def verification_items(years):
     return items_by_year(
         years,
         counts,
-        title=_("Reported progress to verify"),
-        hint=_("Oldest first.") if counts else _("Oldest first. What the facilitator records comes here."),
+        title=_("Progress reports to verify"),
+        hint=_("Oldest first.") if counts else _("Progress recorded by the facilitator appears here, oldest first."),
         url=partial(address, "admin:actionplans_verify_desk"),
         kind=Kind.PERSON,
     )
@@ -121,9 +122,14 @@ def verification_items(years):
 
 def recording_items(years):
     words = [
-        (RETURNED, Kind.PERSON, _("Progress returned by the supervisor"), _("The reason stands with each entry.")),
+        (
+            RETURNED,
+            Kind.PERSON,
+            _("Progress reports returned by the supervisor"),
+            _("The reason is shown with each report."),
+        ),
         (OVERDUE, Kind.LATE, _("Overdue activities"), _("Not reported as complete.")),
-        (SILENT, Kind.REST, _("Activities without an entry for 60 days"), _("They have begun and are not complete.")),
+        (SILENT, Kind.REST, _("Activities with no report for 60 days"), _("They have started but are not complete.")),
     ]
     items = []
     for name, kind, title, hint in words:
@@ -142,8 +148,8 @@ def sent_items(years):
     return items_by_year(
         years,
         counts,
-        title=_("Word from lead institutions"),
-        hint=_("Take it over into the month's report, or pass it over with an answer."),
+        title=_("Reports from lead institutions"),
+        hint=_("Accept each one into the monthly report, or dismiss it with a reply."),
         url=partial(address, "admin:actionplans_progress_desk", show="sent"),
         kind=Kind.PERSON,
     )
@@ -164,7 +170,7 @@ def unclosed_items(user):
             1,
             _("Close the year %(year)s") % {"year": localised(year.year)},
             reverse("admin:actionplans_year_close", args=[year.year]),
-            _("Its last day is over. A page lists what is open."),
+            _("The year has ended. See the list of outstanding items."),
             kind=Kind.LATE,
         )
         for year in over
@@ -181,14 +187,14 @@ def after_the_year(years):
     items = items_by_year(
         over,
         left,
-        title=_("Unfinished activities to take along"),
-        hint=_("The plans of the next year go on with them, or they end."),
+        title=_("Unfinished activities to copy to next year"),
+        hint=_("Continue them in next year’s plans, or end them."),
         url=partial(address, ACTIVITIES, waits=LEFT),
     ) + items_by_year(
         over,
         unpaid,
-        title=_("Approved money that is not paid"),
-        hint=_("The year is over. Record the payment, or say why no more is paid."),
+        title=_("Approved amounts not yet paid"),
+        hint=_("The year has ended. Record the payment, or give a reason for stopping payments."),
         url=partial(address, "admin:actionplans_funding_changelist", waits=UNPAID),
     )
     return [item for item in items if item.count]

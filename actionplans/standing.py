@@ -20,7 +20,7 @@ def word_of(plan: ActionPlan, figures: PlanFigures, day: dt.date) -> str:
 
 def closed_at(verified: Fraction | int | None) -> str:
     """``verified``: percent on the year's last day."""
-    return _("closed at %(percent)s percent") % {"percent": percent(verified or 0)}
+    return _("closed at %(percent)s%%") % {"percent": percent(verified or 0)}
 
 
 def closed_words(plans: Iterable[ActionPlan]) -> dict[int, str]:

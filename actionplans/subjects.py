@@ -88,7 +88,7 @@ def plan_facts(plan: ActionPlan) -> list[Fact]:
         subjects.choice("pillar", _("pillar"), plan.pillar, ActionPlan.Pillar(plan.pillar).label),
         named("lead", _("lead institution"), [plan.lead] if plan.lead else []),
         named("partners", _("partner institutions"), list(plan.partners.all())),
-        named("sections", _("sections"), list(plan.sections.all())),
+        named("sections", _("sectors"), list(plan.sections.all())),
     ]
 
 
@@ -118,10 +118,10 @@ def amended_facts(plan: ActionPlan, proposal: PlanProposal) -> list[Fact]:
             subjects.number("activities", _("activities after the change"), len(new["activities"]), in_minutes=True)
         )
     if "stopped_on" in new:
-        facts.append(subjects.day("stopped_on", _("stops on"), parse_date(new["stopped_on"]), in_minutes=True))
+        facts.append(subjects.day("stopped_on", _("stop date"), parse_date(new["stopped_on"]), in_minutes=True))
     elif proposal.act == Act.STOP:
         facts.append(
-            subjects.choice("stopped_on", _("stops on"), "adoption", _("the day of the decision"), in_minutes=True)
+            subjects.choice("stopped_on", _("stop date"), "adoption", _("the date of the decision"), in_minutes=True)
         )
     return facts
 
@@ -135,7 +135,7 @@ def amended_activities(current: Sequence[Activity], payload: list[dict[str, Any]
         row = known.pop(values["number"]) if values.get("number") in known else Activity()
         items.append(activity_item(row, values, place))
     return items + [
-        Item(f"dropped/{row.pk}", _("Dropped activity"), (row.title, row.title_en)) for row in known.values()
+        Item(f"dropped/{row.pk}", _("Removed activity"), (row.title, row.title_en)) for row in known.values()
     ]
 
 
@@ -192,12 +192,12 @@ def describe_fundings(decision: Decision) -> Iterator[Item]:
             subjects.money("amount", _("amount"), row.pledged, in_minutes=True),
             named("institution", _("institution"), [row.institution], in_minutes=True),
             subjects.choice("plan", _("action plan"), plan.pk, of_plan, in_minutes=True),
-            subjects.choice("kind", _("kind"), row.kind, Funding.Kind(row.kind).label),
+            subjects.choice("kind", _("type"), row.kind, Funding.Kind(row.kind).label),
             subjects.day("pledged_on", _("pledged on"), row.pledged_on),
         ]
         kind = in_both_languages(CONTRIBUTIONS[row.kind])
         title = (row.subject or kind["fa"], row.subject_en or row.subject or kind["en"])
-        yield Item(f"pledge/{row.pk}", _("Approve funding"), title, facts)
+        yield Item(f"pledge/{row.pk}", _("Approve pledge"), title, facts)
 
 
 def hold_fundings(decision: Decision) -> None:

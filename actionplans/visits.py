@@ -77,7 +77,7 @@ def waiting_items(user):
     return [
         WaitingItem(
             int(year in due),
-            _("Supervision visit that is due"),
+            _("Supervision visit due"),
             visits_url(year, may_record),
             hint(year, last_visit(year) if year else None),
             kind=Kind.LATE,
@@ -93,9 +93,9 @@ def visits_url(year, may_record):
 
 def hint(year, last):
     if year is None:
-        return _("The supervisor visits the plans every two months while a year runs.")
+        return _("The supervisor visits the plans every two months during the year.")
     if last is None:
-        return _("No visit since the year began on %(day)s.") % {"day": format_day(year.start)}
+        return _("There have been no visits since the year started on %(day)s.") % {"day": format_day(year.start)}
     return _("The last visit was on %(day)s.") % {"day": format_day(last.visited_on)}
 
 
@@ -118,8 +118,8 @@ def remind(person, year, due_on):
     with translation.override(person.language):
         link = urljoin(settings.SITE_URL, visits_url(year, person.has_perm("actionplans.record_visit")))
         text = _(
-            "%(hint)s On %(day)s two more months of the year %(year)s had passed without a supervision visit.\n\n"
-            "The supervisor records a visit here:\n%(link)s"
+            "%(hint)s As of %(day)s, another two months of %(year)s had passed without a supervision visit.\n\nThe "
+            "supervisor can record a visit here:\n%(link)s"
         )
         words = {"hint": hint(year, last), "day": format_day(due_on), "year": localised(year.year), "link": link}
         send_later(

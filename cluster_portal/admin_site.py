@@ -62,9 +62,9 @@ class ScriptWords(JavaScriptCatalog):
 
 
 class PortalAdminSite(admin.AdminSite):
-    site_title = _("Cluster desk")
-    site_header = _("Cluster desk")
-    index_title = _("What waits for you")
+    site_title = _("Cluster admin")
+    site_header = _("Cluster admin")
+    index_title = _("Needs your attention")
     enable_nav_sidebar = False
 
     def index(self, request, extra_context=None):

@@ -56,9 +56,14 @@ def go_to(folder: Path) -> None:
     _ = words_of(command_language())
     place = folder.expanduser().resolve()
     if not place.is_dir():
-        raise FolderError(_("There is no folder %(folder)s: make it first, or name another.") % {"folder": place})
+        raise FolderError(
+            _("The folder %(folder)s does not exist. Create it first, or specify another.") % {"folder": place}
+        )
     if place.is_relative_to(PROGRAM):
-        words = _("%(folder)s belongs to the program: call this in a folder of your own, or name one by --folder.")
+        words = _(
+            "%(folder)s is the program’s own folder. Run this command in a folder of your own, or specify one with "
+            "--folder."
+        )
         raise FolderError(words % {"folder": place})
     os.environ["PORTAL_FOLDER"] = str(place)
     os.chdir(place)
@@ -77,10 +82,10 @@ def what_next() -> str:
     for language in ("en", "fa"):
         _ = words_of(language)
         ways = {
-            _("Look at the portal with a sample year:"): "cluster-portal demo",
-            _("Set up a portal of your own:"): "cluster-portal setup",
+            _("Try the portal with a sample year:"): "cluster-portal demo",
+            _("Set up your own portal:"): "cluster-portal setup",
             _("See all commands:"): "cluster-portal help",
-            _("Keep database, uploads and settings elsewhere:"): "cluster-portal --folder … setup",
+            _("Store the database, uploads and settings elsewhere:"): "cluster-portal --folder … setup",
         }
         lines += ["", *(line for text, command in ways.items() for line in (text, f"    {command}"))]
     return "\n".join(lines)
@@ -106,7 +111,7 @@ def no_settings() -> str:
     from core.command_name import COMMAND  # noqa: PLC0415  (it names the folder, which is chosen by now)
 
     _ = words_of(command_language())
-    words = _("There are no settings in %(folder)s yet. This command asks for them: %(command)s")
+    words = _("There are no settings in %(folder)s yet. To set them up, run: %(command)s")
     return words % {"folder": data_folder(), "command": f"{COMMAND} setup"}
 
 

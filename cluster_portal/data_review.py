@@ -17,7 +17,7 @@ from filing import data_checks
 def waiting_items(user: Any) -> list[WaitingItem]:
     """Shown only while there is something to review."""
     count = data_checks.count_for(user)
-    hint = _("They may be wrong, and the portal cannot correct them by itself.")
+    hint = _("These records may be wrong, and the portal cannot correct them automatically.")
     item = WaitingItem(count, _("Records to review"), reverse("admin:data_review"), hint, kind=Kind.LATE)
     return [item] if count else []
 

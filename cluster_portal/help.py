@@ -9,24 +9,24 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 PAGES = {
-    "year": gettext_lazy("How a year runs"),
+    "year": gettext_lazy("The annual cycle"),
     "planning": gettext_lazy("Planning a year"),
     "figures": gettext_lazy("Planned, reported, verified"),
     "calling": gettext_lazy("Calling a meeting"),
     "meeting": gettext_lazy("Running a meeting on one screen"),
-    "decisions": gettext_lazy("Decisions, quorum, votes"),
+    "decisions": gettext_lazy("Decisions, quorum and votes"),
     "changes": gettext_lazy("Changing and stopping plans"),
-    "recording": gettext_lazy("Recording a month"),
-    "verifying": gettext_lazy("Verifying and visits"),
-    "money": gettext_lazy("Commitments and payments"),
-    "minutes": gettext_lazy("Minutes, corrections, follow-ups"),
-    "slips": gettext_lazy("Taking back and correcting"),
+    "recording": gettext_lazy("Recording monthly progress"),
+    "verifying": gettext_lazy("Verification and visits"),
+    "money": gettext_lazy("Pledges and payments"),
+    "minutes": gettext_lazy("Minutes, corrections and action items"),
+    "slips": gettext_lazy("Revoking and correcting"),
     "courses": gettext_lazy("Running a course"),
-    "market": gettext_lazy("Findings, cases, requests"),
+    "market": gettext_lazy("Market gaps, outside purchases and requests"),
     "ideas": gettext_lazy("From an idea to a plan"),
-    "handover": gettext_lazy("Transfer to the network"),
-    "closing": gettext_lazy("New Year, and closing a year"),
-    "edition": gettext_lazy("Freezing the year and publishing it"),
+    "handover": gettext_lazy("Handover to the network"),
+    "closing": gettext_lazy("The new year and closing a year"),
+    "edition": gettext_lazy("Finalising and publishing the annual report"),
 }
 
 

@@ -61,7 +61,7 @@ def write_to(guest: Guest, paper: BallotPaper, occasion: str = FIRST) -> Message
             "link": absolute("council:ballot_answer", token_of(paper, guest)),
         }
         subject = {
-            FIRST: _("To decide by %(day)s: %(title)s"),
+            FIRST: _("Please vote by %(day)s: %(title)s"),
             AGAIN: _("Reminder, please vote by %(day)s: %(title)s"),
             EXTENDED: _("Voting extended to %(day)s: %(title)s"),
         }[occasion] % {"day": context["day"], "title": decision.agenda_item.shown_title}
@@ -97,7 +97,7 @@ def tell_withdrawn(ballot: Ballot, voters: list[Voter], reason: str) -> Outcome:
             person.address,
             "council/email/ballot_withdrawn",
             {"title": title, "reason": reason if is_member and not decision.is_confidential else ""},
-            subject=_("Ballot withdrawn: %(title)s") % {"title": title},
+            subject=_("Vote withdrawn: %(title)s") % {"title": title},
             key=key,
             kind=BALLOT_WITHDRAWN,
             about=ballot,

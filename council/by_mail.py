@@ -10,7 +10,9 @@ from council.models import Meeting
 
 
 def mail_kind() -> Kind:
-    return Kind("by_mail", _("by mail"), Q(agenda_item__meeting__number=Meeting.BETWEEN), order=95, is_way=True)
+    return Kind(
+        "by_mail", _("by correspondence"), Q(agenda_item__meeting__number=Meeting.BETWEEN), order=95, is_way=True
+    )
 
 
 def nothing(*_arguments: Any) -> None:

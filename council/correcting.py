@@ -44,20 +44,22 @@ def decision_kind() -> Correctable:
 
 def refuse_meeting(meeting: Meeting) -> None:
     if meeting.source_id:
-        raise ValidationError(_("A source reports this meeting: it stands as the source has it."), code="reported")
+        raise ValidationError(_("This meeting was reported by a source and must stay as reported."), code="reported")
     if meeting.state != Meeting.State.PUBLISHED:
         text = _(
-            "The minutes are not published yet. Correct the date with “Correct the date” in the meeting's form, and "
-            "everything else in the editor."
+            "The minutes have not been published yet. Use “Correct the date” on the meeting form to change the date, "
+            "and the editor for everything else."
         )
         raise ValidationError(text, code="open")
 
 
 def refuse_decision(decision: Decision) -> None:
     if not decision.is_in_force:
-        raise ValidationError(_("Only an adopted decision that holds is corrected."), code="not adopted")
+        raise ValidationError(
+            _("Only an adopted decision that is still in force can be corrected."), code="not adopted"
+        )
     if decision.source_id:
-        raise ValidationError(_("A source reports this decision: it stands as the source has it."), code="reported")
+        raise ValidationError(_("This decision was reported by a source and must stay as reported."), code="reported")
 
 
 def date_decisions(meeting: Any, correction: ValueCorrection, by: Any) -> list[str]:
@@ -65,5 +67,5 @@ def date_decisions(meeting: Any, correction: ValueCorrection, by: Any) -> list[s
     if correction.field != "held_on":
         return []
     if meeting.held_on > today():
-        raise ValidationError({"held_on": _("The day of the meeting lies in the future.")})
+        raise ValidationError({"held_on": _("The meeting date is in the future.")})
     return meeting_dates.follow_date(meeting, dt.date.fromisoformat(correction.former), correction.reason, by)

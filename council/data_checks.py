@@ -24,7 +24,7 @@ def unseen_subjects() -> Iterator[Finding]:
             text = _("“%(title)s” was sent without its linked items, which may have been changed since.")
             problem = text % {"title": ballot.decision.agenda_item.shown_title}
             url = reverse("admin:council_decision_ballot", args=[ballot.decision_id])
-            yield Finding(str(ballot.pk), problem, url, _("Check the ballot, or withdraw it and send it again"))
+            yield Finding(str(ballot.pk), problem, url, _("Check the vote, or withdraw it and send it again"))
 
 
 def stale_first_days() -> Iterator[Finding]:
@@ -34,7 +34,10 @@ def stale_first_days() -> Iterator[Finding]:
     for election in elections.select_related("decision", "opened_seat"):
         seat, decision = election.opened_seat, election.decision
         if seat and seat.valid_from in former_dates(decision):
-            text = _("The seat of %(person)s begins on %(first)s, but decision %(number)s was corrected to %(day)s.")
+            text = _(
+                "The seat held by %(person)s starts on %(first)s, but the date of decision %(number)s was corrected "
+                "to %(day)s."
+            )
             days = {"first": format_day(seat.valid_from), "day": format_day(decision.adopted_on)}
             yield about_seat(seat, text % ({"person": seat.shown_person, "number": reference(decision.number)} | days))
 
@@ -49,7 +52,10 @@ def overwritten_last_days() -> Iterator[Finding]:
         if seat is None or before is None or before.valid_to in {None, *ends_set_by(election, decision)}:
             continue
         if seat.valid_to == election.replaced_until != before.valid_to:
-            text = _("The seat of %(person)s was set to end on %(day)s. Revoking decision %(number)s undid that.")
+            text = _(
+                "The seat held by %(person)s was due to end on %(day)s. Revoking decision %(number)s removed that end "
+                "date."
+            )
             values = {"person": seat.shown_person, "day": format_day(before.valid_to)}
             yield about_seat(seat, text % (values | {"number": reference(decision.number)}))
 
@@ -60,7 +66,7 @@ def about_seat(seat: Seat, problem: str) -> Finding:
 
 def items_without_owner() -> Iterator[Finding]:
     for item in ActionItem.objects.without_owner(today()).select_related("seat"):
-        text = _("“%(item)s” is still open, but the seat of %(person)s has ended, so nobody is reminded of it.")
+        text = _("“%(item)s” is still open, but the seat held by %(person)s has ended, so no one is getting reminders.")
         problem = text % {"item": item, "person": item.seat.shown_person}
         url = f"{reverse('admin:council_actionitem_changelist')}?due=unowned"
         yield Finding(str(item.pk), problem, url, _("Reassign or close it"))
@@ -73,10 +79,12 @@ def roles_without_seat() -> Iterator[Finding]:
     people = get_user_model().objects.filter(is_active=True, groups__name=roles.COUNCIL_MEMBER, pk__in=ever_seated)
     lapsed = {row["user"] for row in Seat.objects.former_holders(today())}
     has_lapsed = _(
-        "The seat of %(person)s has ended, and with it their access as a council member. If they still hold a seat,"
-        " link it to their account."
+        "The seat held by %(person)s has ended, along with their access as a council member. If they still hold a "
+        "seat, link it to their account."
     )
-    goes_on = _("%(person)s no longer holds a seat, but can still read the council's drafts and confidential papers.")
+    goes_on = _(
+        "%(person)s no longer holds a seat, but can still read the council’s drafts and confidential documents."
+    )
     for person in people.exclude(pk__in=seated).order_by("pk"):
         text = has_lapsed if person.pk in lapsed else goes_on
         url = reverse("admin:accounts_user_change", args=[person.pk])
@@ -86,15 +94,15 @@ def roles_without_seat() -> Iterator[Finding]:
 CHECKS = [
     DataCheck(
         "council.unseen_subjects",
-        gettext_lazy("Ballots sent without their linked items"),
+        gettext_lazy("Votes by correspondence sent without their linked items"),
         "council.adopt_decision",
         unseen_subjects,
     ),
     DataCheck(
-        "council.first_days", gettext_lazy("First days of elected seats"), "council.change_seat", stale_first_days
+        "council.first_days", gettext_lazy("Start dates of elected seats"), "council.change_seat", stale_first_days
     ),
     DataCheck(
-        "council.last_days", gettext_lazy("Last days of replaced seats"), "council.change_seat", overwritten_last_days
+        "council.last_days", gettext_lazy("End dates of replaced seats"), "council.change_seat", overwritten_last_days
     ),
     DataCheck(
         "council.items_without_owner",

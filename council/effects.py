@@ -59,7 +59,7 @@ def refusing(kinds):
     def undo(decision, by, why):
         for kind in kinds:
             if type(decision).objects.filter(kind.which, pk=decision.pk).exists():
-                text = _("What this decision did cannot be undone: %(kind)s. A later decision can change it.")
+                text = _("The effect of this decision cannot be undone: %(kind)s. A later decision can change it.")
                 raise ValidationError(text % {"kind": kind.label}, code="no undo")
 
     return undo

@@ -11,7 +11,7 @@ from council.models import Seat
 
 
 def election_kind():
-    return Kind("elect_seat", _("appointment to a seat"), Q(seat_elections__isnull=False), election_url, order=90)
+    return Kind("elect_seat", _("appointment"), Q(seat_elections__isnull=False), election_url, order=90)
 
 
 def election_url(decision):
@@ -24,14 +24,16 @@ def describe_elections(decision):
         facts = [
             subjects.choice("role", _("role"), row.role, Seat.Role(row.role).label, in_minutes=True),
             subjects.flag("is_voting", _("has a vote"), value=row.is_voting, in_minutes=True),
-            subjects.day("valid_from", _("from day"), row.valid_from, in_minutes=True),
+            subjects.day("valid_from", _("start date"), row.valid_from, in_minutes=True),
         ]
         if row.institution:
             name = (row.institution.name, row.institution.name_en)
             facts.append(subjects.choice("institution", _("institution"), row.institution.key, name, in_minutes=True))
         if row.replaces:
             name = (row.replaces.person, row.replaces.person_en)
-            facts.append(subjects.choice("replaces", _("replaces the seat of"), row.replaces_id, name, in_minutes=True))
+            facts.append(
+                subjects.choice("replaces", _("takes over the seat of"), row.replaces_id, name, in_minutes=True)
+            )
         if row.user:
             facts.append(subjects.choice("user", _("account"), row.user_id, _("Yes")))
         yield subjects.Item(f"elect/{row.pk}", _("Appoint to the council"), (row.person, row.person_en), facts)

@@ -81,7 +81,7 @@ class MeetingForm(MeetingPartForm):
         super().__init__(*args, **kwargs)
         if "number" in self.fields:
             self.fields["number"].required = False
-            self.fields["number"].help_text = _("Left empty: the next number in the year of the day.")
+            self.fields["number"].help_text = _("Leave blank to use the next number in the meeting’s year.")
 
     @property
     def meeting_key(self):
@@ -103,17 +103,22 @@ class MeetingForm(MeetingPartForm):
         meeting, is_new = self.instance, self.instance.pk is None
         moves = not is_new and "held_on" in self.changed_data and meeting.year_id != year.pk
         if moves and meeting.state != Meeting.State.DRAFT:
-            text = _("This day lies in another year, and the meeting's number is known already. Cancel it instead.")
+            text = _(
+                "This date is in a different year, and the meeting’s number has already been announced. Cancel the "
+                "meeting instead."
+            )
             raise ValidationError({"held_on": text})
         if is_new or moves:
             meeting.year, meeting.number = year, next_number(year)
         if cleaned["number"] is None or "number" not in self.changed_data:
             cleaned["number"] = meeting.number
         if meeting.state == Meeting.State.CALLED and cleaned["number"] != meeting.number:
-            raise ValidationError({"number": _("The invitation and its calendar entry name this number, so it stays.")})
+            raise ValidationError(
+                {"number": _("This number cannot be changed because it appears in the invitation and calendar entry.")}
+            )
         same = Meeting.objects.filter(year=meeting.year, number=cleaned["number"]).exclude(pk=meeting.pk)
         if same.exists():
-            raise ValidationError({"number": _("The year has a meeting with this number already.")})
+            raise ValidationError({"number": _("The year already has a meeting with this number.")})
 
     def claim_version(self):
         super().claim_version()
@@ -142,7 +147,7 @@ class GuestForm(forms.ModelForm):
     def clean(self):
         cleaned = super().clean()
         if not (cleaned.get("person") or cleaned.get("described_as") or self.errors):
-            self.add_error("person", _("Write who it was."))
+            self.add_error("person", _("Enter the person’s name."))
         return cleaned
 
 
@@ -173,7 +178,7 @@ class DecisionForm(MeetingPartForm):
         item = cleaned.get("agenda_item")
         if item and not Meeting.rows.select_for_update().get(pk=item.meeting_id).is_open:
             self.add_error(
-                "agenda_item", _("The minutes of this meeting are closed. Choose an item of a later meeting.")
+                "agenda_item", _("The minutes of this meeting are closed. Choose an agenda item from a later meeting.")
             )
         return cleaned
 
@@ -210,13 +215,13 @@ class DecideForm(forms.Form):
     votes_abstain = WholeNumberField(label=_("abstentions"), required=False, min_value=0)
     by_consensus = forms.BooleanField(label=_("by consensus"), required=False)
     chair_vote = forms.ChoiceField(
-        label=_("the chair's vote at a tie"),
+        label=_("chair’s casting vote"),
         required=False,
         choices=[("", "—"), *Decision.ChairVote.choices],
     )
     taken_at = LocalTimeField(label=_("time of the vote"), required=False)
     why = NormalisedCharField(
-        label=_("Why (in the minutes, if the proposal is not adopted)"),
+        label=_("Reason (included in the minutes if the proposal is not adopted)"),
         required=False,
         max_length=REASON_LENGTH,
         widget=forms.Textarea({"rows": 2}),
@@ -225,7 +230,7 @@ class DecideForm(forms.Form):
     def clean(self):
         cleaned = super().clean()
         if cleaned.get("by_consensus") and any(cleaned.get(name) for name in self.counted):
-            self.add_error("by_consensus", _("Give either the votes or «by consensus», not both."))
+            self.add_error("by_consensus", _("Enter the votes or tick “by consensus”, but not both."))
         return cleaned
 
     counted = ("votes_for", "votes_against", "votes_abstain")
@@ -246,12 +251,12 @@ class CorrectionForm(forms.Form):
     """A note on confirmed minutes."""
 
     text = NormalisedCharField(
-        label=_("What was wrong, and what is right"), max_length=4000, widget=forms.Textarea({"rows": 5})
+        label=_("The mistake and its correction"), max_length=4000, widget=forms.Textarea({"rows": 5})
     )
 
 
 class SecondCallForm(forms.Form):
-    held_on = JalaliDateField(label=_("Day of the second call"))
+    held_on = JalaliDateField(label=_("Date of the second call"))
 
 
 class SeatElectionForm(forms.ModelForm):

@@ -17,8 +17,8 @@ def links_left_behind() -> Iterator[Finding]:
     """The item was carried to another meeting, but the plans, money or people of its proposal were not."""
     items = AgendaItem.objects.filter(pk__in=left_behind().values("agenda_item")).select_related("meeting__year")
     problem = _(
-        "“%(item)s” (%(meeting)s) went to another meeting without its linked items. They are not approved, even if the"
-        " proposal was adopted there."
+        "“%(item)s” (%(meeting)s) was moved to another meeting without its linked items. They are not approved, even "
+        "if the proposal was adopted there."
     )
     for item in items.order_by("pk"):
         url = reverse("admin:council_agendaitem_move", args=[item.pk])
@@ -29,7 +29,7 @@ def links_left_behind() -> Iterator[Finding]:
 def proposals_without_a_meeting() -> Iterator[Finding]:
     """Proposals that wait in a cancelled meeting."""
     items = AgendaItem.objects.unfinished().filter(has_undecided=True, meeting__state=Meeting.State.CANCELLED)
-    problem = _("The proposal under “%(item)s” is on no agenda, because its meeting was cancelled (%(meeting)s).")
+    problem = _("The proposal under “%(item)s” is not on any agenda because its meeting was cancelled (%(meeting)s).")
     for item in items.select_related("meeting__year").order_by("pk"):
         url = reverse("admin:council_agendaitem_move", args=[item.pk])
         text = problem % {"item": item, "meeting": item.meeting}
@@ -46,8 +46,8 @@ def published_while_confidential() -> Iterator[Finding]:
         carried_to__thread=F("thread"),
     )
     problem = _(
-        "The discussion and files of the confidential item “%(item)s” (%(meeting)s) may have been public before the"
-        " upgrade. They are closed again. Decide whether the council must be told."
+        "The discussion and files for the confidential item “%(item)s” (%(meeting)s) may have been public before the "
+        "upgrade. They are now restricted again. Decide whether the council needs to be informed."
     )
     for item in items.select_related("meeting__year").order_by("pk").distinct():
         url = reverse("admin:council_meeting_board", args=[item.meeting_id])
@@ -63,7 +63,7 @@ CHECKS = [
     ),
     DataCheck(
         "council.without_a_meeting",
-        gettext_lazy("Proposals of cancelled meetings"),
+        gettext_lazy("Proposals from cancelled meetings"),
         "council.add_agendaitem",
         proposals_without_a_meeting,
     ),

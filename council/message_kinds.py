@@ -7,6 +7,7 @@ items, so staff read none of them in the outbox.
 from typing import Any
 
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from council.calling.guests import Guest, people_on
 from council.calling.links import newest_rows
@@ -67,13 +68,13 @@ def is_still_to_do(message: Message) -> bool:
     return item is not None and seat is not None and item.is_owned_by(seat) and Guest((seat,)).is_reached_at(message.to)
 
 
-INVITATION = kinds.register("council.invitation", _("Invitation to a council meeting"), check=is_still_invited)
-REMINDER = kinds.register("council.reminder", _("Reminder of a council meeting"), check=is_still_expected)
+INVITATION = kinds.register("council.invitation", _("Council meeting invitation"), check=is_still_invited)
+REMINDER = kinds.register("council.reminder", _("Council meeting reminder"), check=is_still_expected)
 CANCELLATION = kinds.register(
-    "council.cancellation", _("Cancellation of a council meeting"), staff_readable=True, check=is_not_invited_again
+    "council.cancellation", _("Council meeting cancellation"), staff_readable=True, check=is_not_invited_again
 )
-MINUTES = kinds.register("council.minutes", _("Minutes of a council meeting"), check=is_still_their_address)
-BALLOT = kinds.register("council.ballot", _("Ballot by mail"), check=can_still_vote)
-BALLOT_WITHDRAWN = kinds.register("council.ballot_withdrawn", _("Withdrawal of a ballot"))
-ACTION_ITEM = kinds.register("council.action_item", _("Reminder of an action item"), check=is_still_to_do)
+MINUTES = kinds.register("council.minutes", _("Council meeting minutes"), check=is_still_their_address)
+BALLOT = kinds.register("council.ballot", pgettext_lazy("council", "Vote by correspondence"), check=can_still_vote)
+BALLOT_WITHDRAWN = kinds.register("council.ballot_withdrawn", _("Withdrawal of a vote by correspondence"))
+ACTION_ITEM = kinds.register("council.action_item", _("Action item reminder"), check=is_still_to_do)
 CONTACT = kinds.register("council.contact", _("Message to the secretariat"))

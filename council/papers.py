@@ -43,7 +43,7 @@ def agenda_lacks(meeting):
     if not items:
         return [_("The agenda is empty.")]
     return [
-        _("Item %(number)s asks for a decision, but nothing is proposed yet.") % {"number": number(place)}
+        _("Item %(number)s needs a decision but has no proposal yet.") % {"number": number(place)}
         for place, item in enumerate(items, 1)
         if item.kind == AgendaItem.Kind.DECISION and not item.proposals
     ]
@@ -51,9 +51,9 @@ def agenda_lacks(meeting):
 
 def draft_lacks(meeting):
     words = [
-        (meeting.starts_at is None, _("The time is not set.")),
-        (not meeting.place, _("The place is not set.")),
-        (True, _("The invitation is not sent: the meeting is not called yet.")),
+        (meeting.starts_at is None, _("No time has been set.")),
+        (not meeting.place, _("No location has been set.")),
+        (True, _("Invitations have not been sent because the meeting has not been called yet.")),
     ]
     return [text for is_missing, text in words if is_missing]
 
@@ -68,10 +68,12 @@ def invitations_lack(meeting, rows, changed):
     if changed:
         words.append(_("Changed since the last invitation: %(what)s.") % {"what": _(", ").join(map(str, changed))})
     if seats:
-        text = ngettext("%(count)s seat is not invited.", "%(count)s seats are not invited.", seats)
+        text = ngettext(
+            "%(count)s seat holder has not been invited.", "%(count)s seat holders have not been invited.", seats
+        )
         words.append(text % {"count": number(seats)})
     if failed:
-        text = ngettext("%(count)s invitation did not arrive.", "%(count)s invitations did not arrive.", failed)
+        text = ngettext("%(count)s invitation was not delivered.", "%(count)s invitations were not delivered.", failed)
         words.append(text % {"count": number(failed)})
     return words
 

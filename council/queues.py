@@ -21,7 +21,7 @@ def waiting_items(user):
         items.append(proposals_item())
     if user.has_perm("council.publish_meeting"):
         items += [
-            minutes_item(State.HELD, _("Minutes to confirm")),
+            minutes_item(State.HELD, _("Minutes to finalise")),
             minutes_item(State.CONFIRMED, _("Minutes to publish")),
         ]
     return items + action_items(user)
@@ -41,16 +41,16 @@ def action_items(user):
             WaitingItem(late, _("Overdue action items"), items_due("late"), hint, kind=Kind.LATE),
             WaitingItem(
                 silent,
-                _("Owners of action items to ring"),
+                _("Action item owners to phone"),
                 items_due("ring"),
-                _("Three reminders brought no answer."),
+                _("There has been no reply to three reminders."),
                 kind=Kind.LATE,
             ),
             WaitingItem(
                 reported,
                 _("Action items reported as done"),
                 items_due("reported"),
-                _("Read the report, then close them."),
+                _("Read each report, then close the action item."),
                 kind=Kind.PERSON,
             ),
         ]
@@ -59,7 +59,7 @@ def action_items(user):
         if not count and not user.has_perm("council.add_comment"):
             return []  # whoever holds no seat has no desk there
         url = f"{reverse('council:desk')}#h-actions"
-        return [WaitingItem(count, _("What you or your institution are to do"), url, kind=Kind.PERSON)]
+        return [WaitingItem(count, _("Action items for you or your institution"), url, kind=Kind.PERSON)]
     return []
 
 
@@ -72,7 +72,7 @@ def next_meeting_items(user):
     nearest = next_meeting()
     if nearest is None:
         url = meetings_with(State.CALLED)
-        coming = [WaitingItem(0, _("Next meeting"), url, _("No meeting is planned."), kind=Kind.MEETING)]
+        coming = [WaitingItem(0, _("Next meeting"), url, _("No meeting is scheduled."), kind=Kind.MEETING)]
     else:
         hint = _("%(day)s, %(state)s") % {"day": format_day(nearest.held_on), "state": nearest.get_state_display()}
         board = reverse("admin:council_meeting_board", args=[nearest.pk])
@@ -81,7 +81,7 @@ def next_meeting_items(user):
 
 
 def papers_item(meeting):
-    title, hint = _("Missing papers of the next meeting"), _("Agenda, time, place and invitations.")
+    title, hint = _("Still needed for the next meeting"), _("Agenda, time, location and invitations.")
     if meeting is None:
         return WaitingItem(0, title, meetings_with(State.CALLED), hint, kind=Kind.MEETING)
     lacks = missing_papers(meeting)
@@ -97,7 +97,7 @@ def proposals_item():
 
 def minutes_item(state, title):
     count = Meeting.objects.filter(state=state).count()
-    hint = _("Without this the public does not see them.")
+    hint = _("The public cannot see them until they are published.")
     return WaitingItem(count, title, meetings_with(state), hint, kind=Kind.MEETING)
 
 
@@ -113,4 +113,4 @@ def landing(user):
 
 def desks(user):
     """The member's own desk, for who may comment there. No query of rows."""
-    return desks_of(user, ("council.add_comment", _("My desk in the council"), "council:desk"))
+    return desks_of(user, ("council.add_comment", _("My council dashboard"), "council:desk"))

@@ -29,7 +29,7 @@ class DecisionFilterForm(forms.Form):
     hides_optional = True
 
     year = forms.ChoiceField(label=_("year"), required=False)
-    kind = forms.ChoiceField(label=_("kind"), required=False)
+    kind = forms.ChoiceField(label=_("type"), required=False)
     institution = forms.ChoiceField(label=_("institution"), required=False)
     q = NormalisedCharField(label=_("text or number"), required=False, max_length=LONGEST_TEXT)
 
@@ -40,7 +40,7 @@ class DecisionFilterForm(forms.Form):
         kinds = [(kind.name, kind.label) for kind in effects.kinds().values()]
         institutions = Institution.objects.visible_to(user).only("key", "name", "name_en")
         self.fields["year"].choices = every + [(str(year), localised(year)) for year in years]
-        self.fields["kind"].choices = [*every, *kinds, (PLAIN, _("plain resolution"))]
+        self.fields["kind"].choices = [*every, *kinds, (PLAIN, _("general resolution"))]
         self.fields["institution"].choices = every + [(row.key, str(row)) for row in institutions]
         for one in decision_filters.lists.values():
             self.fields[one.name] = forms.ChoiceField(

@@ -20,7 +20,9 @@ def ballots_to_vote_in(user: Any) -> list[waiting.WaitingItem]:
     """For the dashboard of a member who also works in the admin. One query, two for a member with a vote."""
     count = sum(not paper.choice for paper in open_papers(user, seats_of(user)))
     url = f"{reverse('council:desk')}#h-ballots"
-    return [waiting.WaitingItem(count, _("Ballots awaiting your vote"), url, kind=waiting.Kind.PERSON)] if count else []
+    return (
+        [waiting.WaitingItem(count, _("Proposals awaiting your vote"), url, kind=waiting.Kind.PERSON)] if count else []
+    )
 
 
 def register() -> None:

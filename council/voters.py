@@ -102,8 +102,8 @@ def backdated_changes(ballot: Ballot, papers: Sequence[BallotPaper]) -> Backdate
     asked = {seat for paper in papers for seat in own_seats(paper, seats)}
     removed = [paper for paper in papers if not own_seats(paper, seats)]
     added = [guest.seats[0] for guest in people_on(seats) if not asked.intersection(guest.seats)]
-    was_asked = _("%(person)s was asked, but the register now shows no voting seat for them on %(day)s.")
-    not_asked = _("%(person)s was not asked, but the register now shows a voting seat for them on %(day)s.")
+    was_asked = _("%(person)s was asked to vote, but the records now show that they held no voting seat on %(day)s.")
+    not_asked = _("%(person)s was not asked to vote, but the records now show that they held a voting seat on %(day)s.")
     return BackdatedChanges(
         [was_asked % {"person": paper.person, "day": day} for paper in removed]
         + [not_asked % {"person": seat.shown_person, "day": day} for seat in added],

@@ -1,11 +1,10 @@
 from django.apps import AppConfig
-from django.utils.translation import gettext_lazy as _
-from django.utils.translation import gettext_noop
+from django.utils.translation import gettext_noop, pgettext_lazy
 
 
 class EditionsConfig(AppConfig):
     name = "editions"
-    verbose_name = _("Editions")
+    verbose_name = pgettext_lazy("editions", "Annual reports")
 
     def ready(self):
         from accounts import waiting

@@ -24,7 +24,7 @@ def begin_freezing(*, edition, by):
     if job := edition.jobs.filter(state__in=OPEN).first():
         return job
     if missing := missing_of(edition):
-        raise ValidationError([_("The edition cannot be frozen yet. Do what the list names first:"), *missing])
+        raise ValidationError([_("The annual report cannot be finalised yet. Complete these tasks first:"), *missing])
     return ordered(edition.jobs, by=by)[0]
 
 

@@ -19,7 +19,7 @@ def publish_url(decision):
 
 
 PUBLISH_EDITION = Kind(
-    "publish_edition", gettext_lazy("publication of a yearly edition"), Q(editions__isnull=False), publish_url, order=70
+    "publish_edition", gettext_lazy("publication of an annual report"), Q(editions__isnull=False), publish_url, order=70
 )
 
 
@@ -54,17 +54,19 @@ def waiting_items(user):
     items = []
     if user.has_perm("editions.freeze_edition"):
         closed, url = years_without_edition().count(), f"{reverse('admin:editions_years')}?waits=1"
-        hint = _("A year ends in an edition that never changes.")
-        items.append(WaitingItem(closed, _("Closed years without an edition"), url, hint))
+        hint = _("Each year ends with a final annual report that cannot be changed.")
+        items.append(WaitingItem(closed, _("Closed years without an annual report"), url, hint))
     if user.has_perm("editions.propose_edition"):
         waits = YearEdition.objects.to_publish().count()
         url = f"{reverse('admin:editions_yearedition_changelist')}?waits=publish"
         items.append(
-            WaitingItem(waits, _("Frozen editions to publish"), url, _("The council publishes them by a decision."))
+            WaitingItem(
+                waits, _("Final annual reports to publish"), url, _("Publishing them takes a council decision.")
+            )
         )
     return items
 
 
 def desks(user):
     """Where editions are made. No query of rows."""
-    return desks_of(user, ("editions.freeze_edition", _("Yearly editions"), "admin:editions_years"))
+    return desks_of(user, ("editions.freeze_edition", _("Annual reports"), "admin:editions_years"))

@@ -23,7 +23,7 @@ LABELS = {
     "gap": dict(Finding.State.choices),
     "verdict": dict(Verification.Verdict.choices),
     "note": dict(EditionNote.Kind.choices),
-    "correction": {"corrected": _("corrected"), "revoked": _("taken back")},
+    "correction": {"corrected": _("corrected"), "revoked": _("revoked")},
     "seat": dict(Seat.Role.choices),
     "level": dict(Indicator.Level.choices),
     "direction": dict(Indicator.Direction.choices),

@@ -60,7 +60,7 @@ def load_verdict(place, row, year, context):
     readings = IndicatorReading.objects.filter(indicator__plan__year=year, indicator__plan__number=plan)
     reading = readings.filter(indicator__number=number, as_of=row["on"]).first()
     if reading is None:
-        raise place.at("indicator").refuse(_("There is no reading of this indicator on this day."))
+        raise place.at("indicator").refuse(_("This indicator has no reading on this date."))
     verdict = context.save(
         place,
         Verification(

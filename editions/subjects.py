@@ -22,7 +22,7 @@ def describe_editions(decision: Decision) -> Iterator[subjects.Item]:
     rows = decision.editions.exclude(state=FROZEN) if is_adopted else decision.editions.filter(state=FROZEN)
     for row in rows.select_related("year").defer("document"):
         facts = [
-            subjects.day("as_of", _("figures for"), row.as_of, in_minutes=True),
+            subjects.day("as_of", _("figures as of"), row.as_of, in_minutes=True),
             subjects.text("erratum", _("what is corrected and why"), row.erratum, row.erratum_en),
             subjects.text("sha256", _("SHA-256"), row.sha256, in_minutes=True),
         ]

@@ -54,7 +54,7 @@ def missing_of(edition):
 def unpublished_meetings(edition):
     """Meetings up to the edition's day whose minutes the public cannot read yet. One query."""
     rows = Meeting.objects.filter(year=edition.year, state__in=UNPUBLISHED, held_on__lte=edition.as_of, source=None)
-    text = _("Publish the minutes of meeting %(number)s of %(day)s: they are «%(state)s».")
+    text = _("Publish the minutes of meeting %(number)s on %(day)s (current status: “%(state)s”).")
     return [
         Task(
             text=text
@@ -81,14 +81,14 @@ def words_of(row):
     """Which report it is, as people call it, and what to do."""
     if isinstance(row, ProgressEntry):
         text = _(
-            "Have the report of %(day)s on activity %(number)s of plan %(plan)s verified or returned, or say why it "
-            "stays unverified."
+            "Have the %(day)s report on activity %(number)s of plan %(plan)s verified or returned, or explain why it "
+            "remains unverified."
         )
         number = row.activity.number
     else:
         text = _(
-            "Have the reading of %(day)s of indicator %(number)s of plan %(plan)s verified or returned, or say why it "
-            "stays unverified."
+            "Have the %(day)s reading for indicator %(number)s of plan %(plan)s verified or returned, or explain why "
+            "it remains unverified."
         )
         number = row.indicator.number
     return text % {
@@ -107,7 +107,7 @@ def plans_far_behind(edition):
     progress = year_progress(edition.year, user=AnonymousUser(), day=edition.as_of)
     behind = far_behind(progress)
     told = read_obstacles([row.plan.pk for row in behind], edition.as_of)
-    text = _("Plan %(number)s is %(points)s points behind: say why, and what is done about it.")
+    text = _("Plan %(number)s is %(points)s points behind. Enter the reason and the corrective action.")
     return [
         Task(
             text=text

@@ -62,7 +62,7 @@ def votes(found, words):
         return _("by consensus")
     counts = {side: words.figure(count) for side, count in found.items() if side in SIDES}
     counted = _("%(for)s for, %(against)s against, %(abstain)s abstained") % counts
-    more = (chair_words(found.get("chair")), _("by mail") if found.get("by_mail") else "")
+    more = (chair_words(found.get("chair")), _("by correspondence") if found.get("by_mail") else "")
     return _("; ").join(part for part in (counted, *more) if part)
 
 
@@ -163,10 +163,10 @@ def correction_words(row):
     }[row["kind"]]
     facts = {"subject": f"{subject} {reference(row['subject'])}"}
     if not row["field"]:
-        return _("%(subject)s was taken back.") % facts
+        return _("%(subject)s was withdrawn.") % facts
     model = MODELS[row["kind"]]
     facts |= {
         "what": column_in_words(model, row["field"]),
         "former": value_in_words(model, row["field"], row["former"]),
     }
-    return _("%(subject)s: %(what)s was corrected. It was: %(former)s") % facts
+    return _("%(subject)s: %(what)s was corrected. Previous value: %(former)s") % facts

@@ -32,7 +32,10 @@ def refuse_reopening(year):
     edition = YearEdition.objects.filter(year=year, state=PUBLISHED, frozen_at__gte=Subquery(closed_at)).first()
     if edition is not None:
         raise ValidationError(
-            _("%(edition)s is published and says how the closed year stands. Correct it by a further edition.")
+            _(
+                "%(edition)s has been published and is the record of the closed year. To correct it, prepare a new "
+                "version."
+            )
             % {"edition": edition},
             code="published",
         )
@@ -44,15 +47,17 @@ def notice(year, words):
     if not rows:
         return None
     current = next((row for row in rows if row["state"] == PUBLISHED), rows[0])
-    title = _("The year is closed: its figures stand in frozen edition %(number)s, published on %(day)s.")
+    title = _(
+        "This year is closed. Its figures are in version %(number)s of the final annual report, published on %(day)s."
+    )
     numbers = {"number": words.digits(current["number"]), "day": words.day(day_of(current["published_at"]))}
     return {
         "template": "editions/of_year.html",
         "is_final": year.state == CLOSED,
         "title": title % numbers,
-        "text": _("This page goes on showing what is known today and may differ from it."),
+        "text": _("This page shows the latest information and may differ from the report."),
         "url": address(year, current),
-        "link": _("Frozen edition %(number)s") % numbers,
+        "link": _("Final annual report, version %(number)s") % numbers,
         "list_url": reverse("editions:edition_list", args=[year.year]),
         "sample": any(row["is_sample"] for row in rows),
         "editions": [edition_row(row, year, words) for row in rows],

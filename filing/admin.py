@@ -4,7 +4,7 @@ import re
 
 from django.contrib import admin
 from django.urls import path
-from django.utils.translation import gettext, pgettext
+from django.utils.translation import gettext, pgettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from core.admin.admin import ListedAdmin, column
@@ -47,7 +47,7 @@ class ReadOnlyInline(admin.TabularInline):
 class KindFilter(admin.SimpleListFilter):
     """By the kind of object, in words; offers the kinds that occur."""
 
-    title = _("kind of object")
+    title = _("record type")
     parameter_name = "kind"
 
     def lookups(self, request, model_admin):
@@ -70,9 +70,9 @@ class AboutObjectsAdmin(ReadOnlyAdmin):
         """What the desk's search found, before it is shown."""
         objects_in_words(rows)
 
-    kind = column(_("kind of object"), "model", kind_in_words)
+    kind = column(_("record type"), "model", kind_in_words)
 
-    @admin.display(description=_("object"), ordering="object_key")
+    @admin.display(description=_("record"), ordering="object_key")
     def shown_key(self, line):
         if not hasattr(line, "shown_object"):
             objects_in_words([line])
@@ -97,19 +97,19 @@ class StateChangeAdmin(AboutObjectsAdmin):
         comma = pgettext("between the items of a list", ", ")
         return comma.join(str(WORDS.get(role, gettext(role))) for role in change.role.split(", ") if role) or None
 
-    @admin.display(description=_("old state"))
+    @admin.display(description=_("previous status"))
     def shown_old(self, change):
         return state_in_words(change.model, change.old)
 
-    @admin.display(description=_("new state"))
+    @admin.display(description=_("new status"))
     def shown_new(self, change):
         return state_in_words(change.model, change.new)
 
-    @admin.display(description=_("why"), ordering="why")
+    @admin.display(description=_("reason"), ordering="why")
     def shown_why(self, change):
         return left_to_right(reason_in_words(change.why))
 
-    @admin.display(description=_("why"), ordering="why")
+    @admin.display(description=_("reason"), ordering="why")
     def short_why(self, change):
         """A hash is read whole on the line's own page."""
         return left_to_right(HASH.sub(lambda found: f"{found[0][:12]}…", reason_in_words(change.why)))
@@ -127,7 +127,7 @@ class ValueCorrectionAdmin(AboutObjectsAdmin):
 
     own_pages = [path("<str:label>/<int:pk>/correct/", correct_row, name="filing_correct")]
 
-    @admin.display(description=_("what"))
+    @admin.display(description=pgettext_lazy("filing", "item"))
     def what(self, correction):
         return column_in_words(correction.model, correction.field)
 
@@ -136,9 +136,9 @@ class ValueCorrectionAdmin(AboutObjectsAdmin):
 class SealAdmin(ReadOnlyAdmin):
     list_display = ["sealed_at", "shown_first", "shown_last", "shown_count", "root"]
 
-    shown_first = column(_("first line"), "first_id", number, order=None)
-    shown_last = column(_("last line"), "last_id", number, order=None)
-    shown_count = column(_("lines"), "count", number, order=None)
+    shown_first = column(_("first entry"), "first_id", number, order=None)
+    shown_last = column(_("last entry"), "last_id", number, order=None)
+    shown_count = column(_("entries"), "count", number, order=None)
 
 
 @admin.register(StoredFile)

@@ -19,10 +19,10 @@ class AppendOnlyQuerySet(models.QuerySet):
     """Refuses ``update()`` and ``delete()``; ``erase_sample()`` is the one door for sample rows."""
 
     def update(self, **kwargs):
-        raise AppendOnlyError(_("These rows are never changed: add a new one."))
+        raise AppendOnlyError(_("These records cannot be changed. Add a new one instead."))
 
     def delete(self):
-        raise AppendOnlyError(_("These rows are never deleted."))
+        raise AppendOnlyError(_("These records cannot be deleted."))
 
     delete.alters_data = True
     delete.queryset_only = True

@@ -9,7 +9,7 @@ from django.db import models, transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext
 
 from core.admin.admin import JalaliModelAdmin
 from core.admin.pages import read_or_write
@@ -40,12 +40,12 @@ def correct_row(request: HttpRequest, label: str, pk: int) -> HttpResponse:
             reason = form.cleaned_data["reason"]
             corrected, preview = correct_with_consequences(row=row, values=values, reason=reason, by=request.user)
             if not preview or request.POST.get("confirm") == previewed:
-                messages.success(request, _("The right value stands in its place, and the correction beside it."))
+                messages.success(request, _("The value has been corrected, and the correction is shown next to it."))
                 return redirect(kind.page(corrected))
             transaction.set_rollback(True)
     context = admin.site.each_context(request) | {
         "opts": kind.model._meta,
-        "title": _("Correct a slip"),
+        "title": pgettext("filing", "Make a correction"),
         "row": row,
         "back": kind.page(row),
         "form": form,
@@ -60,7 +60,7 @@ def form_of(kind: Correctable) -> type[forms.Form]:
     """A box for each value, as the room's own forms ask for it, and the reason."""
     boxes: dict[str, Any] = {name: box(kind.model._meta.get_field(name)) for name in kind.fields}
     reason = NormalisedCharField(
-        label=gettext_lazy("Why it is corrected (public)"), max_length=1000, widget=forms.Textarea({"rows": 2})
+        label=gettext_lazy("Reason for the correction (public)"), max_length=1000, widget=forms.Textarea({"rows": 2})
     )
     return type("CorrectForm", (forms.Form,), boxes | {"reason": reason})
 

@@ -78,7 +78,7 @@ def correct_with_consequences(*, row: Any, values: dict[str, Any], reason: str, 
     kind.refuse(held)
     changed = {name: value for name, value in values.items() if name in kind.fields and value != getattr(held, name)}
     if not changed:
-        raise ValidationError(_("Nothing differs from what stands there."), code="same")
+        raise ValidationError(_("You have not changed anything."), code="same")
     corrections = [write(held, name, value, reason, by) for name, value in changed.items()]
     for name, value in changed.items():
         setattr(held, name, value)

@@ -78,7 +78,7 @@ def true_type(content: bytes, name: str) -> str:
     import olefile  # noqa: PLC0415  (needed for uploads only)
 
     if not content:
-        raise ValidationError(_("The file is empty. Choose the right file and send it again."), code="empty")
+        raise ValidationError(_("The file is empty. Choose the correct file and upload it again."), code="empty")
     start = content[:1024].removeprefix(b"\xef\xbb\xbf").lstrip()
     if start.startswith(b"%PDF-"):
         return pdf_type(content)
@@ -109,7 +109,7 @@ def true_name(name: str, content_type: str) -> str:
 
 def pdf_type(content: bytes) -> str:
     if b"%%EOF" not in content.rstrip(b"\0\r\n ")[-2048:]:
-        raise refusal(_("The end of this PDF is missing. Copy or make it again, see that it opens, and send that."))
+        raise refusal(_("This PDF is incomplete. Copy or create it again, check that it opens, and upload it again."))
     return TYPES[".pdf"]
 
 
@@ -129,14 +129,18 @@ def archive_type(content: bytes) -> str:
     except BAD_ARCHIVE as error:
         raise damaged() from error
     if any(name.endswith(".iwa") for name in names):
-        raise refusal(_("This is a file of Pages, Numbers or Keynote. Export it as Word, Excel or PDF, and send that."))
+        raise refusal(
+            _("This is a Pages, Numbers or Keynote file. Export it to Word, Excel or PDF and upload it again.")
+        )
     raise refused_kind("application/zip", "ZIP")
 
 
 def refuse_bomb(members: list[zipfile.ZipInfo], size: int) -> None:
     unzipped = sum(member.file_size for member in members)
     if len(members) > MAX_ZIP_MEMBERS or unzipped > min(MAX_UNZIPPED_BYTES, MAX_ZIP_RATIO * size):
-        raise ValidationError(_("The file unpacks to far more than it should. Save it again and send it."), code="bomb")
+        raise ValidationError(
+            _("The file is too large when uncompressed. Save it again and upload the new copy."), code="bomb"
+        )
 
 
 def open_xml_type(names: list[str], said: bytes) -> str:
@@ -183,8 +187,8 @@ def text_type(content: bytes, name: str) -> str:
     if content.lstrip(b"\xef\xbb\xbf \t\r\n")[:1] == b"<":
         raise refusal(
             _(
-                "This is a web page (HTML or XML), whatever its name says. Open it in Excel, Word or a browser, save "
-                "it as an Excel file, a Word file or a PDF, and send that."
+                "Despite its name, this file is a web page (HTML or XML). Open it in Excel, Word or a browser, save "
+                "it as an Excel, Word or PDF file, and upload it again."
             )
         )
     readable_text(content)
@@ -202,7 +206,7 @@ def readable_text(content: bytes) -> str:
         return decoded(content)
     except ValidationError as error:
         raise ValidationError(
-            _("The letters of this text cannot be read. Save it as UTF-8 and send it again."), code="encoding"
+            _("The file’s text encoding cannot be read. Save it as UTF-8 and upload it again."), code="encoding"
         ) from error
 
 
@@ -210,17 +214,19 @@ def refused_kind(mime: str, short: str) -> ValidationError:
     """The refusal of a kind that is known and not accepted: what it is, and what to send in its place."""
     if mime == "image/heic":
         text = _(
-            "This photo is in the format %(kind)s, which many computers cannot open. Send it as JPEG: on an iPhone "
-            "choose “Most Compatible” under Settings, Camera, Formats, and take it again; or send a screenshot of it."
+            "This photo is in %(kind)s format, which many computers cannot open. Upload a JPEG instead. On an iPhone, "
+            "choose “Most Compatible” under Settings, Camera, Formats and retake the photo, or upload a screenshot of "
+            "it."
         )
     elif mime.startswith("image/"):
-        text = _("This is a picture in the format %(kind)s. Open it, save it as JPEG, PNG or PDF, and send that.")
+        text = _("This image is in %(kind)s format. Open it, save it as JPEG, PNG or PDF, and upload it again.")
     elif mime.startswith(("video/", "audio/")):
         text = _(
-            "This is a recording (%(kind)s), which is not kept here. Send a photo, or a text that says where it is."
+            "Audio and video files (%(kind)s) are not accepted. Upload a photo, or a text file that says where to "
+            "find the recording."
         )
     elif mime in ARCHIVES:
-        text = _("This is an archive (%(kind)s). Unpack it and send the files that are in it, one by one.")
+        text = _("This is an archive (%(kind)s). Extract the files and upload them one at a time.")
     else:
         return not_accepted()
     return ValidationError(text, code="forbidden_type", params={"kind": short})
@@ -234,19 +240,21 @@ def not_accepted() -> ValidationError:
     """The refusal of everything that is not on the list and has no cause of its own."""
     return refusal(
         _(
-            "This kind of file is not accepted. Send a PDF, a photo (JPEG, PNG), a file of Word, Excel, PowerPoint or "
-            "LibreOffice, CSV or a text."
+            "This file type is not accepted. Upload a PDF, a photo (JPEG or PNG), or a Word, Excel, PowerPoint, "
+            "LibreOffice, CSV or text file."
         )
     )
 
 
 def damaged() -> ValidationError:
-    return refusal(_("The file is damaged. Save it again and send it."))
+    return refusal(_("The file is damaged. Save it again and upload the new copy."))
 
 
 def locked() -> ValidationError:
-    return refusal(_("The file is locked by a password. Save it without one and send it again."))
+    return refusal(_("The file is password-protected. Save it without a password and upload it again."))
 
 
 def macros() -> ValidationError:
-    return refusal(_("The file holds macros. Save it without them, as docx, xlsx or pptx, or as a PDF, and send that."))
+    return refusal(
+        _("The file contains macros. Save it without them, as DOCX, XLSX, PPTX or PDF, and upload it again.")
+    )

@@ -85,5 +85,5 @@ class OnceAdmin(ListedAdmin):
         row = self.get_object(request, key)
         if row is not None:
             return self.response_add(request, row)
-        messages.info(request, _("This form was already sent and added one row, which was deleted since."))
+        messages.info(request, _("This form has already been submitted. The record it added has since been deleted."))
         return HttpResponseRedirect(reverse(f"admin:{self.opts.app_label}_{self.opts.model_name}_changelist"))

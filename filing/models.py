@@ -7,6 +7,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import always, once
 from filing import access
@@ -39,8 +40,8 @@ class StoredFile(models.Model):
     objects = StoredFileQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("stored file")
-        verbose_name_plural = _("stored files")
+        verbose_name = pgettext_lazy("filing", "file")
+        verbose_name_plural = _("files")
         ordering = ["-uploaded_at"]
 
     def __str__(self):
@@ -62,18 +63,18 @@ class StateChange(models.Model):
     at = models.DateTimeField(_("at"), default=timezone.now, editable=False, db_index=True)
     by = user_link(_("by"), null=True)
     role = models.CharField(_("role"), blank=True)  # all groups of the person, whatever they are called
-    model = models.CharField(_("kind of object"), max_length=80)
-    object_key = models.CharField(_("object"), max_length=120)
-    old = models.CharField(_("old state"), blank=True)  # also the name of a group
-    new = models.CharField(_("new state"))
-    why = NormalisedTextField(_("why"), blank=True)
+    model = models.CharField(_("record type"), max_length=80)
+    object_key = models.CharField(_("record"), max_length=120)
+    old = models.CharField(_("previous status"), blank=True)  # also the name of a group
+    new = models.CharField(_("new status"))
+    why = NormalisedTextField(_("reason"), blank=True)
     sha256 = models.CharField(_("SHA-256"), max_length=64, editable=False)
 
     objects = AppendOnlyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("state change")
-        verbose_name_plural = _("state changes")
+        verbose_name = _("audit log entry")
+        verbose_name_plural = _("audit log")
         ordering = ["-pk"]
         indexes = [
             models.Index(fields=["model", "object_key"], name="statechange_object"),
@@ -89,18 +90,18 @@ class StateChange(models.Model):
 class Seal(models.Model):
     """Closes a run of state changes: their hashes and the previous seal's root make one root, in id order."""
 
-    first_id = models.BigIntegerField(_("first line"))
-    last_id = models.BigIntegerField(_("last line"))
-    count = models.PositiveIntegerField(_("lines"))
+    first_id = models.BigIntegerField(_("first entry"))
+    last_id = models.BigIntegerField(_("last entry"))
+    count = models.PositiveIntegerField(_("entries"))
     previous = models.CharField(_("previous root"), max_length=64, blank=True)
     root = models.CharField(_("root"), max_length=64, unique=True)
-    sealed_at = models.DateTimeField(_("sealed at"), default=timezone.now, editable=False)
+    sealed_at = models.DateTimeField(_("checksum recorded at"), default=timezone.now, editable=False)
 
     objects = AppendOnlyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("seal")
-        verbose_name_plural = _("seals")
+        verbose_name = _("audit checksum")
+        verbose_name_plural = _("audit checksums")
         ordering = ["-pk"]
         constraints = [
             once(["previous"], "seal_one_per_previous"),
@@ -141,8 +142,8 @@ class ListWord(models.Model):
     said_at = models.DateTimeField(auto_now=True)
 
     class Meta:
-        verbose_name = _("word of a list")
-        verbose_name_plural = _("words of lists")
+        verbose_name = _("spreadsheet term")
+        verbose_name_plural = _("spreadsheet terms")
         constraints = [once(["of", "column", "word"], "listword_once")]
 
     def __str__(self):
@@ -156,12 +157,12 @@ class ValueCorrection(models.Model):
     people and for other machines.
     """
 
-    model = models.CharField(_("kind of object"), max_length=80)
-    object_key = models.CharField(_("object"), max_length=120)
+    model = models.CharField(_("record type"), max_length=80)
+    object_key = models.CharField(_("record"), max_length=120)
     row_id = models.BigIntegerField(editable=False)
-    field = models.CharField(_("what"), max_length=60)
-    former = models.TextField(_("former value"), blank=True)
-    value = models.TextField(_("right value"), blank=True)
+    field = models.CharField(pgettext_lazy("filing", "item"), max_length=60)
+    former = models.TextField(_("previous value"), blank=True)
+    value = models.TextField(_("correct value"), blank=True)
     reason = NormalisedTextField(_("reason"))
     by = user_link(_("by"), null=True, editable=False)
     at = models.DateTimeField(_("at"), default=timezone.now, editable=False)
@@ -169,11 +170,11 @@ class ValueCorrection(models.Model):
     objects = AppendOnlyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("corrected slip")
-        verbose_name_plural = _("corrected slips")
+        verbose_name = pgettext_lazy("filing", "correction")
+        verbose_name_plural = pgettext_lazy("filing", "corrections")
         ordering = ["pk"]
         indexes = [models.Index(fields=["model", "row_id"], name="valuecorrection_row")]
-        constraints = [always(~Q(reason=""), "valuecorrection_has_reason", _("Say why this is corrected."))]
+        constraints = [always(~Q(reason=""), "valuecorrection_has_reason", _("Give a reason for the correction."))]
 
     def __str__(self):
         kind, what = kind_in_words(self.model), column_in_words(self.model, self.field)

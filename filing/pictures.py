@@ -41,7 +41,8 @@ def reencoded(content: bytes, content_type: str) -> bytes:
         raise too_many_pixels() from error
     except (UnidentifiedImageError, *BROKEN_MARKS) as error:
         raise ValidationError(
-            _("The picture is damaged or not whole. Open it, save it again, and send that."), code="forbidden_type"
+            _("The image is damaged or incomplete. Open it, save it again and upload the new copy."),
+            code="forbidden_type",
         ) from error
     return out.getvalue()
 
@@ -59,7 +60,7 @@ def opened_photo(content: bytes) -> Image.Image:
     image = JpegImageFile(file)
     pixels = image.width * image.height
     if pixels > MAX_PHOTO_PIXELS:
-        text = _("The photo has more than %(limit)s megapixels. Make it smaller and send it again.")
+        text = _("The photo is larger than %(limit)s megapixels. Make it smaller and upload it again.")
         raise refused(text, MAX_PHOTO_PIXELS)
     held = bytes_held(image, content[: file.tell()])
     for times in SMALLER:
@@ -68,8 +69,8 @@ def opened_photo(content: bytes) -> Image.Image:
             image.draft(None, (image.width // times, image.height // times))
             return image
     text = _(
-        "The photo has more than %(limit)s megapixels and is saved in several passes (“progressive”). Save it as an "
-        "ordinary JPEG, or make it smaller, and send it again."
+        "The photo is a progressive JPEG larger than %(limit)s megapixels. Save it as a standard JPEG or make it "
+        "smaller, then upload it again."
     )
     raise refused(text, MAX_PIXELS)
 
@@ -92,7 +93,9 @@ def turn_upright(image: Image.Image) -> None:
 
 
 def too_many_pixels() -> ValidationError:
-    text = _("The picture has more than %(limit)s megapixels. Save it as JPEG, or make it smaller, and send it again.")
+    text = _(
+        "The image is larger than %(limit)s megapixels. Save it as a JPEG or make it smaller, then upload it again."
+    )
     return refused(text, MAX_PIXELS)
 
 

@@ -45,7 +45,7 @@ def refuse_large(upload):
         upload.seek(0)
         if not is_photo or upload.size > limit * LARGER_PHOTOS:
             raise ValidationError(
-                _("The file is larger than %(limit)s MB. Make it smaller or split it, and send it again."),
+                _("The file is larger than %(limit)s MB. Make it smaller or split it, then upload it again."),
                 code="too_large",
                 params={"limit": localised(limit * (LARGER_PHOTOS if is_photo else 1) // (1024 * 1024))},
             )
@@ -78,14 +78,18 @@ def store_list(upload, content, *, by):
 def no_room():
     """The refusal when the disk is full: the form says it, and what was typed stays there."""
     return ValidationError(
-        _("The portal has no room for this file now. Tell the secretariat, and send it again later."), code="no_room"
+        _("The portal does not have enough storage space for this file. Tell the secretariat and try again later."),
+        code="no_room",
     )
 
 
 def storage_away():
     """The refusal when folder or bucket cannot be reached: the form says it, and what was typed stays there."""
     return ValidationError(
-        _("The portal cannot keep files at this moment. Nothing is lost: choose the file once more in a few minutes."),
+        _(
+            "The portal cannot store files at the moment. Nothing has been lost. Choose the file again in a few "
+            "minutes."
+        ),
         code="storage_away",
     )
 

@@ -102,12 +102,14 @@ class VersionedFormMixin(forms.Form):
             theirs = readable(bound.field, bound.initial)
             yours = readable(bound.field, self.cleaned_data.get(name, bound.data))
             self.conflicts.append((bound.label, theirs, yours))
-            self.add_error(name, _("Saved now: %(theirs)s. You typed: %(yours)s.") % {"theirs": theirs, "yours": yours})
+            self.add_error(
+                name, _("Saved value: %(theirs)s. Your value: %(yours)s.") % {"theirs": theirs, "yours": yours}
+            )
         self.add_error(
             None,
             _(
-                "Somebody else saved this in the meantime. What you typed stands in the form, nothing of it was saved. "
-                "Compare the fields below; saving again keeps what stands in the form."
+                "Someone else saved this while you were editing. Your changes are still in the form but have not been "
+                "saved. Compare the fields below. Saving again will keep the values in the form."
             ),
         )
         self.data = self.data.copy()
@@ -171,7 +173,10 @@ class VersionedInlineFormSet(BaseInlineFormSet):
         for form in self.deleted_forms:
             if form.conflicts:
                 raise ValidationError(
-                    _("Somebody else changed «%(row)s» since you opened it. Look at it before you delete it again.")
+                    _(
+                        "Someone else has changed “%(row)s” since you opened it. Review it before trying to delete it "
+                        "again."
+                    )
                     % {"row": form.instance}
                 )
 

@@ -115,14 +115,14 @@ def require_order(place, way):
     """No step is left out, and none lies before the one that it follows."""
     days = [day for _state, day in way]
     if [state for state, _day in way] != STEPS[: len(way)] or days != sorted(days):
-        raise place.refuse(_("The days of a duty follow one another: done together, transferred, accepted."))
+        raise place.refuse(_("A task’s dates must be in this order: done jointly, handed over, accepted."))
 
 
 def receiver_of(place, duty):
     """The officer who accepted it in the network's name."""
     officer = duty.receiver.officers.select_related("user").first()
     if officer is None:
-        raise place.at("accepted_on").refuse(_("The network has no officer who could accept it."))
+        raise place.at("accepted_on").refuse(_("The network has no officer to accept this task."))
     return officer.user
 
 

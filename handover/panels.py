@@ -38,5 +38,5 @@ def closing_url(decision):
 
 
 CLOSE_HANDOVER = Kind(
-    "close_handover", _("closing of the transfer"), Q(handover_closing__isnull=False), closing_url, order=80
+    "close_handover", _("handover sign-off"), Q(handover_closing__isnull=False), closing_url, order=80
 )

@@ -24,9 +24,9 @@ def waiting_items(user):
 
 def criteria_item():
     url = f"{reverse('admin:handover_assess_list')}?waits=1"
-    hint = _("Never assessed, or not for three months.")
+    hint = _("Never assessed, or not assessed in the last three months.")
     count = stale_criteria(today()).count()
-    return WaitingItem(count, _("Transfer criteria to assess"), url, hint, kind=Kind.LATE)
+    return WaitingItem(count, _("Handover criteria to assess"), url, hint, kind=Kind.LATE)
 
 
 def duty_items():
@@ -35,17 +35,17 @@ def duty_items():
     return [
         WaitingItem(
             late,
-            _("Overdue duties"),
+            _("Overdue handover tasks"),
             f"{board}?waits=overdue",
-            _("Not transferred to the network."),
+            _("Not yet handed over to the network."),
             urgent=True,
             kind=Kind.LATE,
         ),
         WaitingItem(
             back,
-            _("Duties that came back"),
+            _("Returned handover tasks"),
             f"{board}?waits=returned",
-            _("The network says why at each."),
+            _("The network has given a reason for each."),
             urgent=True,
             kind=Kind.PERSON,
         ),
@@ -63,8 +63,8 @@ def receiver_items(user):
     count = duties.count()
     if not count:
         return []
-    hint = _("Transferred to your network.")
-    title, url = _("Duties that wait for your acceptance"), reverse("handover:desk")
+    hint = _("Handed over to your network.")
+    title, url = _("Handover tasks awaiting your acceptance"), reverse("handover:desk")
     return [WaitingItem(count, title, url, hint, urgent=True, kind=Kind.PERSON)]
 
 
@@ -72,16 +72,16 @@ def desks(user):
     """Where the hand-over's work is done. No query of rows."""
     return desks_of(
         user,
-        (ASSESS, _("Assess the transfer"), "admin:handover_assess_list"),
-        (TRANSFER, _("Transfer duties"), "admin:handover_board"),
-        ("handover.read_pack", _("Transfer pack"), "admin:handover_pack"),
+        (ASSESS, _("Assess the handover"), "admin:handover_assess_list"),
+        (TRANSFER, _("Handover tasks"), "admin:handover_board"),
+        ("handover.read_pack", _("Handover export"), "admin:handover_pack"),
     )
 
 
 def own_pages(user):
     """For officers of a network, on the page of their account: many of them have no desk. One query."""
     if NetworkOfficer.objects.in_force(today()).filter(user=user).exists():
-        return [Desk(_("Duties of my network"), reverse("handover:desk"))]
+        return [Desk(_("My network’s handover tasks"), reverse("handover:desk"))]
     return []
 
 

@@ -15,9 +15,9 @@ def duties_to_accept(user: Any) -> list[Ask]:
     duties = Duty.objects.of_receiver(user, today()).filter(state=Duty.State.TRANSFERRED).select_related("receiver")
     return [
         Ask(
-            title=_("Accept the duty: %(duty)s") % {"duty": duty},
+            title=_("Accept task: %(duty)s") % {"duty": duty},
             url=reverse("handover:desk"),
-            button=_("Answer"),
+            button=_("Respond"),
             facts=[str(duty.receiver)],
             due=duty.due_on,
             is_sample=duty.is_sample,

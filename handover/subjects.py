@@ -26,9 +26,7 @@ def describe_closing(decision: Decision) -> Iterator[subjects.Item]:
     """The stated exception, and the criteria against which the handover is closed. At most two queries."""
     closing = held_closing(decision).first()
     if closing is not None:
-        facts = [
-            subjects.text("exception", _("the exception that the decision states"), closing.exception, in_minutes=True)
-        ]
+        facts = [subjects.text("exception", _("exception stated in the decision"), closing.exception, in_minutes=True)]
         title = in_both_languages(_("Handover of the cluster"))
         parts = [criterion_item(row) for row in Criterion.objects.order_by("order")]
         yield subjects.Item("close", _("Declare complete"), (title["fa"], title["en"]), facts, parts)
@@ -37,8 +35,8 @@ def describe_closing(decision: Decision) -> Iterator[subjects.Item]:
 def criterion_item(row: Criterion) -> subjects.Item:
     facts = [
         subjects.number("weight", _("weight"), row.weight),
-        subjects.flag("must_have", _("must-have"), value=row.must_have),
-        subjects.number("threshold", _("score from which it is met"), row.threshold),
+        subjects.flag("must_have", _("required"), value=row.must_have),
+        subjects.number("threshold", _("pass score"), row.threshold),
     ]
     return subjects.Item(f"criterion/{row.pk}", _("Criterion"), (row.text, row.text_en), facts)
 

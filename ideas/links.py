@@ -49,7 +49,7 @@ TRACK = PersonalLink(
     find=find_idea,
     holders=submitters,
     legacy=claim_of_code,
-    refusal=_("This idea can only be followed by its submitter, or by those who represent its firm today."),
+    refusal=_("Only the submitter or the firm’s current representatives can track this idea."),
 )
 
 

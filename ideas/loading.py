@@ -28,7 +28,7 @@ DECIDED = (State.ADOPTED, State.CONVERTED)
 
 def grade(value):
     if isinstance(value, bool) or value not in range(IdeaScore.LOWEST, IdeaScore.HIGHEST + 1):
-        raise ValueError(_("A grade from 1 to 5 is expected here."))
+        raise ValueError(_("Enter a score from 1 to 5."))
     return value
 
 
@@ -83,7 +83,7 @@ def load(data, *, context):
 
 def load_call(place, row, loading):
     if len(row["weights"]) != len(QUESTIONS):
-        raise place.at("weights").refuse(_("Give four weights: feasibility, effect, cost, fit."))
+        raise place.at("weights").refuse(_("Enter four weights: feasibility, impact, cost and fit."))
     days = {f"{name}_on": place.day(row, name) for name in ("opens", "closes")}
     weights = {f"weight_{name}": weight for name, weight in zip(QUESTIONS, row["weights"], strict=True)}
     call = loading.context.save(place, made(IdeaCall, row, is_sample=True, **days, **weights))
@@ -147,7 +147,7 @@ def give_scores(place, row, idea, loading):
     for at, score in place.each(row, "scores"):
         grades = score.get("grades")
         if grades is not None and len(grades) != len(QUESTIONS):
-            raise at.at("grades").refuse(_("Give four grades: feasibility, effect, cost, fit."))
+            raise at.at("grades").refuse(_("Enter four scores: feasibility, impact, cost and fit."))
         given = made(
             IdeaScore,
             score,
@@ -162,7 +162,7 @@ def give_scores(place, row, idea, loading):
         loading.context.save(at, given)
         count += grades is not None
     if idea.is_revealed and count < FEWEST:
-        raise place.at("scores").refuse(_("A scored idea has the grades of at least two people."))
+        raise place.at("scores").refuse(_("A scored idea needs scores from at least two people."))
 
 
 def give_proposal(row, idea):

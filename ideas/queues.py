@@ -27,39 +27,41 @@ QUEUES = {
         "ideas.screen_idea",
         in_state(State.SUBMITTED),
         gettext_lazy("Ideas to screen"),
-        gettext_lazy("New ones, and those whose submitter has answered."),
+        gettext_lazy("New ideas, and ideas whose submitter has replied."),
         kind=Kind.PERSON,
     ),
     "scorers": Queue(
         "ideas.screen_idea",
         without_scorers,
-        gettext_lazy("Ideas that lack scorers"),
-        gettext_lazy("At least two people without a conflict score each idea."),
+        gettext_lazy("Ideas that need more scorers"),
+        gettext_lazy("Each idea is scored by at least two people with no conflict of interest."),
     ),
     "shortlist": Queue(
         "ideas.shortlist_idea",
         in_state(State.SCORED),
         gettext_lazy("Scored ideas to shortlist"),
-        gettext_lazy("Put the best ones on the agenda of a meeting; tell the others why not."),
+        gettext_lazy(
+            "Add the best ideas to a meeting agenda, and tell the other submitters why theirs were not chosen."
+        ),
     ),
     "propose": Queue(
         "ideas.shortlist_idea",
         Idea.objects.to_decide,
-        gettext_lazy("Shortlisted ideas on no proposed decision"),
-        gettext_lazy("Tie them to a decision in the meeting's editor."),
+        gettext_lazy("Shortlisted ideas not linked to a proposed decision"),
+        gettext_lazy("Link them to a decision in the meeting editor."),
     ),
     "turned-down": Queue(
         "ideas.screen_idea",
         Idea.objects.turned_down,
-        gettext_lazy("Ideas that the council turned down"),
-        gettext_lazy("Write the reason; the submitter waits for it."),
+        gettext_lazy("Ideas declined by the council"),
+        gettext_lazy("Enter the reason. The submitter is waiting for it."),
         kind=Kind.PERSON,
     ),
     "convert": Queue(
         "ideas.convert_idea",
         in_state(State.ADOPTED),
         gettext_lazy("Adopted ideas to turn into plans"),
-        gettext_lazy("One act makes a draft plan, or an activity of one."),
+        gettext_lazy("Create a draft plan, or an activity in one, in a single step."),
     ),
 }
 
@@ -69,7 +71,7 @@ def waiting_items(user):
     items = items_of(QUEUES, user, "admin:ideas_idea_changelist")
     if user.has_perm("ideas.score_idea"):
         count = IdeaScore.objects.waiting().filter(scorer=user).count()
-        hint = _("You were asked to grade them; nobody sees your grades before all are in.")
+        hint = _("You were asked to score these ideas. No one sees your scores until everyone has scored.")
         url = reverse("ideas:scoring_list")
         items.append(WaitingItem(count, _("Ideas for you to score"), url, hint, kind=Kind.PERSON))
     return items

@@ -18,7 +18,7 @@ def questions_asked(user: Any) -> list[Ask]:
         Ask(
             title=str(idea),
             url=reverse("ideas:track", args=[idea.code]),
-            button=_("Answer"),
+            button=_("Respond"),
             facts=[idea.question],
             place=idea.firm.tracking_code if idea.firm else "",
             is_sample=idea.is_sample,

@@ -5,6 +5,7 @@ from typing import Any
 
 from django.db.models import F, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from actionplans.models.undecided import still_held
 from council import subjects
@@ -27,11 +28,11 @@ def describe_ideas(decision: Decision) -> Iterator[subjects.Item]:
     for proposal in held_ideas(decision).select_related("idea").order_by("idea_id"):
         idea, is_adopted = proposal.idea, proposal.act == IdeaProposal.Act.ADOPT
         facts = [
-            subjects.text("title", _("title of the idea"), "" if is_adopted else idea.title),
-            subjects.text("problem", _("the problem"), idea.problem),
-            subjects.text("solution", _("the solution"), idea.solution),
-            subjects.text("effect", _("expected effect"), idea.expected_effect),
-            subjects.text("reason", _("reason that the submitter reads"), proposal.reason),
+            subjects.text("title", _("idea title"), "" if is_adopted else idea.title),
+            subjects.text("problem", pgettext_lazy("ideas", "problem"), idea.problem),
+            subjects.text("solution", _("solution"), idea.solution),
+            subjects.text("effect", _("expected impact"), idea.expected_effect),
+            subjects.text("reason", _("reason shown to the submitter"), proposal.reason),
         ]
         title = (idea.title, "") if is_adopted else (localised(idea.key, "fa"), idea.key)
         yield subjects.Item(f"{proposal.act}/{idea.pk}", ACTIONS[proposal.act], title, facts)

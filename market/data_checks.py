@@ -17,7 +17,7 @@ from members.models import Firm
 
 def finding_about(need: Need, problem: str) -> Finding:
     url = reverse("market:need_desk", args=[need.number])
-    return Finding(key=need.key, problem=problem % {"request": need}, url=url, action=_("View the request"))
+    return Finding(key=need.key, problem=problem % {"request": need}, url=url, action=_("View request"))
 
 
 def won_by_former_members() -> Iterator[Finding]:
@@ -40,7 +40,7 @@ def differing_cases() -> Iterator[Finding]:
         case = need.case
         amounts_differ = need.amount is not None and need.amount != case.amount
         if amounts_differ or need.decided_on != case.decided_on or contradicts(need, case.winner):
-            yield finding_about(need, _("“%(request)s” and its case differ in outcome, amount or date."))
+            yield finding_about(need, _("“%(request)s” and its case have a different outcome, amount or date."))
 
 
 CHECKS = (

@@ -195,7 +195,7 @@ def made_firm(place, row, loading):
     )
     firm.file_key = row["key"]
     if row["key"] in loading.firms:
-        raise place.at("key").refuse(_("This key is given twice."))
+        raise place.at("key").refuse(_("This key appears twice."))
     with place:
         firm.full_clean(exclude=["sort_text"])
     return firm
@@ -259,7 +259,7 @@ def load_returns(told, loading):
         sections = [loading.sections[order].pk for order in row.get("sections", [])]
         for at, figures in place.each(row, "return"):
             if figures["year"] not in loading.rounds:
-                raise at.at("year").refuse(_("There is no round of returns of this year."))
+                raise at.at("year").refuse(_("There is no annual survey for this year."))
             returns.append(made_return(at, figures, firm, sections, loading))
     for filed in bulk_create_with_history(returns, FirmReturn):
         record_change(filed, by=filed.filed_by, old="", new=FILED, at=filed.filed_at)

@@ -70,14 +70,12 @@ def is_still_removed(message: Message) -> bool:
     return not goes_to_the_firm(message)
 
 
-REVIEW = kinds.register("members.review", _("Decision on a membership"), check=goes_to_the_firm)
-COLLEAGUES = kinds.register("members.colleagues", _("Change of a firm's representatives"), check=goes_to_the_firm)
+REVIEW = kinds.register("members.review", _("Membership decision"), check=goes_to_the_firm)
+COLLEAGUES = kinds.register("members.colleagues", _("Change to a firm’s representatives"), check=goes_to_the_firm)
 REMOVED = kinds.register("members.removed", _("Removal from a firm"), check=is_still_removed)
 INVITATION = kinds.register("members.invitation", _("Invitation to represent a firm"), check=invitation_is_open)
-CONFIRMATION = kinds.register("members.confirmation", _("Request to confirm a profile"), check=profile_is_unconfirmed)
-SURVEY_REMINDER = kinds.register(
-    "members.survey_reminder", _("Reminder of the annual survey"), check=survey_is_unanswered
-)
+CONFIRMATION = kinds.register("members.confirmation", _("Profile confirmation request"), check=profile_is_unconfirmed)
+SURVEY_REMINDER = kinds.register("members.survey_reminder", _("Annual survey reminder"), check=survey_is_unanswered)
 SURVEY_CLOSED = kinds.register("members.survey_closed", _("Annual survey closed early"), check=goes_to_a_member)
 ENQUIRY = kinds.register("members.enquiry", _("Enquiry to a firm"), check=enquiry_goes_to_the_firm)
 ENQUIRY_COPY = kinds.register("members.enquiry_copy", _("Copy of an enquiry"), check=enquiry_exists)

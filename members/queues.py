@@ -2,6 +2,7 @@
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from accounts.waiting import Kind, WaitingItem, desks_of
 from members.directory.confirming import firms_to_ring
@@ -23,31 +24,33 @@ def firms_item(*, decides):
     ready = sum(act == FirmReview.Act.CHECKED for _name, _since, act in waiting)
     if not decides:
         waiting = [row for row in waiting if row[2] != FirmReview.Act.CHECKED]
-    hint = _("Applications come here.")
+    hint = _("New applications appear here.")
     if waiting:
         name, since, _act = waiting[0]
-        hint = _("The oldest: %(name)s, since %(when)s.") % {
+        hint = _("Oldest: %(name)s, waiting since %(when)s.") % {
             "name": name,
             "when": format_moment(since) if since else "—",
         }
     if ready and decides:
-        hint = _("%(count)s checked, ready to be accepted.") % {"count": number(ready)} + f" {hint}"
+        hint = _("%(count)s checked and ready for approval.") % {"count": number(ready)} + f" {hint}"
     url = f"{reverse('admin:members_review_queue')}{'?unchecked=1' if ready and not decides else ''}#h-firms"
-    return WaitingItem(len(waiting), _("Firms to review"), url, hint, kind=Kind.PERSON)
+    return WaitingItem(len(waiting), _("Applications to review"), url, hint, kind=Kind.PERSON)
 
 
 def changes_item():
     count = FirmChange.objects.filter(state=FirmChange.State.PENDING).count()
-    hint = _("What members ask to change stands here until it is accepted.") if not count else _("Oldest first.")
+    hint = _("Members’ change requests appear here until they are accepted.") if not count else _("Oldest first.")
     url = f"{reverse('admin:members_review_queue')}#h-changes"
-    return WaitingItem(count, _("Changes of firms to review"), url, hint, kind=Kind.PERSON)
+    return WaitingItem(count, _("Change requests to review"), url, hint, kind=Kind.PERSON)
 
 
 def profiles_item():
-    hint = _("Firms that did not answer three messages about their profile stand here, with their telephone numbers.")
+    hint = _(
+        "Firms that have not responded to three messages about their profile appear here, with their phone numbers."
+    )
     return WaitingItem(
         firms_to_ring().count(),
-        _("Firms to ring about their profile"),
+        _("Firms to call about their profile"),
         f"{reverse('admin:members_review_queue')}#h-to_ring",
         hint,
     )
@@ -55,4 +58,4 @@ def profiles_item():
 
 def desks(user):
     """The review desk, for reviewers. No query of rows."""
-    return desks_of(user, ("members.review_firm", _("Review firms"), "admin:members_review_queue"))
+    return desks_of(user, ("members.review_firm", pgettext("members", "Applications"), "admin:members_review_queue"))

@@ -14,17 +14,23 @@ def waiting_items(user):
     """Late firms of the newest open round, for who runs it. Two queries."""
     if not user.has_perm("members.open_returnround"):
         return []
-    title = _("Overdue returns")
+    title = _("Overdue survey responses")
     newest = ReturnRound.objects.open().select_related("year").order_by("-year__year").first()
     if newest is None:
         url = reverse("admin:members_returnround_changelist")
-        return [WaitingItem(0, title, url, _("No round of returns is open."))]
+        return [WaitingItem(0, title, url, _("No annual survey is open."))]
     url = reverse("admin:members_returnround_change", args=[newest.pk])
     words = {"year": localised(newest.year.year), "day": format_day(newest.due_on)}
     if newest.due_on >= today():
-        return [WaitingItem(0, title, url, _("Returns of %(year)s are due on %(day)s.") % words)]
+        return [WaitingItem(0, title, url, _("Responses to the %(year)s survey are due on %(day)s.") % words)]
     late = late_firms(newest).count()
-    hint = _("Returns of %(year)s were due on %(day)s.") % words
+    hint = _("Responses to the %(year)s survey were due on %(day)s.") % words
     if late and is_rung(newest):
-        hint = _("Returns of %(year)s were due on %(day)s. No more messages are sent: please ring the firms.") % words
+        hint = (
+            _(
+                "Responses to the %(year)s survey were due on %(day)s. No more reminders will be sent, so please call "
+                "the firms."
+            )
+            % words
+        )
     return [WaitingItem(late, title, url, hint, kind=Kind.LATE)]

@@ -44,14 +44,14 @@ def firm_parts(user: Any) -> list[Part]:
 
 def joining() -> Panel:
     """For who acts for no firm."""
-    facts = [_("Companies and guild units of the province that work in the cluster's fields can join.")]
+    facts = [_("Companies and licensed shops in the province can join if they work in the cluster’s fields.")]
     register = Offer(
         title=_("Do you have a firm?"),
         url=reverse("members:register_start"),
         button=_("Apply for membership"),
         facts=facts,
     )
-    links = [Desk(_("Follow an application"), reverse("members:register_track_form"))]
+    links = [Desk(_("Track an application"), reverse("members:register_track_form"))]
     return Panel(title=_("Membership"), rows=[register], links=links, is_aside=True)
 
 
@@ -83,8 +83,8 @@ def place_of(firm: Firm) -> Place:
 def asked_by_reviewers(firms: list[Firm]) -> list[Ask]:
     """Papers and answers that an application lacks, and applications that can be sent anew. One query."""
     words: dict[str, tuple[str, str]] = {
-        State.MORE_INFORMATION: (_("The reviewers ask for something"), _("Answer")),
-        State.REJECTED: (_("The application was rejected"), _("Read why")),
+        State.MORE_INFORMATION: (_("The reviewers need more information"), _("Respond")),
+        State.REJECTED: (_("The application was rejected"), _("See why")),
     }
     told = [firm for firm in firms if firm.state in words]
     since = dict(told_on(told))
@@ -111,9 +111,9 @@ def profiles_to_confirm(firms: list[Firm], user: Any) -> list[Ask]:
     due = [firm for firm in firms if is_active(firm) and firm.confirmed_until]
     return [
         Ask(
-            title=_("Is what the public reads still right?"),
+            title=_("Is your public profile still correct?"),
             url=reverse("members:confirm", args=[confirmation_token(firm, user)]),
-            button=_("Look and confirm"),
+            button=_("Review and confirm"),
             due=firm.confirmed_until,
             place=firm.tracking_code,
         )
@@ -128,10 +128,10 @@ def returns_due(firms: list[Firm]) -> list[Ask]:
     filed = set(FirmReturn.objects.filter(firm__in=firms).values_list("firm_id", "year_id"))
     return [
         Ask(
-            title=_("Return of the year %(year)s") % {"year": localised(row.year.year)},
+            title=_("Annual survey %(year)s") % {"year": localised(row.year.year)},
             url=at_desk(firm, "firm_return", row.year.year),
             button=_("Fill in"),
-            facts=[_("Six answers")],
+            facts=[_("Six questions")],
             due=row.due_on,
             place=firm.tracking_code,
         )
@@ -151,7 +151,7 @@ def written_to(firms: list[Firm]) -> list[Ask]:
             title=ngettext("%(count)s message to the firm", "%(count)s messages to the firm", len(rows))
             % {"count": number(len(rows))},
             url=at_desk(firm, "desk_enquiries"),
-            button=_("Read and answer"),
+            button=_("Read and reply"),
             facts=[rows[0].name],
             since=localdate(rows[0].written_at),
             place=firm.tracking_code,
@@ -180,7 +180,7 @@ def seen_by_all(firm: Firm) -> Panel:
         ],
     }
     return Panel(
-        title=_("What everybody sees"),
+        title=_("Public profile"),
         template="members/start_public.html",
         context=context,
         place=firm.tracking_code,

@@ -175,10 +175,10 @@ class Writer:
         subjects = {
             NEW: _("Who else needs this? %(notice)s") if self.notice.unit else "%(notice)s",
             CHANGED: _("New time or place: %(notice)s") if is_moved else _("Corrected: %(notice)s"),
-            CANCELLED: _("Called off: %(notice)s"),
+            CANCELLED: _("Cancelled: %(notice)s"),
             TOMORROW: _("Tomorrow: %(notice)s"),
-            CLOSED: _("See who buys with you: %(notice)s"),
-            BOUGHT: _("Bought together: %(notice)s"),
+            CLOSED: _("See who is buying with you: %(notice)s"),
+            BOUGHT: _("Joint purchase completed: %(notice)s"),
             PAUSED: _("On hold: %(notice)s"),
             RESUMED: _("Going ahead again: %(notice)s"),
         }

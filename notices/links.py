@@ -39,7 +39,7 @@ READ = PersonalLink(
     find=find_notice,
     holders=readers_of,
     legacy=legacy_claim,
-    refusal=_("You no longer represent this firm, or it is no longer among the members that the notice is for."),
+    refusal=_("You no longer represent this firm, or this notice no longer applies to it."),
 )
 STOP = PlainLink("notices.stop")
 

@@ -71,15 +71,15 @@ def still_follows(message: Message) -> bool:
 
 
 INVITATION = kinds.register("notices.invitation", _("notice or invitation"), check=is_invited)
-CHANGE = kinds.register("notices.change", _("change of a notice"), check=is_change_current)
+CHANGE = kinds.register("notices.change", _("change to a notice"), check=is_change_current)
 CANCELLATION = kinds.register(
     "notices.cancellation", _("cancellation of a gathering or joint purchase"), check=acts_for_firm
 )
-REMINDER = kinds.register("notices.reminder", _("reminder of a gathering"), check=comes_tomorrow)
-ANSWERS_CLOSED = kinds.register("notices.answers_closed", _("answers to a joint purchase"), check=awaits_purchase)
+REMINDER = kinds.register("notices.reminder", _("gathering reminder"), check=comes_tomorrow)
+ANSWERS_CLOSED = kinds.register("notices.answers_closed", _("replies to a joint purchase"), check=awaits_purchase)
 PURCHASE = kinds.register("notices.purchase", _("outcome of a joint purchase"), check=acts_for_firm)
 PAUSE = kinds.register("notices.pause", _("joint purchase on hold"), check=is_still_paused)
-FOLLOW_CODE = kinds.register("notices.follow_code", _("code for a follower"), check=has_follower)
-DIGEST = kinds.register("notices.digest", _("news for a follower"), check=still_follows)
+FOLLOW_CODE = kinds.register("notices.follow_code", _("follower verification code"), check=has_follower)
+DIGEST = kinds.register("notices.digest", _("updates for a follower"), check=still_follows)
 
 kinds.register_legacy(r"notice-", is_still_with_firm)

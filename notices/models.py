@@ -10,6 +10,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from accounts.models import ContactProof
 from core.db.constraints import always, once
@@ -62,7 +63,7 @@ class Notice(models.Model):
 
     class State(models.TextChoices):
         SENT = "sent", _("sent")
-        CANCELLED = "cancelled", _("called off")
+        CANCELLED = "cancelled", pgettext_lazy("notices", "cancelled")
 
     TRANSITIONS = {State.SENT: {State.CANCELLED}, State.CANCELLED: set()}
 
@@ -70,34 +71,34 @@ class Notice(models.Model):
     title_en = NormalisedCharField(_("title in English"), max_length=120, blank=True)
     text = NormalisedTextField(_("text"), max_length=6000)
     text_en = NormalisedTextField(_("text in English"), max_length=6000, blank=True)
-    website = WebsiteField(_("page to read on"), blank=True)
-    institution = optional_link(Institution, _("in the name of the institution"), related_name="notices")
-    from_network = optional_link(Network, _("in the name of the network"), related_name="sent_notices")
-    from_firm = optional_link(Firm, _("asked by the firm"), related_name="calls_to_buy")
-    section = optional_link(Section, _("to the firms of the section"), related_name="+")
-    capability = optional_link(Capability, _("to the firms that can do"), related_name="+")
-    to_network = optional_link(Network, _("to the firms of the network"), related_name="notices")
-    held_on = models.DateField(_("day of the gathering"), null=True, blank=True, db_index=True)
+    website = WebsiteField(_("link for more information"), blank=True)
+    institution = optional_link(Institution, _("on behalf of institution"), related_name="notices")
+    from_network = optional_link(Network, _("on behalf of network"), related_name="sent_notices")
+    from_firm = optional_link(Firm, _("proposing firm"), related_name="calls_to_buy")
+    section = optional_link(Section, _("to firms in sector"), related_name="+")
+    capability = optional_link(Capability, _("to firms with capability"), related_name="+")
+    to_network = optional_link(Network, _("to firms in network"), related_name="notices")
+    held_on = models.DateField(_("date of the gathering"), null=True, blank=True, db_index=True)
     starts_at = models.TimeField(_("from"), null=True, blank=True)
     ends_at = models.TimeField(_("to"), null=True, blank=True)
-    place = NormalisedCharField(_("place"), max_length=200, blank=True)
-    place_en = NormalisedCharField(_("place in English"), max_length=200, blank=True)
+    place = NormalisedCharField(_("location"), max_length=200, blank=True)
+    place_en = NormalisedCharField(_("location in English"), max_length=200, blank=True)
     last_day = models.DateField(_("last day"), null=True, blank=True)
-    unit = NormalisedCharField(_("counted in"), max_length=40, blank=True, db_default="")
+    unit = NormalisedCharField(_("unit of measure"), max_length=40, blank=True, db_default="")
     bought = NormalisedCharField(_("what was bought"), max_length=300, blank=True, db_default="", editable=False)
     bought_on = models.DateField(_("bought on"), null=True, blank=True, editable=False)
-    price = models.PositiveBigIntegerField(_("price of one in rials"), null=True, blank=True, editable=False)
-    others_came = models.PositiveSmallIntegerField(_("came without having answered"), default=0, editable=False)
-    state = models.CharField(_("state"), max_length=9, choices=State.choices, default=State.SENT, editable=False)
-    why = NormalisedTextField(_("why it was called off"), max_length=500, blank=True, editable=False)
+    price = models.PositiveBigIntegerField(_("unit price in rials"), null=True, blank=True, editable=False)
+    others_came = models.PositiveSmallIntegerField(_("attended without replying"), default=0, editable=False)
+    state = models.CharField(_("status"), max_length=9, choices=State.choices, default=State.SENT, editable=False)
+    why = NormalisedTextField(_("reason for cancelling"), max_length=500, blank=True, editable=False)
     by = user_link(_("written by"), editable=False)
     sent_at = models.DateTimeField(_("sent at"), default=timezone.now, editable=False, db_index=True)
     changed_at = models.DateTimeField(_("changed at"), default=timezone.now, editable=False)
     corrected = models.CharField(max_length=200, blank=True, db_default="", editable=False)
     is_paused = models.BooleanField(default=False, db_default=False, editable=False)  # as last announced
     told_up_to = models.PositiveBigIntegerField(default=0, editable=False)
-    told = models.PositiveIntegerField(_("firms written to"), default=0, editable=False)
-    told_at = models.DateTimeField(_("all were written to at"), null=True, blank=True, editable=False)
+    told = models.PositiveIntegerField(_("recipient firms"), default=0, editable=False)
+    told_at = models.DateTimeField(_("sending finished at"), null=True, blank=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
@@ -107,7 +108,7 @@ class Notice(models.Model):
         verbose_name = _("notice to members")
         verbose_name_plural = _("notices to members")
         ordering = ["-sent_at", "-pk"]
-        permissions = [("send_notice", _("Can write to members in the name of the office"))]
+        permissions = [("send_notice", _("Can message members on behalf of the secretariat"))]
         constraints = [
             always(Q(institution=None) | Q(from_network=None), "notice_in_one_name"),
             always(Q(from_firm=None) | Q(institution=None, from_network=None) & ~Q(unit=""), "notice_firm_asks_to_buy"),
@@ -128,7 +129,7 @@ class Notice(models.Model):
             always(
                 Q(ends_at=None) | Q(starts_at__isnull=False, ends_at__gt=F("starts_at")),
                 "notice_ends_after_start",
-                _("A gathering ends after it begins."),
+                _("The end time must be after the start time."),
             ),
             always(~Q(state="cancelled") | ~Q(why=""), "notice_cancelled_with_reason"),
         ]
@@ -171,13 +172,13 @@ class Notice(models.Model):
         """A gathering has its hour and its place; without a day there is neither."""
         errors: dict[str, Any] = {}
         if self.held_on and not self.starts_at:
-            errors["starts_at"] = _("Write when it begins, such as 14:30.")
+            errors["starts_at"] = _("Enter the start time, such as 14:30.")
         if self.held_on and not self.place:
-            errors["place"] = _("Say where it is held; of a meeting online write its address.")
+            errors["place"] = _("Enter the venue, or the link for an online gathering.")
         if not self.held_on and (self.starts_at or self.ends_at or self.place):
-            errors["held_on"] = _("Write the day of the gathering too, or leave hour and place empty.")
+            errors["held_on"] = _("Enter the date of the gathering too, or leave the time and place empty.")
         if self.held_on and self.last_day and self.last_day > self.held_on:
-            errors["last_day"] = _("Firms answer on the day of the gathering at the latest.")
+            errors["last_day"] = _("The deadline for replies cannot be after the date of the gathering.")
         if errors:
             raise ValidationError(errors)
 
@@ -191,20 +192,22 @@ class NoticeReply(models.Model):
 
     notice = part_of(Notice, _("notice"), related_name="replies")
     firm = required_link(Firm, _("firm"), related_name="notice_replies")
-    is_coming = models.BooleanField(_("comes"))
-    people = models.PositiveSmallIntegerField(_("how many"), default=1, validators=[MaxValueValidator(MOST_PEOPLE)])
-    names = NormalisedCharField(_("who comes"), max_length=200, blank=True)
-    amount = models.DecimalField(_("how much it needs"), max_digits=12, decimal_places=2, null=True, blank=True)
+    is_coming = models.BooleanField(_("attending"))
+    people = models.PositiveSmallIntegerField(
+        _("number of people"), default=1, validators=[MaxValueValidator(MOST_PEOPLE)]
+    )
+    names = NormalisedCharField(_("who will attend"), max_length=200, blank=True)
+    amount = models.DecimalField(_("quantity needed"), max_digits=12, decimal_places=2, null=True, blank=True)
     by = user_link(_("written by"), null=True, blank=True, editable=False)
     is_left_out = models.BooleanField(default=False, db_default=False, editable=False)
     answered_at = models.DateTimeField(_("answered at"), default=timezone.now, editable=False)
     came = models.PositiveSmallIntegerField(
-        _("how many were there"), null=True, blank=True, validators=[MaxValueValidator(MOST_PEOPLE)]
+        _("number who attended"), null=True, blank=True, validators=[MaxValueValidator(MOST_PEOPLE)]
     )
 
     class Meta:
-        verbose_name = _("answer to a notice")
-        verbose_name_plural = _("answers to notices")
+        verbose_name = _("reply to a notice")
+        verbose_name_plural = _("replies to notices")
         ordering = ["firm__sort_text", "pk"]
         constraints = [
             once(["notice", "firm"], "noticereply_once"),
@@ -227,8 +230,8 @@ class NoticeStop(models.Model):
     since = models.DateTimeField(_("since"), default=timezone.now)
 
     class Meta:
-        verbose_name = _("firm without notices by message")
-        verbose_name_plural = _("firms without notices by message")
+        verbose_name = _("firm unsubscribed from notices")
+        verbose_name_plural = _("firms unsubscribed from notices")
 
     def __str__(self) -> str:
         return str(self.firm_id)
@@ -249,8 +252,8 @@ class Follower(ContactProof):
 
     id = models.UUIDField(primary_key=True, editable=False)
     language = models.CharField(_("language"), max_length=2, default="fa")
-    next_at = models.DateTimeField(_("next letter at the earliest"), default=timezone.now)
-    begun_at = models.DateTimeField(_("begun at"), default=timezone.now)
+    next_at = models.DateTimeField(_("next message no earlier than"), default=timezone.now)
+    begun_at = models.DateTimeField(_("started at"), default=timezone.now)
 
     objects = FollowerQuerySet.as_manager()
 
@@ -268,13 +271,13 @@ class Follow(models.Model):
     """One thing that an address follows, such as ``plan-1403-3``. What is new up to ``told_until`` was told."""
 
     follower = part_of(Follower, _("follower"), related_name="follows")
-    topic = models.CharField(_("what is followed"), max_length=100)
-    begun_at = models.DateTimeField(_("begun at"), null=True, editable=False)
-    told_until = models.DateTimeField(_("told up to"), default=timezone.now)
+    topic = models.CharField(_("topic followed"), max_length=100)
+    begun_at = models.DateTimeField(_("started at"), null=True, editable=False)
+    told_until = models.DateTimeField(_("notified up to"), default=timezone.now)
 
     class Meta:
-        verbose_name = _("what is followed")
-        verbose_name_plural = _("what is followed")
+        verbose_name = _("topic followed")
+        verbose_name_plural = _("topic followed")
         ordering = ["pk"]
         constraints = [once(["follower", "topic"], "follow_once"), always(~Q(topic=""), "follow_of_something")]
 

@@ -49,9 +49,9 @@ def send_notice(*, notice: Notice, by: Any) -> Notice:
 def require_day_to_come(notice: Notice) -> None:
     day = today()
     if notice.held_on and notice.held_on < day:
-        raise ValidationError({"held_on": _("This day is over. Choose one that is still to come.")})
+        raise ValidationError({"held_on": _("This date has passed. Choose a future date.")})
     if notice.last_day and notice.last_day < day:
-        raise ValidationError({"last_day": _("This day is over. Choose one that is still to come.")})
+        raise ValidationError({"last_day": _("This date has passed. Choose a future date.")})
 
 
 def require_few(notice: Notice) -> None:
@@ -61,8 +61,8 @@ def require_few(notice: Notice) -> None:
         return
     if Notice.objects.filter(**name, sent_at__gte=timezone.now() - WITHIN).count() >= MOST:
         text = _(
-            "%(sender)s has written to members %(count)s times within 30 days. Ask the secretariat to send this one, "
-            "or wait some days."
+            "%(sender)s has messaged members %(count)s times in the last 30 days. Ask the secretariat to send this "
+            "message, or wait a few days."
         )
         raise ValidationError(text % {"sender": notice.sender, "count": localised(MOST)}, code="too_many")
 
@@ -113,7 +113,7 @@ def answer_notice(
     found = lock_notice(notice)
     require_open(found)
     if not eligible_firms(found).filter(pk=firm.pk).exists():
-        raise ValidationError(_("This firm is no longer among the members that the notice is for."), code="firm")
+        raise ValidationError(_("This notice no longer applies to this firm."), code="firm")
     values = {"is_coming": is_coming, "people": people if is_coming else 0, "names": names if is_coming else ""}
     values["amount"] = amount if is_coming else None
     return NoticeReply.objects.update_or_create(
@@ -134,7 +134,7 @@ def correct_notice(*, notice: Notice, values: Mapping[str, Any], by: Any) -> Out
     """
     found = lock_notice(notice)
     if not is_current(found):
-        raise ValidationError(_("This notice is over or was cancelled, so it can no longer be corrected."))
+        raise ValidationError(_("This notice has expired or been cancelled, so it can no longer be corrected."))
     changed = [name for name in CORRECTABLE if name in values and values[name] != getattr(found, name)]
     if not changed:
         return None
@@ -155,11 +155,11 @@ def require_correctable(notice: Notice, changes: Mapping[str, Any]) -> None:
     """A correction must not change what the answers mean."""
     require_day_to_come(Notice(held_on=changes.get("held_on"), last_day=changes.get("last_day")))
     if "held_on" in changes and changes["held_on"] is None:
-        raise ValidationError({"held_on": _("A gathering needs a day. If it does not take place, cancel it.")})
+        raise ValidationError({"held_on": _("A gathering must have a date. If it is not going ahead, cancel it.")})
     if "held_on" in changes and notice.replies.filter(came__isnull=False).exists():
-        raise ValidationError({"held_on": _("Attendance is already recorded, so the day cannot be changed.")})
+        raise ValidationError({"held_on": _("Attendance has already been recorded, so the date cannot be changed.")})
     if "unit" in changes and has_amounts(notice):
-        raise ValidationError({"unit": _("Other firms have already answered in this unit, so it cannot be changed.")})
+        raise ValidationError({"unit": _("Other firms have already replied using this unit, so it cannot be changed.")})
 
 
 def has_amounts(notice: Notice) -> bool:
@@ -178,9 +178,9 @@ def cancel_and_tell(*, notice: Notice, why: str, by: Any) -> tuple[Notice, Outco
     require_step(found, Notice.State.CANCELLED)
     why = normalise(why)
     if not why:
-        raise ValidationError({"why": _("Say why: who takes part reads it.")})
+        raise ValidationError({"why": _("Enter a reason. Participants will see it.")})
     if not is_to_come(found):
-        raise ValidationError(_("Only what is still to come can be called off."))
+        raise ValidationError(_("Only something that has not yet taken place can be cancelled."))
     found.why = why
     found.save(update_fields=["why"])
     move_row(found, Notice.State.CANCELLED, by=by, why=why, changed_at=timezone.now())
@@ -205,9 +205,9 @@ def note_who_came(*, notice: Notice, came: Mapping[int, int | None], others: int
     """
     found = Notice.objects.select_for_update(of=("self",)).get(pk=notice.pk)
     if found.held_on is None or found.held_on > today():
-        raise ValidationError(_("Who came is noted on the day of the gathering, or after it."))
+        raise ValidationError(_("Attendance can be recorded only on or after the date of the gathering."))
     if found.is_cancelled:
-        raise ValidationError(_("It was called off."))
+        raise ValidationError(_("This has been cancelled."))
     replies = list(found.replies.filter(pk__in=came))
     for reply in replies:
         reply.came = came[reply.pk]

@@ -16,16 +16,16 @@ def takes_answers(notice: Notice) -> bool:
 def closed_because(notice: Notice) -> str:
     """Why the notice takes no answer now; empty if it does."""
     if notice.is_cancelled:
-        return _("It was cancelled. The reason: %(why)s") % {"why": notice.why}
+        return _("This has been cancelled. Reason: %(why)s") % {"why": notice.why}
     if not (notice.held_on or notice.unit):
-        return _("This notice needs no answer.")
+        return _("This notice does not need a reply.")
     if notice.is_asker_inactive:
         return _("The firm that proposed this purchase is no longer an active member.")
     if not has_ended(today(), notice.last_day or notice.held_on):
         return ""
     if notice.unit:
-        return _("The last day for answers is over.")
-    return _("The time to answer is over. Call the secretariat if you want to come all the same.")
+        return _("The voting deadline has passed.")
+    return _("The deadline for replies has passed. If you would still like to attend, call the secretariat.")
 
 
 def is_to_come(notice: Notice) -> bool:

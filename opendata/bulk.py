@@ -94,7 +94,7 @@ CONTEXT = {
     "vcard": "http://www.w3.org/2006/vcard/ns#",
 }
 CATALOGUE = gettext_noop("Open data")
-ABOUT = gettext_noop("Everything that the portal publishes, as tables with their dictionary.")
+ABOUT = gettext_noop("Everything the portal publishes, as tables with a data dictionary.")
 SERVICE = gettext_noop("Read-only API")
 
 

@@ -26,50 +26,56 @@ class Rule:
 RULES = {
     "baseline": Rule(
         gettext_noop(
-            "Of the baseline in force: what the council approved last. Drafts of later changes are not public."
+            "From the current approved version, which is the latest one approved by the council. Drafts of later "
+            "changes are not public."
         ),
         "reports:progress_index",
     ),
     "decided": Rule(
-        gettext_noop("A plan is public once an adopted decision of the steering council approves it."),
+        gettext_noop("A plan becomes public once the steering council adopts a decision approving it."),
         "council:decision_list",
     ),
     "two_values": Rule(
         gettext_noop(
-            "Progress has two values that are never mixed: what the facilitator reports, and what the technical "
-            "supervisor verifies. A returned report counts nowhere."
+            "Progress has two separate values: what the facilitator reports and what the technical supervisor "
+            "verifies. Returned reports are not counted."
         ),
         "reports:progress_index",
     ),
     "confidential": Rule(
-        gettext_noop("Null while the decision is confidential; number and day are public at once."),
+        gettext_noop("Null while the decision is confidential. Its number and date are public immediately."),
         "council:decision_list",
     ),
     "consent": Rule(
-        gettext_noop("Only what the firm consented to publish; empty otherwise. Contacts are never published."),
+        gettext_noop("Only what the firm has agreed to publish; otherwise empty. Contact details are never published."),
         "members:firm_list",
     ),
     "suppressed": Rule(
         gettext_noop(
-            "Null where the row is hidden: it stands on fewer than three firms, or would tell such a row. Nothing is "
-            "shown under five firms in all."
+            "Null if the row is hidden because it is based on fewer than three firms or would reveal such a row. "
+            "Nothing is shown if there are fewer than five firms in total."
         ),
         "reports:progress_index",
     ),
     "batches": Rule(
-        gettext_noop("Cases enter the figures in batches, so that no two publications differ by single cases."),
+        gettext_noop(
+            "Cases are added to the statistics in batches, so that comparing two publications cannot reveal "
+            "individual cases."
+        ),
         "market:case_figures",
     ),
     "proof": Rule(
-        gettext_noop("A finding closes only on a report with evidence that the supervisor verified."),
+        gettext_noop(
+            "A finding can be closed only with a report that has evidence and has been verified by the supervisor."
+        ),
         "market:board",
     ),
     "frozen": Rule(
-        gettext_noop("A frozen edition never changes: an erratum is a new edition."),
+        gettext_noop("A final annual report never changes. A correction is issued as a new version."),
         "editions:check",
     ),
     "quorum": Rule(
-        gettext_noop("The rule of the council that was in force on the day, frozen with the decision."),
+        gettext_noop("The voting rule in force on that date, stored permanently with the decision."),
         "council:composition",
     ),
 }
@@ -80,10 +86,10 @@ KINDS = {
     Kind.CODE: _("key"),
     Kind.WHOLE: _("whole number"),
     Kind.RIALS: _("whole number, in rials"),
-    Kind.SHARE: _("decimal text, in percent"),
-    Kind.DAY: _("day, ISO 8601"),
-    Kind.JALALI: _("Jalali day"),
-    Kind.TIME: _("time, 24 hours"),
+    Kind.SHARE: _("decimal string, as a percentage"),
+    Kind.DAY: _("date, ISO 8601"),
+    Kind.JALALI: _("Jalali date"),
+    Kind.TIME: _("time, 24-hour clock"),
     Kind.FLAG: _("true or false"),
     Kind.CODES: _("list of keys"),
     Kind.LINK: _("address"),

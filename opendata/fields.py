@@ -119,7 +119,7 @@ def link(name, means, example, **more):
 def day(name, means, example="2024-05-15", **more):
     """A day and, beside it, the same day of the Jalali calendar."""
     beside = format_day(dt.date.fromisoformat(example), "iso")
-    jalali = gettext_noop("The same day of the Jalali calendar.")
+    jalali = gettext_noop("The same date in the Jalali calendar.")
     optional = more.get("optional", False)
     return (
         Field(name, Kind.DAY, means, example, **more),
@@ -129,15 +129,15 @@ def day(name, means, example="2024-05-15", **more):
 
 def in_two_languages(name, means, example, example_en):
     """A text and its English words; the English ones are empty where nobody wrote them."""
-    english = gettext_noop("The same in English; empty where it was not written in English.")
+    english = gettext_noop("The English version; empty if there is none.")
     return text(name, means, example), text(f"{name}_en", english, example_en)
 
 
-SAMPLE = flag("is_sample", gettext_noop("Whether the row is sample content, which reports no fact."))
+SAMPLE = flag("is_sample", gettext_noop("Whether the row is sample data rather than real data."))
 
 
 def page_link(path, *to):
-    means = gettext_noop("The page of the portal that shows it.")
+    means = gettext_noop("The portal page for this record.")
     return link("page", means, f"https://portal.example{path}", to=to)
 
 

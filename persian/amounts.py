@@ -36,10 +36,10 @@ AND = re.compile(r"\s+(?:و|and)\s+", re.IGNORECASE)
 PRICE_END = re.compile(r"\s*/\s*[-–=]+\Z")  # «۱٬۲۰۰/-»: nothing can be added
 PEOPLE = re.compile(r"\s*(?:نفر|people|persons?)\s*", re.IGNORECASE)
 
-NOT_A_NUMBER = _("Enter a number with at most two decimals.")
-UNCLEAR = _("This could mean %(one)s or %(other)s. Write one of them.")
+NOT_A_NUMBER = _("Enter a number with up to two decimal places.")
+UNCLEAR = _("This could mean %(one)s or %(other)s. Enter the one you mean.")
 NOT_WHOLE = _("Enter a whole number.")
-NOT_RIALS = _("Write whole rials in digits, such as 1,500,000.")
+NOT_RIALS = _("Enter whole rials in digits, such as 1,500,000.")
 
 
 def read_number(text: object, *, places: int = 2, refusal: Any = NOT_A_NUMBER) -> Decimal | None:
@@ -85,7 +85,7 @@ def read_rials(text: object, *, refusal: Any = NOT_RIALS) -> int | None:
     if amount != int(amount) or factors != sorted(set(factors), reverse=True):
         raise ValidationError(refusal, code="invalid")
     if in_rials != typed:
-        words = _("Write the amount in rials: these tomans are %(amount)s rials.")
+        words = _("Enter the amount in rials. This amount in tomans equals %(amount)s rials.")
         raise ValidationError(words, code="invalid", params={"amount": number(amount * 10)})
     return int(amount) if in_rials else None
 

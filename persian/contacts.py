@@ -33,7 +33,7 @@ def read_email(text: str) -> str:
     """``‎Info@Karoon.ir،`` → ``info@karoon.ir``."""
     address = plain(text).strip(EDGES).removeprefix("mailto:").lower()
     if address.count("@") > 1:
-        raise ValidationError(_("Write one e-mail address only."), code="several")
+        raise ValidationError(_("Enter only one email address."), code="several")
     if address:
         try:
             validate_email(address)
@@ -45,7 +45,7 @@ def read_email(text: str) -> str:
 
 
 def not_an_email() -> ValidationError:
-    return ValidationError(_("Write an e-mail address such as info@example.ir."), code="invalid")
+    return ValidationError(_("Enter an email address, such as info@example.ir."), code="invalid")
 
 
 def is_host(name: str) -> bool:
@@ -63,7 +63,7 @@ def read_website(text: str) -> str:
     if not address:
         return ""
     if len([part for part in BETWEEN.split(address) if "." in part]) > 1:
-        raise ValidationError(_("Write the address of one website only."), code="several")
+        raise ValidationError(_("Enter only one website address."), code="several")
     scheme, rest = address.split("://", 1) if re.match(r"[A-Za-z]+://", address) else ("https", address)
     host = re.split("[/?#]", rest, maxsplit=1)[0]
     tail, host = rest[len(host) :], plain(host).lower()
@@ -73,7 +73,7 @@ def read_website(text: str) -> str:
     except ValidationError:
         host = ""
     if not host or not is_host(host.partition(":")[0]):
-        raise ValidationError(_("Write the address of the website, such as https://example.ir."), code="invalid")
+        raise ValidationError(_("Enter a website address, such as https://example.ir."), code="invalid")
     return address
 
 
@@ -87,12 +87,12 @@ def read_phone(text: str) -> str:
         number = number[: extension.start()]
     parts = [part for part in NEXT_NUMBER.split(number) if len(re.findall(r"\d", part)) > 4]
     if len(parts) > 1 or len(number) > LONGEST_PHONE or len(re.findall(r"\d", number)) > 17:
-        raise ValidationError(_("Write one telephone number only."), code="several")
+        raise ValidationError(_("Enter only one phone number."), code="several")
     if not number and not extension:
         return ""
     dialled = dialled_number(number) if PHONE_SIGNS.fullmatch(number) else ""
     if not dialled:
-        words = _("Write the number in digits, with the code of the city: such as 06133330000.")
+        words = _("Enter the number in digits with the area code, such as 06133330000.")
         raise ValidationError(words, code="invalid")
     return f"{dialled} ext. {extension[1]}" if extension else dialled
 

@@ -53,12 +53,12 @@ def decoded(content: bytes) -> str:
         text = content.decode("cp1256", errors="replace")
         if not {sign for sign in text if not sign.isascii()} <= PERSIAN:
             raise ValidationError(
-                _("The letters of this text cannot be read. Save it as an Excel file (xlsx) or CSV in UTF-8."),
+                _("The characters in this file cannot be read. Save it as an Excel file (xlsx) or as CSV in UTF-8."),
                 code="refused",
             ) from None
     if "\0" in text or text.lstrip()[:1] == "<":
         raise ValidationError(
-            _("Send a spreadsheet: an Excel file (xlsx, xls), an OpenDocument one (ods), or CSV."), code="refused"
+            _("Upload a spreadsheet in Excel (xlsx, xls), OpenDocument (ods) or CSV format."), code="refused"
         )
     return text
 

@@ -42,7 +42,7 @@ class NormalisedMixin(KnownDefaultMixin):
     def get_db_prep_save(self, value, connection):
         value = super().get_db_prep_save(value, connection)
         if self.max_length and isinstance(value, str) and len(value) > self.max_length:
-            message = _("“%(field)s” may have at most %(limit)s characters.")
+            message = _("“%(field)s” can have at most %(limit)s characters.")
             raise ValidationError(
                 message, code="max_length", params={"field": self.verbose_name, "limit": localised(self.max_length)}
             )

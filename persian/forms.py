@@ -105,7 +105,7 @@ class LocalTimeField(forms.TimeField):
     """A time of day in hours and minutes; a whole hour may stand alone."""
 
     widget = TimeInput
-    default_error_messages = {"invalid": _("Write the time as hours:minutes, such as 14:30.")}
+    default_error_messages = {"invalid": _("Enter the time as hours:minutes, such as 14:30.")}
 
     def __init__(self, **kwargs):
         super().__init__(**{"input_formats": ["%H:%M", "%H"]} | kwargs)
@@ -119,8 +119,8 @@ class JalaliDateTimeField(forms.SplitDateTimeField):
 
     widget = JalaliDateTimeInput
     default_error_messages = {
-        "invalid_date": _("Write the day too."),
-        "invalid_time": _("Write the time too, such as 14:30."),
+        "invalid_date": _("Enter the date too."),
+        "invalid_time": _("Enter the time too, such as 14:30."),
     }
 
     def __init__(self, *, input_date_formats=None, input_time_formats=None, **kwargs):
@@ -148,8 +148,8 @@ class RialField(forms.IntegerField):
     widget = RialInput
     default_error_messages = {
         "invalid": NOT_RIALS,
-        "min_value": _("An amount is a whole number of rials above zero."),
-        "max_value": _("The amount is too large. Write whole rials."),
+        "min_value": _("The amount must be a whole number of rials greater than zero."),
+        "max_value": _("The amount is too large. Enter it in whole rials."),
     }
 
     def __init__(self, *, min_value=1, max_value=LARGEST, **kwargs):
@@ -165,7 +165,7 @@ class RialField(forms.IntegerField):
 class RialOrZeroField(RialField):
     """Whole rials where nothing is an answer too: «۰» is typed, an empty box is none."""
 
-    default_error_messages = {"min_value": _("An amount is a whole number of rials, or zero.")}
+    default_error_messages = {"min_value": _("The amount must be a whole number of rials, or zero.")}
 
     def __init__(self, **kwargs):
         super().__init__(**kwargs)

@@ -42,4 +42,4 @@ def warn_of_holidays(request: HttpRequest, days: Iterable[dt.date]) -> None:
     """Say after saving which days are holidays. Never a refusal: some meet on them."""
     found = holidays_among(days)
     if found:
-        messages.warning(request, _("Official holidays: %(days)s") % {"days": " · ".join(found)})
+        messages.warning(request, _("Public holidays: %(days)s") % {"days": " · ".join(found)})

@@ -44,11 +44,11 @@ def is_postal_code(code):
 def check_entity_id(code):
     """Validator of a model or form field; looks at the canonical form."""
     if not is_entity_id(canonical_code(code) or ""):
-        message = _("This is not a national ID of a company: it has 11 digits and the last one checks the others.")
+        message = _("This is not a valid company national ID. It must have 11 digits, and the last is a check digit.")
         raise ValidationError(message, code="entity_id")
 
 
 def check_postal_code(code):
     """Validator of a model or form field; looks at the canonical form."""
     if not is_postal_code(canonical_code(code) or ""):
-        raise ValidationError(_("A postal code has 10 digits, none of the first five a 0 or a 2."), code="postal_code")
+        raise ValidationError(_("A postal code has 10 digits, with no 0 or 2 in the first five."), code="postal_code")

@@ -150,9 +150,9 @@ def read_year(text):
     found = YEAR.fullmatch(typed)
     year = int(found[1] + found[2]) if found else 0
     if GREGORIAN_YEARS[0] <= year <= GREGORIAN_YEARS[1]:
-        raise ValueError(_("This is a Gregorian year. Write a Jalali year such as 1392."))
+        raise ValueError(_("This is a Gregorian year. Enter a Jalali year, such as 1392."))
     if not MIN_YEAR <= year <= MAX_YEAR:
-        raise ValueError(_("Write the year with four digits, such as 1403."))
+        raise ValueError(_("Enter a four-digit year, such as 1403."))
     return year
 
 
@@ -168,7 +168,7 @@ def _jalali_day(typed: TypedDay):
     year, month, day = typed.year, typed.month, typed.day
     if typed.is_gregorian or not MIN_YEAR <= year <= MAX_YEAR:
         raise ValueError(
-            _("The year %(year)s is not a Jalali year of four digits. Write the day such as %(example)s.")
+            _("%(year)s is not a four-digit Jalali year. Enter a date such as %(example)s.")
             % {"year": localised(year), "example": localised("1403/06/31")}
         )
     names = MONTHS_FA if get_language() == "fa" else MONTHS_EN
@@ -182,11 +182,11 @@ def _gregorian_day(typed: TypedDay):
     first, last = year_bounds(MIN_YEAR)[0].year, year_bounds(MAX_YEAR)[0].year
     if not first <= year <= last:
         raise ValueError(
-            _("The year %(year)s is not between %(first)s and %(last)s. Write the day such as %(example)s.")
+            _("The year %(year)s is not between %(first)s and %(last)s. Enter a date such as %(example)s.")
             % {"year": year, "first": first, "last": last, "example": "2024-09-21"}
         )
     if typed.may_be_turned and day <= 12 and month != day:
-        words = _("Day and month could be taken for each other. Write the year first, such as %(example)s.")
+        words = _("The day and month are ambiguous. Enter the year first, such as %(example)s.")
         raise ValueError(words % {"example": "2024-09-21"})
     longest = monthrange(year, month)[1] if 1 <= month <= 12 else 0
     _check_day(month, day, longest, f"{GREGORIAN_EN[month - 1]} {year}" if longest else "")
@@ -197,14 +197,14 @@ def _on_its_weekday(day, typed: TypedDay):
     """The day; ValueError when the weekday that was written with it is another, because one of the two is wrong."""
     if typed.weekday not in (None, day.weekday()):
         words = {"day": format_day(day), "weekday": weekday_name(day.weekday(), get_language())}
-        raise ValueError(_("%(day)s falls on %(weekday)s. Correct the day, or leave the weekday out.") % words)
+        raise ValueError(_("%(day)s is a %(weekday)s. Correct the date or leave out the weekday.") % words)
     return day
 
 
 def _check_day(month, day, longest, name):
     """ValueError unless the month is one of twelve and has the day; ``longest`` is its last day."""
     if not 1 <= month <= 12:
-        raise ValueError(_("There is no month %(month)s: months are 1 to 12.") % {"month": localised(month)})
+        raise ValueError(_("There is no month %(month)s. Months run from 1 to 12.") % {"month": localised(month)})
     if not 1 <= day <= longest:
         raise ValueError(
             _("%(month)s has %(days)s days; there is no day %(day)s.")

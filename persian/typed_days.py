@@ -78,7 +78,7 @@ def read_form(text: str, example: str) -> TypedDay:
     typed = BEGIN_OF_DAY.sub("", plain(text))
     found = (read_numbers(typed) or read_words(typed)) if len(typed) <= LONGEST else None
     if found is None:
-        raise ValueError(_("Write the day as year/month/day, such as %(example)s.") % {"example": example})
+        raise ValueError(_("Enter the date as year/month/day, such as %(example)s.") % {"example": example})
     return found
 
 

@@ -60,7 +60,7 @@ class JalaliDateTimeInput(forms.SplitDateTimeWidget):
 
     def get_context(self, name, value, attrs):
         context = super().get_context(name, value, attrs)
-        for part, label in zip(context["widget"]["subwidgets"], [_("day"), _("time")], strict=True):
+        for part, label in zip(context["widget"]["subwidgets"], [_("date"), _("time")], strict=True):
             part["attrs"]["aria-label"] = label
         return context
 

@@ -7,8 +7,8 @@ from django.contrib import admin, messages
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
-from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import ngettext
 
 from core.admin.admin import ListedAdmin, choice_filter, column
 from persian.digits import localised
@@ -21,10 +21,11 @@ from post.models import Message, SetAside
 from post.privacy import error_for_staff
 from post.queue_stats import undelivered
 from post.redaction import hide_links
+from post.stored_texts import display_text
 
 
 class KindFilter(admin.SimpleListFilter):
-    title = _("kind")
+    title = _("type")
     parameter_name = "kind"
 
     def lookups(self, request, model_admin):
@@ -35,7 +36,7 @@ class KindFilter(admin.SimpleListFilter):
 
 
 UndeliveredFilter = choice_filter(
-    _("needs attention"), "waits", {"not-arrived": (_("Messages that did not arrive"), undelivered)}
+    _("needs attention"), "waits", {"not-arrived": (_("Undelivered messages"), undelivered)}
 )
 
 
@@ -53,11 +54,11 @@ class MessageAdmin(ListedAdmin):
     list_display = ["shown_created", "shown_kind", "state", "channel", "shown_to", "shown_subject", "attempts"]
     list_filter = [UndeliveredFilter, "state", "channel", KindFilter]
     search_fields = ["to", "subject", "key"]
-    search_help_text = _("Private messages are not searched.")
+    search_help_text = _("Private messages are excluded from search.")
     actions = ["send_again", "close"]
     never = ("add", "delete")
 
-    shown_kind = column(_("kind"), "label", order=None)
+    shown_kind = column(_("type"), "label", order=None)
 
     @admin.display(description=_("written at"), ordering="created_at")
     def shown_created(self, message):
@@ -67,11 +68,11 @@ class MessageAdmin(ListedAdmin):
     def shown_sent(self, message):
         return when(message, message.sent_at)
 
-    @admin.display(description=_("next try at"))
+    @admin.display(description=_("next attempt at"))
     def shown_next_try(self, message):
         return when(message, message.next_try_at)
 
-    @admin.display(description=_("arrived"))
+    @admin.display(description=_("delivered"))
     def shown_arrived(self, message):
         return when(message, message.arrived_at)
 
@@ -86,10 +87,10 @@ class MessageAdmin(ListedAdmin):
     @admin.display(description=_("text"))
     def shown_body(self, message):
         if not message.is_staff_readable:
-            return _("This message is private. Staff see its delivery state only.")
+            return _("This message is private. Staff can only see its delivery status.")
         return "«…»" if message.secret_until else hide_links(message.body)
 
-    @admin.display(description=_("content of the attachment"))
+    @admin.display(description=_("attachment content"))
     def shown_attachment(self, message):
         """A calendar entry folds its lines, which would cut a personal link in two."""
         return hide_links(re.sub(r"\r?\n ", "", message.attachment))
@@ -117,18 +118,20 @@ class MessageAdmin(ListedAdmin):
             queryset = queryset.filter(kind_name__in=kinds.readable_names())
         return super().get_search_results(request, queryset, search_term)
 
-    @admin.action(description=_("Send the chosen messages again"), permissions=["change"])
+    @admin.action(description=_("Resend selected messages"), permissions=["change"])
     def send_again(self, request, queryset):
         """Only what was given up goes back into the queue: a sent message is never sent twice."""
         count = sum(try_again(message) for message in queryset)
-        done = ngettext("%(count)d message waits to be sent again.", "%(count)d messages wait to be sent again.", count)
+        done = ngettext(
+            "%(count)d message is queued to be resent.", "%(count)d messages are queued to be resent.", count
+        )
         messages.success(request, done % {"count": count})
 
-    @admin.action(description=_("The chosen messages were seen to: nothing is left to do"))
+    @admin.action(description=_("Mark selected messages as resolved"))
     def close(self, request, queryset):
         """Whoever reads the outbox may say that a letter was seen to: the person was rung up, the address corrected."""
         count = sum(close(message) for message in queryset)
-        done = ngettext("%(count)d message is closed.", "%(count)d messages are closed.", count)
+        done = ngettext("%(count)d message was closed.", "%(count)d messages were closed.", count)
         messages.success(request, done % {"count": count})
 
 
@@ -141,9 +144,9 @@ class SetAsideAdmin(ListedAdmin):
     actions = ["try_now"]
     never = ("add", "change", "delete")
 
-    shown_job = column(_("work"), "job", gettext)
+    shown_job = column(_("job"), "job", display_text)
 
-    @admin.display(description=_("what it concerns"), ordering="row")
+    @admin.display(description=_("related to"), ordering="row")
     def shown_row(self, aside):
         """Named, with a link to its page where the desk has one."""
         label, _slash, key = aside.row.partition("/")
@@ -155,10 +158,10 @@ class SetAsideAdmin(ListedAdmin):
 
     @admin.display(description=_("problem"), ordering="problem")
     def shown_problem(self, aside):
-        return gettext(aside.problem) if aside.problem else ""
+        return display_text(aside.problem) if aside.problem else ""
 
-    @admin.action(description=_("Try the chosen again within a minute"), permissions=["view"])
+    @admin.action(description=_("Retry selected jobs within a minute"), permissions=["view"])
     def try_now(self, request, queryset):
         count = queryset.update(next_try_at=timezone.now())
-        done = ngettext("%(count)d is tried again.", "%(count)d are tried again.", count) % {"count": count}
+        done = ngettext("%(count)d job will be retried.", "%(count)d jobs will be retried.", count) % {"count": count}
         messages.success(request, done)

@@ -16,7 +16,7 @@ class OneClickUnsubscribeMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponse:
         response = self.get_response(request)
         if isinstance(response, HttpResponseRedirect) and is_one_click(request):
-            response = HttpResponse(_("You are unsubscribed."), content_type="text/plain; charset=utf-8")
+            response = HttpResponse(_("You have been unsubscribed."), content_type="text/plain; charset=utf-8")
             add_never_cache_headers(response)
         return response
 

@@ -7,6 +7,7 @@ from django.conf import settings
 from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import always, once
 from persian.digits import localised
@@ -56,54 +57,54 @@ class Message(models.Model):
     """
 
     class Channel(models.TextChoices):
-        MAIL = "mail", _("e-mail")
+        MAIL = "mail", _("email")
         SMS = "sms", _("SMS")
 
     class State(models.TextChoices):
         WAITING = "waiting", _("waiting")
         SENT = "sent", _("sent")
-        FAILED = "failed", _("given up")
-        CLOSED = "closed", _("seen to")  # given up, and staff did what was left to do
-        DROPPED = "dropped", _("withdrawn before sending")
+        FAILED = "failed", _("failed")
+        CLOSED = "closed", _("resolved")  # given up, and staff did what was left to do
+        DROPPED = "dropped", _("cancelled before sending")
 
     class DropReason(models.TextChoices):
-        OBSOLETE = "obsolete", _("It no longer applies, or the recipient is no longer entitled to it.")
-        SUPERSEDED = "superseded", _("Its subject was changed or cancelled before it was sent.")
+        OBSOLETE = "obsolete", _("The message no longer applies, or the recipient is no longer entitled to receive it.")
+        SUPERSEDED = "superseded", _("The item this message is about was changed or cancelled before it was sent.")
         ACCOUNT_CLOSED = "account_closed", _("The recipient's account was closed.")
         ADDRESS_CHANGED = "address_changed", _("The address no longer belongs to the recipient.")
-        ERASED = "erased", _("The personal data in it was erased.")
+        ERASED = "erased", _("The personal data in this message was erased.")
 
-    key = models.CharField(_("message id"), max_length=120, unique=True)
+    key = models.CharField(_("message ID"), max_length=120, unique=True)
     channel = models.CharField(_("channel"), max_length=4, choices=Channel.choices)
     to = models.CharField(_("recipient"), max_length=254)
     subject = NormalisedCharField(_("subject"), max_length=200, blank=True)
     body = NormalisedTextField(_("text"), blank=True)
     kind = models.CharField(
-        _("kind"), max_length=20, blank=True, editable=False
+        _("type"), max_length=20, blank=True, editable=False
     )  # "code", or nothing that gateways mind
     variables = models.JSONField(
         _("variables"), null=True, editable=False
     )  # what the text says, for who sends templates
-    secret_until = models.DateTimeField(_("secret, and void after"), null=True, blank=True, editable=False)
+    secret_until = models.DateTimeField(_("confidential, expires at"), null=True, blank=True, editable=False)
     attachment_name = models.CharField(_("attachment"), max_length=120, blank=True)
-    attachment_type = models.CharField(_("type of the attachment"), max_length=100, blank=True)
-    attachment = models.TextField(_("content of the attachment"), blank=True)
-    stop_url = models.TextField(_("page that stops such messages"), blank=True, editable=False, db_default="")
+    attachment_type = models.CharField(_("attachment type"), max_length=100, blank=True)
+    attachment = models.TextField(_("attachment content"), blank=True)
+    stop_url = models.TextField(_("unsubscribe link"), blank=True, editable=False, db_default="")
     language = models.CharField(_("language"), max_length=2, default="fa")
-    state = models.CharField(_("state"), max_length=8, choices=State.choices, default=State.WAITING)
+    state = models.CharField(_("status"), max_length=8, choices=State.choices, default=State.WAITING)
     attempts = models.PositiveSmallIntegerField(_("attempts"), default=0)
-    next_try_at = models.DateTimeField(_("next try at"), default=timezone.now)
+    next_try_at = models.DateTimeField(_("next attempt at"), default=timezone.now)
     last_error = models.TextField(_("last error"), blank=True)
-    is_bulk = models.BooleanField(_("leaves after all others"), default=False, editable=False, db_default=False)
-    by_day = models.BooleanField(_("is sent by day only"), default=False, editable=False)
+    is_bulk = models.BooleanField(_("send after all other messages"), default=False, editable=False, db_default=False)
+    by_day = models.BooleanField(_("send in daytime only"), default=False, editable=False)
     sent_as = models.CharField(_("Message-ID"), max_length=32, blank=True, editable=False)  # without the domain
-    provider_id = models.CharField(_("id at the SMS provider"), max_length=100, blank=True, editable=False)
-    ask_at = models.DateTimeField(_("next question whether it arrived"), null=True, editable=False)
-    arrived_at = models.DateTimeField(_("arrived"), null=True, editable=False)
+    provider_id = models.CharField(_("SMS provider ID"), max_length=100, blank=True, editable=False)
+    ask_at = models.DateTimeField(_("next delivery check"), null=True, editable=False)
+    arrived_at = models.DateTimeField(_("delivered"), null=True, editable=False)
     created_at = models.DateTimeField(_("written at"), default=timezone.now, editable=False)
     sent_at = models.DateTimeField(_("sent at"), null=True, blank=True, editable=False)
-    kind_name = models.CharField(_("kind"), max_length=60, blank=True, editable=False, db_default="")  # post.kinds
-    about = models.CharField(_("what it concerns"), max_length=120, blank=True, editable=False, db_default="")
+    kind_name = models.CharField(_("type"), max_length=60, blank=True, editable=False, db_default="")  # post.kinds
+    about = models.CharField(_("related to"), max_length=120, blank=True, editable=False, db_default="")
     facts: Any = models.JSONField(null=True, editable=False)  # IDs that the kind's check needs; no personal data
     owner = optional_link(
         settings.AUTH_USER_MODEL, _("recipient"), on_delete=models.SET_NULL, related_name="+", editable=False
@@ -183,8 +184,8 @@ class ChannelState(models.Model):
     failing_since = models.DateTimeField(_("since"), null=True)
 
     class Meta:
-        verbose_name = _("state of a channel")
-        verbose_name_plural = _("states of channels")
+        verbose_name = _("channel status")
+        verbose_name_plural = _("channel statuses")
 
     def __str__(self):
         return self.channel
@@ -193,13 +194,13 @@ class ChannelState(models.Model):
 class ShortLink(models.Model):
     """Where a short address of an SMS leads. Who reads this table learns neither: its code is the key to both."""
 
-    code_hash = models.CharField(_("hash of the code"), max_length=64, unique=True)
-    target = models.TextField(_("where it leads, encrypted"))
+    code_hash = models.CharField(_("code hash"), max_length=64, unique=True)
+    target = models.TextField(_("destination (encrypted)"))
     made_at = models.DateTimeField(_("written at"), default=timezone.now)
 
     class Meta:
-        verbose_name = _("short address")
-        verbose_name_plural = _("short addresses")
+        verbose_name = _("short link")
+        verbose_name_plural = _("short links")
 
     def __str__(self):
         return self.code_hash[:8]
@@ -212,8 +213,8 @@ class SignOfLife(models.Model):
     at = models.DateTimeField(_("time"))
 
     class Meta:
-        verbose_name = _("sign of life")
-        verbose_name_plural = _("signs of life")
+        verbose_name = _("heartbeat")
+        verbose_name_plural = _("heartbeats")
 
     def __str__(self):
         return self.name
@@ -232,16 +233,16 @@ class OrderedWork(models.Model):
     """
 
     class State(models.TextChoices):
-        WAITING = "waiting", _("waits for the worker")
-        RUNNING = "running", _("is being made")
-        DONE = "done", _("made")
+        WAITING = "waiting", _("queued")
+        RUNNING = "running", _("in preparation")
+        DONE = "done", _("ready")
         FAILED = "failed", _("stopped")
 
     OPEN = ("waiting", "running")
 
-    state = models.CharField(_("state"), max_length=7, choices=State.choices, default=State.WAITING, editable=False)
+    state = models.CharField(_("status"), max_length=7, choices=State.choices, default=State.WAITING, editable=False)
     done = models.PositiveIntegerField(_("done"), default=0, editable=False)
-    total = models.PositiveIntegerField(_("in all"), default=0, editable=False)
+    total = models.PositiveIntegerField(pgettext_lazy("post", "total"), default=0, editable=False)
     problem = models.TextField(_("problem"), blank=True, editable=False)
     by = user_link(_("by"))
     language = models.CharField(max_length=2, default="fa", editable=False)
@@ -268,16 +269,16 @@ class OrderedWork(models.Model):
 class SetAside(models.Model):
     """What the clock could not do, one row of a job or a whole job: kept until it was done, so that staff see it."""
 
-    job = models.CharField(_("work"), max_length=120)
-    row = models.CharField(_("what it concerns"), max_length=200, blank=True)
+    job = models.CharField(_("job"), max_length=120)
+    row = models.CharField(_("related to"), max_length=200, blank=True)
     problem = models.CharField(_("problem"), max_length=120, blank=True)
     tries = models.PositiveIntegerField(_("attempts"), default=0)
     since = models.DateTimeField(_("since"), default=timezone.now)
-    next_try_at = models.DateTimeField(_("next try at"), default=timezone.now)
+    next_try_at = models.DateTimeField(_("next attempt at"), default=timezone.now)
 
     class Meta:
-        verbose_name = _("work that was set aside")
-        verbose_name_plural = _("work that was set aside")
+        verbose_name = _("failed jobs")
+        verbose_name_plural = _("failed jobs")
         ordering = ["since", "pk"]
         constraints = [once(["job", "row"], "set_aside_once")]
 

@@ -14,5 +14,5 @@ def follow(request: HttpRequest, code: str) -> HttpResponse:
     """To the page, which says itself whether its link still opens."""
     address = target_of(code)
     if address is None:
-        raise Http404(_("This short address leads nowhere."))
+        raise Http404(_("This short link is not valid."))
     return HttpResponseRedirect(address)

@@ -29,9 +29,9 @@ def asked_day(year, text):
     except ValueError as error:
         raise DayRefusedError(str(error), asked) from error
     if not year.start <= day <= year.end:
-        message = _("%(day)s does not lie in the programme year %(year)s.")
+        message = _("%(day)s is not in programme year %(year)s.")
         raise DayRefusedError(message % {"day": jalali.format_day(day), "year": localised(year.year)}, asked)
     if day > jalali.today():
-        message = _("%(day)s has not come yet: figures exist up to today.")
+        message = _("%(day)s is in the future. Figures are only available up to today.")
         raise DayRefusedError(message % {"day": jalali.format_day(day)}, asked)
     return day

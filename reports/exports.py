@@ -9,6 +9,7 @@ from persian.numbers import rounded_percent
 from reports.pages.firms import PEOPLE, section_order, tables_of
 from reports.pages.words import STATUS_WORDS, Words
 from reports.reading import round_of
+from spreadsheets.export.labels import export_label
 from spreadsheets.export.spreadsheets import csv_response
 
 
@@ -46,7 +47,7 @@ def plan_lines(row, words):
     title = words.plain(row.plan.title, row.plan.title_en)
     reported = figures.reported if figures.has_report else None
     verified = figures.verified if figures.has_verification else None
-    status = str(STATUS_WORDS[figures.status])
+    status = export_label(STATUS_WORDS[figures.status])
     yield [number, "", title, figures.weight, *map(plain, (figures.planned, reported, verified)), status, day]
     for activity in figures.activities:
         facts = activity.facts
@@ -86,7 +87,7 @@ def money_row(line, day, words):
         funding.plan.number,
         words.plain(funding.plan.title, funding.plan.title_en),
         words.plain(funding.institution.name, funding.institution.name_en),
-        funding.get_kind_display(),
+        export_label(funding.get_kind_display()),
         words.plain(funding.subject, funding.subject_en),
         line.pledged,
         line.approved if is_approved else "",
@@ -120,7 +121,7 @@ def firm_lines(year, found):
     words, total = Words(), found.total
     yield [_("Total"), "", *people(total), total.exports, total.local_sales]
     for key, sums in found.sizes.items():
-        yield [_("By size"), str(Firm.Size(key).label), *people(sums), "", ""]
+        yield [_("By size"), export_label(Firm.Size(key).label), *people(sums), "", ""]
     rows = round_of(year).sections
     for key in section_order(round_of(year)):
         name = words.plain(rows[str(key)]["name"], rows[str(key)]["name_en"])

@@ -127,14 +127,14 @@ def decided(decision):
 def verified(entry):
     """«Action plan 3: 60 percent verified of …»; the plan's page shows the report itself."""
     plan, activity = entry.activity.plan, entry.activity
-    title = _("Action plan %(number)s: a report was verified") % {"number": localised(plan.number)}
+    title = _("Action plan %(number)s: progress report verified") % {"number": localised(plan.number)}
     facts = {
         "plan": in_language(plan.title, plan.title_en),
         "number": localised(activity.number),
         "percent": number(entry.verified),
         "day": format_day(entry.as_of),
     }
-    text = _("%(plan)s, activity %(number)s: %(percent)s percent up to %(day)s.") % facts
+    text = _("%(plan)s, activity %(number)s: %(percent)s%% as of %(day)s.") % facts
     return {
         "title": title,
         "text": text,

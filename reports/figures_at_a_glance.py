@@ -35,9 +35,9 @@ class Glance:
         """All of it as one sentence, for who does not see it."""
         told = _("no figures yet")
         if self.bar and not self.has_verification:
-            told = _("nothing verified yet, planned %(planned)s percent") % self.figures
+            told = _("nothing verified yet, planned %(planned)s%%") % self.figures
         elif self.bar:
-            told = _("verified %(verified)s percent, planned %(planned)s percent, %(day)s") % self.figures
+            told = _("verified %(verified)s%%, planned %(planned)s%%, %(day)s") % self.figures
         sample = _("Sample") if self.is_sample else ""
         return " · ".join(filter(None, [self.title, self.name, told, sample]))
 

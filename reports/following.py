@@ -95,8 +95,8 @@ def ends(plans: Mapping[str, ActionPlan], since: Moment, until: Moment) -> Itera
     by_key = {plan.key: (key, plan) for key, plan in plans.items() if plan.state in (State.COMPLETED, State.CLOSED)}
     lines = StateChange.objects.filter(model=ActionPlan._meta.label_lower, object_key__in=by_key)
     titles = {
-        State.COMPLETED: _("All of the plan was done"),
-        State.CLOSED: _("The year ended, and a part of the plan was not done"),
+        State.COMPLETED: _("The plan was completed"),
+        State.CLOSED: _("The year ended with part of the plan unfinished"),
     }
     for line in lines.filter(at__gt=since, at__lte=until).order_by("-pk"):
         key, plan = by_key[line.object_key]
@@ -113,7 +113,7 @@ def names_of_sections(keys: Collection[str]) -> Mapping[str, Named]:
     orders = [key for key in keys if key.isascii() and key.isdecimal() and len(key) < 5]
     return {
         str(row.order): Named(
-            _("Section: %(section)s") % {"section": row}, reverse("reports:section_detail", args=[row.order])
+            _("Sector: %(section)s") % {"section": row}, reverse("reports:section_detail", args=[row.order])
         )
         for row in Section.objects.filter(order__in=orders)
     }

@@ -49,7 +49,7 @@ def bought(first: Any, last: Any) -> Any:
 
 def of_contracts(_plan: Any, first: Any, last: Any) -> tuple[list[str], list[list[Any]]]:
     offers, purchases = won(first, last).distinct().count(), bought(first, last).count()
-    return [_("Kind"), _("Contracts")], [[_("Offers together"), offers], [_("Purchases together"), purchases]]
+    return [_("Kind"), _("Contracts")], [[_("Joint bids"), offers], [_("Joint purchases"), purchases]]
 
 
 def of_networks(_plan: Any, first: Any, last: Any) -> tuple[list[str], list[list[Any]]]:

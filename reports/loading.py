@@ -185,7 +185,7 @@ def remove_sample():
         council_part.remove_council()
     except ProtectedError as error:
         named = sorted(f"{row._meta.verbose_name}: {row}" for row in error.protected_objects)
-        message = _("These records are no sample but stand on the sample; change or remove them first:")
+        message = _("These records are not sample data but depend on it. Change or remove them first:")
         raise SampleInUseError("\n".join([message, *named[:MOST_NAMED]])) from error
     removed = remove_files([*file_ids, *papers])
     deleted, emptied = remove_accounts(named=StateChange.objects.filter(by__is_sample=True).values("by"))

@@ -164,7 +164,7 @@ def of_answers(plan, first, last):
     """One line of all courses together: a course alone may have too few answers."""
     shown = list(answers_by_course(plan, first, last))
     sums = [sum(course[name] for course in shown) for name in ("given", "pleased")]
-    return [_("Answers"), _("good or very good")], [sums]
+    return [_("Responses"), _("good or very good")], [sums]
 
 
 def of_sizes(plan, first, last):
@@ -196,7 +196,7 @@ MEASURES = [
     ),
     Measure(
         "certificates",
-        gettext_lazy("valid certificates of courses"),
+        gettext_lazy("valid course certificates"),
         certificates,
         of_enrolments(
             gettext_lazy("Certificates"),
@@ -210,36 +210,36 @@ MEASURES = [
         firms_reached,
         of_enrolments(gettext_lazy("Firms"), "enrolments__firm"),
     ),
-    Measure("pass-share", gettext_lazy("share that completed, in percent"), pass_share, of_shares, is_yearly=False),
+    Measure("pass-share", gettext_lazy("completion rate (percentage)"), pass_share, of_shares, is_yearly=False),
     Measure(
-        "satisfaction", gettext_lazy("satisfaction with courses, in percent"), satisfaction, of_answers, is_yearly=False
+        "satisfaction", gettext_lazy("course satisfaction (percentage)"), satisfaction, of_answers, is_yearly=False
     ),
     Measure(
         "active-firms", gettext_lazy("active member firms"), active_firms, of_sizes, is_general=True, is_yearly=False
     ),
-    Measure("jobs", gettext_lazy("people employed by firms that filed"), jobs, of_returns, is_yearly=False),
+    Measure("jobs", gettext_lazy("people employed by responding firms"), jobs, of_returns, is_yearly=False),
     Measure(
         "taken-on",
-        gettext_lazy("people taken on through the portal, as firms report"),
+        gettext_lazy("people hired through the portal, as reported by firms"),
         hires_sum("taken_on"),
         hires_breakdown,
     ),
     Measure(
         "taken-on-from-courses",
-        gettext_lazy("people taken on who had taken a course, as firms report"),
+        gettext_lazy("people hired who had taken a course, as reported by firms"),
         hires_sum("from_course"),
         hires_breakdown,
     ),
     Measure(
         "joint-contracts",
-        gettext_lazy("orders won and purchases made by firms together"),
+        gettext_lazy("orders won jointly and joint purchases by firms"),
         joint_contracts,
         joint_acts.of_contracts,
         is_general=True,
     ),
     Measure(
         "active-networks",
-        gettext_lazy("networks whose members did something together"),
+        gettext_lazy("networks whose members have worked together"),
         active_networks,
         joint_acts.of_networks,
         is_general=True,

@@ -17,12 +17,12 @@ class Kind(models.TextChoices):
     """The kinds of pages that are found, in the order of the page among equally good ones."""
 
     PAGE = "page", _("Pages and services")
-    CAPABILITY = "capability", _("What firms can do")
-    SECTION = "section", _("Sections of the cluster")
+    CAPABILITY = "capability", _("Firms’ capabilities")
+    SECTION = "section", _("Cluster sectors")
     FIRM = "firm", _("Firms")
     COURSE = "course", _("Training courses")
     JOB = "job", _("Jobs and internships")
-    NEED = "need", _("Buyers' requests")
+    NEED = "need", _("Buyer requests")
     DECISION = "decision", _("Decisions")
     MEETING = "meeting", _("Meetings")
     PLAN = "plan", _("Action plans")
@@ -41,14 +41,14 @@ class PortalPage(models.Model):
     text_en = models.TextField(editable=False)
     of_year = models.BooleanField(default=False, editable=False)
     words = NormalisedTextField(
-        _("everyday words"), max_length=1000, blank=True,
-        help_text=_("As people ask for the page, in both languages, parted by commas: the search finds it by them."),
+        _("keywords"), max_length=1000, blank=True,
+        help_text=_("Words people might use to search for this page, in both languages, separated by commas."),
     )  # fmt: skip
     given_words = models.TextField(editable=False)
 
     class Meta:
-        verbose_name = _("page that the search finds")
-        verbose_name_plural = _("pages that the search finds")
+        verbose_name = _("search keyword entry")
+        verbose_name_plural = _("search keywords")
         ordering = ["pk"]
 
     def __str__(self):

@@ -237,7 +237,7 @@ def is_persian(text):
 def elsewhere():
     """Where to look without words."""
     return [
-        {"url": reverse("council:decision_list"), "words": _("Register of decisions")},
+        {"url": reverse("council:decision_list"), "words": _("Decision register")},
         {"url": reverse("members:firm_list"), "words": _("Member firms")},
         {"url": reverse("trainings:course_list"), "words": _("Training courses")},
         {"url": reverse("reports:progress_index"), "words": _("Progress by year")},

@@ -42,7 +42,7 @@ def title_of(kind, data):
         case Kind.DECISION:
             return _("Decision %(number)s") % {"number": reference(data["title"])}
         case Kind.MEETING:
-            words = _("Meeting %(number)s of the year %(year)s")
+            words = _("Meeting %(number)s of %(year)s")
             return words % {"number": localised(data["number"]), "year": localised(data["year"])}
         case _other:
             return in_language(data["title"], data["title_en"])

@@ -1,10 +1,11 @@
 from django.apps import AppConfig
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 
 class TrainingsConfig(AppConfig):
     name = "trainings"
-    verbose_name = _("Trainings")
+    verbose_name = pgettext_lazy("editions", "Courses")
 
     def ready(self):
         from accounts import address_changes, personal_data, waiting
@@ -36,7 +37,7 @@ class TrainingsConfig(AppConfig):
         personal_data.register("learners", learners.erase_person)
         personal_data.register_addresses("learners", learners.addresses_as_learner)
         desk_panels.register(20, firm_panel)
-        lists.register(export.PEOPLE, lists.Kind(export.EXPORT, _("People of a course"), export.open_people))
+        lists.register(export.PEOPLE, lists.Kind(export.EXPORT, _("Learners on a course"), export.open_people))
         firms_on_start.register(20, start.firm_parts)
         on_start.register(20, start.own_parts)
         hidden_rows.register("filing.StoredFile", "applications", jobs_panels.is_applicants_file)

@@ -29,5 +29,5 @@ def hires_sum(column: str) -> Callable[[Any, Any, Any], Coalesce]:
 def hires_breakdown(_plan: Any, first: Any, last: Any) -> tuple[list[str], list[list[int]]]:
     """One line for all kinds of vacancy: a single kind may have had a single employer."""
     sums = published_between(first, last).aggregate(Sum("offers"), Sum("taken_on"), Sum("from_course"))
-    head = [_("Offers closed"), _("People taken on"), _("Of them from a course")]
+    head = [_("Vacancies closed"), _("People hired"), _("Of whom took a course")]
     return head, [list(sums.values())] if sums["offers__sum"] else []

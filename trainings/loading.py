@@ -39,13 +39,13 @@ FRIDAY = 4
 def marks(value):
     """Attendance as signs: 1 there, 0 not."""
     if not isinstance(value, str) or set(value) - {"0", "1"}:
-        raise ValueError(_("Only the signs 0 and 1 can stand here, one for each session."))
+        raise ValueError(_("Only 0 and 1 are allowed here, one digit for each session."))
     return value
 
 
 def grade(value):
     if value not in range(1, 6):
-        raise ValueError(_("A grade from 1 to 5 is expected here."))
+        raise ValueError(_("Enter a score from 1 to 5."))
     return value
 
 
@@ -228,7 +228,7 @@ def mark_attendance(people, sessions, loading):
     for one in people:
         came = one.row.get("came", "")
         if len(came) > len(sessions):
-            raise one.place.at("came").refuse(_("There are more signs than sessions."))
+            raise one.place.at("came").refuse(_("There are more digits than sessions."))
         marks += [
             SessionAttendance(
                 session=session,

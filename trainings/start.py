@@ -61,7 +61,7 @@ def row_of(row: Any) -> Offer:
     return Offer(
         title=str(row.course),
         url=at_mine(row),
-        button=_("Days and place"),
+        button=_("Dates and venue"),
         facts=[*facts, where] if where else facts,
         state=(STATUS[row.now], row.now.label),
         is_sample=row.course.is_sample,
@@ -74,7 +74,7 @@ def finished(row: Any) -> Offer:
     return Offer(
         title=str(row.course),
         url=reverse("trainings:certificate_check", args=[paper.code]) if paper else reverse("trainings:mine"),
-        button=_("Certificate") if paper else _("See it"),
+        button=_("Certificate") if paper else _("View"),
         state=("done", row.now.label),
         is_sample=row.course.is_sample,
     )
@@ -86,11 +86,11 @@ def places_offered(coming: list[Any]) -> list[Ask]:
         Ask(
             title=str(row.course),
             url=at_mine(row),
-            button=_("Take the place"),
+            button=_("Accept the place"),
             facts=[
-                _("A place is kept for you until %(moment)s.") % {"moment": format_moment(row.offered_until)}
+                _("A place is reserved for you until %(moment)s.") % {"moment": format_moment(row.offered_until)}
                 if row.is_offered
-                else _("A place is free for whoever takes it first.")
+                else _("A place is available for the first person to accept it.")
             ],
             since=today(),
             is_sample=row.course.is_sample,
@@ -110,7 +110,7 @@ def asked_by_firms(user: Any) -> list[Ask]:
             title=str(row.course),
             url=reverse("trainings:enrol_invited", args=[invitation_token(row)]),
             button=_("Confirm"),
-            facts=[_("%(firm)s asked for a place for you.") % {"firm": row.firm}],
+            facts=[_("%(firm)s has requested a place for you.") % {"firm": row.firm}],
             due=row.course.closes_on,
             is_sample=row.course.is_sample,
         )
@@ -125,12 +125,15 @@ def opinions_asked(learners: list[Learner]) -> list[Ask]:
     kinds = CourseFeedback.Kind
     asked = [(row, kinds.AFTER) for row in due_after(today()).filter(learner__in=learners)]
     asked += [(row, kinds.FOLLOW_UP) for row in due_follow_up(today()).filter(learner__in=learners)]
-    words = {kinds.AFTER: _("What did you think of the course?"), kinds.FOLLOW_UP: _("What have you used of it?")}
+    words = {
+        kinds.AFTER: _("What did you think of the course?"),
+        kinds.FOLLOW_UP: _("How have you used what you learnt?"),
+    }
     return [
         Ask(
             title=str(row.course),
             url=reverse("trainings:feedback", args=[feedback_token(row, kind)]),
-            button=_("Answer"),
+            button=_("Respond"),
             facts=[words[kind]],
             since=localdate(row.ended_at),
         )
@@ -143,12 +146,12 @@ def open_now() -> Any:
 
 
 def facts_of(course: Any) -> list[str]:
-    free = ngettext("%(count)s place is free", "%(count)s places are free", course.free) % {
+    free = ngettext("%(count)s place available", "%(count)s places available", course.free) % {
         "count": number(course.free)
     }
     return [
-        _("begins on %(day)s") % {"day": format_day(course.starts_on)},
-        free if course.free > 0 else _("No place is free: wait list"),
+        _("starts on %(day)s") % {"day": format_day(course.starts_on)},
+        free if course.free > 0 else _("Full: waiting list only"),
         rial(course.fee) if course.fee else _("free of charge"),
     ]
 
@@ -162,7 +165,7 @@ def fitting(own: list[Any]) -> Panel:
         Offer(
             title=str(course),
             url=reverse("trainings:course_detail", args=[course.slug]),
-            button=_("See and enrol"),
+            button=_("View and enrol"),
             facts=facts_of(course),
             is_sample=course.is_sample,
         )
@@ -186,9 +189,9 @@ def firm_parts(firms: list[Firm], user: Any) -> list[Part]:
         Ask(
             title=str(row.course),
             url=at_desk(active[row.firm_id], row.course),
-            button=_("Take the place"),
+            button=_("Accept the place"),
             facts=[
-                _("A place is kept for %(person)s until %(moment)s.")
+                _("A place is reserved for %(person)s until %(moment)s.")
                 % {"person": row.learner, "moment": format_moment(row.offered_until)}
             ],
             since=today(),
@@ -211,14 +214,14 @@ def courses_for(firms: list[Firm]) -> Panel:
         Offer(
             title=str(course),
             url=at_desk(only, course) if only else reverse("trainings:course_detail", args=[course.slug]),
-            button=_("Enrol colleagues") if only else _("See and enrol"),
+            button=_("Enrol colleagues") if only else _("View and enrol"),
             facts=facts_of(course),
             is_sample=course.is_sample,
         )
         for course in open_now()[:SHOWN]
     ]
     desk = (
-        [Desk(_("Courses of colleagues"), reverse("trainings:firm_courses", args=[only.tracking_code]))] if only else []
+        [Desk(_("Colleagues’ courses"), reverse("trainings:firm_courses", args=[only.tracking_code]))] if only else []
     )
     place = only.tracking_code if only else ""
     return Panel(title=_("Courses"), rows=rows, links=[*desk, all_of_mine(), all_open()], place=place)

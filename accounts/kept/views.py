@@ -20,10 +20,13 @@ def kept_form(request: HttpRequest, key: str) -> HttpResponse:
     form = forms.find(person, key)
     if request.method == "POST":
         forms.drop(person, key)
-        messages.success(request, _("What you had typed was deleted."))
+        messages.success(request, _("What you entered has been deleted."))
         return redirect("accounts:home")
     if form is None:
-        messages.info(request, _("Nothing that you typed is kept there: it was sent, deleted, or is older than a day."))
+        messages.info(
+            request,
+            _("What you entered is no longer available. It was submitted or deleted, or is more than a day old."),
+        )
         return redirect("accounts:home")
     return render(request, "accounts/kept_form.html", {"kept": form})
 

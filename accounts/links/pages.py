@@ -48,7 +48,7 @@ def refusal_page(request: HttpRequest, refused: LinkRefusedError) -> HttpRespons
     if refused.reason == Refusal.UNNAMED:
         step = request.POST.get(STEP)
         address_form = StartForm(request.POST if step == "address" else None, prefix=PREFIX)
-        address_form.fields["contact"].help_text = _("The address at which you received the message.")
+        address_form.fields["contact"].help_text = _("The address where you received the message.")
         code_form = CodeForm(request.POST if step == "code" else None, prefix=PREFIX)
         if response := identify(request, refused, address_form, code_form):
             return response
@@ -70,11 +70,11 @@ def identify(
         return redirect(request.get_full_path())
     if code_form.is_valid():
         if not (address := codes.pending_address(request)):
-            code_form.add_error("code", _("This code is void. Have a new one sent."))
+            code_form.add_error("code", _("This code is no longer valid. Request a new one."))
         elif not throttle.may(request, "code", key=address):
             return too_many(request)
         elif codes.verify(request, code_form.cleaned_data["code"] or ""):
             return redirect(request.get_full_path())
         else:
-            code_form.add_error("code", _("The code is not right."))
+            code_form.add_error("code", _("Incorrect code."))
     return None

@@ -19,7 +19,7 @@ from post.audience import accounts_at
 
 class Refusal(models.TextChoices):
     INVALID = "invalid", _("This link is incomplete or no longer valid.")
-    GONE = "gone", _("What this link led to no longer exists.")
+    GONE = "gone", _("The item this link points to no longer exists.")
     EXPIRED = "expired", _("This link has expired.")
     CLOSED = "closed", _("The account that this link was sent to has been closed.")
     MOVED = "moved", _("This link was sent to an address that has since been changed.")

@@ -47,15 +47,15 @@ class ActivityAdmin(PlanRowAdmin):
         url = reverse("admin:actionplans_actionplan_change", args=[activity.plan_id])
         return format_html('<a href="{}">{}</a>', url, activity.plan)
 
-    @admin.display(description=_("progress entries"))
+    @admin.display(description=_("progress reports"))
     def its_entries(self, activity):
         url = reverse("admin:actionplans_activity_progress", args=[activity.pk])
-        return format_html('<a href="{}">{}</a>', url, _("Earlier entries of this activity"))
+        return format_html('<a href="{}">{}</a>', url, _("Earlier reports for this activity"))
 
     shown_weight = column(_("weight"), "weight", two_places)
     shown_start = column(_("start"), "start", format_day)
     shown_finish = column(_("finish"), "finish", format_day)
-    shown_reported = column(_("reported, percent"), "reported", number)
+    shown_reported = column(_("reported (percent)"), "reported", number)
 
 
 @admin.register(Indicator)

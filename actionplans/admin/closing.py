@@ -79,11 +79,11 @@ def taken_along(year: ProgramYear) -> models.QuerySet[Activity]:
 
 def kind_of_taken(rows: Iterable[Activity]) -> Kind:
     return Kind(
-        _("Unfinished activities that go on in a later year"),
-        _("A plan of that year has taken them along: nothing is left to say of them."),
+        _("Unfinished activities continuing in a later year"),
+        _("They have been copied to a plan in that year, so no further action is needed."),
         [
             (
-                _("%(activity)s, in the year %(year)s")
+                _("%(activity)s, in %(year)s")
                 % {"activity": f"{row.continues.plan} › {row.continues}", "year": row.plan.year},
                 reverse("admin:actionplans_actionplan_change", args=[row.plan_id]),
             )
@@ -118,57 +118,81 @@ def kinds_of(found: OpenInYear, visits: str) -> list[Kind]:
 
     ``visits``: where this reader records or reads the supervisor's visits.
     """
-    money = reverse("admin:actionplans_funding_changelist")
+    return [*proposals_and_reports(found), *money_meetings_and_visits(found, visits)]
+
+
+def proposals_and_reports(found: OpenInYear) -> list[Kind]:
     return [
         Kind(
             _("Proposals before the council"),
-            _("These refuse the closing: a closed year takes no decisions. Record what was decided, or withdraw them."),
+            _(
+                "These prevent the year from being closed, because no decisions can be recorded in a closed year. "
+                "Record the council’s decisions, or withdraw the proposals."
+            ),
             [(row.text[:120], board_url(row.agenda_item.meeting_id)) for row in found.proposed],
             refuses=True,
         ),
         Kind(
-            _("Reports that wait for the supervisor"),
-            _("They stay on the supervisor's desk until they are verified or returned; the year's figures follow."),
+            _("Reports awaiting verification"),
+            _(
+                "They stay in the supervisor’s queue until they are verified or returned. The year’s figures are then "
+                "updated."
+            ),
             [(report_words(row.activity, row.as_of), report_url(row)) for row in found.entries]
             + [(report_words(row.indicator, row.as_of), report_url(row)) for row in found.readings],
         ),
         Kind(
             _("Returned reports"),
-            _("They stay on the progress desk: a corrected report can still be recorded."),
+            _("They stay on the “Record progress” page, where you can still record a corrected report."),
             [(f"{row.plan} › {row}", progress_url(row)) for row in found.returned],
         ),
         Kind(
-            _("Word from lead institutions that nobody answered"),
-            _("The closing passes it over and tells its senders. Take it over on the progress desk before."),
+            _("Unanswered reports from lead institutions"),
+            _(
+                "Closing the year dismisses these reports and notifies their senders. To use them, accept them on the "
+                "“Record progress” page first."
+            ),
             [
                 (f"{row.institution}: {row.activity.plan} › {row.activity}", progress_url(row.activity, show="sent"))
                 for row in found.sent
             ],
         ),
+    ]
+
+
+def money_meetings_and_visits(found: OpenInYear, visits: str) -> list[Kind]:
+    money = reverse("admin:actionplans_funding_changelist")
+    return [
         Kind(
-            _("Approved money that is not paid"),
-            _("It can still be paid, and stands on the desk until it is, or until somebody says why no more is paid."),
+            _("Approved amounts not yet paid"),
+            _(
+                "They can still be paid. They stay on the dashboard until they are paid or someone records why "
+                "payments have stopped."
+            ),
             [
                 (
-                    f"{funding_label(row)} ({_('left: %(sum)s') % {'sum': rial(row.approved - row.paid)}})",
+                    f"{funding_label(row)} ({_('remaining: %(sum)s') % {'sum': rial(row.approved - row.paid)}})",
                     payments_url(row),
                 )
                 for row in found.unpaid
             ],
         ),
         Kind(
-            _("Pledges that no decision approved"),
-            _("They lapse with the year. Enter them anew for a plan of the next year."),
+            _("Pledges not approved by a decision"),
+            _("They lapse when the year closes. Enter them again for one of next year’s plans."),
             [(funding_label(row), f"{money}{row.pk}/change/") for row in found.pledged],
         ),
         Kind(
             _("Meetings without published minutes"),
-            _("They stay in the council's queues until their minutes are published."),
+            _("They stay on the council’s to-do list until their minutes are published."),
             [(str(row), board_url(row.pk)) for row in found.meetings],
         ),
         Kind(
-            _("Supervision visits that are due"),
-            _("They lapse with the year. Record a visit that was made before you close it; none is recorded later."),
+            _("Supervision visits due"),
+            _(
+                "They lapse when the year closes. Record any completed visits first, as they cannot be recorded "
+                "afterwards."
+            ),
             [(_("due on %(day)s") % {"day": format_day(day)}, visits) for day in found.visits],
         ),
     ]

@@ -32,13 +32,13 @@ def program_year_filter(path):
 class WaitsFilter(admin.SimpleListFilter):
     """The queues of the first page, as lists: of every year in which something is to be done."""
 
-    title = _("what waits")
+    title = _("pending")
     parameter_name = "waits"
     words = {
         queues.RETURNED: _("returned by the supervisor"),
         queues.OVERDUE: _("overdue"),
-        queues.SILENT: _("60 days without an entry"),
-        queues.LEFT: _("unfinished, to take along into the next year"),
+        queues.SILENT: _("no report for 60 days"),
+        queues.LEFT: _("unfinished, to copy to next year"),
     }
 
     def lookups(self, request, model_admin):
@@ -56,11 +56,11 @@ class WaitsFilter(admin.SimpleListFilter):
 class UnpaidFilter(admin.SimpleListFilter):
     """Commitments of which something is still to be paid."""
 
-    title = _("what waits")
+    title = _("pending")
     parameter_name = "waits"
 
     def lookups(self, request, model_admin):
-        return [(queues.UNPAID, _("approved and not wholly paid"))]
+        return [(queues.UNPAID, _("approved but not fully paid"))]
 
     def queryset(self, request, queryset):
         if self.value() != queues.UNPAID:

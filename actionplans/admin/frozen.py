@@ -42,7 +42,7 @@ class BaselineAdmin(ReadOnlyAdmin):
 
     shown_version = column(_("version"), "version", localised)
     shown_weight = column(_("plan weight"), "weight", two_places)
-    shown_day = column(_("in force on"), "in_force_on", format_day)
+    shown_day = column(_("effective date"), "in_force_on", format_day)
 
 
 @admin.register(Verification)
@@ -52,7 +52,7 @@ class VerificationAdmin(ReadOnlyAdmin):
     list_select_related = ["entry__activity__plan__year", "reading__indicator__plan__year", "by"]
     show_full_result_count = False
 
-    subject = column(_("of"), "subject", order=None)
+    subject = column(_("relates to"), "subject", order=None)
 
     @admin.display(description=_("figure"))
     def shown_figure(self, verification):

@@ -7,6 +7,7 @@ from django.db.models import Sum
 from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from actionplans.admin.base import BallotLockMixin, FigureAdminMixin
 from actionplans.admin.filters import UnpaidFilter, program_year_filter
@@ -101,11 +102,11 @@ class FundingAdmin(BallotLockMixin, ClosingAdmin, VersionedAdmin, FigureAdminMix
     def shown_plan(self, funding):
         return f"{localised(funding.plan.year.year)} › {funding.plan}"
 
-    shown_pledged = column(_("pledged, in rials"), "pledged", number)
+    shown_pledged = column(_("pledged (rials)"), "pledged", number)
     shown_pledged_on = column(_("pledged on"), "pledged_on", format_day, order=None)
-    shown_approved = column(_("approved, in rials"), "approved", number)
+    shown_approved = column(_("approved (rials)"), "approved", number)
 
-    @admin.display(description=_("paid, in rials"), ordering="paid")
+    @admin.display(description=_("paid (rials)"), ordering="paid")
     def shown_paid(self, funding):
         paid = getattr(funding, "paid", 0)
         if funding.approved is None:
@@ -115,7 +116,7 @@ class FundingAdmin(BallotLockMixin, ClosingAdmin, VersionedAdmin, FigureAdminMix
     @admin.display(description=_("decision"))
     def shown_decision(self, funding):
         if funding.decision_id is None:
-            return _("not put to the council yet")
+            return _("not yet proposed to the council")
         decision = funding.decision
         if decision.number:
             return format_html('{} <bdi dir="ltr">{}</bdi>', _("decision"), localised(decision.number))
@@ -127,10 +128,11 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
     """Payments as a list, which a spreadsheet may fill; each is recorded and reversed at its commitment."""
 
     import_permission = "actionplans.add_payment"
-    import_title = _("Payments from a spreadsheet")
+    import_title = _("Import payments")
     import_about = _(
-        "A row for each payment: the plan and the institution that pays, the amount and the day. Name the unit in the "
-        "heading or a title, such as “million rials”; otherwise you are asked. What is recorded already is skipped."
+        "Use one row per payment, with the plan, paying institution, amount and date. State the unit in the column "
+        "heading or a title, such as “million rials”, or you will be asked for it. Payments already recorded are "
+        "skipped."
     )
     import_help = "money"
 
@@ -149,7 +151,7 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
     shown_day = column(_("paid on"), "paid_on", format_day)
     shown_amount = column(_("amount"), "amount", rial)
 
-    @admin.display(description=_("funding"))
+    @admin.display(description=_("budget"))
     def of_funding(self, payment):
         return format_html('<a href="{}">{}</a>', reverse(pages.PAYMENTS, args=[payment.funding_id]), payment.funding)
 
@@ -161,10 +163,10 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
             '<a href="{}"><bdi>{}</bdi></a>', reverse("filing:file", args=[payment.file_id]), payment.file
         )
 
-    @admin.display(description=_("state"))
+    @admin.display(description=_("status"))
     def shown_state(self, payment):
         if not hasattr(payment, "reversal"):
-            return _("counts")
+            return pgettext_lazy("actionplans", "counted")
         return format_html("{}: <bdi>{}</bdi>", _("reversed"), payment.reversal.reason)
 
     def get_urls(self):

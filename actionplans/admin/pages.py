@@ -25,7 +25,11 @@ from council.models import ProgramYear
 
 ACTS = {
     "approve": ("council.approve_year", services.approve_year, gettext_lazy("The year is approved.")),
-    "start": ("council.start_year", services.start_year, gettext_lazy("The year runs: progress may be recorded.")),
+    "start": (
+        "council.start_year",
+        services.start_year,
+        gettext_lazy("The year has started. You can now record progress."),
+    ),
 }
 PERMISSIONS = {name: f"council.{name}_year" for name in ("approve", "start", "close")}
 BACK = {  # the step that brought the year to its state
@@ -101,7 +105,7 @@ def year_take_back(request, year):
         raise PermissionDenied
     with refusal_told(request):
         services.take_back_step(year=year, by=request.user, why=request.POST.get("why", ""))
-        messages.success(request, _("The step was taken back. The year is as it was before it."))
+        messages.success(request, _("The step was undone. The year is back to its previous status."))
     return redirect("admin:actionplans_year", year.year)
 
 
@@ -113,7 +117,9 @@ def weights_propose(request, year):
     if request.method == "POST" and form.is_valid():
         with refusal_in(form):
             services.propose_weights(decision=form.cleaned_data["decision"], weights=form.changes, by=request.user)
-            messages.success(request, _("The weights were proposed. They are in force once the decision is adopted."))
+            messages.success(
+                request, _("The weights have been proposed. They take effect when the decision is adopted.")
+            )
             return redirect("admin:actionplans_year", year.year)
     context = frame(request, title=_("Propose new weights to the council"), year=year, form=form)
     return render(request, "admin/actionplans/weights.html", context)
@@ -123,7 +129,7 @@ def propose_these(request, plans):
     """The list's action: the page above, with these plans ticked. They are of one year."""
     rows = list(plans.values_list("year__year", "pk"))
     if len({year for year, _pk in rows}) != 1:
-        messages.error(request, _("Choose plans of one year."))
+        messages.error(request, _("Select plans from a single year."))
         return None
     query = urlencode({"plan": [pk for _year, pk in rows]}, doseq=True)
     return redirect(f"{reverse('admin:actionplans_propose', args=[rows[0][0]])}?{query}")

@@ -58,7 +58,10 @@ class ActionPlanAdmin(BallotLockMixin, VersionedAdmin, FigureAdminMixin, Readabl
     view_on_site = False
     fieldsets = [
         (None, {"fields": [("year", "number", "weight"), "title", "title_en", "objective", "objective_en"]}),
-        (_("Who and where from"), {"fields": ["pillar", "lead", "sections", "partners", "contact", "from_source"]}),
+        (
+            _("Responsibility and origin"),
+            {"fields": ["pillar", "lead", "sections", "partners", "contact", "from_source"]},
+        ),
         (_("Council"), {"fields": [("state_today", "approved_by"), ("stopped_by", "stopped_on")]}),
     ]
     decided_fields = ["state_today", "approved_by", "stopped_by", "stopped_on"]
@@ -119,7 +122,7 @@ class ActionPlanAdmin(BallotLockMixin, VersionedAdmin, FigureAdminMixin, Readabl
     def has_propose_permission(self, request):
         return request.user.has_perm("actionplans.propose_plan")
 
-    @admin.display(description=_("state"))
+    @admin.display(description=_("status"))
     def state_today(self, plan):
         return plan.get_state_display()
 
@@ -129,6 +132,6 @@ class ActionPlanAdmin(BallotLockMixin, VersionedAdmin, FigureAdminMixin, Readabl
     def get_changelist(self, request, **kwargs):
         return PlanList
 
-    shown_state = column(_("state"), "shown_state", order="state")
+    shown_state = column(_("status"), "shown_state", order="state")
     shown_weight = column(_("weight"), "weight", two_places)
-    year_sum = column(_("sum of the year"), "weight_of_year", two_places, order=None)
+    year_sum = column(_("total for the year"), "weight_of_year", two_places, order=None)

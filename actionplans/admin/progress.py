@@ -34,9 +34,9 @@ class RecordedAdmin(FigureAdminMixin, VersionedAdmin):
 
     shown_day = column(_("as of"), "as_of", format_day)
 
-    @admin.display(description=_("verdict"))
+    @admin.display(description=_("verification result"))
     def shown_verdict(self, row):
-        return Verification.Verdict(row.verdict).label if row.verdict else _("waits")
+        return Verification.Verdict(row.verdict).label if row.verdict else _("awaiting verification")
 
 
 @admin.register(ProgressEntry)
@@ -64,7 +64,7 @@ class ProgressEntryAdmin(RecordedAdmin):
     def save_model(self, request, obj, form, change):
         obj.pk = services.record_entry(by=request.user, **form.cleaned_data).pk
 
-    shown_percent = column(_("percent done"), "percent", number)
+    shown_percent = column(_("percent complete"), "percent", number)
     plan = column(_("action plan"), "activity__plan", order=None)
 
 
@@ -76,10 +76,10 @@ class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
     list_select_related = ["indicator__plan__year", "recorded_by"]
     show_full_result_count = False
     import_permission = "actionplans.add_indicatorreading"
-    import_title = _("Readings from a spreadsheet")
+    import_title = _("Import indicator readings")
     import_about = _(
-        "A row for each reading: the indicator, its value and the day. The file to fill in names the indicators of the "
-        "running years already. What is recorded already is passed over."
+        "Use one row per reading, with the indicator, value and date. The template already lists the indicators for "
+        "the years in progress. Readings already recorded are skipped."
     )
     import_help = "recording"
 
@@ -126,7 +126,7 @@ class EvidenceAdmin(VersionedAdmin):
         typed = {name: form.cleaned_data[name] for name in ("caption", "is_public")}
         services.describe_evidence(evidence=obj, by=request.user, **typed)
 
-    @admin.display(description=_("shows"))
+    @admin.display(description=_("evidence for"))
     def subject(self, evidence):
         return evidence.entry or evidence.reading
 

@@ -34,14 +34,14 @@ class SupervisionVisitAdmin(ReadOnlyAdmin):
         rows = super().get_queryset(request).filter(pk__in=SupervisionVisit.objects.visible_to(request.user))
         return rows.prefetch_related("plans", "verifications")
 
-    shown_day = column(_("day of the visit"), "visited_on", format_day)
+    shown_day = column(_("visit date"), "visited_on", format_day)
     shown_year = column(_("year"), "year__year", localised)
 
     @admin.display(description=_("action plans"))
     def shown_plans(self, visit):
         return _(", ").join(localised(plan.number) for plan in sorted(visit.plans.all(), key=lambda plan: plan.number))
 
-    @admin.display(description=_("verdicts given at it"))
+    @admin.display(description=_("verifications at this visit"))
     def shown_count(self, visit):
         return number(len(visit.verifications.all()))
 

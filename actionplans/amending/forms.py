@@ -34,7 +34,7 @@ class ProposedForm(forms.Form):
         """A day outside the programme year is refused at its box."""
         if day and not self.plan.year.start <= day <= self.plan.year.end:
             raise ValidationError(
-                _("The day lies outside the programme year %(year)s.") % {"year": localised(self.plan.year.year)}
+                _("The date is outside programme year %(year)s.") % {"year": localised(self.plan.year.year)}
             )
         return day
 
@@ -53,7 +53,7 @@ class AmendForm(ProposedForm):
             if isinstance(self.fields[name].widget, forms.Textarea):
                 self.fields[name].widget.attrs["rows"] = 3
         self.targets = list(baseline.targets.select_related("indicator").order_by("indicator__number"))
-        self.fields["weight"] = PercentField(label=_("weight of the plan"), initial=baseline.weight, widget=FigureInput)
+        self.fields["weight"] = PercentField(label=_("plan weight"), initial=baseline.weight, widget=FigureInput)
         for row in self.rows:
             self.add_activity(f"a{row.activity.number}", row, keep=True)
         for place in range(1, NEW_ROWS + 1):
@@ -67,7 +67,7 @@ class AmendForm(ProposedForm):
         """The boxes of one activity; those of a new one may stay empty."""
         is_known = row is not None
         if keep:
-            self.fields[f"{name}-keep"] = forms.BooleanField(label=_("stays"), required=False, initial=True)
+            self.fields[f"{name}-keep"] = forms.BooleanField(label=_("keep"), required=False, initial=True)
         self.fields[f"{name}-title"] = NormalisedCharField(
             label=_("title"), max_length=200, required=False, initial=row.title if is_known else "", widget=TITLE
         )
@@ -111,12 +111,15 @@ class AmendForm(ProposedForm):
         total = sum((weight for weight, _values in [*kept, *new]), Decimal(0))
         if total != FULL:
             raise ValidationError(
-                _("The activity weights sum to %(sum)s; they must sum to 100.") % {"sum": number(total, 2)}
+                _("The activity weights add up to %(sum)s. They must add up to 100.") % {"sum": number(total, 2)}
             )
         self.payload = self.differences(cleaned, [values for _weight, values in kept], [row for _weight, row in new])
         if not self.payload:
             raise ValidationError(
-                _("Nothing differs from the baseline in force: change what the council is to decide.")
+                _(
+                    "Nothing differs from the current approved version. Make the changes you want the council to "
+                    "decide on."
+                )
             )
         return cleaned
 
@@ -146,7 +149,7 @@ class AmendForm(ProposedForm):
         data = {column: self.cleaned_data.get(f"{name}-{column}") for column in ("title", "weight", "start", "finish")}
         for column in ("title", "weight", "finish"):
             if data[column] in (None, "") and f"{name}-{column}" not in self.errors:
-                self.add_error(f"{name}-{column}", _("This is needed for an activity that stays or is new."))
+                self.add_error(f"{name}-{column}", _("This is required for new activities and those you are keeping."))
         is_milestone = self.cleaned_data.get(f"{name}-milestone")
         data["profile"] = Activity.Profile.MILESTONE if is_milestone else Activity.Profile.LINEAR
         data["start"] = data["start"] or data["finish"]
@@ -156,7 +159,7 @@ class AmendForm(ProposedForm):
             except ValidationError as error:
                 self.add_error(f"{name}-{column}", error)
         if data["start"] and data["finish"] and data["finish"] < data["start"]:
-            self.add_error(f"{name}-finish", _("The finish is on or after the start."))
+            self.add_error(f"{name}-finish", _("The finish date must be on or after the start date."))
         return data
 
     def differences(self, cleaned, kept, new):
@@ -183,7 +186,9 @@ def plain(value):
 class StopForm(ProposedForm):
     """From which day one plan stops; its weight stays unless the others take it over in the same decision."""
 
-    stopped_on = JalaliDateField(label=_("stops on"), required=False, help_text=_("Else the day of the decision."))
+    stopped_on = JalaliDateField(
+        label=_("stop date"), required=False, help_text=_("Leave blank to use the date of the decision.")
+    )
 
     def __init__(self, *args, plan, **kwargs):
         super().__init__(*args, plan=plan, **kwargs)
@@ -214,7 +219,7 @@ class StopForm(ProposedForm):
         total = sum((changed.get(one, one.weight) for one in self.plans), Decimal(0))
         if changed and total != FULL:
             raise ValidationError(
-                _("With these weights the plans sum to %(sum)s; they must sum to 100.") % {"sum": number(total, 2)}
+                _("These plan weights add up to %(sum)s. They must add up to 100.") % {"sum": number(total, 2)}
             )
         self.payload = {"stopped_on": plain(cleaned["stopped_on"])} if cleaned["stopped_on"] else {}
         if self.plan in changed:

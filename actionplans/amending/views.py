@@ -36,11 +36,11 @@ def plan_amend(request, pk):
     baseline = plan.baselines.order_by("-version").first()
     form = AmendForm(request.POST or None, plan=plan, baseline=baseline, initial=asked(request))
     if request.method == "POST" and form.is_valid() and propose(request, form, Act.AMEND):
-        messages.success(request, _("The change was proposed. It is in force once the decision is adopted."))
+        messages.success(request, _("The change has been proposed. It takes effect when the decision is adopted."))
         if "weight" in form.payload and (asks := weights_asked(plan.year)):
             messages.warning(request, asks)
         return back_to_meeting(form.cleaned_data["decision"])
-    context = frame(request, plan, title=_("Propose a change of the plan"), form=form, baseline=baseline)
+    context = frame(request, plan, title=_("Propose a change to the plan"), form=form, baseline=baseline)
     return render(request, "admin/actionplans/amend.html", context)
 
 
@@ -52,9 +52,11 @@ def plan_stop(request, pk):
         raise Http404
     form = StopForm(request.POST or None, plan=plan, initial=asked(request))
     if request.method == "POST" and form.is_valid() and propose(request, form, Act.STOP):
-        messages.success(request, _("The stop was proposed. It is in force once the decision is adopted."))
+        messages.success(
+            request, _("Stopping the plan has been proposed. It takes effect when the decision is adopted.")
+        )
         return back_to_meeting(form.cleaned_data["decision"])
-    context = frame(request, plan, title=_("Propose to stop the plan"), form=form)
+    context = frame(request, plan, title=_("Propose stopping the plan"), form=form)
     return render(request, "admin/actionplans/stop.html", context)
 
 

@@ -22,7 +22,7 @@ class FigureField(forms.Field):
     """A number as ``persian.amounts`` reads it, with or without its sign of percent."""
 
     smallest, largest = -LARGEST, LARGEST
-    default_error_messages = {"invalid": _("Enter a number with at most two decimals.")}
+    default_error_messages = {"invalid": _("Enter a number with up to two decimal places.")}
 
     def to_python(self, value):
         """Decimal; None when empty."""
@@ -36,7 +36,7 @@ class PercentField(FigureField):
     """A figure from 0 to 100."""
 
     smallest, largest = 0, 100
-    default_error_messages = {"invalid": _("Enter a number between 0 and 100, with at most two decimals.")}
+    default_error_messages = {"invalid": _("Enter a number between 0 and 100, with up to two decimal places.")}
 
 
 class SeenField(forms.IntegerField):
@@ -54,7 +54,7 @@ class SeenField(forms.IntegerField):
 class DayForm(forms.Form):
     """The day of the page: one for all rows."""
 
-    as_of = JalaliDateField(label=_("Day of the progress (for all rows)"))
+    as_of = JalaliDateField(label=_("Progress date (for all rows)"))
 
 
 def row_text(label, rows=1):
@@ -107,7 +107,7 @@ class RowForm(Refusable):
     percent = PercentField(required=False, widget=figure_box(9))
     same = forms.BooleanField(label=_("unchanged"), required=False)
     narrative = row_text("")
-    fall_reason = row_text(_("Why progress went down"))
+    fall_reason = row_text(_("Reason for the decrease"))
     obstacle = row_text(_("Obstacle"))
     obstacle_en = row_text(_("Obstacle in English"))
     corrective_action = row_text(_("Corrective action"))
@@ -119,9 +119,9 @@ class RowForm(Refusable):
     REASONS = ("obstacle", "corrective_action")
     TEXTS = ("narrative", "fall_reason", *REASONS, *(f"{name}_en" for name in REASONS))
     NAMES = {  # of boxes that only the head of their column names for the eye
-        "percent": _("New value in percent, %(title)s"),
-        "narrative": _("What was done, %(title)s"),
-        "evidence": _("Evidence, %(title)s"),
+        "percent": _("New percentage for %(title)s"),
+        "narrative": _("Work done on %(title)s"),
+        "evidence": _("Evidence for %(title)s"),
     }
 
     def __init__(self, *args, line, **kwargs):
@@ -181,11 +181,15 @@ class RowForm(Refusable):
     def _settle_percent(self, data):
         reported = self.line.reported
         if data.get("same") and data.get("percent") not in (None, reported):
-            self.add_error("percent", _("Either a new value or “unchanged”, not both."))
+            self.add_error("percent", _("Enter a new value or tick “unchanged”, but not both."))
         elif data.get("same") and reported is None:
-            self.add_error("percent", _("Nothing was reported yet, so nothing can be unchanged. Enter the value."))
+            self.add_error(
+                "percent", _("You cannot use “unchanged” because nothing has been reported yet. Enter a value.")
+            )
         elif data.get("same") and self.shown_on_page()[0] != str(reported):
-            text = _("On this day the last reported value was %(value)s, not what the page showed. Enter the value.")
+            text = _(
+                "The last reported value on this date was %(value)s, not the value shown on the page. Enter the value."
+            )
             self.add_error("percent", text % {"value": number(reported)})
         elif data.get("same"):
             data["percent"] = reported
@@ -198,7 +202,7 @@ class RowForm(Refusable):
             return
         for name in self.REASONS:
             if name not in self.errors and not data.get(name):
-                self.add_error(name, _("More than 10 points behind the plan: fill in both boxes."))
+                self.add_error(name, _("This is more than 10 points behind plan. Fill in both fields."))
 
     def see(self, newest):
         """From now on the page knows of ``newest``: saving again is a decision made knowingly."""
@@ -239,17 +243,17 @@ class DecisionForm(Refusable):
     READY = {
         "none": _("There is no evidence."),
         "mismatch": _("The evidence does not match the value."),
-        "undone": _("What was agreed as “done” is not met."),
+        "undone": _("The agreed “Done when” condition has not been met."),
         "date": _("The evidence is dated outside the period."),
     }
 
     boxes = {"percent": "figure", "value": "figure"}
 
     decision = forms.ChoiceField(required=False, choices=[("", ""), (VERIFY, ""), (OTHER, ""), (RETURN, "")])
-    figure = PercentField(label=_("Verified value, percent"), required=False, widget=figure_box(20))
+    figure = PercentField(label=_("Verified value (percent)"), required=False, widget=figure_box(20))
     reason = row_text(_("Reason"), rows=2)
     ready = forms.ChoiceField(
-        label=_("A ready reason"), required=False, choices=[("", _("choose, or write below")), *READY.items()]
+        label=_("Standard reason"), required=False, choices=[("", _("select one, or type below")), *READY.items()]
     )
     hides_optional = True
     is_checked = False
@@ -266,11 +270,11 @@ class DecisionForm(Refusable):
         if decision == self.RETURN and data.get("ready") and not data.get("reason"):
             data["reason"] = str(self.READY[data["ready"]])
         if decision == self.OTHER and "figure" not in self.errors and data.get("figure") is None:
-            self.add_error("figure", _("Enter the value that you verify."))
+            self.add_error("figure", _("Enter the verified value."))
         if decision == self.OTHER and "reason" not in self.errors and not data.get("reason"):
-            self.add_error("reason", _("Say why the verified figure differs from the reported one."))
+            self.add_error("reason", _("Explain why the verified figure differs from the reported one."))
         if decision == self.RETURN and "reason" not in self.errors and not data.get("reason"):
-            self.add_error("reason", _("Say why it is returned, so that it can be corrected."))
+            self.add_error("reason", _("Give a reason for returning the report, so that it can be corrected."))
         return data
 
     @property
@@ -290,7 +294,7 @@ class MonthForm(Refusable):
     month = forms.TypedChoiceField(
         choices=[(str(month), month) for month in range(1, 13)], coerce=int, widget=forms.HiddenInput
     )
-    reason = row_text(_("Why it is opened again"))
+    reason = row_text(_("Reason for reopening"))
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, auto_id="%s", **kwargs)

@@ -12,7 +12,7 @@ from actionplans.models import Activity, Evidence, Verification
 from core.db.pagination import page_of
 from council.models.cluster import in_language
 
-TITLE = gettext_lazy("Entries of an activity")
+TITLE = gettext_lazy("Progress reports for an activity")
 ON_A_PAGE = 15
 
 

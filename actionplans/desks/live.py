@@ -26,7 +26,7 @@ from persian.forms import JalaliDateField
 from persian.jalali import format_day
 from persian.numbers import number
 
-TITLE = gettext_lazy("Automatic counts")
+TITLE = gettext_lazy("Automatic indicators")
 URL = "admin:actionplans_live"
 SHOWN = 30  # rows of a breakdown; the evidence of a reading holds all
 
@@ -57,7 +57,7 @@ class Line:
 
 
 class CountDayForm(forms.Form):
-    as_of = JalaliDateField(label=gettext_lazy("Count up to the day"))
+    as_of = JalaliDateField(label=gettext_lazy("Count up to"))
 
 
 @for_who_may("actionplans.add_indicatorreading")
@@ -97,7 +97,7 @@ def take(lines, last, request):
     """Write the chosen readings in one transaction; what refuses is said at its line. Whether all were written."""
     chosen = [line for line in lines if line.is_chosen]
     if not chosen:
-        messages.info(request, _("Nothing was chosen, so nothing was recorded."))
+        messages.info(request, _("Nothing was selected, so nothing was recorded."))
         return True
     with transaction.atomic():
         _row, is_first = claim_key(key=request.POST.get("key", "")[:64], action="live_counts", user=request.user)
@@ -111,8 +111,8 @@ def take(lines, last, request):
             transaction.set_rollback(True)
             return False
     text = ngettext(
-        "%(count)s reading was recorded and waits for the supervisor.",
-        "%(count)s readings were recorded and wait for the supervisor.",
+        "%(count)s reading was recorded and is awaiting verification.",
+        "%(count)s readings were recorded and are awaiting verification.",
         len(chosen),
     )
     messages.success(request, text % {"count": number(len(chosen))})

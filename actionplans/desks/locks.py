@@ -15,7 +15,7 @@ from actionplans.models import MonthLock, ProgressEntry
 from core.admin.pages import read_or_write
 from persian.jalali import month_bounds, month_name, month_of_year, to_jalali, today
 
-TITLE = gettext_lazy("Locked months")
+TITLE = gettext_lazy("Monthly close")
 URL = "admin:actionplans_month_locks"
 MAY = {"lock": "actionplans.lock_month", "unlock": "actionplans.unlock_month"}
 
@@ -42,7 +42,7 @@ def month_locks(request):
         form.take(refusal)
         return page(request, year, form=form)
     name = month_of_year(year.year, form.cleaned_data["month"])
-    text = _("%(month)s is locked.") if act == "lock" else _("%(month)s is open again.")
+    text = _("%(month)s is closed.") if act == "lock" else _("%(month)s has been reopened.")
     messages.success(request, text % {"month": name})
     return redirect(f"{reverse(URL)}?{urlencode({'year': year.year})}")
 

@@ -48,7 +48,7 @@ def funding_propose(request, pk):
     carried = list(decision.fundings.select_related("plan__year", "institution").order_by("plan__number", "pk"))
     context = frame(
         request,
-        title=_("Put funding commitments to the council"),
+        title=_("Propose pledges to the council"),
         decision=decision,
         meeting=decision.agenda_item.meeting,
         is_proposed=editable_proposals().filter(pk=decision.pk).exists(),
@@ -65,7 +65,9 @@ def propose(request, decision, form):
         with transaction.atomic():
             for funding in form.cleaned_data["fundings"]:
                 services.propose_funding(funding=funding, decision=decision, by=request.user)
-        messages.success(request, _("The commitments were proposed. The decision approves them when it is adopted."))
+        messages.success(
+            request, _("The pledges have been proposed. They will be approved when the decision is adopted.")
+        )
         return True
     return False
 
@@ -78,7 +80,7 @@ def funding_withdraw(request, pk):
     decision = funding.decision_id
     with refusal_told(request):
         services.withdraw_funding(funding=funding, by=request.user)
-        messages.success(request, _("The commitment was taken off the decision; it is only pledged now."))
+        messages.success(request, _("The pledge was removed from the decision. It remains a pledge only."))
     if decision is None:
         return redirect("admin:actionplans_funding_change", funding.pk)
     return redirect("admin:actionplans_funding_propose", decision)
@@ -128,9 +130,9 @@ def pay(request, funding, form):
         form.take(refusal)
         return False
     if is_first:
-        messages.success(request, _("%(amount)s was recorded as paid.") % {"amount": rial(data["amount"])})
+        messages.success(request, _("A payment of %(amount)s was recorded.") % {"amount": rial(data["amount"])})
     else:
-        messages.info(request, _("This payment was already recorded."))
+        messages.info(request, _("This payment has already been recorded."))
     return True
 
 
@@ -158,7 +160,7 @@ def payment_reverse(request, pk):
         except ValidationError as refusal:
             form.take(refusal)
         else:
-            messages.success(request, _("The payment was reversed. Record what is right as a new payment."))
+            messages.success(request, _("The payment was reversed. Record the correct details as a new payment."))
             return redirect(PAYMENTS, payment.funding_id)
     context = frame(request, title=_("Reverse a payment"), payment=payment, funding=payment.funding, form=form)
     return render(request, "admin/actionplans/payment_reverse.html", context)

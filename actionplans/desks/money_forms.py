@@ -33,7 +33,7 @@ class WithFile(Refusable):
 class PaymentForm(WithFile):
     """A payment of one commitment."""
 
-    amount = RialField(label=_("amount, in rials"))
+    amount = RialField(label=_("amount (rials)"))
     paid_on = JalaliDateField(label=_("paid on"))
     note = NormalisedCharField(label=_("note"), required=False, max_length=200)
 
@@ -46,7 +46,7 @@ class PaymentForm(WithFile):
 
 class ReversalForm(Refusable):
     reason = NormalisedCharField(
-        label=_("Why it is reversed"), max_length=TEXT_LENGTH, widget=forms.Textarea({"rows": 2})
+        label=_("Reason for reversal"), max_length=TEXT_LENGTH, widget=forms.Textarea({"rows": 2})
     )
 
 
@@ -58,13 +58,13 @@ def long_text(label, *, required):
 class VisitForm(WithFile):
     """A supervision visit of a year."""
 
-    visited_on = JalaliDateField(label=_("day of the visit"))
+    visited_on = JalaliDateField(label=_("visit date"))
     plans = forms.ModelMultipleChoiceField(
-        ActionPlan.objects.none(), label=_("Plans that were seen"), widget=forms.CheckboxSelectMultiple
+        ActionPlan.objects.none(), label=_("Plans visited"), widget=forms.CheckboxSelectMultiple
     )
     findings = long_text(_("findings"), required=True)
     findings_en = long_text(_("findings in English"), required=False)
-    is_file_public = forms.BooleanField(label=_("the file is public"), required=False)
+    is_file_public = forms.BooleanField(label=_("public file"), required=False)
 
     def __init__(self, *args, year, **kwargs):
         super().__init__(*args, **kwargs)

@@ -179,11 +179,11 @@ def carry_over(failed, before):
 def tell(request, saved, as_of):
     """One sentence about what the save did."""
     if not saved:
-        messages.info(request, _("Nothing was entered, so nothing was recorded. An empty row means “no entry”."))
+        messages.info(request, _("Nothing was entered, so nothing was recorded. An empty row means “no report”."))
         return
     text = ngettext(
-        "%(rows)s row was recorded for %(day)s and waits for the supervisor.",
-        "%(rows)s rows were recorded for %(day)s and wait for the supervisor.",
+        "%(rows)s row was recorded for %(day)s and is awaiting verification.",
+        "%(rows)s rows were recorded for %(day)s and are awaiting verification.",
         len(saved),
     )
     messages.success(request, text % {"rows": number(len(saved)), "day": format_day(as_of)})

@@ -89,19 +89,19 @@ class EntryItem(Item):
     def flags(self):
         found = []
         if not self.has_evidence:
-            found.append(_("no evidence"))
+            found.append(_("no evidence; review individually"))
         if self.jump > JUMP and not self.is_within_plan:
-            found.append(_("a jump of more than 10 points, above the plan"))
+            found.append(_("up by more than 10 points and ahead of plan; review individually"))
         if self.jump < 0:
-            found.append(_("lower than what was verified"))
+            found.append(_("lower than the verified value"))
         if (
             self.planned is not None
             and self.planned - Fraction(self.figure) > BEHIND
             and not self.row.corrective_action
         ):
-            found.append(_("more than 10 points behind, without a corrective action"))
+            found.append(_("more than 10 points behind, with no corrective action"))
         if self.is_superseded:
-            found.append(_("a newer report waits as well"))
+            found.append(_("a newer report is also awaiting verification"))
         return found
 
     @property
@@ -122,7 +122,11 @@ class ReadingItem(Item):
 
     @property
     def flags(self):
-        return [_("an indicator")] if self.has_evidence else [_("an indicator"), _("no evidence")]
+        return (
+            [_("indicator; review individually")]
+            if self.has_evidence
+            else [_("indicator; review individually"), _("no evidence; review individually")]
+        )
 
 
 class Queue:
@@ -223,7 +227,7 @@ class Queue:
             if not item.may_be_bulk:
                 item.form.is_checked = True
                 item.form.full_clean()
-                item.form.add_error(None, _("This row is decided one by one, not with many."))
+                item.form.add_error(None, _("This row must be reviewed individually, not in bulk."))
         return chosen
 
     def carried(self):

@@ -21,7 +21,7 @@ class AnswerForm(Refusable):
 
     hides_optional = True
 
-    answer = row_text(gettext_lazy("Your word to the sender"))
+    answer = row_text(gettext_lazy("Your reply to the sender"))
 
     def __init__(self, data: Any = None, *, report: LeadReport) -> None:
         super().__init__(data, prefix=f"s{report.pk}", auto_id="%s")
@@ -41,7 +41,7 @@ def with_taken(request: HttpRequest, reports: list[LeadReport]) -> QueryDict:
         return data
     report = next((one for one in reports if str(one.pk) == data["take"]), None)
     if report is None:
-        messages.info(request, _("This was answered or taken back in the meantime."))
+        messages.info(request, _("This has since been answered or withdrawn."))
         return data
     data, row = data.copy(), f"a{report.activity_id}"
     typed = data.get(f"{row}-narrative", "").strip()
@@ -75,8 +75,8 @@ def answer(request: HttpRequest, found: list[AnswerForm]) -> list[AnswerForm]:
             failed.append(form)
     if count := len(found) - len(failed):
         text = ngettext(
-            "%(count)s report of an institution was passed over; its sender reads your word.",
-            "%(count)s reports of institutions were passed over; their senders read your word.",
+            "%(count)s report from an institution was dismissed. The sender can see your reply.",
+            "%(count)s reports from institutions were dismissed. The senders can see your replies.",
             count,
         )
         messages.success(request, text % {"count": number(count)})
@@ -86,7 +86,5 @@ def answer(request: HttpRequest, found: list[AnswerForm]) -> list[AnswerForm]:
 def refuse_answered(taken: list[LeadReport], asked: list[str]) -> None:
     """Raises ValidationError when a report that the row takes over is not there any more."""
     if len(taken) < len(set(asked)):
-        text = _(
-            "What the institution sent was answered or taken back in the meantime. Look at the row, then record it."
-        )
+        text = _("The institution’s report has since been answered or withdrawn. Check the row, then record it.")
         raise ValidationError(text, code="answered")

@@ -127,7 +127,7 @@ class Line:
             for error in errors:
                 found.setdefault(error, f"a{self.pk}-{name}" if name in boxes else f"a{self.pk}")
         if self.conflict:
-            found[_("somebody recorded a newer entry in the meantime.")] = f"a{self.pk}-percent"
+            found[_("someone has since recorded a newer report.")] = f"a{self.pk}-percent"
         return [(anchor, error) for error, anchor in found.items()]
 
 
@@ -271,11 +271,11 @@ def open_days(year, *, until=None):
 def open_text(year, spans):
     """Which days can be recorded, in one sentence with the locked months' names."""
     if not spans:
-        return _("Every month of this year is locked.")
+        return _("All months in this year are closed.")
     opened = {to_jalali(first)[1] for first, _end in spans}
     locked = [month_name(month) for month in range(1, to_jalali(spans[-1][1])[1]) if month not in opened]
-    text = _("Open: from %(first)s to %(last)s.") % {"first": format_day(spans[0][0]), "last": format_day(spans[-1][1])}
-    return f"{text} {_('Locked: %(months)s.') % {'months': _(', ').join(locked)}}" if locked else text
+    text = _("Open: %(first)s to %(last)s.") % {"first": format_day(spans[0][0]), "last": format_day(spans[-1][1])}
+    return f"{text} {_('Closed: %(months)s.') % {'months': _(', ').join(locked)}}" if locked else text
 
 
 def default_day(year, spans):
@@ -291,14 +291,14 @@ def default_day(year, spans):
 def day_refusal(year, day, spans):
     """Why nothing can be recorded for this day, and which day can; an empty text when it can."""
     if day > today():
-        return _("The day lies in the future: report what is done up to today.")
+        return _("The date is in the future. Report progress up to today only.")
     if not year.start <= day <= year.end:
-        return _("The day lies outside the programme year %(year)s.") % {"year": year.year}
+        return _("The date is outside programme year %(year)s.") % {"year": year.year}
     if any(first <= day <= end for first, end in spans):
         return ""
     later = [first for first, _end in spans if first > day] or [end for _first, end in spans[-1:]]
     if not later:
-        return _("Every month of this year is locked. Ask for a month to be unlocked, with a reason.")
-    return _("This month is locked. The first open day is %(day)s; to correct a locked month, ask to unlock it.") % {
-        "day": format_day(later[0])
-    }
+        return _("All months in this year are closed. Ask for a month to be reopened, giving a reason.")
+    return _(
+        "This month is closed. The earliest open date is %(day)s. To correct a closed month, ask for it to be reopened."
+    ) % {"day": format_day(later[0])}

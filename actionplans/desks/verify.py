@@ -11,7 +11,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext
+from django.utils.translation import ngettext, pgettext_lazy
 
 from actionplans import services
 from actionplans.desks.forms import DecisionForm, one_of_a_kind
@@ -24,7 +24,7 @@ from core.admin.pages import for_who_may
 from filing.services import claim_key
 from persian.numbers import number
 
-TITLE = gettext_lazy("Verify progress")
+TITLE = pgettext_lazy("actionplans", "Verification")
 URL = "admin:actionplans_verify_desk"
 PER_PAGE = 40
 DECISION = re.compile(r"([er])(\d{1,18})-decision")
@@ -58,7 +58,7 @@ def review(request, queue, *, is_bulk):
     chosen = queue.pick(request.POST.getlist("pick")) if is_bulk else queue.decided()
     gone = [] if is_bulk else gone_meanwhile(request.POST, queue)
     if not chosen and not gone:
-        text = _("Nothing is ticked.") if is_bulk else _("Nothing is decided yet.")
+        text = _("No rows are selected.") if is_bulk else _("No decisions made yet.")
         return listing(request, queue, problem=text)
     if gone or not all_valid(chosen) or not queue.fits_visit(chosen):
         return listing(request, queue, failed=[item for item in chosen if item.form.errors], gone=gone)
@@ -94,7 +94,7 @@ def confirm(request, queue):
         with transaction.atomic():
             _row, is_first = claim_key(key=fingerprint, action="verify_desk", user=request.user)
             if not is_first:
-                messages.info(request, _("These decisions were already recorded."))
+                messages.info(request, _("These decisions have already been recorded."))
             else:
                 hold(chosen, gone, queue)
                 write(chosen, gone, by=request.user, visit=queue.visit)

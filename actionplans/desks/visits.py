@@ -59,12 +59,12 @@ def record(request, form):
         with transaction.atomic():
             _row, is_first = claim_key(key=fingerprint, action="record_visit", user=request.user)
             if not is_first:
-                messages.info(request, _("This visit was already recorded."))
+                messages.info(request, _("This visit has already been recorded."))
                 return reverse("admin:actionplans_supervisionvisit_changelist")
             visit = services.record_visit(year=form.year, by=request.user, file=form.kept_file, **data)
     except ValidationError as refusal:
         form.take(refusal)
         return None
-    text = _("The visit of %(day)s was recorded. What was seen at it can be verified now.")
+    text = _("The visit on %(day)s was recorded. You can now verify the progress you saw.")
     messages.success(request, text % {"day": format_day(visit.visited_on)})
     return f"{reverse('admin:actionplans_verify_desk')}?{urlencode({'year': form.year.year, 'visit': visit.pk})}"

@@ -9,6 +9,7 @@ from actionplans.importing.columns import ACTIVITY, INDICATOR, MONEY, PLAN
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, Section
 from persian.jalali import format_day
+from spreadsheets.export.labels import export_label
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet, blank_file
 
 BETWEEN = "؛ "  # items of one cell; a comma may stand in a name
@@ -29,10 +30,12 @@ def plans_file(plans: Sequence[ActionPlan] = ()) -> IO[bytes]:
 
 
 def sheet_of_plans(plans: Sequence[ActionPlan], institutions: list[str]) -> BlankSheet:
-    several = _("Several are parted by a semicolon.")
+    several = _("Separate multiple values with semicolons.")
     columns = [
         column(PLAN, "plan_title", LONG),
-        column(PLAN, "plan_weight", is_number=True, hint=_("In percent; the plans of a year sum to 100.")),
+        column(
+            PLAN, "plan_weight", is_number=True, hint=_("As a percentage. A year’s plan weights must add up to 100.")
+        ),
         column(PLAN, "pillar", WIDE, labels(ActionPlan.Pillar)),
         column(PLAN, "lead", LONG, institutions),
         column(PLAN, "partners", LONG, institutions, hint=several),
@@ -44,11 +47,13 @@ def sheet_of_plans(plans: Sequence[ActionPlan], institutions: list[str]) -> Blan
 
 
 def sheet_of_activities(plans: Sequence[ActionPlan]) -> BlankSheet:
-    day = _("A Jalali day, such as 1403/06/31.")
+    day = _("A Jalali date, such as 1403/06/31.")
     columns = [
         of_plans(),
         column(ACTIVITY, "activity", LONG),
-        column(ACTIVITY, "weight", is_number=True, hint=_("In percent; the activities of a plan sum to 100.")),
+        column(
+            ACTIVITY, "weight", is_number=True, hint=_("As a percentage. A plan’s activity weights must add up to 100.")
+        ),
         column(ACTIVITY, "start", hint=day),
         column(ACTIVITY, "finish", hint=day),
         column(ACTIVITY, "profile", choices=labels(Activity.Profile)),
@@ -94,14 +99,14 @@ def column(group: Any, name: str, width: int = 16, choices: Iterable[str] = (), 
 
 
 def labels(choices: Any) -> list[str]:
-    return [str(label) for label in choices.labels]
+    return [export_label(label) for label in choices.labels]
 
 
 def plan_row(plan: ActionPlan) -> list[Any]:
     return [
         plan.title,
         plan.weight,
-        str(plan.get_pillar_display()),
+        export_label(plan.get_pillar_display()),
         plan.lead.name if plan.lead else "",
         BETWEEN.join(one.name for one in plan.partners.all()),
         BETWEEN.join(one.name for one in plan.sections.all()),
@@ -112,13 +117,13 @@ def plan_row(plan: ActionPlan) -> list[Any]:
 
 def activity_row(plan: ActionPlan, row: Activity) -> list[Any]:
     days = [format_day(day, "numeric", "fa") for day in (row.start, row.finish)]
-    return [plan.title, row.title, row.weight, *days, str(row.get_profile_display()), row.done_when]
+    return [plan.title, row.title, row.weight, *days, export_label(row.get_profile_display()), row.done_when]
 
 
 def indicator_row(plan: ActionPlan, row: Indicator) -> list[Any]:
-    words = [str(row.get_level_display()), str(row.get_direction_display())]
+    words = [export_label(row.get_level_display()), export_label(row.get_direction_display())]
     return [plan.title, row.title, row.unit, *words, row.baseline_value, row.target]
 
 
 def funding_row(plan: ActionPlan, row: Funding) -> list[Any]:
-    return [plan.title, row.institution.name, row.pledged, str(row.get_kind_display()), row.subject]
+    return [plan.title, row.institution.name, row.pledged, export_label(row.get_kind_display()), row.subject]

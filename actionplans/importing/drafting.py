@@ -68,16 +68,16 @@ def explain_weights(sheets: list[Sheet], checked: Checked) -> None:
         if "activity" in table.names and "plan_weight" in table.names and "weight" not in table.names:
             head = table.heads[table.names.index("plan_weight")]
             if table.columns.named(head) != "plan_weight":
-                text = _("“%(head)s” stands before the activities, so it is read as the weight of the plan.")
+                text = _("“%(head)s” comes before the activity columns, so it is treated as the plan weight.")
                 checked.warnings.add(text % {"head": head}, sheet.name)
 
 
 def settle_payer(file: PlansOfFile, checked: Checked, answers: Answers) -> None:
     if file.unpaid and answers.values.get("institution") != NOBODY:
-        choices = (*file.words.institutions.choices, (NOBODY, _("nobody yet: leave the amounts out")))
+        choices = (*file.words.institutions.choices, (NOBODY, _("no one yet: skip the amounts")))
         checked.ask(Missing("institution", _("Who pays the amounts in the file?"), choices))
     for line in file.unpaid:
-        line.skip(_("The amount is left out, because the row does not say who pays."))
+        line.skip(_("The amount is skipped because the row does not say who pays."))
 
 
 # Plans that are there -----------------------------------------------------------
@@ -92,24 +92,24 @@ def settle_existing(plans: list[ReadPlan], year: ProgramYear, answers: Answers, 
     said = answers.values.get(EXISTING)
     if drafts and said not in (REPLACE, KEEP):
         names = "، ".join(f"«{plan.title}»" for plan in drafts[:3])
-        title = _("The year has drafts of these titles already: %(names)s%(more)s")
-        choices = ((REPLACE, _("replace them by what the file says")), (KEEP, _("leave them as they are")))
+        title = _("The year already has drafts with these titles: %(names)s%(more)s")
+        choices = ((REPLACE, _("replace them with the versions in the file")), (KEEP, _("leave them as they are")))
         more = " …" if len(drafts) > 3 else ""
         checked.missing.append(Missing(EXISTING, title % {"names": names, "more": more}, choices))
     taken, replaced = [], set()
     for plan in plans:
         old = plan.there or there.get(head_key(plan.title))
         if old in replaced:
-            plan.line.refuse("plan_title", _("An earlier row names the same plan in another way."))
+            plan.line.refuse("plan_title", _("An earlier row refers to the same plan in a different way."))
         replaced |= {old} if old else set()
         if old is None or (is_draft(old) and (plan.there or said != KEEP)):
             plan.there = old
             taken.append(plan)
         elif not is_draft(old):
-            text = _("«%(plan)s» is %(state)s and stays as it is.")
+            text = _("“%(plan)s” is %(state)s and will not be changed.")
             plan.line.skip(text % {"plan": old, "state": old.get_state_display()})
         else:
-            plan.line.skip(_("“%(plan)s” stays as it is, as you chose.") % {"plan": old})
+            plan.line.skip(_("“%(plan)s” will be left unchanged, as you chose.") % {"plan": old})
     return taken
 
 
@@ -120,7 +120,7 @@ def warn_of_new_numbers(plans: list[ReadPlan], year: ProgramYear) -> None:
         number = max(taken, default=0) + 1 if plan.number is None or plan.number in taken else plan.number
         taken.add(number)
         if plan.number not in (None, number):
-            text = _("The number %(number)s is or was in use in this year, so the plan gets %(new)s.")
+            text = _("Number %(number)s has already been used in this year, so the plan will be number %(new)s.")
             plan.line.warn(text % {"number": localised(plan.number), "new": localised(number)})
 
 
@@ -128,7 +128,7 @@ def complete(plan: ReadPlan, by_number: dict[int, ActionPlan]) -> None:
     """A file of activities may name its plans by number alone: those are the drafts that the year has."""
     plan.there = by_number.get(plan.number or 0)
     if plan.there is None:
-        text = _("The year has no plan with the number %(number)s. Write the titles, or send the list of plans first.")
+        text = _("The year has no plan numbered %(number)s. Enter the titles, or import the list of plans first.")
         plan.line.refuse("plan_title", text % {"number": localised(plan.number or "—")})
         return
     plan.title, plan.weight = plan.there.title, plan.there.weight
@@ -178,8 +178,10 @@ def refuse_losses(plan: ReadPlan) -> None:
             collector = NestedObjects(using=DEFAULT_DB_ALIAS)
             collector.collect([row])
             if collector.protected:
-                plan.line.refuse("", _("«%(row)s» has something behind it and stays.") % {"row": row})
-            plan.line.warn(_("“%(row)s” is not in the file, and is removed from the draft.") % {"row": row.title})
+                plan.line.refuse(
+                    "", _("“%(row)s” has related records and cannot be removed. Keep it in the file.") % {"row": row}
+                )
+            plan.line.warn(_("“%(row)s” is not in the file and will be removed from the draft.") % {"row": row.title})
 
 
 def refuse_row(line: Line, row: Any, columns: dict[str, str], exclude: list[str]) -> None:
@@ -196,7 +198,9 @@ def write_plans(checked: Checked, *, year: ProgramYear, by: Any) -> Written:
     replaced = {draft.there: snapshot(draft.there) for draft in drafts if draft.there}
     plans = write_drafts(year=year, drafts=drafts, by=by)
     text = ngettext(
-        "%(count)s plan stands in the year as a draft.", "%(count)s plans stand in the year as drafts.", len(plans)
+        "%(count)s plan was added to the year as a draft.",
+        "%(count)s plans were added to the year as drafts.",
+        len(plans),
     )
     new = [plan for plan in plans if plan not in replaced]
     return Written(text % {"count": localised(len(plans))}, new, list(replaced.items()))

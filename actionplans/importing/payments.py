@@ -96,7 +96,7 @@ class Commitments:
         said, number, payer = (line.text(name) for name in ("funding", "plan_number", "institution"))
         title, year = line.text("plan_title") or line.group, year_said(line)
         if not (said or number or title):
-            line.refuse("funding", _("Say which commitment is paid: its plan and the institution."))
+            line.refuse("funding", _("Identify the pledge being paid by giving its plan and institution."))
             return None
         fitting = (self.by_natural_key.get(plain(said)) if FUNDING_KEY.fullmatch(plain(said)) else None) or []
         fitting = fitting or self.by_title.get(head_key(said), [])
@@ -111,7 +111,7 @@ class Commitments:
             return fitting[0]
         text = reference_text(said, number, title, payer, year=localised(year or (year_of(day) if day else "")))
         choices = {str(one.pk): self.label(one) for one in (*fitting, *self.by_key.values())}
-        return self.by_key.get(line.known("funding", text, {}, choices.items(), _("leave these rows out")))
+        return self.by_key.get(line.known("funding", text, {}, choices.items(), _("skip these rows")))
 
     def label(self, funding: Funding) -> str:
         return " · ".join(filter(None, [self.titles[str(funding.pk)], funding.subject]))
@@ -132,7 +132,7 @@ class Payments(Records):
         self.seen: set[tuple[Any, ...]] = set()
 
     def questions(self) -> tuple[Missing, ...]:
-        return (Missing("paid_on", _("Paid on"), hint=_("A Jalali day, such as 1403/06/31.")),)
+        return (Missing("paid_on", _("Paid on"), hint=_("A Jalali date, such as 1403/06/31.")),)
 
     def read(self, line: Line) -> Payment:
         line.refuse_merged("amount")
@@ -143,9 +143,9 @@ class Payments(Records):
         facts = (funding.pk, amount, day)
         if self.recorded[facts] > 0:
             self.recorded[facts] -= 1
-            raise PassedOver(_("A payment of this amount is already recorded for this commitment and day."))
+            raise PassedOver(_("A payment of this amount is already recorded for this pledge and date."))
         if facts in self.seen:
-            line.warn(_("An earlier row has the same commitment, amount and day. Both are imported."))
+            line.warn(_("An earlier row has the same pledge, amount and date. Both will be imported."))
         self.seen.add(facts)
         said = {"amount": amount, "paid_on": day}  # ``validate`` refuses what is missing
         return Payment(funding=funding, note=line.text("note"), **said)
@@ -158,11 +158,11 @@ class Payments(Records):
         funding: Any = record.funding  # approved, and annotated with what is paid
         left = funding.approved - funding.paid - self.paid[funding.pk]
         if record.amount > left:
-            text = _("With the rows above it, this is more than what is left of the approved amount. Left: %(left)s.")
+            text = _("Together with the rows above, this exceeds the remaining approved amount. Remaining: %(left)s.")
             raise ValidationError({"amount": text % {"left": rial(left)}})
         self.paid[funding.pk] += record.amount
         if record.amount * IMPLAUSIBLE < funding.approved:
-            line.warn(_("The amount is less than a thousandth of its commitment. Check its unit."))
+            line.warn(_("The amount is less than a thousandth of the pledge. Check the unit."))
 
     def shown(self, record: Payment) -> list[str]:
         return [self.commitments.label(record.funding), rial(record.amount), format_day(record.paid_on), record.note]
@@ -182,7 +182,7 @@ def blank_payments() -> BlankSheet:
         [
             BlankColumn(COLUMNS[0].title, 64, [title_of(funding) for funding in open_fundings().values()]),
             BlankColumn(_("Amount, in rials"), 20, is_number=True),
-            BlankColumn(_("Paid on"), hint=_("A Jalali day, such as 1403/06/31.")),
+            BlankColumn(_("Paid on"), hint=_("A Jalali date, such as 1403/06/31.")),
             BlankColumn(_("Note"), 44),
         ],
     )

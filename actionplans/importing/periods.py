@@ -75,7 +75,7 @@ def list_of(text: str, year: int) -> Period | None:
     periods = [period_of(part, named_year(text) or year) for part in parts]
     days = sorted((start, finish) for start, finish in periods if start and finish)
     if any(start > finish + ONE_DAY for (_start, finish), (start, _finish) in pairwise(days)):
-        raise ValueError(_("These months do not follow each other. Write one period, or a row for each."))
+        raise ValueError(_("These months are not consecutive. Enter a single period, or use one row per period."))
     return days[0][0], max(finish for _start, finish in days)
 
 

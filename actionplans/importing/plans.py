@@ -97,19 +97,19 @@ class PlansOfFile:
         if line.has("activity") and not row.is_plan:
             plan.activities.append((line, self.activity(line)))
         elif not row.is_plan and any(line.has(name) and name not in line.merged for name in OF_ACTIVITY):
-            line.skip(_("The row has a weight or days, but no activity; these cells are not read."))
+            line.skip(_("The row has a weight or dates but no activity, so those cells are ignored."))
         if line.has("indicator"):
             plan.indicators.append((line, self.indicator(line)))
         elif line.has("target"):
-            line.refuse("indicator", _("Say which indicator the figure belongs to."))
+            line.refuse("indicator", _("Specify which indicator this figure belongs to."))
 
     def add_weight(self, line: Line, plan: ReadPlan, name: str) -> None:
         weight = self.weight(line, name, "plan_weight")
         if plan.weight is None:
             plan.weight = weight
         elif weight is not None and weight != plan.weight:
-            text = _("The plan has another weight in an earlier row. If these are the activities' weights, say so in "
-                     "the heading or match the columns by hand.")  # fmt: skip
+            text = _("An earlier row gives this plan a different weight. If these are activity weights, say so in the "
+                "heading or match the columns manually.")  # fmt: skip
             line.refuse(name, text)
 
     def weight(self, line: Line, name: str, of: str) -> Decimal | None:
@@ -127,7 +127,7 @@ class PlansOfFile:
         if is_first(line, plan, "pillar"):
             plan.values["pillar"] = self.words.pillar(line)
         if is_first(line, plan, "lead"):
-            otherwise = _("it is a person: keep it as the contact")
+            otherwise = _("this is a person: use as the contact")
             plan.values["lead"] = self.words.institutions.one(line, "lead", otherwise=otherwise)
             if plan.values["lead"] is None:  # a person, perhaps: what was written is not lost
                 plan.values.setdefault("contact", line.text("lead"))
@@ -168,7 +168,9 @@ class PlansOfFile:
         if not months:
             return NEVER
         if len(months) <= max(months) - min(months):
-            line.warn(_("The marked months have a gap. The activity runs from the first to the last of them."))
+            line.warn(
+                _("There is a gap in the marked months. The activity will run from the first marked month to the last.")
+            )
         return month_bounds(self.year, min(months))[0], month_bounds(self.year, max(months))[1]
 
     def indicator(self, line: Line) -> Indicator:
@@ -182,12 +184,12 @@ class PlansOfFile:
 
     def add_funding(self, line: Line, plan: ReadPlan, amount: int) -> None:
         """Who pays is said by the row, or by one answer for the whole list."""
-        payer = self.words.institutions.one(line, "institution", otherwise=_("leave these amounts out"))
+        payer = self.words.institutions.one(line, "institution", otherwise=_("skip these amounts"))
         if payer is None:
             self.unpaid += [] if line.has("institution") else [line]
             return
         if 0 < amount < PLAUSIBLE:
-            line.warn(_("The amount is very small for a budget in rials. Check its unit."))
+            line.warn(_("The amount is very small for a budget in rials. Check the unit."))
         kind = self.words.funding_kind(line) or Funding.Kind.CASH
         plan.fundings.append(
             (line, Funding(institution=payer, pledged=amount, kind=kind, subject=line.text("subject")))
@@ -203,6 +205,6 @@ def is_first(line: Line, plan: ReadPlan, column: str) -> bool:
         plan.said[column] = text
         return True
     if plan.said[column] != text:
-        reason = _("“%(head)s” differs from the plan's first row, which counts.")
+        reason = _("“%(head)s” differs from the plan’s first row. The first row is used.")
         line.skip(reason % {"head": line.head(column)})
     return False

@@ -34,7 +34,7 @@ def figure_in(line: Line, name: str, unit: str, *, other_names: tuple[str, ...] 
         return value
     rounded = value.quantize(CENT, ROUND_HALF_UP)
     if abs(rounded - value) > Decimal("1e-9"):
-        line.warn(_("The figure is rounded to two decimals."))
+        line.warn(_("The figure is rounded to two decimal places."))
     return rounded
 
 

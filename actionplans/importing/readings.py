@@ -88,7 +88,7 @@ class Indicators:
     def of(self, line: Line, day: dt.date | None) -> Indicator | None:
         said, number, title = (line.text(name) for name in ("indicator", "plan_number", "plan_title"))
         if not said:
-            line.refuse("indicator", _("Say which indicator the figure belongs to."))
+            line.refuse("indicator", _("Specify which indicator this figure belongs to."))
             return None
         year = year_said(line) or (year_of(day) if day else None)
         title = title or (line.group if self.plans.find("", line.group, None, None) else "")
@@ -102,7 +102,7 @@ class Indicators:
         first = [key for key, row in self.by_key.items() if row in fitting]
         choices = {key: self.titles[key] for key in (*first, *self.by_key)}
         text = reference_text(number, title, said, year=localised(year or ""))
-        return self.by_key.get(line.known("indicator", text, {}, choices.items(), _("leave these rows out")))
+        return self.by_key.get(line.known("indicator", text, {}, choices.items(), _("skip these rows")))
 
 
 class Readings(Records):
@@ -118,7 +118,7 @@ class Readings(Records):
         self.seen: dict[tuple[Any, ...], Decimal | None] = {}
 
     def questions(self) -> tuple[Missing, ...]:
-        return (Missing("as_of", _("As of"), hint=_("A Jalali day, such as 1403/06/31.")),)
+        return (Missing("as_of", _("As of"), hint=_("A Jalali date, such as 1403/06/31.")),)
 
     def read(self, line: Line) -> IndicatorReading:
         if not line.has("value"):  # the file to fill in names all indicators
@@ -132,9 +132,9 @@ class Readings(Records):
         if (*subject, value) in self.recorded:
             raise PassedOver(_("This reading is already recorded."))
         if subject in self.seen and self.seen[subject] == value:
-            raise PassedOver(_("It repeats an earlier row."))
+            raise PassedOver(_("This row duplicates an earlier one."))
         if subject in self.seen:
-            line.warn(_("An earlier row has another value for the same indicator and day. The later one counts."))
+            line.warn(_("An earlier row has a different value for the same indicator and date. The later row is used."))
         self.seen[subject] = value
         said = {"as_of": day, "value": value}  # ``validate`` refuses what is missing
         return IndicatorReading(indicator=indicator, note=line.text("note"), **said)
@@ -143,7 +143,7 @@ class Readings(Records):
         record.full_clean(exclude=["indicator", "recorded_by"], validate_unique=False)
         value, target = abs(record.value), abs(record.indicator.target)
         if value and target and (value >= target * FAR_OFF or value * FAR_OFF <= target):
-            text = _("The value is far from the target of “%(indicator)s”, %(target)s. Check its unit.")
+            text = _("The value is far from the target for “%(indicator)s” (%(target)s). Check the unit.")
             line.warn(text % {"indicator": record.indicator, "target": with_unit(record.indicator, target)})
 
     def shown(self, record: IndicatorReading) -> list[str]:
@@ -166,7 +166,7 @@ def blank_readings() -> BlankSheet:
         _("Readings"),
         [
             BlankColumn(_("Indicator"), 64, indicators),
-            BlankColumn(_("As of"), hint=_("A Jalali day, such as 1403/06/31.")),
+            BlankColumn(_("As of"), hint=_("A Jalali date, such as 1403/06/31.")),
             BlankColumn(_("Value"), is_number=True),
             BlankColumn(_("Note"), 44),
         ],

@@ -40,7 +40,7 @@ def plan_rows(sheets: list[Sheet], checked: Checked, answers: Answers) -> list[P
         numbers, above = outline_numbers(sheet), None
         for line in lines_of(sheet, checked, answers):
             if is_total(line):
-                line.skip(_("A total or subtotal."))
+                line.skip(_("This row is a total or subtotal."))
             elif row := plan_row(line, numbers.get(line.row), above):
                 rows.append(above := row)
     return rows
@@ -84,7 +84,7 @@ def plan_row(line: Line, outline_number: int | None, above: PlanRow | None) -> P
     if line.group and not (above and above.line.group == line.group):
         return PlanRow(line, *named("", line.group), year)
     if above is None:
-        line.refuse("plan_title", _("The row says of no plan. Write the plan's title in the first row of each."))
+        line.refuse("plan_title", _("This row does not name a plan. Enter the title in the first row of each plan."))
         return None
     return replace(above, line=line, year=year, is_plan=False)
 
@@ -101,7 +101,7 @@ def rows_of_year(rows: list[PlanRow], year: int) -> list[PlanRow]:
     if len(counts) < 2:
         return rows
     chosen = year if year in counts else max(counts) if any(stated) else counts.most_common(1)[0][0]
-    text = _("It belongs to %(other)s; the rows of %(year)s are imported.")
+    text = _("This row belongs to %(other)s. Only rows for %(year)s are imported.")
     for row, own in zip(rows, years, strict=True):
         if own not in (None, chosen):
             row.line.skip(text % {"other": localised(own), "year": localised(chosen)})

@@ -37,14 +37,14 @@ def settle_weights(plans: list[ReadPlan], checked: Checked, bare: Collection[str
         alike += is_unsaid
         for line, activity in () if is_unsaid else plan.activities:
             if activity.weight is None:
-                line.warn(_("The activity has no weight, and gets 0."))
+                line.warn(_("The activity has no weight, so its weight is set to 0."))
         settled = equal(len(activities)) if is_unsaid else of_a_plan(weights, plan)
         for activity, weight in zip(activities, settled, strict=True):
             activity.weight = weight
     if alike:
         text = ngettext(
-            "In %(count)s plan the activities have no weights: each gets the same.",
-            "In %(count)s plans the activities have no weights: each gets the same.",
+            "%(count)s plan has no activity weights, so its activities are weighted equally.",
+            "%(count)s plans have no activity weights, so their activities are weighted equally.",
             alike,
         )
         checked.notes.append(text % {"count": localised(alike)})
@@ -56,9 +56,11 @@ def are_fractions(weights: list[Decimal | None], sums: list[Decimal], checked: C
     if not known or max(known) > 1:
         return False
     if any(is_near(total, Decimal(1)) for total in sums):
-        checked.note(_("The weights are parts of one: 0.25 is read as 25%."))
+        checked.note(_("The weights are fractions of 1: 0.25 is read as 25%."))
         return True
-    checked.warnings.add(_("No weight is above 1, and they are read as percents. If 0.25 means 25%, write 25."))
+    checked.warnings.add(
+        _("No weight is above 1, but the weights are treated as percentages. If 0.25 means 25%, write 25.")
+    )
     return False
 
 
@@ -70,10 +72,10 @@ def settle_plans(plans: list[ReadPlan], checked: Checked) -> None:
         are_parts = len(plans) > 1 and is_near(sum(sums, Decimal(0)), FULL)
         weights = list(sums) if are_parts else list(equal(len(plans)))
         if not are_parts:
-            checked.notes.append(_("The file gives the plans no weights: each gets the same."))
+            checked.notes.append(_("The file has no plan weights, so the plans are weighted equally."))
     for plan, weight in zip(plans, weights, strict=True):
         if weight is None:
-            plan.line.warn(_("The plan has no weight, and gets 0."))
+            plan.line.warn(_("The plan has no weight, so its weight is set to 0."))
     for plan, weight in zip(plans, whole([weight or Decimal(0) for weight in weights]), strict=True):
         plan.weight = weight
 
@@ -85,7 +87,7 @@ def of_a_plan(weights: Sequence[Decimal | None], plan: ReadPlan) -> list[Decimal
     are_parts_of_year = plan.weight and total and is_near(total, plan.weight) and not is_near(total, FULL)
     if not are_parts_of_year:
         return whole(said)
-    plan.line.warn(_("The activities' weights sum to the weight of their plan, so they are scaled to sum to 100."))
+    plan.line.warn(_("The activity weights add up to their plan’s weight, so they are scaled to add up to 100."))
     return of_whole(said)
 
 
@@ -107,7 +109,7 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked) -> N
     if from_year != year.year:
         years = {"old": localised(from_year), "new": localised(year.year)}
         checked.notes.append(
-            _("The days of the file lie in %(old)s: they are moved to the same days of %(new)s.") % years
+            _("The dates in the file are in %(old)s. They are moved to the same dates in %(new)s.") % years
         )
     unsaid = sum(not one.start and not one.finish for _line, one in activities)
     for line, activity in activities:
@@ -116,15 +118,15 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked) -> N
             start = finish
         activity.start, activity.finish = start or year.start, finish or year.end
         if activity.finish < activity.start:
-            line.refuse("finish", _("The finish is on or after the start."))
+            line.refuse("finish", _("The finish date must be on or after the start date."))
         elif cut(activity, year):
-            text = _("«%(activity)s» reaches beyond the year: it is cut to %(start)s to %(finish)s.")
+            text = _("“%(activity)s” extends beyond the year, so it is shortened to run from %(start)s to %(finish)s.")
             days = {"start": format_day(activity.start), "finish": format_day(activity.finish)}
             line.warn(text % {"activity": activity.title, **days})
     if unsaid:
         text = ngettext(
-            "%(count)s activity has no days: it takes the whole year.",
-            "%(count)s activities have no days: they take the whole year.",
+            "%(count)s activity has no dates, so it will run for the whole year.",
+            "%(count)s activities have no dates, so they will run for the whole year.",
             unsaid,
         )
         checked.notes.append(text % {"count": localised(unsaid)})

@@ -19,7 +19,7 @@ def show(checked: Checked, drafts: list[Draft]) -> None:
     checked.figures = [
         (_("Plans"), localised(len(drafts))),
         (_("Activities"), localised(sum(len(draft.activities) for draft in drafts))),
-        (_("Sum of the weights"), number(total, 2)),
+        (_("Total weight"), number(total, 2)),
         *([(_("Pledged, in rials"), number(money))] if money else []),
     ]
     start = pgettext("day of an activity", "Start")
@@ -29,10 +29,10 @@ def show(checked: Checked, drafts: list[Draft]) -> None:
     for draft in drafts:
         weights = sum_of([activity.weight for activity in draft.activities])
         if draft.activities and weights != FULL:
-            text = _("The activity weights of «%(plan)s» sum to %(sum)s; correct them before you propose the plan.")
+            text = _("The activity weights for “%(plan)s” add up to %(sum)s. Correct them before proposing the plan.")
             checked.notes.append(text % {"plan": draft.plan.title, "sum": number(weights, 2)})
         if not draft.activities:
-            checked.notes.append(_("«%(plan)s» has no activities yet.") % {"plan": draft.plan.title})
+            checked.notes.append(_("“%(plan)s” has no activities yet.") % {"plan": draft.plan.title})
 
 
 def shown_rows(draft: Draft) -> list[list[str]]:
@@ -49,7 +49,7 @@ def shown_rows(draft: Draft) -> list[list[str]]:
         for one in draft.indicators
     ]
     rows += [
-        ["", _("Funding: %(institution)s") % {"institution": one.institution}, "", "", "", rial(one.pledged)]
+        ["", _("Budget: %(institution)s") % {"institution": one.institution}, "", "", "", rial(one.pledged)]
         for one in draft.fundings
     ]
     return rows

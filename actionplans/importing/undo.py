@@ -39,7 +39,7 @@ def closed_years(years: Any) -> Iterator[str]:
 
 class UndoPayments(Undo):
     kind = "payments"
-    effect = gettext_lazy("Each payment is reversed with your reason, which is public. It then counts in no sum.")
+    effect = gettext_lazy("Each payment will be reversed and excluded from all totals. Your reason will be public.")
     permission = "actionplans.reverse_payment"
 
     def rows(self, batch: ImportBatch) -> Any:
@@ -56,7 +56,7 @@ class UndoPayments(Undo):
 class UndoReadings(Undo):
     kind = "readings"
     effect = gettext_lazy(
-        "Each reading is marked as returned with your reason, which is public. It then counts nowhere."
+        "Each reading will be marked as returned and excluded from all calculations. Your reason will be public."
     )
 
     def rows(self, batch: ImportBatch) -> Any:
@@ -77,7 +77,7 @@ class UndoReadings(Undo):
             if row.verdict == Verdict.VERIFIED:
                 yield _("The supervisor has verified “%(row)s”.") % {"row": row}
             elif month in locked[row.plan.year]:
-                yield _("%(month)s is locked.") % {"month": month_of_year(year, month)}
+                yield _("%(month)s is closed.") % {"month": month_of_year(year, month)}
         yield from dependents(IndicatorReading, [row.pk for row in rows], own=[Verification])
 
     def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
@@ -101,7 +101,8 @@ def stored_in(text: str) -> list[Any]:
 class UndoPlans(Undo):
     kind = "plans"
     effect = gettext_lazy(
-        "New drafts are deleted, and drafts that the file replaced are restored. Later edits to them are lost too."
+        "New drafts will be deleted, and drafts that the file replaced will be restored. Any later edits to them will "
+        "be lost."
     )
 
     def lock(self, batch: ImportBatch) -> None:
@@ -125,9 +126,9 @@ class UndoPlans(Undo):
         yield from closed_years(plans.values("year"))
         for plan in plans:
             if not plan.is_draft or plan.is_under_ballot:
-                yield _("“%(row)s” has gone to the council.") % {"row": plan}
+                yield _("“%(row)s” has been submitted to the council.") % {"row": plan}
         for funding in Funding.objects.filter(plan__in=plans, decision__isnull=False):
-            yield _("“%(row)s” has gone to the council.") % {"row": funding}
+            yield _("“%(row)s” has been submitted to the council.") % {"row": funding}
         yield from dependents(ActionPlan, batch.created, own=PARTS)
         for model, ids in self.added_parts(batch).items():
             yield from dependents(model, ids)

@@ -27,7 +27,7 @@ def plans_import(request: HttpRequest, year: int) -> HttpResponse:
         plans_importer(of_year, request.user),
         done=lambda: reverse("admin:actionplans_sheet", args=[year]),
         template="admin/actionplans/import_plans.html",
-        title=_("Plans from a spreadsheet"),
+        title=_("Import plans"),
         year=of_year,
         filled=ProgramYear.objects.filter(plans__isnull=False).distinct(),
         opts=ActionPlan._meta,

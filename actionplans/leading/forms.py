@@ -20,7 +20,7 @@ class LeadForm(WithFile):
     hides_optional = ("text", "percent")
 
     text = NormalisedCharField(label=_("What was done"), max_length=TEXT_LENGTH, widget=forms.Textarea({"rows": 2}))
-    percent = PercentField(label=_("How much of it is done, in percent"), widget=forms.TextInput(FIGURE))
+    percent = PercentField(label=_("Percentage complete"), widget=forms.TextInput(FIGURE))
     file = forms.Field(label=_("File"), required=False, widget=forms.FileInput({"accept": ACCEPTED}))
 
     def __init__(self, *args: Any, line: Any, **kwargs: Any) -> None:

@@ -40,7 +40,7 @@ def tell_passed_over(report: LeadReport) -> None:
                 person.get_username(),
                 "actionplans/email/passed_over",
                 greeting(person) | {"report": report},
-                subject=_("Not taken over into the report: %(activity)s") % {"activity": report.activity},
+                subject=_("Not included in the progress report: %(activity)s") % {"activity": report.activity},
                 key=f"lead-report/{report.pk}",
                 kind=PASSED_OVER,
                 about=report,
@@ -84,7 +84,7 @@ def monthly(person: Any, key: str, count: int, month: int) -> Message | None:
     if person.has_perm("actionplans.record_progress") or not can_be_written_to(person):
         return None
     with translation.override(person.language):
-        subject = _("How far are the activities of your institution? %(month)s") % {"month": month_name(month)}
+        subject = _("Progress update on your institution’s activities: %(month)s") % {"month": month_name(month)}
         return letter(
             person.get_username(),
             "actionplans/email/lead_month",

@@ -41,7 +41,7 @@ def own_pages(user: Any) -> list[Desk]:
     """The page, offered to who speaks for the lead of a plan of a running year. One query."""
     plans = ActionPlan.objects.approved().not_stopped(today()).filter(year__state=ProgramYear.State.RUNNING)
     led = plans.filter(lead__in=institutions_of(user).values("pk"))
-    return [Desk(_("Plans of your institution"), reverse("actionplans:own"))] if led.exists() else []
+    return [Desk(_("Your institution’s plans"), reverse("actionplans:own"))] if led.exists() else []
 
 
 def led_plans(institutions: list[Institution], user: Any) -> list[LedPlan]:

@@ -23,12 +23,14 @@ def word_awaited(user: Any) -> list[Ask]:
     count = awaiting_word(day, since=first).filter(plan__lead__in=institutions_of(user).values("pk")).count()
     if not count:
         return []
-    told = ngettext("%(count)s activity awaits your word", "%(count)s activities await your word", count)
+    told = ngettext(
+        "%(count)s activity needs an update from you", "%(count)s activities need an update from you", count
+    )
     return [
         Ask(
-            title=_("How far are the activities of your institution? %(month)s") % {"month": month_name(month)},
+            title=_("Progress update on your institution’s activities: %(month)s") % {"month": month_name(month)},
             url=reverse("actionplans:own"),
-            button=_("Say it"),
+            button=_("Send an update"),
             facts=[told % {"count": number(count)}],
             due=last,
         )

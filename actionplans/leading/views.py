@@ -33,7 +33,9 @@ def own_plans(request: HttpRequest) -> HttpResponse:
     """GET lists what is due; POST sends each row that was filled, or takes back what was sent."""
     institutions = list(institutions_of(request.user).order_by("sort_text", "pk"))
     if not institutions:
-        text = _("Plans are reported on here by who speaks for their lead institution. The secretariat names them.")
+        text = _(
+            "Only representatives of a plan’s lead institution can report here. They are appointed by the secretariat."
+        )
         raise PermissionDenied(text)
     plans = led_plans(institutions, request.user)
     lines = [line for plan in plans for line in plan.lines()]
@@ -41,8 +43,8 @@ def own_plans(request: HttpRequest) -> HttpResponse:
     if has_text_for_closed_rows(request, lines):
         failed = send(request, forms)
         reason = _(
-            "An activity that you wrote about no longer takes reports: it is complete, its plan was stopped or its "
-            "year was closed. What you wrote about it was not sent."
+            "One of the activities no longer accepts reports: it is complete, its plan was stopped or its year was "
+            "closed. Your update on that activity was not sent."
         )
         if failed:
             reason = f"{reason} {_('Some of the other rows were incomplete and were not sent either.')}"
@@ -60,7 +62,7 @@ def own_plans(request: HttpRequest) -> HttpResponse:
             return redirect("actionplans:own")
         plans, forms = led_plans(institutions, request.user), failed
     elif request.method == "POST":
-        messages.info(request, _("Nothing was typed, so nothing was sent."))
+        messages.info(request, _("Nothing was entered, so nothing was sent."))
         return redirect("actionplans:own")
     return show(request, institutions, plans, forms)
 
@@ -90,8 +92,8 @@ def send(request: HttpRequest, forms: list[LeadForm]) -> list[LeadForm]:
     failed = [form for form in forms if not (form.is_valid() and send_row(request, form))]
     if count := len(forms) - len(failed):
         text = ngettext(
-            "Sent to the facilitator: word on %(count)s activity.",
-            "Sent to the facilitator: word on %(count)s activities.",
+            "Your update on %(count)s activity was sent to the facilitator.",
+            "Your updates on %(count)s activities were sent to the facilitator.",
             count,
         )
         messages.success(request, text % {"count": number(count)})
@@ -119,11 +121,11 @@ def withdraw(request: HttpRequest) -> None:
     key = request.POST["withdraw"]
     report = own.filter(pk=int(key)).first() if key.isascii() and key.isdecimal() and len(key) < 19 else None
     if report is None:
-        messages.error(request, _("This is not there any more."))
+        messages.error(request, _("This no longer exists."))
         return
     with refusal_told(request):
         services.withdraw_lead_report(report=report, by=request.user)
-        messages.success(request, _("It is taken back; the facilitator does not see it any more."))
+        messages.success(request, _("Your report was withdrawn. The facilitator can no longer see it."))
 
 
 def show(request: HttpRequest, institutions: list[Any], plans: list[Any], refused: list[LeadForm]) -> HttpResponse:

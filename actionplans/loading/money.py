@@ -33,7 +33,7 @@ def load_pledges(data, plans, context):
 
 def load_pledge(place, row, plans, context):
     if row["plan"] not in plans:
-        raise place.at("plan").refuse(_("The files have no plan with this number."))
+        raise place.at("plan").refuse(_("The files contain no plan with this number."))
     funding = made(
         Funding,
         row,

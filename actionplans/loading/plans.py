@@ -49,7 +49,9 @@ def load_year(year, data, context):
             settle(motion, context=context)
             start_when_approved(year, plans, last, by)
     if plans and ProgramYear.objects.get(pk=year.pk).state == ProgramYear.State.PLANNING:
-        raise last.refuse(_("The year %(year)s has plans that no decision approves.") % {"year": localised(year.year)})
+        raise last.refuse(
+            _("The year %(year)s has plans that are not approved by any decision.") % {"year": localised(year.year)}
+        )
     load_payments(pledges, context)
     load_progress(year, data, context)
     if any(file.content.get("closed") for file in data):
@@ -87,7 +89,7 @@ def named_plan(place, row, plans=None):
 def section(place, order):
     found = Section.objects.filter(order=order).first()
     if found is None:
-        raise place.refuse(_("There is no section with the number %(number)s.") % {"number": localised(order)})
+        raise place.refuse(_("There is no sector numbered %(number)s.") % {"number": localised(order)})
     return found
 
 
@@ -129,7 +131,7 @@ def acts_by_decision(data, context):
     for file in data:
         for place, row in file.rows("act"):
             if row["decision"] not in keys:
-                reason = _("There is no decision with the key «%(key)s».")
+                reason = _("There is no decision with the key “%(key)s”.")
                 raise place.at("decision").refuse(reason % {"key": row["decision"]})
             acts[row["decision"]].append((place, row))
     return acts
@@ -143,7 +145,7 @@ def tie(motion, plans, acts, by):
             propose_plans(decision=motion.decision, plans=[plan], by=by)
     for place, row in acts.get(motion.key, []):
         if row["plan"] not in plans:
-            raise place.at("plan").refuse(_("The files have no plan with this number."))
+            raise place.at("plan").refuse(_("The files contain no plan with this number."))
         with place:
             plan = plans[row["plan"]][2]
             propose_plans(decision=motion.decision, plans=[plan], act=row["act"], payload=payload(row), by=by)

@@ -76,7 +76,7 @@ def load_visit(place, row, year, plans, context):
     by, at = context.account(place, "supervisor"), moment(row["on"], place.key)
     unknown = [number for number in row["plans"] if number not in plans]
     if unknown or not row["plans"]:
-        raise place.at("plans").refuse(_("A visit sees approved plans of one year."))
+        raise place.at("plans").refuse(_("A visit must cover approved plans from a single year."))
     visit = made(
         SupervisionVisit,
         row,
@@ -99,7 +99,7 @@ def subject(place, name, model, year):
         rows = model.objects.select_related("plan__year")
         found = rows.filter(plan__year=year, plan__number=plan, number=number).first()
     if found is None:
-        raise place.refuse(_("The year has no «%(name)s» (plan/number).") % {"name": name})
+        raise place.refuse(_("“%(name)s” (plan/number) was not found in this year.") % {"name": name})
     return found
 
 

@@ -19,7 +19,7 @@ from council.loading import files
 def targets(value):
     """New targets by the numbers of the plan's indicators."""
     if not isinstance(value, dict) or not all(number.isdecimal() for number in value):
-        raise ValueError(_("A table of indicator numbers and targets is expected here."))
+        raise ValueError(_("Expected a table of indicator numbers and targets."))
     return {number: files.amount(target) for number, target in value.items()}
 
 

@@ -40,14 +40,14 @@ class Baseline(models.Model):
     version = models.PositiveSmallIntegerField(_("version"))
     weight = models.DecimalField(_("plan weight"), **WEIGHT)
     decision = required_link(Decision, _("decision"), related_name="baselines")
-    in_force_on = models.DateField(_("in force on"))
+    in_force_on = models.DateField(_("effective date"))
 
     objects = HoldingBaselines()
     ever = BaselineQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("baseline")
-        verbose_name_plural = _("baselines")
+        verbose_name = _("approved version")
+        verbose_name_plural = _("approved versions")
         ordering = ["plan", "version"]
         constraints = [
             once(["plan", "version"], "baseline_version_once"),
@@ -56,7 +56,7 @@ class Baseline(models.Model):
         ]
 
     def __str__(self):
-        return _("%(plan)s, baseline %(version)d") % {"plan": self.plan, "version": self.version}
+        return _("%(plan)s, approved version %(version)d") % {"plan": self.plan, "version": self.version}
 
     @property
     def key(self):
@@ -76,8 +76,8 @@ class BaselineWords(models.Model):
     ever = AppendOnlyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("words of a baseline")
-        verbose_name_plural = _("words of a baseline")
+        verbose_name = _("wording of an approved version")
+        verbose_name_plural = _("wording of an approved version")
         ordering = ["baseline"]
 
     def __str__(self):
@@ -100,8 +100,8 @@ class BaselineActivity(models.Model):
     ever = AppendOnlyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("activity of a baseline")
-        verbose_name_plural = _("activities of a baseline")
+        verbose_name = _("activity in an approved version")
+        verbose_name_plural = _("activities in an approved version")
         ordering = ["baseline", "activity__number"]
         constraints = [
             once(["baseline", "activity"], "baselineactivity_once"),
@@ -124,8 +124,8 @@ class BaselineTarget(models.Model):
     ever = AppendOnlyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("target of a baseline")
-        verbose_name_plural = _("targets of a baseline")
+        verbose_name = _("target in an approved version")
+        verbose_name_plural = _("targets in an approved version")
         ordering = ["baseline", "indicator__number"]
         constraints = [once(["baseline", "indicator"], "baselinetarget_once")]
 

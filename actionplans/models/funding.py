@@ -62,35 +62,35 @@ class Funding(models.Model):
 
     plan = required_link(ActionPlan, _("action plan"), related_name="fundings")
     institution = required_link(Institution, _("institution"), related_name="fundings")
-    kind = models.CharField(_("kind"), max_length=7, choices=Kind.choices, default=Kind.CASH)
-    subject = NormalisedCharField(_("for what"), max_length=200, blank=True)
-    subject_en = NormalisedCharField(_("for what, in English"), max_length=200, blank=True)
-    pledged = models.BigIntegerField(_("pledged, in rials"), validators=[MinValueValidator(1)])
+    kind = models.CharField(_("type"), max_length=7, choices=Kind.choices, default=Kind.CASH)
+    subject = NormalisedCharField(_("purpose"), max_length=200, blank=True)
+    subject_en = NormalisedCharField(_("purpose in English"), max_length=200, blank=True)
+    pledged = models.BigIntegerField(_("pledged (rials)"), validators=[MinValueValidator(1)])
     pledged_on = models.DateField(_("pledged on"), null=True, blank=True)
     decision = optional_link(Decision, _("decision"), related_name="fundings")
-    approved = models.BigIntegerField(_("approved, in rials"), null=True, blank=True, editable=False)
-    ended_on = models.DateField(_("no more is paid since"), null=True, blank=True, editable=False)
-    ended_because = NormalisedTextField(_("why no more is paid"), blank=True, db_default="", editable=False)
+    approved = models.BigIntegerField(_("approved (rials)"), null=True, blank=True, editable=False)
+    ended_on = models.DateField(_("payments stopped on"), null=True, blank=True, editable=False)
+    ended_because = NormalisedTextField(_("reason for stopping payments"), blank=True, db_default="", editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = FundingQuerySet.as_manager()
     history = HistoricalRecords()
 
     class Meta:
-        verbose_name = _("funding")
-        verbose_name_plural = _("funding")
+        verbose_name = _("budget")
+        verbose_name_plural = _("budget")
         ordering = ["plan", "pk"]
-        permissions = [("propose_funding", _("Can put a funding commitment to the council"))]
+        permissions = [("propose_funding", _("Can propose a pledge to the council"))]
         constraints = [
             always(
                 Q(pledged__gte=1, pledged__lte=MOST_RIALS),
                 "funding_pledged_positive",
-                _("An amount is a whole number of rials above zero."),
+                _("The amount must be a whole number of rials greater than zero."),
             ),
             always(
                 Q(approved__isnull=True) | Q(approved__gte=1, decision__isnull=False),
                 "funding_approved_has_decision",
-                _("Only an adopted decision approves an amount."),
+                _("An amount can be approved only by an adopted decision."),
             ),
         ]
 
@@ -119,7 +119,7 @@ class Funding(models.Model):
         if self.is_open and self.decision_id:
             subjects.require_unlocked(Q(pk=self.decision_id))
         if self.pledged_on is not None and self.pledged_on > jalali.today():
-            raise ValidationError({"pledged_on": _("The day lies in the future: enter the day of the promise.")})
+            raise ValidationError({"pledged_on": _("The date is in the future. Enter the date the pledge was made.")})
 
     def left(self):
         """What may still be paid of the approved amount, in rials. One query."""
@@ -144,8 +144,8 @@ class PaymentQuerySet(AppendOnlyQuerySet):
 class Payment(models.Model):
     """What was paid of a funding, in whole rials. Never edited: a mistaken payment is reversed and entered anew."""
 
-    funding = models.ForeignKey(Funding, on_delete=models.PROTECT, related_name="payments", verbose_name=_("funding"))
-    amount = models.BigIntegerField(_("amount, in rials"), validators=[MinValueValidator(1)])
+    funding = models.ForeignKey(Funding, on_delete=models.PROTECT, related_name="payments", verbose_name=_("budget"))
+    amount = models.BigIntegerField(_("amount (rials)"), validators=[MinValueValidator(1)])
     paid_on = models.DateField(_("paid on"))
     note = NormalisedCharField(_("note"), max_length=200, blank=True)
     file = optional_link(StoredFile, _("file"), related_name="+")
@@ -163,7 +163,7 @@ class Payment(models.Model):
             always(
                 Q(amount__gte=1, amount__lte=MOST_RIALS),
                 "payment_amount_positive",
-                _("An amount is a whole number of rials above zero."),
+                _("The amount must be a whole number of rials greater than zero."),
             )
         ]
 
@@ -176,11 +176,14 @@ class Payment(models.Model):
             return
         if self.funding.approved is None:
             raise ValidationError(
-                _("No adopted decision approves this commitment. Put it to the council; what is approved can be paid.")
+                _(
+                    "This pledge has not been approved. Propose it to the council first, as only approved pledges can "
+                    "be paid."
+                )
             )
         if self.funding.ended_on is not None:
             raise ValidationError(
-                _("No more is paid of this commitment: %(why)s Take that back first.")
+                _("Payments on this pledge have been stopped: %(why)s Resume payments first.")
                 % {"why": self.funding.ended_because}
             )
         errors = {}
@@ -194,9 +197,11 @@ class Payment(models.Model):
     def _day_problem(self):
         adopted_on = self.funding.decision.adopted_on
         if self.paid_on > jalali.today():
-            return _("The day lies in the future: record a payment once it is made.")
+            return _("The date is in the future. Record the payment after it has been made.")
         if self.paid_on < adopted_on:
-            return _("The decision is of %(day)s: nothing is paid before it.") % {"day": jalali.format_day(adopted_on)}
+            return _("The payment cannot be earlier than the decision, dated %(day)s.") % {
+                "day": jalali.format_day(adopted_on)
+            }
         return None
 
     def _amount_problem(self):
@@ -204,8 +209,8 @@ class Payment(models.Model):
         if self.amount <= left:
             return None
         if left <= 0:
-            return _("Everything that was approved is paid.")
-        return _("More than what is left of the approved amount. Left: %(left)s.") % {"left": rial(left)}
+            return _("The approved amount has been paid in full.")
+        return _("This exceeds the remaining approved amount. Remaining: %(left)s.") % {"left": rial(left)}
 
     @property
     def key(self):
@@ -233,10 +238,12 @@ class PaymentReversal(models.Model):
     objects = PaymentReversalQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("reversal of a payment")
-        verbose_name_plural = _("reversals of payments")
+        verbose_name = _("payment reversal")
+        verbose_name_plural = _("payment reversals")
         ordering = ["-pk"]
-        constraints = [always(~Q(reason=""), "paymentreversal_has_reason", _("Say why the payment is reversed."))]
+        constraints = [
+            always(~Q(reason=""), "paymentreversal_has_reason", _("Give a reason for reversing the payment."))
+        ]
 
     def __str__(self):
         return f"{self.payment}"

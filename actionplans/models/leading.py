@@ -48,9 +48,9 @@ class LeadReport(models.Model):
 
     class State(models.TextChoices):
         SENT = "sent", _("sent")
-        TAKEN = "taken", pgettext_lazy("state of what was sent", "taken over")
-        PASSED = "passed", pgettext_lazy("state of what was sent", "passed over")
-        WITHDRAWN = "withdrawn", pgettext_lazy("state of what was sent", "taken back")
+        TAKEN = "taken", pgettext_lazy("state of what was sent", "accepted")
+        PASSED = "passed", pgettext_lazy("state of what was sent", "dismissed")
+        WITHDRAWN = "withdrawn", pgettext_lazy("state of what was sent", "withdrawn")
 
     TRANSITIONS: dict[str, set[str]] = {
         State.SENT: {State.TAKEN, State.PASSED, State.WITHDRAWN},
@@ -63,13 +63,13 @@ class LeadReport(models.Model):
     institution = required_link(Institution, _("lead institution"), related_name="lead_reports")
     text = NormalisedTextField(_("what was done"))
     percent = models.DecimalField(
-        _("percent done"), max_digits=5, decimal_places=2, validators=[MinValueValidator(0), MaxValueValidator(100)]
+        _("percent complete"), max_digits=5, decimal_places=2, validators=[MinValueValidator(0), MaxValueValidator(100)]
     )
     file = optional_link(StoredFile, _("file"), related_name="+")
     sent_by = user_link(_("sent by"), editable=False)
     sent_at = models.DateTimeField(_("sent at"), default=timezone.now, editable=False)
-    state = models.CharField(_("state"), max_length=9, choices=State.choices, default=State.SENT, editable=False)
-    entry = optional_link(ProgressEntry, _("progress entry"), related_name="lead_reports", editable=False)
+    state = models.CharField(_("status"), max_length=9, choices=State.choices, default=State.SENT, editable=False)
+    entry = optional_link(ProgressEntry, _("progress report"), related_name="lead_reports", editable=False)
     answer = NormalisedTextField(_("answer"), blank=True, editable=False)
     answered_by = user_link(_("answered by"), null=True, blank=True, editable=False)
     answered_at = models.DateTimeField(_("answered at"), null=True, blank=True, editable=False)
@@ -78,15 +78,15 @@ class LeadReport(models.Model):
     objects = LeadReportQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("report of a lead institution")
-        verbose_name_plural = _("reports of lead institutions")
+        verbose_name = _("report from a lead institution")
+        verbose_name_plural = _("reports from lead institutions")
         ordering = ["-pk"]
         indexes = [models.Index(fields=["state", "activity"], name="leadreport_waiting")]
         constraints = [
             always(
                 Q(percent__gte=0, percent__lte=100),
                 "leadreport_percent_within_0_100",
-                _("Progress is between 0 and 100 percent."),
+                _("Progress must be between 0 and 100 percent."),
             ),
             always(
                 Q(state="taken", entry__isnull=False) | (~Q(state="taken") & Q(entry__isnull=True)),
@@ -95,7 +95,7 @@ class LeadReport(models.Model):
             always(
                 ~Q(state="passed") | ~Q(answer=""),
                 "leadreport_passed_over_with_a_word",
-                _("Write a word to the sender, so that they know why."),
+                _("Write a reply telling the sender why."),
             ),
         ]
 

@@ -31,7 +31,7 @@ class MonthLock(models.Model):
 
     year = models.ForeignKey(ProgramYear, on_delete=models.PROTECT, related_name="month_locks", verbose_name=_("year"))
     month = models.PositiveSmallIntegerField(_("month"), validators=[MinValueValidator(1), MaxValueValidator(12)])
-    is_locked = models.BooleanField(_("locked"), default=True)
+    is_locked = models.BooleanField(_("month closed"), default=True)
     reason = NormalisedTextField(_("reason"), blank=True)
     by = user_link(_("by"), editable=False)
     at = models.DateTimeField(_("at"), default=timezone.now, editable=False)
@@ -39,16 +39,16 @@ class MonthLock(models.Model):
     objects = MonthLockQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("month lock")
-        verbose_name_plural = _("month locks")
+        verbose_name = _("monthly close")
+        verbose_name_plural = _("monthly closes")
         ordering = ["-pk"]
-        permissions = [("lock_month", _("Can lock a month")), ("unlock_month", _("Can unlock a month"))]
+        permissions = [("lock_month", _("Can close a month")), ("unlock_month", _("Can reopen a month"))]
         constraints = [
             always(Q(month__gte=1, month__lte=12), "monthlock_month_1_to_12"),
             always(
                 Q(is_locked=True) | ~Q(reason=""),
                 "monthlock_unlock_has_reason",
-                _("Say why the month is opened again."),
+                _("Give a reason for reopening the month."),
             ),
         ]
 

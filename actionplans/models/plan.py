@@ -59,7 +59,7 @@ class ActionPlan(PlanStateMixin, models.Model):
         DRAFT = "draft", _("draft")
         PROPOSED = "proposed", _("proposed")
         APPROVED = "approved", _("approved")
-        RUNNING = "running", _("running")
+        RUNNING = "running", _("in progress")
         COMPLETED = "completed", _("completed")
         CLOSED = "closed", pgettext_lazy("state of a plan", "closed")
         STOPPED = "stopped", _("stopped")
@@ -85,9 +85,9 @@ class ActionPlan(PlanStateMixin, models.Model):
     title_en = NormalisedCharField(_("title in English"), max_length=200, blank=True)
     objective = NormalisedTextField(_("objective"), blank=True)
     objective_en = NormalisedTextField(_("objective in English"), blank=True)
-    from_source = NormalisedCharField(_("follows from (source)"), max_length=200, blank=True)
+    from_source = NormalisedCharField(_("based on (source)"), max_length=200, blank=True)
     pillar = models.CharField(_("pillar"), max_length=10, choices=Pillar.choices, default=Pillar.SUPPORT)
-    sections = models.ManyToManyField(Section, blank=True, related_name="plans", verbose_name=_("sections"))
+    sections = models.ManyToManyField(Section, blank=True, related_name="plans", verbose_name=_("sectors"))
     lead = optional_link(Institution, _("lead institution"), related_name="led_plans")
     partners = models.ManyToManyField(
         Institution, blank=True, related_name="partnered_plans", verbose_name=_("partner institutions")
@@ -97,7 +97,7 @@ class ActionPlan(PlanStateMixin, models.Model):
         _("weight"), **WEIGHT, default=0, validators=[MinValueValidator(0), MaxValueValidator(100)]
     )
     state = models.CharField(
-        _("state"), max_length=9, choices=State.choices, default=State.DRAFT, editable=False, db_index=True
+        _("status"), max_length=9, choices=State.choices, default=State.DRAFT, editable=False, db_index=True
     )
     approved_by = optional_link(Decision, _("approved by"), related_name="approved_plans", editable=False)
     stopped_by = optional_link(Decision, _("stopped by"), related_name="stopped_plans", editable=False)
@@ -116,10 +116,12 @@ class ActionPlan(PlanStateMixin, models.Model):
         permissions = [("propose_plan", _("Can propose a plan to the council"))]
         constraints = [
             once(
-                ["year", "number"], "actionplan_number_once_a_year", _("The year has a plan with this number already.")
+                ["year", "number"], "actionplan_number_once_a_year", _("The year already has a plan with this number.")
             ),
             always(
-                Q(weight__gte=0, weight__lte=100), "actionplan_weight_within_0_100", _("A weight is between 0 and 100.")
+                Q(weight__gte=0, weight__lte=100),
+                "actionplan_weight_within_0_100",
+                _("The weight must be between 0 and 100."),
             ),
             always(
                 Q(state__in=["draft", "proposed"], approved_by__isnull=True)
@@ -173,14 +175,14 @@ class PlanProposal(models.Model):
 
     decision = required_link(Decision, _("decision"), related_name="plan_proposals")
     plan = required_link(ActionPlan, _("action plan"), related_name="proposals")
-    act = models.CharField(_("act"), max_length=7, choices=Act.choices, default=Act.APPROVE)
+    act = models.CharField(_("action"), max_length=7, choices=Act.choices, default=Act.APPROVE)
     payload = models.JSONField(_("details"), default=dict, blank=True)
 
     class Meta:
         verbose_name = _("plan proposal")
         verbose_name_plural = _("plan proposals")
         ordering = ["plan__number"]
-        constraints = [once(["decision", "plan"], "planproposal_once", _("This decision names the plan already."))]
+        constraints = [once(["decision", "plan"], "planproposal_once", _("This decision already includes the plan."))]
 
     def __str__(self):
         return f"{self.get_act_display()}: {self.plan}"
@@ -263,7 +265,7 @@ class Activity(models.Model):
         MILESTONE = "milestone", _("milestone")
 
     class AfterYear(models.TextChoices):
-        GOES_ON = "goes_on", _("goes on in the next year")
+        GOES_ON = "goes_on", _("continues next year")
         ENDS = "ends", _("ends with the year")
 
     plan = required_link(ActionPlan, _("action plan"), related_name="activities")
@@ -277,10 +279,10 @@ class Activity(models.Model):
     done_when = NormalisedTextField(_("done when"), blank=True)
     done_when_en = NormalisedTextField(_("done when, in English"), blank=True)
     continues = optional_link(
-        "self", _("goes on from"), related_name="continued_by", on_delete=models.SET_NULL, editable=False
+        "self", _("continued from"), related_name="continued_by", on_delete=models.SET_NULL, editable=False
     )
     after_year = models.CharField(  # said of what is unfinished when the year is closed
-        _("after the year"), max_length=7, choices=AfterYear.choices, blank=True, db_default="", editable=False
+        _("after year end"), max_length=7, choices=AfterYear.choices, blank=True, db_default="", editable=False
     )
     slips = models.JSONField(null=True, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
@@ -296,13 +298,17 @@ class Activity(models.Model):
             once(
                 ["plan", "number"],
                 "activity_number_once_a_plan",
-                _("The plan has an activity with this number already."),
+                _("The plan already has an activity with this number."),
             ),
             always(
-                Q(weight__gte=0, weight__lte=100), "activity_weight_within_0_100", _("A weight is between 0 and 100.")
+                Q(weight__gte=0, weight__lte=100),
+                "activity_weight_within_0_100",
+                _("The weight must be between 0 and 100."),
             ),
             always(
-                Q(finish__gte=F("start")), "activity_start_before_finish", _("The finish is on or after the start.")
+                Q(finish__gte=F("start")),
+                "activity_start_before_finish",
+                _("The finish date must be on or after the start date."),
             ),
         ]
 
@@ -316,7 +322,7 @@ class Activity(models.Model):
             return
         year = self.plan.year
         errors = {
-            name: _("The day lies outside the programme year %(year)s.") % {"year": localised(year.year)}
+            name: _("The date is outside programme year %(year)s.") % {"year": localised(year.year)}
             for name in ("start", "finish")
             if not year.start <= getattr(self, name) <= year.end
         }
@@ -357,7 +363,7 @@ class Indicator(models.Model):
     baseline_value = models.DecimalField(_("baseline value"), max_digits=18, decimal_places=2, default=0)
     baseline_on = models.DateField(_("baseline date"), null=True, blank=True)
     target = models.DecimalField(_("target"), max_digits=18, decimal_places=2)
-    measure = models.CharField(_("counted by the portal"), max_length=40, blank=True)
+    measure = models.CharField(_("counted automatically"), max_length=40, blank=True)
     is_yearly = models.BooleanField(_("counted per year"), default=False, db_default=False)
     copied_from = optional_link("self", _("copied from"), related_name="copies", **COPY)
     row_version = models.PositiveIntegerField(default=0, editable=False)
@@ -372,7 +378,7 @@ class Indicator(models.Model):
             once(
                 ["plan", "number"],
                 "indicator_number_once_a_plan",
-                _("The plan has an indicator with this number already."),
+                _("The plan already has an indicator with this number."),
             )
         ]
 

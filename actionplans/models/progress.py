@@ -92,14 +92,19 @@ class Recorded(models.Model):
             return
         year = self.plan.year
         if self.as_of > jalali.today():
-            raise ValidationError({"as_of": _("The day lies in the future: report what is done up to today.")})
+            raise ValidationError({"as_of": _("The date is in the future. Report progress up to today only.")})
         if not year.start <= self.as_of <= year.end:
             raise ValidationError(
-                {"as_of": _("The day lies outside the programme year %(year)s.") % {"year": localised(year.year)}}
+                {"as_of": _("The date is outside programme year %(year)s.") % {"year": localised(year.year)}}
             )
         if MonthLock.objects.is_locked(year=year, day=self.as_of):
             raise ValidationError(
-                {"as_of": _("This month is locked. Choose a day of an open month, or ask to unlock it with a reason.")}
+                {
+                    "as_of": _(
+                        "This month is closed. Choose a date in an open month, or ask for it to be reopened, giving a "
+                        "reason."
+                    )
+                }
             )
         self.check_plan_is_open(year)
 
@@ -116,11 +121,11 @@ class Recorded(models.Model):
         is_awaited = year.state == ProgramYear.State.CLOSED and self.corrects_returned()
         if year.state != ProgramYear.State.RUNNING and not is_awaited:
             raise ValidationError(
-                _("Progress is recorded while the year runs; the year %(year)s is %(state)s.")
+                _("Progress can be recorded only while the year is in progress. The year %(year)s is %(state)s.")
                 % {"year": localised(year.year), "state": year.get_state_display()}
             )
         if self.plan.approved_by_id is None:
-            raise ValidationError(_("Progress is recorded for approved plans; this plan is a draft."))
+            raise ValidationError(_("This plan is a draft. Progress can be recorded only for approved plans."))
         if self.plan.stopped_on is not None and self.as_of > self.plan.stopped_on:
             raise ValidationError(
                 {"as_of": _("The plan was stopped on %(day)s.") % {"day": jalali.format_day(self.plan.stopped_on)}}
@@ -132,10 +137,10 @@ class ProgressEntry(Recorded):
 
     activity = models.ForeignKey(Activity, on_delete=models.PROTECT, related_name="entries", verbose_name=_("activity"))
     percent = models.DecimalField(
-        _("percent done"), **PERCENT, validators=[MinValueValidator(0), MaxValueValidator(100)]
+        _("percent complete"), **PERCENT, validators=[MinValueValidator(0), MaxValueValidator(100)]
     )
     narrative = NormalisedTextField(_("what was done"), blank=True)
-    fall_reason = NormalisedTextField(_("why progress went down"), blank=True)
+    fall_reason = NormalisedTextField(_("reason for the decrease"), blank=True)
     obstacle = NormalisedTextField(_("obstacle"), blank=True)
     obstacle_en = NormalisedTextField(_("obstacle in English"), blank=True, db_default="")
     corrective_action = NormalisedTextField(_("corrective action"), blank=True)
@@ -144,8 +149,8 @@ class ProgressEntry(Recorded):
     objects = ProgressEntryQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("progress entry")
-        verbose_name_plural = _("progress entries")
+        verbose_name = _("progress report")
+        verbose_name_plural = _("progress reports")
         ordering = ["-as_of", "-pk"]
         permissions = [("record_progress", _("Can record progress"))]
         indexes = [
@@ -157,7 +162,7 @@ class ProgressEntry(Recorded):
             always(
                 Q(percent__gte=0, percent__lte=100),
                 "progressentry_percent_within_0_100",
-                _("Progress is between 0 and 100 percent."),
+                _("Progress must be between 0 and 100 percent."),
             ),
         ]
 
@@ -178,14 +183,14 @@ class ProgressEntry(Recorded):
             return
         super().clean()
         if self.as_of is not None and not self.activity.is_in_force(self.as_of):
-            raise ValidationError(_("The activity is not part of what was approved for this day."))
+            raise ValidationError(_("The activity is not in the version of the plan approved for this date."))
         if self.percent is None or self.as_of is None:
             return  # the field's own error is already on its way
         counting = ProgressEntry.objects.counting().exclude(pk=self.pk)
         before, after = counting.neighbours(activity=self.activity_id, as_of=self.as_of)
         falls = (before and self.percent < before.percent) or (after and after.percent < self.percent)
         if falls and not self.fall_reason.strip():
-            raise ValidationError({"fall_reason": _("Say why progress went down.")})
+            raise ValidationError({"fall_reason": _("Explain why progress has decreased.")})
 
     @property
     def key(self):
@@ -248,10 +253,10 @@ class Verification(models.Model):
         VERIFIED = "verified", _("verified")
         RETURNED = "returned", _("returned")
 
-    entry = optional_link(ProgressEntry, _("progress entry"), related_name="verifications")
+    entry = optional_link(ProgressEntry, _("progress report"), related_name="verifications")
     reading = optional_link(IndicatorReading, _("indicator reading"), related_name="verifications")
     visit = optional_link(SupervisionVisit, _("at the visit"), related_name="verifications")
-    verdict = models.CharField(_("verdict"), max_length=8, choices=Verdict.choices)
+    verdict = models.CharField(_("verification result"), max_length=8, choices=Verdict.choices)
     percent = models.DecimalField(_("verified percent"), **PERCENT, null=True, blank=True)
     value = models.DecimalField(_("verified value"), max_digits=18, decimal_places=2, null=True, blank=True)
     reason = NormalisedTextField(_("reason"), blank=True)
@@ -276,12 +281,12 @@ class Verification(models.Model):
                 | Q(verdict="verified", reading__isnull=False, value__isnull=False)
                 | Q(verdict="returned", percent__isnull=True, value__isnull=True),
                 "verification_has_its_figure",
-                _("A verified entry carries a percent between 0 and 100; a returned one carries none."),
+                _("A verified report must have a percentage between 0 and 100. A returned report cannot have one."),
             ),
             always(
                 Q(verdict="verified") | ~Q(reason=""),
                 "verification_return_has_reason",
-                _("Say why it is returned, so that it can be corrected."),
+                _("Give a reason for returning the report, so that it can be corrected."),
             ),
         ]
 
@@ -298,11 +303,11 @@ class Verification(models.Model):
             return
         self.check_visit()
         if self.by_id is not None and self.subject.recorded_by_id == self.by_id:
-            raise ValidationError(_("You recorded this yourself: somebody else must verify it."))
+            raise ValidationError(_("You recorded this, so someone else must verify it."))
         reported = self.entry.percent if self.entry else self.reading.value
         verified = self.percent if self.entry else self.value
         if self.verdict == self.Verdict.VERIFIED and verified != reported and not self.reason:
-            raise ValidationError({"reason": _("Say why the verified figure differs from the reported one.")})
+            raise ValidationError({"reason": _("Explain why the verified figure differs from the reported one.")})
 
     def check_visit(self):
         """What is verified at a visit was seen at it: a visit of the plan's year that names the plan, not to come."""
@@ -310,11 +315,11 @@ class Verification(models.Model):
             return
         plan, day = self.subject.plan, jalali.format_day(self.visit.visited_on)
         if self.visit.visited_on > jalali.today():
-            raise ValidationError({"visit": _("The visit of %(day)s lies in the future.") % {"day": day}})
+            raise ValidationError({"visit": _("The visit on %(day)s has not taken place yet.") % {"day": day}})
         if self.visit.year_id != plan.year_id or plan not in self.visit.plans.all():
             raise ValidationError(
                 {
-                    "visit": _("The visit of %(day)s did not see %(plan)s. Choose another visit, or none.")
+                    "visit": _("The visit on %(day)s did not cover %(plan)s. Choose another visit, or none.")
                     % {"day": day, "plan": plan}
                 }
             )
@@ -338,7 +343,7 @@ class EvidenceQuerySet(models.QuerySet):
 class Evidence(models.Model):
     """A file that shows that something was done. Private unless released; its caption and hash are shown either way."""
 
-    entry = optional_link(ProgressEntry, _("progress entry"), related_name="evidence")
+    entry = optional_link(ProgressEntry, _("progress report"), related_name="evidence")
     reading = optional_link(IndicatorReading, _("indicator reading"), related_name="evidence")
     file = models.ForeignKey(StoredFile, on_delete=models.PROTECT, related_name="+", verbose_name=_("file"))
     caption = NormalisedCharField(_("caption"), max_length=200)

@@ -31,12 +31,12 @@ class SupervisionVisit(models.Model):
     """One visit of the supervisor to one plan or several of a year. Append-only: a later visit corrects an earlier."""
 
     year = models.ForeignKey(ProgramYear, on_delete=models.PROTECT, related_name="visits", verbose_name=_("year"))
-    visited_on = models.DateField(_("day of the visit"))
+    visited_on = models.DateField(_("visit date"))
     plans = models.ManyToManyField(ActionPlan, related_name="visits", verbose_name=_("action plans"))
     findings = NormalisedTextField(_("findings"))
     findings_en = NormalisedTextField(_("findings in English"), blank=True)
     file = optional_link(StoredFile, _("file"), related_name="+")
-    is_file_public = models.BooleanField(_("the file is public"), default=False)
+    is_file_public = models.BooleanField(_("public file"), default=False)
     by = user_link(_("by"), editable=False)
     at = models.DateTimeField(_("recorded at"), default=timezone.now, editable=False)
 
@@ -49,7 +49,7 @@ class SupervisionVisit(models.Model):
         permissions = [("record_visit", _("Can record a supervision visit"))]
 
     def __str__(self):
-        return _("visit of %(day)s") % {"day": jalali.format_day(self.visited_on)}
+        return _("visit on %(day)s") % {"day": jalali.format_day(self.visited_on)}
 
     def clean(self):
         """Not in the future, not before the year; only while the year runs. (Its plans are checked by the service.)"""
@@ -58,14 +58,16 @@ class SupervisionVisit(models.Model):
         year = self.year
         if year.state != ProgramYear.State.RUNNING:
             raise ValidationError(
-                _("Visits are recorded while the year runs; the year %(year)s is %(state)s.")
+                _("Visits can be recorded only while the year is in progress. The year %(year)s is %(state)s.")
                 % {"year": localised(year.year), "state": year.get_state_display()}
             )
         if self.visited_on > jalali.today():
-            raise ValidationError({"visited_on": _("The day lies in the future: record a visit once it was made.")})
+            raise ValidationError(
+                {"visited_on": _("The date is in the future. Record the visit after it has taken place.")}
+            )
         if self.visited_on < year.start:
             raise ValidationError(
-                {"visited_on": _("The day lies before the programme year %(year)s.") % {"year": localised(year.year)}}
+                {"visited_on": _("The date is before programme year %(year)s.") % {"year": localised(year.year)}}
             )
 
     @property

@@ -24,11 +24,16 @@ def open_points(year: ProgramYear, plans: Sequence[ActionPlan]) -> list[str]:
         except ValidationError as refusal:
             said += refusal.messages
         if not plan.weight:
-            said.append(_("%(plan)s has no weight: it would count for nothing in the year.") % {"plan": plan})
+            said.append(
+                _("%(plan)s has no weight, so it would not count towards the year’s progress.") % {"plan": plan}
+            )
     said += reached_targets(plans)
     total = sum_with(year, plans)
     if total != FULL:
-        text = _("With these plans the year sums to %(sum)s; the year is approved only when it sums to 100.")
+        text = _(
+            "With these plans, the year’s weights add up to %(sum)s. The year can be approved only when they add up "
+            "to 100."
+        )
         said.append(text % {"sum": number(total, 2)})
     return said
 
@@ -50,8 +55,8 @@ def weights_asked(year: ProgramYear) -> str:
     if year.state == ProgramYear.State.PLANNING or total == FULL:
         return ""
     text = _(
-        "With what is proposed so far the plans sum to %(sum)s, and the decision is adopted only when they sum to 100: "
-        "propose the weights of the other plans too."
+        "With the proposals so far, the plan weights add up to %(sum)s. The decision can be adopted only when they "
+        "add up to 100, so propose weights for the other plans too."
     )
     return text % {"sum": number(total, 2)}
 

@@ -59,5 +59,5 @@ def begin(posted: QueryDict, year: ProgramYear, by: Any) -> int:
                 kind.take(row=row, year=year, by=by)
                 made += 1
     if not (chosen or any(any(posted.getlist(key)) for key in kinds_for(by))):
-        raise ValidationError(_("Tick at least one plan, idea or gap."))
+        raise ValidationError(_("Select at least one plan, idea or market gap."))
     return made

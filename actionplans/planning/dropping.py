@@ -18,7 +18,7 @@ def drop_draft(*, plan: ActionPlan, by: Any) -> None:
     """With its activities, indicators and pledges. Raises ValidationError when the council has or had it."""
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=plan.pk)
     if plan.state != ActionPlan.State.DRAFT:
-        text = _("%(plan)s is %(state)s and is no draft any more.")
+        text = _("%(plan)s is %(state)s and is no longer a draft.")
         raise ValidationError(text % {"plan": plan, "state": plan.get_state_display()})
     subjects.require_unlocked(Q(fundings__plan=plan))
     try:
@@ -28,4 +28,6 @@ def drop_draft(*, plan: ActionPlan, by: Any) -> None:
         record_change(plan, by=by, old=plan.state, new="deleted")
         plan.delete()
     except ProtectedError as error:
-        raise ValidationError(_("«%(row)s» has something behind it and stays.") % {"row": plan}) from error
+        raise ValidationError(
+            _("“%(row)s” has related records and cannot be removed. Keep it in the file.") % {"row": plan}
+        ) from error

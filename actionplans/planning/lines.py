@@ -195,7 +195,9 @@ def remove(activity: Activity) -> None:
     try:
         activity.delete()
     except ProtectedError as error:
-        raise ValidationError(_("«%(row)s» has something behind it and stays.") % {"row": activity}) from error
+        raise ValidationError(
+            _("“%(row)s” has related records and cannot be removed. Keep it in the file.") % {"row": activity}
+        ) from error
 
 
 def refuse_decided(row: Any) -> None:

@@ -30,15 +30,18 @@ class ProposalForm(forms.Form):
     """
 
     decision = forms.ModelChoiceField(
-        Decision.objects.none(), label=gettext_lazy("decision"), required=False, empty_label=gettext_lazy("a new one")
+        Decision.objects.none(),
+        label=gettext_lazy("decision"),
+        required=False,
+        empty_label=gettext_lazy("a new proposal"),
     )
     meeting = forms.ModelChoiceField(
         Meeting.objects.none(),
-        label=gettext_lazy("Meeting of the new proposal"),
+        label=gettext_lazy("Meeting for the new proposal"),
         required=False,
         empty_label=gettext_lazy("a new meeting"),
     )
-    held_on = JalaliDateField(label=gettext_lazy("Day of the new meeting"), required=False)
+    held_on = JalaliDateField(label=gettext_lazy("Date of the new meeting"), required=False)
     plans = forms.ModelMultipleChoiceField(
         ActionPlan.objects.none(), label=gettext_lazy("Plans"), widget=forms.CheckboxSelectMultiple
     )
@@ -67,9 +70,11 @@ class ProposalForm(forms.Form):
         cleaned = super().clean() or self.cleaned_data
         is_placed = cleaned.get("decision") or cleaned.get("meeting") or cleaned.get("held_on")
         if not is_placed and "held_on" in self.fields and "held_on" not in self.errors:
-            self.add_error("held_on", _("Choose a proposal or a meeting, or write the day of a new meeting."))
+            self.add_error("held_on", _("Choose a proposal or a meeting, or enter a date for a new meeting."))
         if cleaned.get("held_on") and cleaned["held_on"] > self.year.end:
-            text = _("Plans of %(year)s are approved up to its last day, %(day)s: choose an earlier meeting.")
+            text = _(
+                "Plans for %(year)s must be approved by the last day of that year, %(day)s. Choose an earlier meeting."
+            )
             self.add_error("held_on", text % {"year": localised(self.year.year), "day": format_day(self.year.end)})
         if not self.errors and "anyway" not in self.data:
             self.asks = open_points(self.year, list(cleaned["plans"]))
@@ -98,8 +103,8 @@ def new_proposal(year: ProgramYear, count: int, meeting: Meeting | None, held_on
     for language, column in (("fa", ""), ("en", "_en")):
         with translation.override(language):
             words = {"year": localised(year.year), "count": localised(count)}
-            texts[f"title{column}"] = _("Approval of the action plans of %(year)s") % words
-            texts[f"text{column}"] = _("The %(count)s action plans of the year %(year)s are approved.") % words
+            texts[f"title{column}"] = _("Approval of the action plans for %(year)s") % words
+            texts[f"text{column}"] = _("The %(count)s action plans for %(year)s are approved.") % words
     return add_proposal(meeting=meeting or add_meeting(held_on=held_on), **texts)
 
 

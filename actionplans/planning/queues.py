@@ -29,9 +29,9 @@ def next_steps(user: Any) -> list[WaitingItem]:
 
 def next_step(year: ProgramYear) -> WaitingItem:
     if year.state == ProgramYear.State.PLANNING:
-        title, hint = _("Approve the year %(year)s"), _("The council has approved its plans.")
+        title, hint = _("Approve the year %(year)s"), _("The council has approved the year’s plans.")
     else:
-        title, hint = _("Start the year %(year)s"), _("Until then no progress is recorded.")
+        title, hint = _("Start the year %(year)s"), _("Progress cannot be recorded until then.")
     return WaitingItem(
         1,
         title % {"year": localised(year.year)},
@@ -58,7 +58,7 @@ def waiting_items(user: Any) -> list[WaitingItem]:
             1,
             _("Plan the year %(year)s") % {"year": year},
             reverse("admin:actionplans_planning"),
-            _("It begins on %(day)s.") % {"day": format_day(begins)},
+            _("The year starts on %(day)s.") % {"day": format_day(begins)},
             kind=Kind.LATE if begins <= today() else Kind.REST,
         )
     ]

@@ -43,7 +43,7 @@ def planning(request: HttpRequest) -> HttpResponse:
     last, cluster = ProgramYear.objects.order_by("-year").first(), Cluster.objects.first()
     context = frame(
         request,
-        title=_("Plan a year"),
+        title=_("Year planning"),
         next_year=last.year + 1 if last else cluster and cluster.first_year,
         cluster=cluster,
         is_reached=bool(last and cluster and last.ordinal >= cluster.years),
@@ -60,14 +60,14 @@ def year_begin(request: HttpRequest, year: int) -> HttpResponse:
     if request.method == "POST":
         with refusal_told(request):
             made = begin(request.POST, of_year, request.user)
-            text = ngettext("%(count)s draft plan was made.", "%(count)s draft plans were made.", made)
+            text = ngettext("%(count)s draft plan was created.", "%(count)s draft plans were created.", made)
             if made:
                 messages.success(request, text % {"count": localised(made)})
             else:
                 messages.info(request, _("The year already has these plans. Nothing was copied again."))
             return redirect("admin:actionplans_sheet", year)
         return redirect("admin:actionplans_begin", year)
-    context = frame(request, title=_("Where does the year begin?"), year=of_year, **offered(request, of_year))
+    context = frame(request, title=_("Choose a starting point for the year"), year=of_year, **offered(request, of_year))
     return render(request, "admin/actionplans/begin_year.html", context)
 
 
@@ -107,7 +107,7 @@ def saved(request: HttpRequest, year: ProgramYear) -> tuple[Sheet, list[str]]:
         except ValidationError as refusal:
             return sheet, refusal.messages
         return sheet, []
-    return sheet, [_("Somebody else is writing these plans just now. Send the page again.")]
+    return sheet, [_("Someone else is editing these plans right now. Submit the page again.")]
 
 
 def next_page(request: HttpRequest, year: ProgramYear) -> str:
@@ -115,7 +115,7 @@ def next_page(request: HttpRequest, year: ProgramYear) -> str:
     act = request.POST.get("act")
     if act == "spread":
         spread_weights(year=year)
-        messages.success(request, _("Saved. The weights keep their proportions and sum to 100."))
+        messages.success(request, _("Saved. The weights were scaled proportionally to add up to 100."))
     elif act == "propose":
         return reverse("admin:actionplans_propose", args=[year.year]) + "?all=1"
     else:
@@ -132,7 +132,9 @@ def plans_propose(request: HttpRequest, year: int) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         with refusal_in(form, at_fields=True):
             decision = form.propose(request.user)
-            messages.success(request, _("The plans were proposed. The decision approves them when it is adopted."))
+            messages.success(
+                request, _("The plans have been proposed. They will be approved when the decision is adopted.")
+            )
             is_from_year = form.cleaned_data["decision"] and "decision" not in request.GET
             return redirect("admin:actionplans_year", year) if is_from_year else back_to_meeting(decision)
     others = ProgramYear.objects.exclude(pk=of_year.pk).filter(plans__in=ActionPlan.objects.proposable()).distinct()

@@ -70,7 +70,7 @@ def approve_plan(*, proposal, by):
     """
     plan, decision = held_plan(proposal), adopted(proposal)
     if plan.approved_by_id is not None:
-        raise ValidationError(_("%(plan)s was approved by another decision already.") % {"plan": plan})
+        raise ValidationError(_("%(plan)s has already been approved by another decision.") % {"plan": plan})
     activities = list(plan.activities.select_related("plan__year").order_by("number"))
     check_activity_weights(plan, activities)
     baseline = freeze(plan, decision, activities)
@@ -110,7 +110,7 @@ def stop_plan(*, proposal, by):
     if "stopped_on" in payload:
         stopped_on = parse_date(str(payload["stopped_on"]))
     if stopped_on is None or not plan.year.start <= stopped_on <= plan.year.end:
-        raise ValidationError(_("The day on which %(plan)s stops lies outside its year.") % {"plan": plan})
+        raise ValidationError(_("The stop date for %(plan)s is outside its year.") % {"plan": plan})
     if "weight" in payload:
         set_weight(plan, payload)
         new_baseline(plan, decision, current_activities(plan), by)
@@ -129,11 +129,10 @@ def adopted(proposal):
     """The proposal's decision, if it is adopted on a day that still lies before the end of the plan's year."""
     decision = Decision.objects.get(pk=proposal.decision_id)
     if decision.state != Decision.State.ADOPTED:
-        raise ValidationError(_("The decision is not adopted."))
+        raise ValidationError(_("The decision has not been adopted."))
     if decision.adopted_on > proposal.plan.year.end:
         raise ValidationError(
-            _("The decision was taken after the end of the year %(year)s.")
-            % {"year": localised(proposal.plan.year.year)}
+            _("The decision was taken after the end of %(year)s.") % {"year": localised(proposal.plan.year.year)}
         )
     return decision
 
@@ -143,7 +142,7 @@ def freeze(plan, decision, activities):
     newest = plan.baselines.order_by("-version").first()
     if newest and decision.adopted_on < newest.in_force_on:
         raise ValidationError(
-            _("%(plan)s has a baseline by a later decision already: %(decision)s.")
+            _("%(plan)s already has a version approved by a later decision: %(decision)s.")
             % {"plan": plan, "decision": newest.decision}
         )
     baseline = Baseline(
@@ -194,7 +193,9 @@ def current_activities(plan):
 def check_parts(payload, parts):
     unknown = set(payload) - parts if isinstance(payload, dict) else {str(payload)}
     if unknown:
-        raise ValidationError(_("The proposal says what is not understood: %(parts)s.") % {"parts": ", ".join(unknown)})
+        raise ValidationError(
+            _("Parts of the proposal were not recognised: %(parts)s.") % {"parts": ", ".join(unknown)}
+        )
 
 
 def set_weight(plan, payload):

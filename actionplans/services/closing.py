@@ -33,26 +33,24 @@ def close_year(*, year: ProgramYear, by: Any, seen: str | None = None, ending: I
     year = held_year(year)
     if jalali.today() < year.end:
         raise ValidationError(
-            _("The year %(year)s ends on %(day)s: it cannot be closed before.")
+            _("The year %(year)s ends on %(day)s and cannot be closed before then.")
             % {"year": localised(year.year), "day": jalali.format_day(year.end)}
         )
     found = leftovers.open_in(year)
     if found.proposed:
-        text = _(
-            "The council has yet to decide on something of this year. Record its decision, or withdraw the proposal."
-        )
+        text = _("A proposal for this year is still before the council. Record the decision, or withdraw the proposal.")
         raise ValidationError(text, code="proposed")
     if seen is not None and seen != found.version:
-        text = _("Something came in or was done since you opened this page. Read the list as it is now, then close.")
+        text = _("Something has changed since you opened this page. Review the updated list, then close the year.")
         raise ValidationError(text, code="changed")
     move_year(year, State.CLOSED, by=by)
     for report in found.sent:
         with translation.override(report.sent_by.language):
-            answer = _("The year was closed before this was taken over into a report.")
+            answer = _("The year was closed before this could be included in a progress report.")
             pass_over(report=report, answer=answer, by=by)
     ends = {activity.pk for activity in ending}
     for taken in Activity.objects.filter(pk__in=ends, continued_by__isnull=False).distinct()[:1]:
-        raise ValidationError(_("%(activity)s goes on in a later year already.") % {"activity": taken})
+        raise ValidationError(_("%(activity)s has already been continued in a later year.") % {"activity": taken})
     for activity in found.unfinished:
         say_after(activity, AfterYear.ENDS if activity.pk in ends else AfterYear.GOES_ON, by=by)
     for plan, state in closed_states(year, held_plans(year, [Plan.RUNNING])):
@@ -97,9 +95,9 @@ def decide_leftover(*, activity: Activity, after: str, by: Any) -> None:
     year = held_year(activity.plan.year)
     activity = Activity.objects.select_for_update(of=("self",)).select_related("plan__year").get(pk=activity.pk)
     if year.state != State.CLOSED or not activity.after_year or after not in AfterYear.values:
-        raise ValidationError(_("This is said of what was unfinished when its year was closed."))
+        raise ValidationError(_("This applies only to activities that were unfinished when their year was closed."))
     if after == AfterYear.ENDS and activity.continued_by.exists():
-        raise ValidationError(_("%(activity)s goes on in a later year already.") % {"activity": activity})
+        raise ValidationError(_("%(activity)s has already been continued in a later year.") % {"activity": activity})
     say_after(activity, after, by=by)
 
 

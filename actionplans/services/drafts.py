@@ -80,7 +80,7 @@ def replace_draft(plan: ActionPlan, draft: Draft, by: Any) -> ActionPlan:
     """
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=plan.pk)
     if plan.state != ActionPlan.State.DRAFT:
-        text = _("%(plan)s is %(state)s and is no draft any more.")
+        text = _("%(plan)s is %(state)s and is no longer a draft.")
         raise ValidationError(text % {"plan": plan, "state": plan.get_state_display()})
     take_over(plan, draft.plan, KEPT_OF_PLAN)
     for name, rows in (("sections", draft.sections), ("partners", draft.partners)):
@@ -107,7 +107,9 @@ def merged(there: Iterable[Any], rows: list[Any], key: Callable[[Any], Any], *, 
             try:
                 row.delete()
             except ProtectedError as error:
-                raise ValidationError(_("«%(row)s» has something behind it and stays.") % {"row": row}) from error
+                raise ValidationError(
+                    _("“%(row)s” has related records and cannot be removed. Keep it in the file.") % {"row": row}
+                ) from error
     left = {id(row) for queue in new.values() for row in queue}
     return [row for row in rows if id(row) in left]
 

@@ -26,13 +26,13 @@ def propose_funding(*, funding, decision, by):
     meeting, decision = lock(decision)
     if decision.state != Decision.State.PROPOSED:
         raise ValidationError(
-            _("Only a proposed decision takes commitments; this one is %(state)s.")
+            _("Pledges can be added only to a proposed decision. This one is %(state)s.")
             % {"state": decision.get_state_display()}
         )
     funding = held(funding)
     require_open(funding)
     if is_undecided(funding.decision):
-        raise ValidationError(_("%(funding)s waits for another decision already.") % {"funding": funding})
+        raise ValidationError(_("%(funding)s is already awaiting another decision.") % {"funding": funding})
     tie(funding, decision)
     raise_version(meeting)
     record_change(funding, by=by, old=PLEDGED, new=PROPOSED)
@@ -46,11 +46,11 @@ def withdraw_funding(*, funding, by):
     meeting, decision = lock(tied) if tied else (None, None)
     funding = held(funding)
     if funding.approved is not None or (decision and decision.state == Decision.State.ADOPTED):
-        raise ValidationError(_("The decision was adopted: only a later decision can change it."))
+        raise ValidationError(_("The decision has been adopted and can be changed only by a later decision."))
     if funding.decision_id is None:
-        raise ValidationError(_("%(funding)s is on no decision.") % {"funding": funding})
+        raise ValidationError(_("%(funding)s is not included in any decision.") % {"funding": funding})
     if funding.decision != decision:
-        raise ValidationError(_("%(funding)s was put on another decision meanwhile.") % {"funding": funding})
+        raise ValidationError(_("%(funding)s has since been added to another decision.") % {"funding": funding})
     tie(funding, None)
     raise_version(meeting)
     record_change(funding, by=by, old=PROPOSED, new=PLEDGED)
@@ -74,11 +74,11 @@ def accept_funding(*, funding, decision, by):
     """Approve one commitment by its adopted decision. Raises ValidationError."""
     funding = held(funding)
     if decision.state != Decision.State.ADOPTED or funding.decision_id != decision.pk:
-        raise ValidationError(_("The decision is not adopted."))
+        raise ValidationError(_("The decision has not been adopted."))
     require_open(funding)
     if funding.plan.approved_by_id is None:
         raise ValidationError(
-            _("%(plan)s is not approved: commitments are approved together with their plan or after it.")
+            _("%(plan)s is not approved. Pledges can be approved only with or after their plan.")
             % {"plan": funding.plan}
         )
     funding.approved = funding.pledged
@@ -112,7 +112,7 @@ def reverse_payment(*, payment, reason, by):
     """Take a mistaken payment out of every sum, with the reason; what is right is recorded anew."""
     funding = held(payment.funding)
     if PaymentReversal.objects.filter(payment=payment, payment__funding=funding).exists():
-        raise ValidationError(_("This payment is reversed already."))
+        raise ValidationError(_("This payment has already been reversed."))
     reversal = PaymentReversal(payment=payment, reason=reason, by=by)
     reversal.full_clean()
     reversal.save(force_insert=True)
@@ -125,9 +125,9 @@ def end_funding(*, funding, reason, by):
     """No more is paid of an approved commitment, with the reason; what was paid stays. Raises ValidationError."""
     funding = held(funding)
     if funding.approved is None or funding.ended_on is not None or funding.left() <= 0:
-        raise ValidationError(_("Nothing of this commitment waits to be paid."), code="decided")
+        raise ValidationError(_("There is nothing outstanding on this pledge."), code="decided")
     if not normalise(reason):
-        raise ValidationError({"reason": _("Say why no more is paid.")})
+        raise ValidationError({"reason": _("Give a reason for stopping payments.")})
     return write_end(funding, by=by, old=APPROVED, new=ENDED, why=reason, ended_on=today(), ended_because=reason)
 
 
@@ -136,9 +136,9 @@ def resume_funding(*, funding, reason, by):
     """It is paid after all. Raises ValidationError."""
     funding = held(funding)
     if funding.ended_on is None:
-        raise ValidationError(_("This commitment is paid as it was approved."), code="decided")
+        raise ValidationError(_("This pledge is being paid as approved."), code="decided")
     if not normalise(reason):
-        raise ValidationError({"reason": _("Say why this is taken back.")})
+        raise ValidationError({"reason": _("Give a reason for undoing this.")})
     return write_end(funding, by=by, old=ENDED, new=APPROVED, why=reason, ended_on=None, ended_because="")
 
 
@@ -166,7 +166,7 @@ def require_open(funding):
     if funding.plan.year.state == ProgramYear.State.CLOSED:
         raise ValidationError(_("The year %(year)s is closed.") % {"year": localised(funding.plan.year.year)})
     if funding.approved is not None:
-        raise ValidationError(_("%(funding)s is approved already.") % {"funding": funding})
+        raise ValidationError(_("%(funding)s has already been approved.") % {"funding": funding})
 
 
 def tie(funding, decision):

@@ -28,9 +28,9 @@ def send_lead_report(*, activity: Activity, text: str, percent: Any, by: Any, fi
     activity = Activity.objects.select_related("plan__year", "plan__lead").get(pk=activity.pk)
     plan = activity.plan
     if not institutions_of(by).filter(pk=plan.lead_id).exists():
-        raise PermissionDenied(_("Only who speaks for the lead institution of a plan reports on it."))
+        raise PermissionDenied(_("Only representatives of a plan’s lead institution can report on it."))
     if plan.current_state != ActionPlan.State.RUNNING:
-        text = _("%(plan)s is %(state)s: the facilitator gathers no more reports on it.")
+        text = _("%(plan)s is %(state)s, so the facilitator is no longer collecting reports on it.")
         raise ValidationError(text % {"plan": plan, "state": plan.get_state_display()}, code="not running")
     facts = {"institution": plan.lead, "text": text, "percent": percent, "file": file}
     report = LeadReport(activity=activity, sent_by=by, **facts)
@@ -52,7 +52,7 @@ def take_over(*, reports: Iterable[LeadReport], entry: ProgressEntry, by: Any) -
 def pass_over(*, report: LeadReport, answer: str, by: Any) -> None:
     """Leave a report out, and tell its sender why, by one letter. Raises ValidationError."""
     if not answer.strip():
-        raise ValidationError({"answer": _("Write a word to the sender, so that they know why.")}, code="answer")
+        raise ValidationError({"answer": _("Write a reply telling the sender why.")}, code="answer")
     for row in held([report]):
         require_waiting(row)
         fields = {"answer": answer.strip(), "answered_by": by, "answered_at": timezone.now()}
@@ -75,6 +75,6 @@ def held(reports: Iterable[LeadReport]) -> list[LeadReport]:
 
 def require_waiting(report: LeadReport) -> None:
     if report.state != State.SENT:
-        text = _("What %(institution)s sent was answered in the meantime (%(state)s). Look at the row again.")
+        text = _("The report from %(institution)s has since been answered (%(state)s). Check the row again.")
         words = {"institution": report.institution, "state": report.get_state_display()}
         raise ValidationError(text % words, code="answered")

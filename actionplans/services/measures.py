@@ -25,15 +25,15 @@ def take_reading(*, indicator, as_of, by):
     """
     measure = find(indicator.measure)
     if measure is None:
-        raise ValidationError(_("The portal does not count this indicator: choose what it counts first."))
+        raise ValidationError(_("This indicator is not counted automatically. Choose what it should count first."))
     value = with_live(Indicator.objects.filter(pk=indicator.pk), as_of).values_list("live", flat=True).get()
     if value is None:
-        raise ValidationError(_("There are too few answers to count; nothing was recorded."), code="too_few")
+        raise ValidationError(_("There are too few responses to count, so nothing was recorded."), code="too_few")
     value = value.quantize(CENT)
     head, rows = breakdown_of(indicator, as_of)
-    content = csv_text(head, [*rows, [_("The reading (people and firms counted once)"), value]])
+    content = csv_text(head, [*rows, [_("Reading (each person and firm counted once)"), value]])
     file = ContentFile(content.encode(), name=f"{measure.key}-{format_day(as_of, 'iso')}.csv")
-    caption = _("What the count is made of: %(measure)s") % {"measure": measure.label}
-    note = _("Taken from the portal's own count: %(measure)s") % {"measure": measure.label}
+    caption = _("Breakdown: %(measure)s") % {"measure": measure.label}
+    note = _("Counted automatically by the portal: %(measure)s") % {"measure": measure.label}
     evidence = Attachment(file, caption=caption, is_public=True)
     return record_reading(indicator=indicator, as_of=as_of, value=value, by=by, note=note, files=[evidence])

@@ -19,7 +19,7 @@ def lock_month(*, year, month, by):
     row = MonthLock(year=year, month=month, is_locked=True, by=by)
     row.full_clean()
     if month in MonthLock.objects.locked_months(year):
-        raise ValidationError(_("The month is locked already."))
+        raise ValidationError(_("The month is already closed."))
     if jalali.month_bounds(year.year, month)[1] >= jalali.today():
         raise ValidationError(_("The month has not ended yet."))
     return saved(row, by, OPEN, LOCKED)
@@ -32,7 +32,7 @@ def unlock_month(*, year, month, by, reason):
     row = MonthLock(year=year, month=month, is_locked=False, reason=reason, by=by)
     row.full_clean()
     if month not in MonthLock.objects.locked_months(year):
-        raise ValidationError(_("The month is not locked."))
+        raise ValidationError(_("The month is not closed."))
     return saved(row, by, LOCKED, OPEN)
 
 

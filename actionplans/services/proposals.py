@@ -29,7 +29,8 @@ def propose_plans(*, decision, plans, act=Act.APPROVE, by, payload=None):
     meeting, decision = lock(decision)
     if decision.state != Decision.State.PROPOSED:
         raise ValidationError(
-            _("Only a proposed decision takes plans; this one is %(state)s.") % {"state": decision.get_state_display()}
+            _("Plans can be added only to a proposed decision. This one is %(state)s.")
+            % {"state": decision.get_state_display()}
         )
     keys = [plan.pk for plan in plans]
     held = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").filter(pk__in=keys)
@@ -46,7 +47,7 @@ def propose_plan(decision, plan, act, payload, by):
             _("%(plan)s is %(state)s, so this cannot be proposed.") % {"plan": plan, "state": plan.get_state_display()}
         )
     if plan.proposals.filter(undecided()).exists():
-        raise ValidationError(_("%(plan)s waits for another decision already.") % {"plan": plan})
+        raise ValidationError(_("%(plan)s is already awaiting another decision.") % {"plan": plan})
     # A deferred or cancelled proposal may be taken up again: it must not bring the plan back with it.
     plan.proposals.exclude(decision__state__in=[Decision.State.ADOPTED, Decision.State.REJECTED]).delete()
     proposal = PlanProposal(decision=decision, plan=plan, act=act, payload=payload)
@@ -77,7 +78,7 @@ def withdraw_proposal(*, proposal, by):
     meeting, decision = lock(proposal.decision)
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=proposal.plan_id)
     if decision.state == Decision.State.ADOPTED:
-        raise ValidationError(_("The decision was adopted: only a later decision can change it."))
+        raise ValidationError(_("The decision has been adopted and can be changed only by a later decision."))
     proposal.delete()
     if plan.state == State.PROPOSED and not plan.proposals.filter(undecided()).exists():
         move_plan(plan, State.DRAFT, by=by)
@@ -88,7 +89,7 @@ def move_plan(plan, state, *, by, why="", **fields):
     """Write a plan's new state with its line in the book; whoever edits the plan meanwhile sees that it changed."""
     if state not in ActionPlan.TRANSITIONS[plan.state]:
         raise ValidationError(
-            _("%(plan)s is %(old)s and cannot become %(new)s.")
+            _("%(plan)s cannot change from “%(old)s” to “%(new)s”.")
             % {"plan": plan, "old": plan.get_state_display(), "new": State(state).label}
         )
     move_row(plan, state, by=by, why=why, **fields)

@@ -43,13 +43,13 @@ def move_baselines(change: DateChange) -> Iterator[str]:
     rows = Baseline.objects.filter(decision=change.decision).exclude(in_force_on=change.new)
     for baseline in rows.select_related("plan__year"):
         if change.new > baseline.plan.year.end:
-            text = _("The decision was taken after the end of the year %(year)s.")
+            text = _("The decision was taken after the end of %(year)s.")
             raise ValidationError(text % {"year": localised(baseline.plan.year.year)})
         write(baseline, "in_force_on", change.new, change.reason, change.by)
         baseline.in_force_on = change.new
         baseline.save(update_fields=["in_force_on"])
         words = {"plan": baseline.plan, "version": localised(baseline.version), "day": format_day(change.new)}
-        yield _("Baseline %(version)s of %(plan)s is in force from %(day)s.") % words
+        yield _("Approved version %(version)s of %(plan)s is effective from %(day)s.") % words
 
 
 def move_stops(change: DateChange) -> Iterator[str]:
@@ -58,7 +58,7 @@ def move_stops(change: DateChange) -> Iterator[str]:
     plans = ActionPlan.objects.select_for_update(of=("self",)).filter(stopped_by=change.decision).exclude(pk__in=named)
     for plan in plans.select_related("year").order_by("pk"):
         if not plan.year.start <= change.new <= plan.year.end:
-            raise ValidationError(_("The day on which %(plan)s stops lies outside its year.") % {"plan": plan})
+            raise ValidationError(_("The stop date for %(plan)s is outside its year.") % {"plan": plan})
         redate(plan, "stopped_on", change.new, by=change.by, why=change.reason)
         yield _("%(plan)s is stopped from %(day)s.") % {"plan": plan, "day": format_day(change.new)}
 
@@ -67,7 +67,7 @@ def early_payments(change: DateChange) -> Iterator[str]:
     """A payment is a fact of its own and stays as it is, but staff should know."""
     rows = Payment.objects.counting().filter(funding__decision=change.decision, paid_on__lt=change.new)
     for payment in rows.select_related("funding__plan", "funding__institution").order_by("pk"):
-        text = _("The payment of %(day)s (%(funding)s) now precedes its decision. Check its date.")
+        text = _("The payment on %(day)s (%(funding)s) is now earlier than its decision. Check its date.")
         yield text % {"day": format_day(payment.paid_on), "funding": payment.funding}
 
 

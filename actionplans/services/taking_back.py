@@ -24,7 +24,7 @@ def take_back_step(*, year: ProgramYear, by: Any, why: str) -> ProgramYear:
     """Closed → running → approved → in planning: one step, with its reason in the book. Raises ValidationError."""
     why = normalise(why, one_line=True)
     if not why:
-        raise ValidationError({"why": _("Say why this is taken back.")})
+        raise ValidationError({"why": _("Give a reason for undoing this.")})
     year = held_year(year)
     steps: dict[str, Callable[..., None]] = {State.CLOSED: reopen, State.RUNNING: unstart, State.APPROVED: unapprove}
     if year.state not in steps:
@@ -47,7 +47,9 @@ def reopen(year: ProgramYear, *, by: Any, why: str) -> None:
 def unstart(year: ProgramYear, *, by: Any, why: str) -> None:
     reports = ProgressEntry.objects.filter(activity__plan__year=year)
     if reports.exists() or IndicatorReading.objects.filter(indicator__plan__year=year).exists() or year.visits.exists():
-        text = _("Progress of the year %(year)s is on record already: the year goes on, and is closed when it is over.")
+        text = _(
+            "Progress has already been recorded for %(year)s. The year must continue and can be closed when it ends."
+        )
         raise ValidationError(text % {"year": localised(year.year)}, code="reported")
     write_year(year, State.APPROVED, by=by, why=why)
     for plan in held_plans(year, [Plan.RUNNING]):

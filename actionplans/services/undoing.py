@@ -56,7 +56,7 @@ def refuse_later_baseline(plan: ActionPlan, decision: Decision) -> None:
     own = Baseline.ever.filter(plan=plan, decision=decision).order_by("-version").first()
     later = own and plan.baselines.filter(version__gt=own.version).select_related("decision").first()
     if later:
-        text = _("Decision %(number)s changed %(plan)s since. Take that one back first.")
+        text = _("Decision %(number)s has since changed %(plan)s. Revoke that decision first.")
         raise ValidationError(text % {"number": reference(later.decision.number), "plan": plan}, code="later")
 
 
@@ -65,7 +65,7 @@ def require_balance(year: Any) -> None:
     try:
         check_plan_weights(year, approved_on=year.approved_on, since=max(year.approved_on, year.start))
     except ValidationError as refusal:
-        text = _("The year %(year)s was approved on this decision. Take back the approval of the year first.")
+        text = _("The year %(year)s was approved on the basis of this decision. Revoke the year’s approval first.")
         messages = [text % {"year": localised(year.year)}, *refusal.messages]
         raise ValidationError(messages, code="approved") from refusal
 
@@ -84,12 +84,12 @@ def undo_approval(plan: ActionPlan, decision: Decision, by: Any, why: str) -> No
         return
     entries = ProgressEntry.objects.filter(activity__plan=plan)
     if entries.exists() or IndicatorReading.objects.filter(indicator__plan=plan).exists() or plan.visits.exists():
-        text = _("Progress of %(plan)s is on record already. A later decision can stop it.")
+        text = _("Progress has already been recorded for %(plan)s. A later decision can stop the plan.")
         raise ValidationError(text % {"plan": plan}, code="reported")
     funded = plan.fundings.approved().exclude(decision=decision).first()
     later = plan.stopped_by or (funded and funded.decision)
     if later:
-        text = _("Decision %(number)s changed %(plan)s since. Take that one back first.")
+        text = _("Decision %(number)s has since changed %(plan)s. Revoke that decision first.")
         raise ValidationError(text % {"number": reference(later.number), "plan": plan}, code="later")
     move_row(plan, State.DRAFT, by=by, why=why, approved_by=None)
 
@@ -104,7 +104,7 @@ def undo_change(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None
     new = Activity.objects.filter(baseline_rows__baseline=mine).exclude(pk__in=before)
     reported = new.filter(entries__isnull=False).first()
     if reported is not None:
-        text = _("Progress of «%(activity)s», which this decision added, is on record already.")
+        text = _("Progress has already been recorded for “%(activity)s”, which this decision added.")
         raise ValidationError(text % {"activity": reported}, code="reported")
     payload = decision.plan_proposals.get(plan=plan).payload
     restore_plan(plan, decision, payload, baseline)
@@ -163,7 +163,7 @@ def undo_fundings(decision: Decision, by: Any, why: str) -> None:
     """Its commitments are only pledged again and on no decision. Raises ValidationError once one is paid."""
     for funding in held_all(decision=decision, approved__isnull=False):
         if funding.payments.counting().exists():
-            text = _("%(funding)s is paid in part already. Reverse the payments first.")
+            text = _("%(funding)s has already been partly paid. Reverse the payments first.")
             raise ValidationError(text % {"funding": funding}, code="paid")
         release(funding)
         record_change(funding, by=by, old=APPROVED, new=PLEDGED, why=why)

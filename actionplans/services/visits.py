@@ -43,5 +43,5 @@ def seen_plans(year, plans):
         raise ValidationError({"plans": _("Choose at least one plan.")})
     found = list(ActionPlan.objects.approved().filter(year=year, pk__in=keys).order_by("number"))
     if len(found) != len(keys):
-        raise ValidationError({"plans": _("A visit sees approved plans of one year.")})
+        raise ValidationError({"plans": _("A visit must cover approved plans from a single year.")})
     return found

@@ -15,13 +15,13 @@ from persian.numbers import largest_remainder, number
 def check_activity_weights(plan, activities):
     """The plan has activities, inside its year, and their weights sum to exactly 100.00."""
     if not activities:
-        raise ValidationError(_("%(plan)s has no activities: add them first.") % {"plan": plan})
+        raise ValidationError(_("%(plan)s has no activities. Add them first.") % {"plan": plan})
     for activity in activities:
         activity.full_clean(exclude=["plan"])
     total = sum((activity.weight for activity in activities), Decimal(0))
     if total != FULL:
         raise ValidationError(
-            _("The activity weights of %(plan)s sum to %(sum)s; they must sum to 100.")
+            _("The activity weights for %(plan)s add up to %(sum)s. They must add up to 100.")
             % {"plan": plan, "sum": number(total, 2)}
         )
 
@@ -35,7 +35,7 @@ def check_plan_weights(year, *, approved_on, since):
     if wrong:
         day, total = wrong[0]
         raise ValidationError(
-            _("From %(day)s the weights of the approved plans sum to %(sum)s; they must sum to 100.")
+            _("From %(day)s, the weights of the approved plans add up to %(sum)s. They must add up to 100.")
             % {"day": format_day(day), "sum": number(total, 2)}
         )
 

@@ -31,7 +31,7 @@ def held_plans(year: ProgramYear, states: list[str], **which: Any) -> list[Actio
 def move_year(year: ProgramYear, state: str, *, by: Any, **fields: Any) -> None:
     if state not in ProgramYear.TRANSITIONS[State(year.state)]:
         raise ValidationError(
-            _("The year %(year)s is %(old)s and cannot become %(new)s.")
+            _("The year %(year)s cannot change from “%(old)s” to “%(new)s”.")
             % {"year": localised(year.year), "old": year.get_state_display(), "new": State(state).label}
         )
     write_year(year, state, by=by, **fields)

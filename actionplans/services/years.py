@@ -29,10 +29,10 @@ def approve_year(*, year, by, on=None):
     baselines = Baseline.objects.filter(plan__year=year, plan__approved_by__isnull=False)
     newest = baselines.aggregate(day=Max("in_force_on"))["day"]
     if newest is None:
-        raise ValidationError(_("No plan of the year %(year)s is approved yet.") % {"year": localised(year.year)})
+        raise ValidationError(_("No plans have been approved for %(year)s yet.") % {"year": localised(year.year)})
     approved_on = on or newest
     if approved_on < newest:
-        raise ValidationError(_("The year is approved on or after the day of its plans' last decision."))
+        raise ValidationError(_("The year’s approval date cannot be earlier than the last decision on its plans."))
     check_plan_weights(year, approved_on=approved_on, since=max(approved_on, year.start))
     move_year(year, State.APPROVED, by=by, approved_on=approved_on)
     return year

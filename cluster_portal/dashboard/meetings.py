@@ -57,10 +57,12 @@ def minutes_card(meeting: Meeting) -> MeetingCard:
     is_confirmed = meeting.state == State.CONFIRMED
     return MeetingCard(
         title=f"{name_of(meeting)}{_(', ')}{format_day(meeting.held_on)}",
-        first=_("The minutes wait to be published.") if is_confirmed else _("The minutes wait to be confirmed."),
-        more=_("Until then nobody outside reads them."),
+        first=_("The minutes are waiting to be published.")
+        if is_confirmed
+        else _("The minutes are waiting to be finalised."),
+        more=_("The public cannot see them until then."),
         url=board_of(meeting),
-        button=_("Read and publish") if is_confirmed else _("Read and confirm"),
+        button=_("Review and publish") if is_confirmed else _("Review and finalise"),
         is_next_step=True,
     )
 
@@ -68,17 +70,17 @@ def minutes_card(meeting: Meeting) -> MeetingCard:
 def no_meeting_card(user: Any) -> MeetingCard:
     calls = user.has_perm("council.call_meeting")
     last = Meeting.objects.filter(held_on__lt=today()).exclude(state=State.CANCELLED).order_by("-held_on").first()
-    said = [_("The last one was on %(day)s.") % {"day": format_day(last.held_on)}] if last else []
+    said = [_("The last meeting was on %(day)s.") % {"day": format_day(last.held_on)}] if last else []
     if calls:
         said += what_goes_on_its_agenda()
     else:
-        said.append(_("Once the secretary invites you, its day and agenda stand here."))
+        said.append(_("The date and agenda will appear here when the secretary invites you."))
     return MeetingCard(
-        title=_("The council's next meeting"),
-        first=_("None is planned."),
+        title=_("Next council meeting"),
+        first=_("No meeting scheduled."),
         more=" ".join(said),
         url=reverse("admin:council_meeting_add") if calls else own_desk(user),
-        button=_("Prepare a meeting") if calls else _("My desk in the council"),
+        button=_("Prepare a meeting") if calls else _("My council dashboard"),
         is_next_step=calls,
     )
 
@@ -92,7 +94,7 @@ def what_goes_on_its_agenda() -> list[str]:
     if ideas:
         words.append(ngettext("%(count)s shortlisted idea", "%(count)s shortlisted ideas", ideas))
     said = [text % {"count": number(count)} for text, count in zip(words, filter(None, (items, ideas)), strict=True)]
-    return [_("For its agenda: %(what)s.") % {"what": _(" and ").join(said)}] if said else []
+    return [_("For the agenda: %(what)s.") % {"what": _(" and ").join(said)}] if said else []
 
 
 def coming_card(meeting: Meeting, user: Any, language: str) -> MeetingCard:
@@ -102,16 +104,16 @@ def coming_card(meeting: Meeting, user: Any, language: str) -> MeetingCard:
     said = [ngettext("%(count)s item on the agenda", "%(count)s items on the agenda", items) % {"count": number(items)}]
     if meeting.state == State.CALLED:
         said.append(answers_to(meeting))
-    first = lacks[0] if lacks else _("All is ready.") if calls else ""
+    first = lacks[0] if lacks else _("Everything is ready.") if calls else ""
     if is_today and calls:
         first = said_of_quorum(meeting)
-    button = _("Begin the meeting") if is_today else _("Go on preparing")
+    button = _("Start the meeting") if is_today else _("Continue preparing")
     return MeetingCard(
         title=f"{name_of(meeting)}{_(', ')}{when(meeting, language)}",
         first=first,
         more=SEPARATOR.join(said),
         url=board_of(meeting) if calls else own_desk(user),
-        button=button if calls else _("My desk in the council"),
+        button=button if calls else _("My council dashboard"),
         is_next_step=calls,
     )
 
@@ -121,7 +123,7 @@ def answers_to(meeting: Meeting) -> str:
     rows = list(meeting.invitations.order_by("-round").values_list("round", "answer"))
     newest = [answer for round_, answer in rows if round_ == rows[0][0]]
     answered = sum(answer != Invitation.Answer.NONE for answer in newest)
-    return _("%(answered)s of %(invited)s have answered") % {
+    return _("%(answered)s of %(invited)s have replied") % {
         "answered": number(answered),
         "invited": number(len(newest)),
     }
@@ -132,7 +134,7 @@ def said_of_quorum(meeting: Meeting) -> str:
     coming = [Invitation.Answer.COMING, Invitation.Answer.ALTERNATE]
     seats = meeting.invitations.filter(answer__in=coming).values("seat").distinct().count()
     needed = quorum_of(meeting).needed
-    return _("%(coming)s said they come; the quorum is %(needed)s.") % {
+    return _("%(coming)s will attend; the quorum is %(needed)s.") % {
         "coming": number(seats),
         "needed": number(needed),
     }

@@ -5,6 +5,7 @@ from typing import Any
 
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from actionplans.figures import progress_of_years
 from council.models import ProgramYear
@@ -13,7 +14,7 @@ from reports.pages.cards import bar
 
 DESKS = [
     ("actionplans.record_progress", "admin:actionplans_progress_desk", _("Record progress")),
-    ("actionplans.verify_progress", "admin:actionplans_verify_desk", _("Verify progress")),
+    ("actionplans.verify_progress", "admin:actionplans_verify_desk", pgettext_lazy("actionplans", "Verification")),
 ]
 
 

@@ -48,7 +48,7 @@ class DeclaredList(ChangeList):
         found = super().get_filters(request)
         unknown = [name for name in found[2] if not self.is_by_day(name)]
         if unknown:
-            text = gettext("This list has no filter “%(name)s”; it is shown without filters.")
+            text = gettext("This list has no “%(name)s” filter, so it is shown unfiltered.")
             messages.warning(request, text % {"name": unknown[0][:60]}, fail_silently=True)
             raise IncorrectLookupParameters(unknown[0])
         return found

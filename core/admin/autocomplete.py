@@ -52,7 +52,10 @@ class NewestOrFound(AutocompleteSelect):
             return box
         asked = self.asked.copy()
         asked[ALL] = "1"
-        words = _("Only the newest stand here. For an older one, open the form with all before you fill it in.")
+        words = _(
+            "Only the most recent are listed. To choose an older one, open the form with the full list before filling "
+            "it in."
+        )
         link = format_html('<a href="?{}">{}</a>', asked.urlencode(), words)
         return format_html("{}<noscript>{}</noscript>" if self.may_search else "{} {}", box, link)
 

@@ -117,13 +117,13 @@ def missing(widget: forms.Widget, label: str | Promise) -> str:
     """What to do about an empty field; a field that has its own ``required`` in ``error_messages`` keeps that."""
     widget = unwrapped(widget)
     if isinstance(widget, forms.CheckboxInput):
-        words = _("Tick “%(label)s” to go on.")
+        words = _("Tick “%(label)s” to continue.")
     elif isinstance(widget, forms.FileInput):
         words = _("Choose a file for “%(label)s”.")
     elif isinstance(widget, forms.SelectMultiple | forms.CheckboxSelectMultiple):
-        words = _("Choose at least one for “%(label)s”.")
+        words = _("Select at least one option for “%(label)s”.")
     elif isinstance(widget, forms.widgets.ChoiceWidget):
-        words = _("Choose one for “%(label)s”.")
+        words = _("Select an option for “%(label)s”.")
     else:
         words = _("Fill in “%(label)s”.")
     return words % {"label": capfirst(bare(str(label)))}

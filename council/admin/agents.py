@@ -17,7 +17,7 @@ class AgentForm(forms.ModelForm):
     """The person is named by an address: few may search all users. An address without an account opens one."""
 
     contact = NormalisedCharField(
-        label=gettext_lazy("E-mail or mobile number"), max_length=254, widget=forms.TextInput({"dir": "ltr"})
+        label=gettext_lazy("Email or mobile number"), max_length=254, widget=forms.TextInput({"dir": "ltr"})
     )
     full_name = NormalisedCharField(label=gettext_lazy("Full name"), max_length=120)
 
@@ -35,7 +35,7 @@ class AgentForm(forms.ModelForm):
             agents = InstitutionAgent.objects.current().filter(institution=institution)
             column = "user__email" if "@" in contact else "user__mobile"
             if agents.filter(**{column: contact}).exists():
-                raise ValidationError(_("This person acts for the institution already."), code="acts")
+                raise ValidationError(_("This person already represents the institution."), code="acts")
         return data
 
 
@@ -70,8 +70,8 @@ class InstitutionAgentAdmin(CouncilAdmin, admin.ModelAdmin):
         )
         obj.pk, obj.user_id = made.pk, made.user_id
 
-    @admin.action(description=gettext_lazy("Dismiss"), permissions=["change"])
+    @admin.action(description=gettext_lazy("Remove as representative"), permissions=["change"])
     def dismiss(self, request, queryset):
         for agent in queryset.current().select_related("institution", "user"):
             dismiss_agent(agent=agent, by=request.user)
-            messages.success(request, _("%(person)s acts for the institution no more.") % {"person": agent.user})
+            messages.success(request, _("%(person)s no longer represents the institution.") % {"person": agent.user})

@@ -36,16 +36,16 @@ DAY = dt.timedelta(days=1)
 class ProposalForm(forms.Form):
     title = NormalisedCharField(label=gettext_lazy("title"), max_length=300)
     text = NormalisedCharField(
-        label=gettext_lazy("words of the new proposal"), max_length=20_000, widget=forms.Textarea({"rows": 4})
+        label=gettext_lazy("text of the new proposal"), max_length=20_000, widget=forms.Textarea({"rows": 4})
     )
 
 
 class SendForm(forms.Form):
-    last_day = JalaliDateField(label=gettext_lazy("last day for answers"))
+    last_day = JalaliDateField(label=gettext_lazy("voting deadline"))
 
 
 class ExtendForm(forms.Form):
-    last_day = JalaliDateField(label=gettext_lazy("New last day"))
+    last_day = JalaliDateField(label=gettext_lazy("New deadline"))
 
 
 class WithdrawForm(forms.Form):
@@ -88,7 +88,7 @@ def ballot_list(request: HttpRequest) -> HttpResponse:
     context = frame(
         request,
         Decision,
-        title=_("Decisions by mail"),
+        title=_("Decisions by correspondence"),
         form=form,
         decisions=proposals(request.user).order_by("-pk")[:SHOWN],
         rule=MailRule.objects.in_force(today()),
@@ -116,7 +116,7 @@ def ballot_detail(request: HttpRequest, object_id: int) -> HttpResponse:
     context = frame(
         request,
         Decision,
-        title=_("Decide by mail"),
+        title=_("Vote by correspondence"),
         decision=decision,
         ballot=ballot,
         form=bound["send"],
@@ -149,7 +149,7 @@ def take_step(request: HttpRequest, decision: Decision, step: str | None, form: 
         ballots.resend_ballot(**arguments).report(request)
     elif step == "extend":
         outcome = ballots.extend_ballot(**arguments)
-        messages.success(request, _("The ballot was extended."))
+        messages.success(request, _("The voting deadline was extended."))
         outcome.report(request)
     elif step == "withdraw":
         outcome = ballots.withdraw_ballot(**arguments)
@@ -158,7 +158,7 @@ def take_step(request: HttpRequest, decision: Decision, step: str | None, form: 
             outcome.report(request)
     else:
         decision = ballots.propose_again_by_mail(**arguments)
-        messages.success(request, _("The new proposal is ready. Change what is needed, then send it."))
+        messages.success(request, _("The new proposal is ready. Make any changes, then send it."))
     return decision
 
 
@@ -191,7 +191,7 @@ def ballot_record(request: HttpRequest, object_id: int, pk: int) -> HttpResponse
     paper = get_object_or_404(rows, pk=pk, ballot__decision=object_id)
     with refusal_told(request):
         services.answer_ballot(paper=paper, choice=request.POST.get("choice", ""), by=request.user)
-        messages.success(request, _("The vote of %(person)s is recorded.") % {"person": paper.person})
+        messages.success(request, _("The vote from %(person)s was recorded.") % {"person": paper.person})
     return redirect("admin:council_decision_ballot", object_id)
 
 

@@ -96,5 +96,5 @@ class ClosingAdmin:
             row = self.get_object(request, unquote(object_id))
             if row is None or row.is_open:
                 raise
-        messages.error(request, _("Nothing was saved: this was closed in the meantime and can only be read."))
+        messages.error(request, _("Nothing was saved. This record has since been closed and is read-only."))
         return redirect(request.path)

@@ -29,18 +29,18 @@ class InstitutionAdmin(CouncilAdmin, admin.ModelAdmin):
 
 
 HELD = {
-    "now": (_("held today"), lambda rows: rows.filter(pk__in=Seat.objects.in_force(today()).values("pk"))),
-    "not": (_("not held today"), lambda rows: rows.exclude(pk__in=Seat.objects.in_force(today()).values("pk"))),
+    "now": (_("currently held"), lambda rows: rows.filter(pk__in=Seat.objects.in_force(today()).values("pk"))),
+    "not": (_("not currently held"), lambda rows: rows.exclude(pk__in=Seat.objects.in_force(today()).values("pk"))),
 }
 
 
 @admin.register(Seat)
 class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdmin):
     import_permission = "council.add_seat"
-    import_title = _("Seats from a spreadsheet")
+    import_title = _("Import seats")
     import_about = _(
-        "A row for each member: the name, the role in the council, the institution and the first day. Your own list is "
-        "enough; what it does not say is asked once. Who sits on the council already is passed over."
+        "Use one row per member, with their name, council role, institution and start date. You can use your own "
+        "spreadsheet; you will be asked once for anything missing. Existing council members are skipped."
     )
     import_help = "calling"
     list_display = ["person", "role", "institution", "is_voting", "valid_from", "valid_to", "is_sample"]
@@ -112,7 +112,7 @@ class CouncilRuleAdmin(CouncilAdmin, admin.ModelAdmin):
     def shown_quorum(self, rule):
         return fraction(rule.quorum_numerator, rule.quorum_denominator)
 
-    @admin.display(description=_("quorum of the second call"))
+    @admin.display(description=_("second-call quorum"))
     def shown_second_call(self, rule):
         return fraction(rule.second_call_numerator, rule.second_call_denominator)
 
@@ -141,7 +141,7 @@ class MailRuleAdmin(CouncilAdmin, admin.ModelAdmin):
         is_used = obj is not None and obj.ballots.exists()
         return not is_used and super().has_delete_permission(request, obj)
 
-    @admin.display(description=_("answers needed"))
+    @admin.display(description=_("responses required"))
     def shown_answers(self, rule):
         return fraction(rule.answers_numerator, rule.answers_denominator)
 

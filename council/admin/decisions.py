@@ -16,8 +16,8 @@ from filing.versions import VersionedAdmin
 from persian.digits import localised
 
 # The list that the desk's first page counts.
-WAITS = {"council": (_("for the council's decision"), lambda rows: rows.waiting())}
-WaitsFilter = choice_filter(_("what waits"), "waits", WAITS)
+WAITS = {"council": (_("awaiting the council’s decision"), lambda rows: rows.waiting())}
+WaitsFilter = choice_filter(_("pending"), "waits", WAITS)
 
 
 @admin.register(Decision)
@@ -27,7 +27,7 @@ class DecisionAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, admin.ModelAdmin
     form = DecisionForm
     list_display = ["shown_name", "meeting", "text", "state", "adopted_on", "is_sample"]
     list_filter = [
-        choice_filter(_("what waits"), "waits", WAITS),
+        choice_filter(_("pending"), "waits", WAITS),
         jalali_year_filter("agenda_item__meeting__held_on"),
         "state",
         "is_sample",

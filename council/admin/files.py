@@ -24,7 +24,7 @@ class PaperForm(forms.Form):
     """A paper while the minutes are open."""
 
     upload = forms.FileField(label=gettext_lazy("file"), widget=forms.FileInput({"accept": ACCEPTED}))
-    caption = NormalisedCharField(label=gettext_lazy("what it is"), max_length=200, required=False)
+    caption = NormalisedCharField(label=gettext_lazy("file description"), max_length=200, required=False)
     agenda_item = forms.ModelChoiceField(
         AgendaItem.objects.none(),
         label=gettext_lazy("agenda item"),
@@ -43,7 +43,7 @@ class ScanForm(forms.Form):
     """The signed minutes, once they are confirmed."""
 
     upload = forms.FileField(
-        label=gettext_lazy("signed scan of the minutes"), widget=forms.FileInput({"accept": ACCEPTED})
+        label=gettext_lazy("scan of the signed minutes"), widget=forms.FileInput({"accept": ACCEPTED})
     )
 
 
@@ -65,7 +65,7 @@ def meeting_files(request: HttpRequest, object_id: int) -> HttpResponse:
     context = frame(
         request,
         Meeting,
-        title=_("Files of the meeting"),
+        title=_("Meeting files"),
         meeting=meeting,
         meeting_name=meeting_name(meeting),
         form=form,
@@ -84,7 +84,7 @@ def add(request: HttpRequest, meeting: Meeting, form: Any) -> bool:
         else:
             more = {"item": data["agenda_item"], "caption": data["caption"]}
             services.add_file(meeting=meeting, upload=data["upload"], by=request.user, **more)
-        messages.success(request, _("The file is kept."))
+        messages.success(request, _("The file was saved."))
         return True
     return False
 
@@ -95,5 +95,5 @@ def meeting_file_drop(request: HttpRequest, object_id: int, pk: int) -> HttpResp
     row = get_object_or_404(MeetingFile.objects.select_related("meeting", "file"), pk=pk, meeting=object_id)
     with refusal_told(request):
         services.drop_file(row=row, by=request.user)
-        messages.success(request, _("The file was taken away."))
+        messages.success(request, _("The file was removed."))
     return redirect("admin:council_meeting_files", object_id)

@@ -5,7 +5,7 @@ from functools import partial
 from django import forms
 from django.contrib import admin, messages
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from core.admin.admin import WorkingDaysAdmin, choice_filter, column, jalali_year_filter
 from core.forms.errors import refusal_told
@@ -25,7 +25,7 @@ State = ActionItem.State
 DUE = {
     "open": (gettext_lazy("open"), lambda rows: rows.open()),
     "late": (gettext_lazy("open and overdue"), lambda rows: rows.overdue(today())),
-    "ring": (gettext_lazy("open after three reminders: ring the owner"), lambda rows: rows.to_ring(today())),
+    "ring": (gettext_lazy("open after three reminders: phone the owner"), lambda rows: rows.to_ring(today())),
     "unowned": (gettext_lazy("open, and the owner's seat has ended"), lambda rows: rows.without_owner(today())),
     "reported": (gettext_lazy("open and reported as done"), lambda rows: rows.reported()),
 }
@@ -73,9 +73,9 @@ class ActionItemAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHi
         act = partial(services.close_action_item, state=state, by=request.user)
         self.move_each(request, queryset, lambda item: act(item=item))
 
-    @admin.action(description=gettext_lazy("Open again"), permissions=["close"])
+    @admin.action(description=gettext_lazy("Reopen"), permissions=["close"])
     def open_again(self, request, queryset):
-        why = _("opened again at the desk")
+        why = _("reopened in the admin")
         self.move_each(request, queryset, lambda item: services.reopen_action_item(item=item, by=request.user, why=why))
 
     def move_each(self, request, queryset, act):
@@ -83,7 +83,7 @@ class ActionItemAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHi
         for item in queryset.select_related("meeting__year"):
             with refusal_told(request):
                 act(item)
-                messages.success(request, _("%(item)s is written down.") % {"item": item})
+                messages.success(request, _("%(item)s was updated.") % {"item": item})
 
     @admin.display(description=gettext_lazy("number"), ordering="meeting__held_on")
     def shown_number(self, item):
@@ -91,7 +91,7 @@ class ActionItemAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHi
 
     owner = column(gettext_lazy("owner"), "owner", order=None)
 
-    @admin.display(description=gettext_lazy("in time"), boolean=True)
+    @admin.display(description=gettext_lazy("on time"), boolean=True)
     def shown_late(self, item):
         return item.state != State.OPEN or item.due_on is None or item.due_on >= today()
 
@@ -141,4 +141,4 @@ class AgreementAdmin(CouncilAdmin, ReadableHistoryAdmin):
             obj.file = form.stored
         super().save_model(request, obj, form, change)
 
-    shown_file = column(gettext_lazy("kept file"), "file", order=None)
+    shown_file = column(pgettext_lazy("council", "stored file"), "file", order=None)

@@ -19,7 +19,7 @@ from persian.forms import JalaliDateField, NormalisedCharField
 class DateForm(forms.Form):
     held_on = JalaliDateField(label=gettext_lazy("Correct date"))
     reason = NormalisedCharField(
-        label=gettext_lazy("Why it is corrected (public)"), max_length=1000, widget=forms.Textarea({"rows": 2})
+        label=gettext_lazy("Reason for the correction (public)"), max_length=1000, widget=forms.Textarea({"rows": 2})
     )
 
 

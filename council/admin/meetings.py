@@ -104,7 +104,7 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
             try:
                 services.call_again(meeting=obj, by=request.user).outcome.report(request)
             except ValidationError as refusal:
-                text = _("The members were not told of this change. %(reason)s")
+                text = _("Members were not notified of this change. %(reason)s")
                 messages.warning(request, text % {"reason": " ".join(refusal.messages)})
 
     def get_inlines(self, request, obj):

@@ -93,5 +93,5 @@ def move(request: HttpRequest, item: AgendaItem, form: MoveForm, *, is_repair: b
         service(item=item, meeting=meeting, by=request.user)
     messages.success(request, _("“%(item)s” is now on the agenda of this meeting.") % {"item": item})
     if meeting.state == Meeting.State.CALLED:
-        messages.warning(request, _("The agenda has changed since the invitation. Send the invitation again."))
+        messages.warning(request, _("The agenda has changed since the invitation was sent. Resend the invitation."))
     return redirect(reverse("admin:council_meeting_board", args=[meeting.pk]) + "#agenda")

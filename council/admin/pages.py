@@ -113,14 +113,14 @@ def take(request, decision, form):
                 decision=decision, state=act, by=request.user, why=why, votes=form.votes
             )
         else:
-            raise ValidationError(_("Choose what the council decided."))
+            raise ValidationError(_("Select the council’s decision."))
     except ValidationError as refusal:
         form.add_error(None, refusal.messages)
         return False
     if decision.number:
         text = _("Decision %(number)s was adopted.") % {"number": reference(decision.number)}
     else:
-        text = _("The decision is now «%(state)s».") % {"state": decision.get_state_display()}
+        text = _("The decision’s status is now “%(state)s”.") % {"state": decision.get_state_display()}
     messages.success(request, text)
     return True
 

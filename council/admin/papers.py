@@ -76,7 +76,7 @@ def meeting_paper_invitations(request, object_id):
     meeting = find_meeting(object_id)
     guests = unreached(meeting)
     if not guests:
-        messages.info(request, _("There is nothing to print: a message reaches everybody who is invited."))
+        messages.info(request, _("There is nothing to print, as everyone invited can be reached by message."))
         return redirect("admin:council_meeting_papers", meeting.pk)
     response = HttpResponse(invitations_pdf(meeting, guests), content_type="application/pdf")
     response.headers["Content-Disposition"] = f'inline; filename="invitations-{meeting.key}.pdf"'
@@ -93,7 +93,7 @@ def meeting_correct(request, object_id):
     context = frame(
         request,
         Meeting,
-        title=_("Correct confirmed minutes"),
+        title=_("Correct finalised minutes"),
         meeting=meeting,
         meeting_name=meeting_name(meeting),
         form=form,
@@ -106,6 +106,6 @@ def correct(request, meeting, form):
     """Whether the note was added; the form says why it was not."""
     with refusal_in(form):
         services.add_correction(meeting=meeting, text=form.cleaned_data["text"], by=request.user)
-        messages.success(request, _("The correction was added to the minutes with the day of today."))
+        messages.success(request, _("The correction was added to the minutes with today’s date."))
         return True
     return False

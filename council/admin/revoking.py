@@ -27,7 +27,7 @@ def decision_revoke(request: HttpRequest, object_id: int) -> HttpResponse:
         with refusal_told(request):
             services.revoke_decision(decision=decision, by=request.user, why=request.POST.get("why", ""))
             text = _(
-                "Decision %(number)s was taken back. Write the right proposal, and record the council's word on it."
+                "Decision %(number)s was revoked. Enter the correct proposal and record the council’s decision on it."
             )
             messages.success(request, text % {"number": reference(decision.number)})
             return redirect("admin:council_meeting_board", meeting.pk)
@@ -36,7 +36,7 @@ def decision_revoke(request: HttpRequest, object_id: int) -> HttpResponse:
     context = frame(
         request,
         Decision,
-        title=_("Take a decision back"),
+        title=_("Revoke a decision"),
         decision=decision,
         meeting=meeting,
         meeting_name=meeting_name(meeting),
@@ -52,6 +52,6 @@ def meeting_take_back(request: HttpRequest, object_id: int) -> HttpResponse:
     meeting = find_meeting(object_id)
     with refusal_told(request):
         moved = services.take_back_step(meeting=meeting, by=request.user, why=request.POST.get("why", ""))
-        text = _("This was taken back. The meeting is «%(state)s» again.")
+        text = _("The step was undone. The meeting’s status is back to “%(state)s”.")
         messages.success(request, text % {"state": Meeting.State(moved.state).label})
     return redirect("admin:council_meeting_board", object_id)

@@ -22,12 +22,14 @@ def meeting_second_call(request: HttpRequest, object_id: int) -> HttpResponse:
     if form.is_valid():
         with refusal_in(form, at_fields=True):
             second = services.call_second_time(meeting=meeting, held_on=form.cleaned_data["held_on"], by=request.user)
-            messages.success(request, _("%(meeting)s is ready to be called.") % {"meeting": meeting_name(second)})
+            messages.success(
+                request, _("Invitations for %(meeting)s are ready to send.") % {"meeting": meeting_name(second)}
+            )
             return redirect("admin:council_meeting_board", second.pk)
     context = frame(
         request,
         Meeting,
-        title=_("Call a second time"),
+        title=_("Issue a second call"),
         meeting=meeting,
         meeting_name=meeting_name(meeting),
         form=form,

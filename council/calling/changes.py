@@ -66,11 +66,11 @@ def changed_names(former: Former, meeting: Meeting, agenda: list[Any]) -> list[s
 
 def changed_lines(former: Former, meeting: Meeting, agenda: list[Any]) -> list[str]:
     """A line each, with what was said before; the letter says below what holds now."""
-    lines = [_("It was cancelled, and takes place after all.")] if former.was_cancelled else []
+    lines = [_("The meeting was cancelled, but will now go ahead.")] if former.was_cancelled else []
     for words, was, now in (
-        (_("Day. It was: %(former)s"), format_day(former.held_on, "full"), format_day(meeting.held_on, "full")),
-        (_("Time. It was: %(former)s"), hours(former), hours(meeting)),
-        (_("Place. It was: %(former)s"), former.place, meeting.place),
+        (_("Date (previously %(former)s)"), format_day(former.held_on, "full"), format_day(meeting.held_on, "full")),
+        (_("Time (previously %(former)s)"), hours(former), hours(meeting)),
+        (_("Location (previously %(former)s)"), former.place, meeting.place),
     ):
         if was != now:
             lines.append(words % {"former": was or "—"})
@@ -99,9 +99,9 @@ def agenda_lines(former: Former, agenda: list[Any]) -> list[str]:
     relinked = {item.pk for item in agenda if any(link_changes(former, one) for one in item.proposals)}
     changed = [row for row in now if row[0] in before and (row != before[row[0]] or row[0] in relinked)]
     named = [
-        (_("New on the agenda: %(item)s"), [row for row in now if row[0] not in before]),
-        (_("Changed on the agenda: %(item)s"), changed),
-        (_("No longer on the agenda: %(item)s"), [row for row in former.agenda if row[0] not in after]),
+        (_("Added to the agenda: %(item)s"), [row for row in now if row[0] not in before]),
+        (_("Agenda item changed: %(item)s"), changed),
+        (_("Removed from the agenda: %(item)s"), [row for row in former.agenda if row[0] not in after]),
     ]
     lines = [words % {"item": in_language(row[1], row[2])} for words, rows in named for row in rows]
-    return lines or ([_("The order of the agenda.")] if list(before) != list(after) else [])
+    return lines or ([_("The order of agenda items.")] if list(before) != list(after) else [])

@@ -41,9 +41,9 @@ def paper_data(meeting: Meeting, guests: list[Guest]) -> dict[str, Any]:
     """All that the template sets: it formats nothing itself."""
     day = meeting.held_on
     facts = [
-        (_("Day"), format_day(day, "full")),
+        (_("Date"), format_day(day, "full")),
         (_("Time"), hours(meeting)),
-        (_("Place"), meeting.shown_place),
+        (_("Location"), meeting.shown_place),
     ]
     return {
         "language": get_language(),
@@ -63,15 +63,15 @@ def paper_data(meeting: Meeting, guests: list[Guest]) -> dict[str, Any]:
         "annex": annex_of(meeting),
         "guests": [guest_words(guest) for guest in guests],
         "labels": {
-            "heading": _("Invitation to the steering council"),
+            "heading": _("Invitation to a steering council meeting"),
             "agenda": _("Agenda"),
             "proposal": _("Proposal"),
             "annex": _("Linked items:"),
-            "shortened": _("The texts of the proposals do not fit on this page. The secretariat hands them out."),
-            "answer": _("Please mark your answer and give it to the secretariat before the meeting:"),
+            "shortened": _("The proposals do not fit on this page. The secretariat will provide them separately."),
+            "answer": _("Please mark your reply and return it to the secretariat before the meeting:"),
             "answers": [_("I will attend"), _("I am sending an alternate; name:"), _("I cannot attend")],
             "signature": _("Signature"),
-            "secretariat": _("Secretariat of the council"),
+            "secretariat": _("Council secretariat"),
         },
     }
 
@@ -97,7 +97,7 @@ def guest_words(guest: Guest) -> dict[str, str]:
     seat = guest.seats[0]
     role = str(seat.get_role_display())
     if seat.alternate_for:
-        role = _("alternate of %(person)s") % {"person": seat.alternate_for.shown_person}
+        role = _("alternate for %(person)s") % {"person": seat.alternate_for.shown_person}
     return {
         "greeting": _("Dear %(person)s,") % {"person": seat.shown_person},
         "role": role,

@@ -30,7 +30,7 @@ def answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
         if form.is_valid():
             with refusal_in(form, at_fields=True):
                 services.answer_by_link(token=token, **form.cleaned_data)
-                messages.success(request, _("Thank you, your answer is noted."))
+                messages.success(request, _("Thank you. Your reply has been recorded."))
                 return redirect("council:answer", token)
     else:
         form = AnswerForm(row, initial={"answer": invited.answer or row.answer, "alternate": row.alternate})

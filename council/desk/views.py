@@ -38,7 +38,7 @@ def show(request, refused=None):
     """
     rows = read_desk(request.user)
     if not rows.seats:
-        raise PermissionDenied(_("This desk belongs to who holds a seat in the council, and you hold none today."))
+        raise PermissionDenied(_("This dashboard is for council seat holders. You do not currently hold a seat."))
     forms = add_forms(rows, refused)
     if refused and refused not in forms:
         reason = " ".join(refused.non_field_errors()) or _("This is no longer open.")
@@ -80,11 +80,13 @@ def desk_vote(request, pk):
         raise Http404
     form = VoteForm(paper, request.POST)
     if form.is_valid() and paper.ballot.is_withdrawn:
-        form.add_error(None, _("This ballot was withdrawn. Nothing was decided."))
+        form.add_error(None, _("This vote was withdrawn. No decision was made."))
     if form.is_valid():
         with refusal_in(form, at_fields=True):
             services.answer_ballot(paper=paper, choice=form.cleaned_data["choice"])
-            messages.success(request, _("Thank you, your vote is noted. Until the last day you can change it here."))
+            messages.success(
+                request, _("Thank you. Your vote has been recorded. You can change it here until the deadline.")
+            )
             return back(f"ballot-{paper.ballot_id}")
     return show(request, form)
 
@@ -99,7 +101,7 @@ def desk_answer(request, pk):
     if form.is_valid():
         with refusal_in(form, at_fields=True):
             services.answer_invitation(invitation=invitation, by=request.user, **form.cleaned_data)
-            messages.success(request, _("Thank you, your answer is noted."))
+            messages.success(request, _("Thank you. Your reply has been recorded."))
             return back(f"meeting-{invitation.meeting_id}")
     return show(request, form)
 
@@ -119,7 +121,7 @@ def desk_comment(request, pk):
     if form.is_valid():
         with refusal_in(form, at_fields=True):
             services.write_comment(agenda_item=item, seat=seat, by=request.user, **form.cleaned_data)
-            messages.success(request, _("Your comment stands at the item; the secretary sees it."))
+            messages.success(request, _("Your comment was added to the agenda item, where the secretary can see it."))
             return back(f"item-{item.pk}")
     return show(request, form)
 
@@ -154,7 +156,9 @@ def desk_report(request, pk):
     if form.is_valid():
         with refusal_in(form, at_fields=True):
             services.report_done(item=item, text=form.cleaned_data["text"], by=request.user)
-            messages.success(request, _("Your report is noted. The facilitator reads it and closes the item."))
+            messages.success(
+                request, _("Your report has been recorded. The facilitator will review it and close the action item.")
+            )
             return back("h-actions")
     return show(request, form)
 

@@ -81,7 +81,7 @@ def ends_at(meeting):
 def titles():
     """A function that names a meeting with its cluster, in the language that is active. One query."""
     cluster, comma = Cluster.objects.first(), pgettext("between the items of a list", ", ")
-    words = _("Meeting %(number)s of the year %(year)s")
+    words = _("Meeting %(number)s of %(year)s")
 
     def title(meeting):
         name = words % {"number": localised(meeting.number), "year": localised(meeting.year.year)}
@@ -97,7 +97,7 @@ def letter_calendar(meeting, *, title, person, email, called, stamp, agenda=(), 
     status, sequence = ("CANCELLED", called) if method == CANCEL else ("CONFIRMED", called - 1)
     entry = entry_of(meeting, title=title, sequence=sequence, stamp=stamp, status=status)
     organizer, attendee = vCalAddress(f"mailto:{sender_address()}"), vCalAddress(f"mailto:{email}")
-    organizer.params["CN"] = _("Secretariat of the council")
+    organizer.params["CN"] = _("Council secretariat")
     attendee.params["CN"] = person
     entry.add("organizer", organizer)
     entry.add("attendee", attendee)

@@ -46,7 +46,7 @@ def foot(reading: Reading, data: Words) -> Cell:
     """Who edits the file changes nothing in what was confirmed: that is said below every page."""
     if reading.frozen is None:
         return data["foot"]
-    return stacked(_("A copy to edit. What was confirmed has this fingerprint (SHA-256):"), code(data["hash"]))
+    return stacked(_("Editable copy. Checksum (SHA-256) of the finalised minutes:"), code(data["hash"]))
 
 
 def write_attendance(file: WordFile, data: Words) -> None:

@@ -30,12 +30,12 @@ def pdf_data(reading):
         "date": [held.year, held.month, held.day],
         "title": titles()(meeting),
         "cluster": str(Cluster.objects.first() or ""),
-        "heading": _("Minutes of the steering council"),
+        "heading": _("Steering council minutes"),
         "facts": head_facts(meeting, words),
         "draft": _("DRAFT") if reading.is_draft else "",
-        "draft_note": _("Not confirmed: may still change.") if reading.is_draft else "",
+        "draft_note": _("Not finalised; subject to change.") if reading.is_draft else "",
         "sample": _("Sample") if meeting.is_sample else "",
-        "sample_note": _("This meeting is a sample and reports no fact.") if meeting.is_sample else "",
+        "sample_note": _("This meeting is fictional sample data.") if meeting.is_sample else "",
         "agenda": words["agenda"],
         "quorum": words["quorum"],
         "attendances": words["attendances"],
@@ -53,11 +53,11 @@ def head_facts(meeting, words):
     """Pairs of what and which, for the table under the title."""
     presider = words["presider"]
     facts = [
-        (_("Meeting"), _("%(number)s of the year %(year)s"), (meeting.number, meeting.year.year)),
-        (_("Day"), format_day(meeting.held_on), None),
+        (_("Meeting"), _("%(number)s of %(year)s"), (meeting.number, meeting.year.year)),
+        (_("Date"), format_day(meeting.held_on), None),
         (_("Time"), words["times"], None),
-        (_("Place"), meeting.shown_place, None),
-        (_("Presided by"), f"{presider['person']} ({presider['role']})" if presider else "", None),
+        (_("Location"), meeting.shown_place, None),
+        (_("Chaired by"), f"{presider['person']} ({presider['role']})" if presider else "", None),
         (_("Next meeting"), words["next_meeting"], None),
     ]
     return [
@@ -70,8 +70,8 @@ def head_facts(meeting, words):
 def foot(reading):
     """What stands under every page before the hash."""
     if reading.frozen is None:
-        return _("Draft; no fingerprint yet") if reading.is_draft else ""
-    return _("Confirmed on %(day)s; fingerprint (SHA-256):") % {"day": format_day(reading.frozen.confirmed_at)}
+        return _("Draft; no checksum yet") if reading.is_draft else ""
+    return _("Finalised on %(day)s; checksum (SHA-256):") % {"day": format_day(reading.frozen.confirmed_at)}
 
 
 def labels():
@@ -79,28 +79,28 @@ def labels():
         "agenda": _("Agenda and minutes"),
         "item": _("Item"),
         "presenter": _("Presenter"),
-        "remarks": _("Views of the institutions"),
-        "no_text": _("gave its view; the text is not reported"),
+        "remarks": _("Institutions’ views"),
+        "no_text": _("gave its view; the source does not include the text"),
         "decision": _("Decision"),
         "proposal": _("Proposal"),
         "approved": _("Approved by this decision:"),
         "statements": _("Statements"),
-        "reason": _("The reason:"),
+        "reason": _("Reason:"),
         "files": _("Files:"),
         "attendance": _("Attendance"),
         "person": _("Person"),
-        "role": _("As"),
+        "role": _("Capacity"),
         "guest": _("guest"),
         "institution": _("Institution"),
         "status": _("Attendance"),
-        "no_attendance": _("No attendance is recorded."),
+        "no_attendance": _("No attendance has been recorded."),
         "empty_agenda": _("The agenda is empty."),
-        "action_items": _("What is to be done"),
+        "action_items": _("Action required"),
         "what": _("Action item"),
-        "who": _("Who"),
-        "until": _("Until"),
-        "state": _("State"),
-        "corrections": _("Corrections after confirmation"),
+        "who": _("Owner"),
+        "until": _("Due by"),
+        "state": _("Status"),
+        "corrections": _("Corrections after finalisation"),
         "signatures": _("Signatures of those present"),
         "signature": _("Signature"),
         "page": _("Page"),

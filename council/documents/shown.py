@@ -45,7 +45,7 @@ def is_kept_back(slip, reading):
 
 
 def slip_words(slip):
-    return _("%(what)s was corrected. It was: %(former)s. The reason: %(reason)s") % vars(slip)
+    return _("%(what)s was corrected. Previously: %(former)s. Reason: %(reason)s") % vars(slip)
 
 
 def time_words(meeting):
@@ -96,7 +96,7 @@ def attendance_words(row):
 
 def times_words(arrived, left):
     """«came at 10:15, left at 11:30», as far as it was written down."""
-    parts = [(_("came at %(time)s"), arrived), (_("left at %(time)s"), left)]
+    parts = [(_("arrived at %(time)s"), arrived), (_("left at %(time)s"), left)]
     return [words % {"time": localised(time)} for words, time in parts if time]
 
 
@@ -199,7 +199,7 @@ def revoked_words(decision):
     if not revoked:
         return ""
     words = {"day": format_day(day_of(revoked["on"])), "why": revoked["reason"]}
-    return _("taken back on %(day)s: %(why)s") % words if revoked["reason"] else _("taken back on %(day)s") % words
+    return _("revoked on %(day)s: %(why)s") % words if revoked["reason"] else _("revoked on %(day)s") % words
 
 
 def named_votes(decision):

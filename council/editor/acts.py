@@ -92,7 +92,7 @@ def take_comment(board, key, by):
     require(by, "council.change_comment")
     line = next((one for one in board.items for comment in one.comments if comment.pk == key), None)
     if line is None:
-        raise ValidationError(_("This comment is not there any more."))
+        raise ValidationError(_("This comment no longer exists."))
     services.take_over_comment(comment=next(one for one in line.comments if one.pk == key), by=by)
     return f"item-{line.item.pk}"
 
@@ -100,7 +100,7 @@ def take_comment(board, key, by):
 # Items and decisions ---------------------------------------------------------
 def change_item(verb, line):
     if line is None:
-        raise ValidationError(_("This item is not on the agenda any more."))
+        raise ValidationError(_("This item is no longer on the agenda."))
     item = line.item
     if verb in ("up", "down"):
         services.move_item(item=item, step=-1 if verb == "up" else 1)
@@ -120,7 +120,7 @@ def tell_state(board, key, by):
     """Write into an item that reports how the cluster stands; what stands there already is not written again."""
     line = board.item(key)
     if line is None:
-        raise ValidationError(_("This item is not on the agenda any more."))
+        raise ValidationError(_("This item is no longer on the agenda."))
     require(by, "council.change_agendaitem")
     meeting = services.hold_meeting(line.item.meeting)
     services.require_open(meeting)
@@ -135,7 +135,7 @@ def rest_for(board, key, by):
     """The exceptions are said by name; all others who are there voted for it."""
     line = board.decision(key)
     if line is None:
-        raise ValidationError(_("This proposal is not there any more."))
+        raise ValidationError(_("This proposal no longer exists."))
     require(by, "council.change_decision")
     services.record_rest_for(decision=line.decision)
     return f"dec-{key}"
@@ -144,7 +144,7 @@ def rest_for(board, key, by):
 def decide(verb, line, posted, by):
     """Adopt or settle one proposal; a refusal stands at the proposal, its words and votes stay."""
     if line is None:
-        raise ValidationError(_("This proposal is not there any more."))
+        raise ValidationError(_("This proposal no longer exists."))
     require(by, "council.adopt_decision")
     decision = line.decision
     try:
@@ -178,7 +178,7 @@ def take_line(board, posted, by):
     )
     capture.require_complete(found)
     if line is None and found.kind != capture.Kind.ITEM:
-        raise ValidationError(_("Enter an agenda item first, such as «item: its title»."))
+        raise ValidationError(_("Enter an agenda item first, for example “item: its title”."))
     board.added_to = WRITERS[found.kind](board, line, found, by) or line.item.pk
     services.raise_version(board.meeting)
     return "composer"

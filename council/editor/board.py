@@ -13,7 +13,7 @@ from council.electorate import Quorum
 from council.models import ActionItem, AgendaItem, CouncilRule, Decision, Meeting, Seat
 
 State = ActionItem.State
-ENDING = Choice([(State.DONE, State.DONE.label), (State.OPEN, gettext_lazy("goes on")), State.choices[-1]])
+ENDING = Choice([(State.DONE, State.DONE.label), (State.OPEN, gettext_lazy("ongoing")), State.choices[-1]])
 
 
 @dataclass
@@ -33,7 +33,7 @@ class SeatLine:
         """What the page says of the seat: the role, for whom one supports the council, and who has no vote."""
         place = self.seat.institution if self.seat.role == Seat.Role.SUPPORT else None
         return [
-            one for one in (self.seat.get_role_display(), place, not self.seat.is_voting and _("without a vote")) if one
+            one for one in (self.seat.get_role_display(), place, not self.seat.is_voting and _("non-voting")) if one
         ]
 
     @property
@@ -204,7 +204,7 @@ def name_in_minutes(line):
     """«نام (سمت)», with who sat in and from when."""
     text = f"{line.seat.shown_person} ({line.seat.get_role_display()})"
     if line.presence.value == "alternate":
-        text += _(", by %(alternate)s") % {"alternate": line.alternate.value}
+        text += _(", represented by %(alternate)s") % {"alternate": line.alternate.value}
     if line.arrived.value:
         text += _(", from %(time)s") % {"time": line.arrived.value}
     if line.left.value:

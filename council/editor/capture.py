@@ -19,7 +19,7 @@ from persian.text import normalise, search_key
 
 
 class Kind(models.TextChoices):
-    AUTO = "auto", _("as understood")
+    AUTO = "auto", _("detect automatically")
     REMARK = "rem", _("remark")
     DECISION = "dec", _("decision")
     ACTION = "act", _("action item")
@@ -190,11 +190,13 @@ def words_of(text):
 def require_complete(captured):
     """What a kind needs before it can be written. Raises ValidationError that says what to add."""
     if not captured.text:
-        raise ValidationError(_("Write something after the colon."))
+        raise ValidationError(_("Enter some text after the colon."))
     if captured.kind == Kind.REMARK and not (captured.institution or captured.seat or captured.person):
-        raise ValidationError(_("Begin with the name of the institution and a colon, such as «صمت: …»."))
+        raise ValidationError(_("Start with the institution’s name and a colon, for example “صمت: …”."))
     if captured.kind == Kind.ACTION and not captured.owner:
-        raise ValidationError(_("Name one owner between the word and the colon, such as «پیگیری استانداری ۱۵ تیر: …»."))
+        raise ValidationError(
+            _("Name one owner between the keyword and the colon, for example “پیگیری استانداری ۱۵ تیر: …”.")
+        )
 
 
 def in_words(captured, owners):
@@ -210,6 +212,6 @@ def in_words(captured, owners):
         parts.append(str(_("by consensus")))
     if captured.kind == Kind.ACTION:
         named = {value: seat.shown_person if seat else str(row) for value, seat, row in owners}
-        parts.append(named.get(captured.owner) or str(_("owner not found yet")))
-        parts.append(format_day(captured.due_on) if captured.due_on else str(_("no last day")))
+        parts.append(named.get(captured.owner) or str(_("owner not identified yet")))
+        parts.append(format_day(captured.due_on) if captured.due_on else str(_("no deadline")))
     return str(_(", ")).join(parts)

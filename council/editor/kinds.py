@@ -42,9 +42,7 @@ class Text(Box):
     def read(self, typed):
         text = self.canonical(typed)
         if len(text) > self.longest:
-            raise ValidationError(
-                _("At most %(limit)s characters have room here.") % {"limit": localised(self.longest)}
-            )
+            raise ValidationError(_("Enter no more than %(limit)s characters.") % {"limit": localised(self.longest)})
         if self.required and not text:
             raise ValidationError(self.required)
         return text
@@ -74,7 +72,7 @@ class Choice(Box):
     def read(self, typed):
         value = self.canonical(typed)
         if value not in self.values:
-            raise ValidationError(_("Choose one of the values that are offered."))
+            raise ValidationError(_("Choose one of the available options."))
         return value
 
     def words(self, value):

@@ -14,22 +14,22 @@ from persian.text import normalise
 
 WORDS = [  # the name of a box, and what it is for; choices without words of their own are not worth keeping
     (re.compile(r"seat-\d+-alt"), gettext_lazy("alternate")),
-    (re.compile(r"seat-\d+-in"), gettext_lazy("came at")),
+    (re.compile(r"seat-\d+-in"), gettext_lazy("arrived at")),
     (re.compile(r"seat-\d+-out"), gettext_lazy("left at")),
     (re.compile(r"guests"), gettext_lazy("Guests")),
-    (re.compile(r"guests-online"), gettext_lazy("Guests who took part online")),
+    (re.compile(r"guests-online"), gettext_lazy("Guests who attended online")),
     (re.compile(r"item-\d+-title"), gettext_lazy("title")),
     (re.compile(r"item-\d+-title_en"), gettext_lazy("title in English")),
     (re.compile(r"item-\d+-presenter"), gettext_lazy("presenter")),
     (re.compile(r"item-\d+-text"), gettext_lazy("What was said")),
     (re.compile(r"item-\d+-notes"), gettext_lazy("working notes (never public)")),
-    (re.compile(r"item-\d+-why"), gettext_lazy("why it was put off or taken off")),
+    (re.compile(r"item-\d+-why"), gettext_lazy("reason for deferral or removal")),
     (re.compile(r"item-\d+-said"), gettext_lazy("What members said")),
-    (re.compile(r"item-\d+-interest"), gettext_lazy("declared an interest, without a vote")),
+    (re.compile(r"item-\d+-interest"), gettext_lazy("declared an interest, not voting")),
     (re.compile(r"meeting-ended_at"), gettext_lazy("end of the meeting")),
-    (re.compile(r"meeting-next_on"), gettext_lazy("day of the next meeting")),
-    (re.compile(r"meeting-next_place"), gettext_lazy("place of the next meeting")),
-    (re.compile(r"item-\d+-dec"), gettext_lazy("words of the new proposal")),
+    (re.compile(r"meeting-next_on"), gettext_lazy("date of the next meeting")),
+    (re.compile(r"meeting-next_place"), gettext_lazy("location of the next meeting")),
+    (re.compile(r"item-\d+-dec"), gettext_lazy("text of the new proposal")),
     (re.compile(r"new-item-title"), gettext_lazy("title of a new item")),
     (re.compile(r"rem-\d+-\d+"), gettext_lazy("remark")),
     (re.compile(r"dec-\d+-text"), gettext_lazy("Proposal")),
@@ -39,8 +39,8 @@ WORDS = [  # the name of a box, and what it is for; choices without words of the
     (re.compile(r"dec-\d+-abstain"), gettext_lazy("abstentions")),
     (re.compile(r"dec-\d+-at"), gettext_lazy("time of the vote")),
     (re.compile(r"dec-\d+-until"), gettext_lazy("confidential until")),
-    (re.compile(r"dec-\d+-supersedes"), gettext_lazy("supersedes (number of a decision)")),
-    (re.compile(r"(item-\d+-act|act-\d+)-text"), gettext_lazy("what is to be done")),
+    (re.compile(r"dec-\d+-supersedes"), gettext_lazy("supersedes (decision number)")),
+    (re.compile(r"(item-\d+-act|act-\d+)-text"), gettext_lazy("action required")),
     (re.compile(r"(item-\d+-act|act-\d+)-due"), gettext_lazy("due on")),
 ]
 VOTE = re.compile(r"dec-\d+-vote-(\d+)")
@@ -86,6 +86,10 @@ def lost_votes(board, fields):
         decision = name.rpartition("-vote-")[0]
         if found and decision in open_ones and found[1] in people and fingerprint(choice) != base.get(name):
             line = people[found[1]]
-            reason = _("%(person)s is not there and cannot vote.") if line.counts else _("%(person)s has no vote.")
+            reason = (
+                _("%(person)s is not present and cannot vote.")
+                if line.counts
+                else _("%(person)s is not entitled to vote.")
+            )
             lost.append(reason % {"person": line.seat.shown_person})
     return lost

@@ -44,7 +44,7 @@ VOTE = kinds.Choice([("", ""), *Vote.Choice.choices])
 CHAIR = kinds.Choice([("", ""), *Decision.ChairVote.choices])
 TITLE, PRESENTER, NAME = (kinds.Text(longest, one_line=True) for longest in (300, 200, 120))
 TEXT, COUNT, CLOCK, DAY = kinds.Text(), kinds.Count(), kinds.Clock(), kinds.Day()
-PROPOSAL = kinds.Text(required=_("A proposal has words. Withdraw it if the council does not decide on it."))
+PROPOSAL = kinds.Text(required=_("A proposal cannot be empty. If the council will not decide on it, withdraw it."))
 
 
 def group(found, key="agenda_item_id"):

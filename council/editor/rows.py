@@ -69,10 +69,10 @@ class SeatRow(Row):
             self.instance.by_alternate = ""  # not confirmed yet
         self.instance.is_online = self.instance.is_online and self.instance.status == Status.PRESENT
         if self.wants_alternate and not self.instance.by_alternate:
-            raise ValidationError({"by_alternate": _("Write the name of this member's alternate.")})
+            raise ValidationError({"by_alternate": _("Enter the name of this member’s alternate.")})
         if self.instance.by_alternate and self.instance.status != Status.PRESENT:
             raise ValidationError(
-                {"by_alternate": _("An alternate is present: choose «alternate», or clear the name.")}
+                {"by_alternate": _("An alternate is attending. Choose “alternate”, or clear the name.")}
             )
         super().save(by)
 
@@ -148,7 +148,7 @@ class StatementsRow(Row):
     def write(self, column, value):
         self.lines = [line for line in value.split("\n") if line.strip()]
         if not all(colon and text for _who, colon, text in map(split_head, self.lines)):
-            raise ValidationError(_("Write each line as «name: what was said»."))
+            raise ValidationError(_("Enter each line as “name: what was said”."))
 
     def save(self, by):
         """Lines that stayed keep their row."""
@@ -181,13 +181,15 @@ class InterestRow(Row):
         for name in filter(None, (part.strip() for part in re.split("[,،;؛]", value))):
             seat = find_seat(name, [row.seat for row in self.there])
             if seat is None:
-                raise ValidationError(_("«%(name)s» names no single member. Write the whole name.") % {"name": name})
+                raise ValidationError(
+                    _("“%(name)s” does not match exactly one member. Enter the full name.") % {"name": name}
+                )
             self.named.append(next(row for row in self.there if row.seat == seat))
 
     def save(self, by):
         for row in self.named:
             if row.pk is None or row.status != Status.PRESENT:
-                text = _("%(person)s is not recorded as present: whoever declares an interest is there.")
+                text = _("%(person)s is not recorded as present. Only members who are present can declare an interest.")
                 raise ValidationError({"text": text % {"person": row.seat.shown_person}})
         Interest.objects.filter(agenda_item=self.item).exclude(attendance__in=self.named).delete()
         for row in self.named:
@@ -254,7 +256,7 @@ class DecisionRow(Row):
             return None
         found = Decision.objects.adopted().filter(number=to_latin(number).replace(" ", "")).first()
         if found is None:
-            raise ValidationError(_("There is no adopted decision with this number. Write it such as 1403/01-02."))
+            raise ValidationError(_("There is no adopted decision with this number. Use the format 1403/01-02."))
         return found
 
     def save(self, by):
@@ -303,9 +305,9 @@ class NewActionRow(ActionRow):
     def save(self, by):
         row = self.instance
         if not row.text:
-            raise ValidationError({"text": _("Write what is to be done.")})
+            raise ValidationError({"text": _("Describe the action required.")})
         if not (row.seat_id or row.institution_id):
-            raise ValidationError({"owner": _("Choose who is to do it.")})
+            raise ValidationError({"owner": _("Choose an owner for the action item.")})
         self.instance = add_action_item(
             meeting=row.meeting,
             text=row.text,

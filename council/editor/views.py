@@ -34,26 +34,26 @@ from persian.jalali import today
 State = Meeting.State
 STEPS = {  # the words on the buttons
     State.CALLED: gettext_lazy("Call the meeting"),
-    State.HELD: gettext_lazy("Record it as held"),
-    State.CONFIRMED: gettext_lazy("Confirm the minutes"),
+    State.HELD: gettext_lazy("Mark as held"),
+    State.CONFIRMED: gettext_lazy("Finalise the minutes"),
     State.PUBLISHED: gettext_lazy("Publish the minutes"),
     State.CANCELLED: gettext_lazy("Cancel the meeting"),
 }
 DOES = {  # what a step does, beside its button
-    State.CALLED: gettext_lazy("Everybody on a seat is invited by message."),
-    State.HELD: gettext_lazy("Decisions can be recorded then. It can be taken back."),
-    State.CONFIRMED: gettext_lazy("The minutes are frozen. It can be taken back until they are published."),
-    State.PUBLISHED: gettext_lazy("Everybody reads the minutes, for good, and members get them by message."),
+    State.CALLED: gettext_lazy("All seat holders will be sent an invitation."),
+    State.HELD: gettext_lazy("You can then record decisions. This can be undone."),
+    State.CONFIRMED: gettext_lazy("The minutes will be finalised. You can reopen them until they are published."),
+    State.PUBLISHED: gettext_lazy("The minutes will be permanently public and will be sent to members."),
 }
 BACK = {  # what is taken back, and what that does
-    State.HELD: (gettext_lazy("It was not held after all"), gettext_lazy("The meeting is as it was before.")),
+    State.HELD: (gettext_lazy("Mark as not held"), gettext_lazy("The meeting will return to its previous status.")),
     State.CONFIRMED: (
-        gettext_lazy("Open the minutes again"),
-        gettext_lazy("Everything can be written again. What was confirmed is kept with its hash."),
+        gettext_lazy("Reopen the minutes"),
+        gettext_lazy("The minutes will be editable again. The finalised version is retained with its checksum."),
     ),
     State.CANCELLED: (
-        gettext_lazy("It takes place after all"),
-        gettext_lazy("The meeting is a draft again: whoever was told of the cancellation is invited anew."),
+        gettext_lazy("Reinstate the meeting"),
+        gettext_lazy("The meeting will return to draft. Anyone notified of the cancellation will be invited again."),
     ),
 }
 SENT_BACK = 422
@@ -98,7 +98,7 @@ def save(request, meeting):
     if not request.user.has_perm("council.change_meeting") or (act.startswith("move-") and not meeting.is_open):
         return step_only(request, meeting)
     if request.POST.get("who", str(request.user.pk)) != str(request.user.pk):
-        messages.error(request, _("This page was opened by somebody else. Nothing of it was saved."))
+        messages.error(request, _("This page was opened by someone else, so nothing on it was saved."))
         return back(meeting, "desk")
     if act == "discard":
         drafts.drop(meeting=meeting, user=request.user)
@@ -152,7 +152,7 @@ def tell(request, act, board):
     """What a step or a decision came to; smaller acts are seen where they happened."""
     verb, _dash, key = act.partition("-")
     if verb == "move":
-        messages.success(request, _("The meeting is now «%(state)s».") % {"state": State(key).label})
+        messages.success(request, _("The meeting’s status is now “%(state)s”.") % {"state": State(key).label})
         if board.outcome:
             board.outcome.report(request)
     elif act == "carry":
@@ -164,9 +164,9 @@ def tell(request, act, board):
 
 def tell_carried(request, count):
     if not count:
-        messages.info(request, _("Earlier meetings left nothing unfinished."))
+        messages.info(request, _("There are no unfinished items from earlier meetings."))
         return
-    text = ngettext("%(count)s item was taken over.", "%(count)s items were taken over.", count)
+    text = ngettext("%(count)s item was carried over.", "%(count)s items were carried over.", count)
     messages.success(request, text % {"count": localised(count)})
 
 

@@ -14,6 +14,7 @@ from council.models import Institution, Seat
 from filing.models import ImportBatch
 from persian.digits import localised
 from persian.jalali import format_day
+from spreadsheets.export.labels import export_label
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
 from spreadsheets.importing.records import PassedOver, Records, importer_of
 from spreadsheets.importing.rows import Line, words_of
@@ -76,7 +77,7 @@ class Seats(Records):
     def questions(self) -> tuple[Missing, ...]:
         return (
             Missing("role", _("Role in the council"), tuple(Seat.Role.choices)),
-            Missing("valid_from", _("From day"), hint=_("A Jalali day, such as 1403/06/31.")),
+            Missing("valid_from", _("From day"), hint=_("A Jalali date, such as 1403/06/31.")),
         )
 
     def read(self, line: Line) -> Seat:
@@ -89,29 +90,29 @@ class Seats(Records):
             is_voting=self.has_vote(line),
         )
         if any(other.role == seat.role for other in at_the_same_time(seat, self.held)):
-            raise PassedOver(_("This person already holds a seat of this role at that time."))
+            raise PassedOver(_("This person already holds a seat with this role in that period."))
         return seat
 
     def has_vote(self, line: Line) -> bool:
         """A dash or «ندارد» is no vote, and an empty cell is asked about."""
         if "is_voting" not in line.cells:
-            line.warn(_("The file does not say who has a vote, so each of these seats gets one."))
+            line.warn(_("The file does not say who can vote, so all these seats will have a vote."))
             return True
         cell = line.cells["is_voting"]
         is_empty = is_blank(cell) and not (cell or "").strip()
         if says_nothing(cell) and not is_empty:
             return False
         if is_empty and "is_voting" not in self.answers.values:
-            self.checked.ask(Missing("is_voting", _("Has a vote, where the cell is empty"), YES_OR_NO))
+            self.checked.ask(Missing("is_voting", _("Voting rights where the cell is empty"), YES_OR_NO))
         return line.choice("is_voting", self.votes, YES_OR_NO, otherwise=None) == "yes"
 
     def validate(self, line: Line, record: Seat) -> None:
         record.full_clean()
         if at_the_same_time(record, self.new):
-            raise ValidationError({"person": _("An earlier row gives this person a seat at the same time.")})
+            raise ValidationError({"person": _("An earlier row gives this person a seat for the same period.")})
         if record.role == Seat.Role.CHAIR and record.valid_to is None:
             if self.has_open_chair:
-                raise ValidationError({"role": _("An earlier row has a chair without an end date already.")})
+                raise ValidationError({"role": _("An earlier row already has a chair with no end date.")})
             self.has_open_chair = True
         self.new[head_key(record.person)].append(record)
 
@@ -137,7 +138,7 @@ def at_the_same_time(seat: Seat, seats: dict[str, list[Seat]]) -> list[Seat]:
 
 class UndoSeats(Undo):
     kind = "seats"
-    effect = gettext_lazy("The seats are deleted, with any later edits to them.")
+    effect = gettext_lazy("The seats will be deleted, along with any later edits to them.")
 
     def lock(self, batch: ImportBatch) -> None:
         lock_rows(Seat, batch.created)
@@ -150,9 +151,9 @@ class UndoSeats(Undo):
 
 
 def blank_seats() -> BlankSheet:
-    day = _("A Jalali day, such as 1403/06/31.")
+    day = _("A Jalali date, such as 1403/06/31.")
     offered = {
-        "role": [str(label) for label in Seat.Role.labels],
+        "role": [export_label(label) for label in Seat.Role.labels],
         "institution": [one.name for one in Institution.objects.all()],
         "is_voting": [str(label) for _key, label in YES_OR_NO],
     }

@@ -55,7 +55,7 @@ class Context:
     def account(self, place, name):
         """The sample user of a role; refused when there is none."""
         if name not in self.accounts:
-            raise place.refuse(_("There is no sample account «%(name)s».") % {"name": name})
+            raise place.refuse(_("There is no sample account “%(name)s”.") % {"name": name})
         return self.accounts[name]
 
     def institution(self, place, key):
@@ -65,7 +65,7 @@ class Context:
         if key not in self.institutions:
             row = Institution.objects.filter(key=key).first()
             if row is None:
-                raise place.refuse(_("There is no institution with the key «%(key)s».") % {"key": key})
+                raise place.refuse(_("There is no institution with the key “%(key)s”.") % {"key": key})
             self.institutions[key] = row
         return self.institutions[key]
 
@@ -76,7 +76,7 @@ class Context:
                 return motion.decision
         found = Decision.objects.adopted().filter(number=name).first()
         if found is None:
-            raise place.refuse(_("There is no adopted decision «%(name)s».") % {"name": name})
+            raise place.refuse(_("There is no adopted decision “%(name)s”.") % {"name": name})
         return found
 
     def save(self, place, row):
@@ -101,7 +101,7 @@ class Context:
         if name not in self.papers:
             path = self.folder / "evidence" / name
             if path.name != name or not path.is_file():
-                raise place.refuse(_("There is no such file, or it cannot be read."))
+                raise place.refuse(_("The file does not exist or cannot be read."))
             by = self.account(place, "facilitator")
             with place:
                 upload = SimpleUploadedFile(path.name, path.read_bytes())

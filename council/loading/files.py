@@ -86,7 +86,7 @@ class Place:
         """What has this key: in a dictionary, or the first of a query."""
         found = rows.get(key) if isinstance(rows, dict) else rows.first()
         if found is None:
-            raise self.refuse(_("There is nothing with the key «%(key)s».") % {"key": key})
+            raise self.refuse(_("Nothing was found with the key “%(key)s”.") % {"key": key})
         return found
 
     def find(self, row, name, rows):
@@ -132,7 +132,7 @@ class DataFile(Place):
         super().__init__(path.name)
         reading = read_toml(read_text(path))
         if reading.is_too_deep:
-            raise self.refuse(_("Lists or tables are nested too deeply in this file to be read."))
+            raise self.refuse(_("The lists or tables in this file are nested too deeply to read."))
         problems = []
         self.path, self.content = path, check(reading.table, schema, self, problems)
         # What could not be read is told as such, and not once more as missing.
@@ -162,9 +162,9 @@ def read_text(path):
     try:
         return decode_text(Path(path).read_bytes())
     except OSError as error:
-        raise DataFileError((path.name, "", _("There is no such file, or it cannot be read."))) from error
+        raise DataFileError((path.name, "", _("The file does not exist or cannot be read."))) from error
     except ValueError as error:
-        raise DataFileError((path.name, "", _("This is no text file. Save it as plain text (UTF-8)."))) from error
+        raise DataFileError((path.name, "", _("This is not a text file. Save it as plain text (UTF-8)."))) from error
 
 
 def missing():
@@ -179,15 +179,15 @@ def missing_such_as(name, rule):
         )
     else:
         example = f"{name} = {EXAMPLES.get(rule) or getattr(rule, 'example', '…')}"
-    return f"{missing()} " + _("Write %(example)s.") % {"example": example}
+    return f"{missing()} " + _("Use %(example)s.") % {"example": example}
 
 
 def unknown(name, known):
     """Names the known key that was probably meant."""
     near = get_close_matches(name.lower(), known, n=1)
     if near:
-        return _("This key is unknown. Write «%(near)s», if you mean that.") % {"near": near[0]}
-    return _("This key is unknown. These may stand here: %(known)s.") % {"known": ", ".join(known)}
+        return _("Unknown key. Did you mean “%(near)s”?") % {"near": near[0]}
+    return _("Unknown key. Allowed keys: %(known)s.") % {"known": ", ".join(known)}
 
 
 def check(value, rule, place, problems):
@@ -196,7 +196,7 @@ def check(value, rule, place, problems):
         return check_table(value, rule, place, problems)
     if isinstance(rule, list):
         if not isinstance(value, list):
-            problems.append((place.file, place.key, _("A list is expected here.")))
+            problems.append((place.file, place.key, _("Expected a list.")))
             return []
         start = place.key
         return [check(row, rule[0], Place(place.file, f"{start}[{i}]"), problems) for i, row in enumerate(value)]
@@ -209,7 +209,7 @@ def check(value, rule, place, problems):
 
 def check_table(value, schema, place, problems):
     if not isinstance(value, dict):
-        problems.append((place.file, place.key, _("A table of keys and values is expected here.")))
+        problems.append((place.file, place.key, _("Expected a table of keys and values.")))
         return {}
     rules = {name.rstrip("?"): rule for name, rule in schema.items()}
     for name in value:
@@ -224,9 +224,9 @@ def check_table(value, schema, place, problems):
 # Rules -----------------------------------------------------------------------
 def text(value):
     if not isinstance(value, str) or not value.strip():
-        raise ValueError(_("A text is expected here, in quotation marks."))
+        raise ValueError(_("Expected text in quotation marks."))
     if value.startswith("‹") and value.endswith("›"):
-        raise ValueError(_("Write your own text in place of %(words)s.") % {"words": value})
+        raise ValueError(_("Replace %(words)s with your own text.") % {"words": value})
     return value
 
 
@@ -237,20 +237,20 @@ def whole(value):
     except ValidationError:
         number = None
     if not isinstance(number, int) or isinstance(number, bool) or number < 0:
-        raise ValueError(_("A whole number is expected here."))
+        raise ValueError(_("Expected a whole number."))
     return number
 
 
 def flag(value):
     if not isinstance(value, bool):
-        raise ValueError(_("true or false is expected here."))
+        raise ValueError(_("Expected true or false."))
     return value
 
 
 def yes(value):
     """A mark that is either there or not: it cannot be switched off."""
     if value is not True:
-        raise ValueError(_("Only true can stand here."))
+        raise ValueError(_("The only allowed value is true."))
     return value
 
 
@@ -263,7 +263,7 @@ def amount(value):
         if number is None or not number.is_finite():
             raise InvalidOperation
     except (InvalidOperation, ValidationError):
-        raise ValueError(_("A number is expected here.")) from None
+        raise ValueError(_("Expected a number.")) from None
     return number
 
 
@@ -278,7 +278,7 @@ def exact(value):
 def share(value):
     """A fraction such as ``"2/3"``."""
     if not isinstance(value, str) or not re.fullmatch(r"[1-9]\d?/[1-9]\d?", value, re.ASCII):
-        raise ValueError(_("A fraction such as 2/3 is expected here, in quotation marks."))
+        raise ValueError(_("Expected a fraction in quotation marks, such as 2/3."))
     return Fraction(value)
 
 
@@ -287,13 +287,13 @@ def day(value):
     if isinstance(value, dt.date) and not isinstance(value, dt.datetime):
         return value if value.year >= FIRST_GREGORIAN else jalali.parse_day(value.isoformat())
     if not isinstance(value, str):
-        raise ValueError(_("A day is expected here.") + " " + _("Write %(example)s.") % {"example": '"1403/06/31"'})
+        raise ValueError(_("Expected a date.") + " " + _("Use %(example)s.") % {"example": '"1403/06/31"'})
     return jalali.parse_any_day(value)
 
 
 def clock(value):
     if not isinstance(value, dt.time):
-        raise ValueError(_("A time such as 09:30:00 is expected here."))
+        raise ValueError(_("Expected a time such as 09:30:00."))
     return value
 
 
@@ -304,7 +304,7 @@ def one_of(choices):
     def rule(value):
         if value not in values:
             allowed = ", ".join(values)
-            raise ValueError(_("Only one of these can stand here: %(allowed)s.") % {"allowed": allowed})
+            raise ValueError(_("Expected one of: %(allowed)s.") % {"allowed": allowed})
         return value
 
     rule.example = f'"{values[0]}"'
@@ -337,7 +337,7 @@ def rule_of(field):
 def offset(value):
     """Days from the day of loading, before it when negative."""
     if not isinstance(value, int) or isinstance(value, bool) or not -400 <= value <= 400:
-        raise ValueError(_("A whole number of days from the day of loading is expected here."))
+        raise ValueError(_("Expected a whole number of days from the date of loading."))
     return value
 
 

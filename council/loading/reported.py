@@ -74,7 +74,7 @@ def load_reported(data, *, context):
         for place, _row in [*file.rows("meeting"), *file.rows("statement")]:
             if context.source is None:
                 reason = _(
-                    "This stands here only with the [source] that reported it. Enter your own meetings in the desk."
+                    "This is allowed only with the [source] that reported it. Enter your own meetings in the admin."
                 )
                 context.problems += place.refuse(reason).problems
         for place, row in file.rows("meeting") if context.source else ():
@@ -86,7 +86,7 @@ def refuse_another(file):
     """Another cluster is never overwritten."""
     cluster, name = Cluster.objects.first(), file.content["cluster"]["name"]
     if cluster is not None and cluster.name != Cluster(name=name).name:
-        reason = _("This portal serves «%(name)s» already; an installation serves one cluster.")
+        reason = _("This portal is already set up for “%(name)s”. Each installation serves one cluster.")
         raise file.at("cluster").at("name").refuse(reason % {"name": cluster.name})
 
 
@@ -109,7 +109,7 @@ def load_institutions(file, context):
     for place, row in file.rows("institution"):
         with context.going_on():
             if seen.setdefault(row["key"], row) != row:
-                raise place.at("key").refuse(_("This key is given twice."))
+                raise place.at("key").refuse(_("This key appears twice."))
             load_institution(place, row, context, is_reported=context.source is not None)
 
 
@@ -145,7 +145,7 @@ def year_row(place, number):
     """The programme year with this number; refused when the programme has none."""
     year = ProgramYear.objects.filter(year=number).first()
     if year is None:
-        reason = _("The programme of this cluster has no year %(year)s.")
+        reason = _("%(year)s is not one of this cluster’s programme years.")
         raise place.refuse(reason % {"year": localised(number)})
     return year
 
@@ -166,7 +166,7 @@ def load_meeting(place, row, context):
     if year.pk and Meeting.objects.filter(year=year, number=row["number"]).exists():
         return
     if row["state"] != Meeting.State.PUBLISHED:
-        context.problems += place.at("state").refuse(_("A meeting that a source reported is published.")).problems
+        context.problems += place.at("state").refuse(_("A meeting reported by a source must be published.")).problems
     meeting = made(Meeting, row, year=year, state=Meeting.State.PUBLISHED, source=context.source)
     with context.going_on():
         context.save(place, meeting)

@@ -153,7 +153,7 @@ def load_seat(place, row, context):
     institution = context.institution(place.at("institution"), row.get("institution"))
     user = context.account(place.at("account"), row["account"]) if "account" in row else None
     if row["key"] in context.seats:
-        raise place.at("key").refuse(_("This key is given twice."))
+        raise place.at("key").refuse(_("This key appears twice."))
     seat = made(Seat, row, institution=institution, user=user, is_sample=True)
     context.seats[row["key"]] = context.save(place, seat)
 
@@ -174,7 +174,7 @@ def load_meeting(place, row, year, context):
     """A meeting with its agenda, entered after it took place: nobody is written to. Its decisions are proposed."""
     by = context.account(place, "facilitator")
     if not year.start <= row["held_on"] <= year.end:
-        reason = _("The day lies outside the programme year %(year)s.")
+        reason = _("The date is outside programme year %(year)s.")
         raise place.at("held_on").refuse(reason % {"year": localised(year.year)})
     call = 2 if row.get("second_call") else 1
     meeting = context.save(place, made(Meeting, row, year=year, is_sample=True, call=call))
@@ -200,7 +200,7 @@ def load_motion(place, row, item, context):
     """Files name the chair's vote or not: what they call adopted in spite of a tie, the chair's vote decided."""
     votes, usual = row.get("votes"), None if "outcome" in row else Decision.ChairVote.FOR
     if votes is not None and len(votes) != 3:
-        raise place.at("votes").refuse(_("Give three numbers: for, against, abstentions."))
+        raise place.at("votes").refuse(_("Enter three numbers: for, against and abstentions."))
     counts = dict(zip(("votes_for", "votes_against", "votes_abstain"), votes or [None] * 3, strict=True))
     is_agreed = votes is None
     decision = made(

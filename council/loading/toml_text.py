@@ -172,22 +172,22 @@ def reason(statement: list[str], error: str) -> str:
     line = statement[0].strip()
     name, equals, value = (part.strip() for part in line.partition("="))
     if re.search("Cannot overwrite|Cannot declare|Duplicate", error):
-        return _("«%(name)s» stands here for the second time. Take one of them away.") % {"name": name.strip("[]")}
+        return _("“%(name)s” appears twice. Remove one of them.") % {"name": name.strip("[]")}
     if line.startswith("["):
-        return _("The head of a part is written such as [cluster] or [[institution]].")
+        return _("Write section headers like [cluster] or [[institution]].")
     if equals and not value:
-        return _("The value is missing. Write it after the equals sign, or put # before the line.")
+        return _("The value is missing. Add it after the equals sign, or put # at the start of the line.")
     if not equals or ('"' in value[1:] and value[0] not in "\"'[{"):
-        words = _("Write a key, an equals sign and a value, such as %(example)s, or put # before a remark.")
+        words = _("Write a key, an equals sign and a value, such as %(example)s, or start a comment with #.")
         return words % {"example": 'name = "…"'}
     return reason_of_value(name, value, is_long=len(statement) > 1)
 
 
 def reason_of_value(name: str, value: str, *, is_long: bool) -> str:
     if is_long or value.startswith(("[", "{", '"""', "'''")):
-        return _("What is opened here is not closed: a bracket or a quotation mark is missing.")
+        return _("A closing bracket or quotation mark is missing.")
     if value.startswith(('"', "'")):
-        words = _("The text is not closed, or has a quotation mark inside. Write it such as %(example)s.")
+        words = _("The text has no closing quotation mark, or has one inside it. Write it like this: %(example)s.")
         return words % {"example": f'{name} = "…"'}
     text = value.partition("#")[0].strip()
     return _("Put the text in quotation marks: %(example)s.") % {"example": f'{name} = "{text}"'}

@@ -35,14 +35,14 @@ class InstitutionAgent(models.Model):
     objects = InstitutionAgentQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("agent of an institution")
-        verbose_name_plural = _("agents of institutions")
+        verbose_name = _("institution representative")
+        verbose_name_plural = _("institution representatives")
         ordering = ["joined_at", "pk"]
         constraints = [
             once(
                 ["institution", "user"],
                 "institutionagent_once_at_a_time",
-                _("This person acts for the institution already."),
+                _("This person already represents the institution."),
                 condition=Q(left_at__isnull=True),
             )
         ]

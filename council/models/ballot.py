@@ -35,44 +35,44 @@ class MailRule(models.Model):
     """
 
     class Of(models.TextChoices):
-        ALL = "all", _("of all members with a vote")
-        CAST = "cast", _("of those who vote for or against")
+        ALL = "all", _("of all voting members")
+        CAST = "cast", _("of those voting for or against")
 
-    valid_from = models.DateField(_("in force from"), unique=True)
+    valid_from = models.DateField(_("effective from"), unique=True)
     answers_numerator = models.PositiveSmallIntegerField(
-        _("answers needed: parts"), default=1, validators=[MinValueValidator(1)]
+        _("responses required: at least"), default=1, validators=[MinValueValidator(1)]
     )
     answers_denominator = models.PositiveSmallIntegerField(
-        _("answers needed: of"), default=2, validators=[MinValueValidator(1)]
+        _("responses required: of every"), default=2, validators=[MinValueValidator(1)]
     )
     majority_numerator = models.PositiveSmallIntegerField(
-        _("majority: parts"), default=1, validators=[MinValueValidator(1)]
+        _("majority: more than"), default=1, validators=[MinValueValidator(1)]
     )
     majority_denominator = models.PositiveSmallIntegerField(
-        _("majority: of"),
+        _("majority: of every"),
         default=2,
         validators=[MinValueValidator(1)],
-        help_text=_("More than this share must agree; 1 of 1: everybody."),
+        help_text=_("More than this share must vote in favour. 1 of 1 means everyone."),
     )
-    majority_of = models.CharField(_("the majority is"), max_length=4, choices=Of.choices, default=Of.ALL)
+    majority_of = models.CharField(_("majority basis"), max_length=4, choices=Of.choices, default=Of.ALL)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
     objects = MailRuleQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("rule for decisions by mail")
-        verbose_name_plural = _("rules for decisions by mail")
+        verbose_name = _("rule for voting by correspondence")
+        verbose_name_plural = _("rules for voting by correspondence")
         ordering = ["-valid_from"]
         constraints = [
             always(
                 Q(answers_numerator__gte=1, answers_numerator__lte=F("answers_denominator")),
                 "mailrule_answers_up_to_1",
-                _("The share that must answer is a fraction of at most one."),
+                _("The share required to respond must be a fraction no greater than 1."),
             ),
             always(
                 Q(majority_numerator__gte=1, majority_numerator__lte=F("majority_denominator")),
                 "mailrule_majority_up_to_1",
-                _("The majority is a fraction of at most one."),
+                _("The majority must be a fraction no greater than 1."),
             ),
         ]
 
@@ -116,21 +116,21 @@ class Ballot(models.Model):
     )
     rule = required_link(MailRule, _("rule"), related_name="ballots", editable=False)
     sent_on = models.DateField(_("sent on"), editable=False)
-    last_day = models.DateField(_("last day for answers"))
+    last_day = models.DateField(_("voting deadline"))
     sent_by = user_link(_("sent by"), null=True, editable=False)
     subject = models.JSONField(_("linked items"), null=True, blank=True, editable=False)
 
     objects = BallotQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("ballot by mail")
-        verbose_name_plural = _("ballots by mail")
+        verbose_name = _("vote by correspondence")
+        verbose_name_plural = _("votes by correspondence")
         ordering = ["-sent_on", "-pk"]
         constraints = [
             always(
                 Q(last_day__gt=F("sent_on")),
                 "ballot_last_day_after_sent",
-                _("The last day lies after the day on which the proposal is sent."),
+                _("The deadline must be after the date the proposal is sent."),
             ),
         ]
 
@@ -158,7 +158,7 @@ class BallotPaper(models.Model):
     sent before it was stored. ``messages_sent`` counts the messages about this ballot, to give each its own key.
     """
 
-    ballot = part_of(Ballot, _("ballot by mail"), related_name="papers", editable=False)
+    ballot = part_of(Ballot, _("vote by correspondence"), related_name="papers", editable=False)
     seat = required_link(Seat, _("seat"), related_name="ballot_papers", editable=False)
     person = NormalisedCharField(_("person"), max_length=120, editable=False)
     message = optional_link(Message, _("message"), related_name="+", editable=False)
@@ -169,8 +169,8 @@ class BallotPaper(models.Model):
     messages_sent = models.PositiveIntegerField(default=0, db_default=0, editable=False)
 
     class Meta:
-        verbose_name = _("answer to a ballot")
-        verbose_name_plural = _("answers to ballots")
+        verbose_name = _("voting response")
+        verbose_name_plural = _("voting responses")
         ordering = ["ballot", "pk"]
         constraints = [once(["ballot", "seat"], "ballotpaper_once_a_seat")]
 
@@ -184,5 +184,5 @@ class BallotPaper(models.Model):
 
     def note(self, choice: str, by: Any = None) -> None:
         if choice not in Vote.Choice.values:
-            raise ValidationError({"choice": _("Choose one of the three answers.")})
+            raise ValidationError({"choice": _("Choose one of the three options.")})
         self.choice, self.answered_at, self.recorded_by = choice, timezone.now(), by

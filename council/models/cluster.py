@@ -7,6 +7,7 @@ from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import always, once
 from persian.digits import localised
@@ -28,13 +29,13 @@ class Cluster(models.Model):
     )
     years = models.PositiveSmallIntegerField(_("number of programme years"), default=3)  # in force, whoever reported
     reported_years = models.PositiveSmallIntegerField(_("programme years, as reported"), null=True, blank=True)
-    reported_section_count = models.PositiveSmallIntegerField(_("sections, as reported"), null=True, blank=True)
-    handover_due_year = models.PositiveSmallIntegerField(_("year of the transfer"), null=True, blank=True)
-    office_phone = PhoneField(_("telephone of the secretariat"), max_length=30, blank=True, db_default="")
-    office_email = EmailField(_("e-mail address of the secretariat"), blank=True, db_default="")
-    office_address = NormalisedCharField(_("address of the secretariat"), max_length=300, blank=True, db_default="")
+    reported_section_count = models.PositiveSmallIntegerField(_("sectors, as reported"), null=True, blank=True)
+    handover_due_year = models.PositiveSmallIntegerField(_("handover year"), null=True, blank=True)
+    office_phone = PhoneField(_("secretariat phone number"), max_length=30, blank=True, db_default="")
+    office_email = EmailField(_("secretariat email address"), blank=True, db_default="")
+    office_address = NormalisedCharField(_("secretariat address"), max_length=300, blank=True, db_default="")
     office_address_en = NormalisedCharField(
-        _("address of the secretariat in English"), max_length=300, blank=True, db_default=""
+        _("secretariat address in English"), max_length=300, blank=True, db_default=""
     )
     office_hours = NormalisedCharField(_("opening hours"), max_length=160, blank=True, db_default="")
     office_hours_en = NormalisedCharField(_("opening hours in English"), max_length=160, blank=True, db_default="")
@@ -52,7 +53,7 @@ class Cluster(models.Model):
             always(
                 Q(years__gte=1, years__lte=10),
                 "cluster_years_1_to_10",
-                _("A cluster programme takes between 1 and 10 years."),
+                _("A cluster programme must last between 1 and 10 years."),
             ),
         ]
 
@@ -88,21 +89,24 @@ class Section(models.Model):
     order = models.PositiveSmallIntegerField(_("order"), unique=True)
     name = NormalisedCharField(_("name"), max_length=120)
     name_en = NormalisedCharField(_("name in English"), max_length=120, blank=True)
-    market = NormalisedCharField(_("the market it opens"), max_length=300, blank=True)
-    market_en = NormalisedCharField(_("the market, in English"), max_length=300, blank=True)
+    market = NormalisedCharField(_("market it opens up"), max_length=300, blank=True)
+    market_en = NormalisedCharField(_("market in English"), max_length=300, blank=True)
     text = NormalisedTextField(
-        _("about the section"),
+        _("about the sector"),
         max_length=1200,
         blank=True,
         db_default="",
-        help_text=_("Some sentences for its own page, which lists its firms, requests, courses and plans by itself."),
+        help_text=_(
+            "A few sentences for the sector’s page. Its firms, requests, courses and plans are listed there "
+            "automatically."
+        ),
     )
-    text_en = NormalisedTextField(_("about the section, in English"), max_length=1200, blank=True, db_default="")
+    text_en = NormalisedTextField(_("about the sector, in English"), max_length=1200, blank=True, db_default="")
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
     class Meta:
-        verbose_name = _("section")
-        verbose_name_plural = _("sections")
+        verbose_name = _("sector")
+        verbose_name_plural = _("sectors")
         ordering = ["order"]
 
     def __str__(self):
@@ -149,7 +153,7 @@ class ProgramYear(models.Model):
     class State(models.TextChoices):
         PLANNING = "planning", _("in planning")
         APPROVED = "approved", _("approved")
-        RUNNING = "running", _("running")
+        RUNNING = "running", _("in progress")
         CLOSED = "closed", _("closed")
 
     TRANSITIONS = {
@@ -166,7 +170,7 @@ class ProgramYear(models.Model):
     start = models.DateField(_("first day"), editable=False)
     end = models.DateField(_("last day"), editable=False)
     state = models.CharField(
-        _("state"), max_length=8, choices=State.choices, default=State.PLANNING, editable=False, db_index=True
+        _("status"), max_length=8, choices=State.choices, default=State.PLANNING, editable=False, db_index=True
     )
     approved_on = models.DateField(_("approved on"), null=True, blank=True, editable=False)
     reported_plan_count = models.PositiveSmallIntegerField(
@@ -205,8 +209,7 @@ class ProgramYear(models.Model):
             raise ValidationError(
                 {
                     "ordinal": _(
-                        "The programme of this cluster has %(years)s years. Their number is changed on the page of the "
-                        "cluster, by staff."
+                        "This cluster’s programme lasts %(years)s years. Staff can change this in “Cluster profile”."
                     )
                     % {"years": localised(cluster.years)}
                 }
@@ -223,7 +226,7 @@ class Source(models.Model):
     title = NormalisedCharField(_("title"), max_length=300)
     title_en = NormalisedCharField(_("title in English"), max_length=300, blank=True)
     number = models.CharField(_("number"), max_length=40, unique=True)
-    agency = NormalisedCharField(_("agency"), max_length=120)
+    agency = NormalisedCharField(_("news agency"), max_length=120)
     published_on = models.DateField(_("published on"))
     text = NormalisedTextField(_("text"))
 
@@ -246,9 +249,9 @@ class Statement(models.Model):
     class Topic(models.TextChoices):
         IDEAS = "ideas", _("ideas")
         STRENGTHS_WEAKNESSES = "strengths_weaknesses", _("strengths and weaknesses")
-        HANDOVER = "handover", _("transfer")
+        HANDOVER = "handover", _("handover")
         COOPERATION = "cooperation", _("cooperation")
-        TRAININGS = "trainings", _("trainings")
+        TRAININGS = "trainings", pgettext_lazy("council", "courses")
         MARKET = "market", _("market")
 
     source = models.ForeignKey(Source, on_delete=models.CASCADE, related_name="statements", verbose_name=_("source"))
@@ -258,8 +261,8 @@ class Statement(models.Model):
     text = NormalisedTextField(_("text"))
 
     class Meta:
-        verbose_name = _("statement")
-        verbose_name_plural = _("statements")
+        verbose_name = _("quotation")
+        verbose_name_plural = _("quotations")
         ordering = ["source", "order"]
         constraints = [once(["source", "order"], "statement_order_once")]
 

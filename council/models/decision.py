@@ -33,8 +33,8 @@ def closed_words(until):
 
 
 CHAIR_DECIDED = {
-    "for": gettext_lazy("the votes were equal; the chair's vote for it decided"),
-    "against": gettext_lazy("the votes were equal; the chair's vote against it decided"),
+    "for": gettext_lazy("the vote was tied; the chair’s casting vote was in favour"),
+    "against": gettext_lazy("the vote was tied; the chair’s casting vote was against"),
 }
 
 
@@ -122,23 +122,23 @@ class Decision(models.Model):
     text = NormalisedTextField(_("text"))
     text_en = NormalisedTextField(_("text in English"), blank=True)
     state = models.CharField(
-        _("state"), max_length=9, choices=State.choices, default=State.PROPOSED, editable=False, db_index=True
+        _("status"), max_length=9, choices=State.choices, default=State.PROPOSED, editable=False, db_index=True
     )
     votes_for = models.PositiveSmallIntegerField(_("votes for"), null=True, blank=True)
     votes_against = models.PositiveSmallIntegerField(_("votes against"), null=True, blank=True)
     votes_abstain = models.PositiveSmallIntegerField(_("abstentions"), null=True, blank=True)
     by_consensus = models.BooleanField(_("by consensus"), default=False)
     chair_vote = models.CharField(  # NULL where it decided nothing: most decisions, and all of before it was asked
-        _("the chair's vote at a tie"),
+        _("chair’s casting vote"),
         max_length=7,
         choices=ChairVote.choices,
         null=True,
         blank=True,
     )
     taken_at = models.TimeField(_("time of the vote"), null=True, blank=True)
-    reason = NormalisedTextField(_("why it was not adopted"), null=True, blank=True, editable=False)
+    reason = NormalisedTextField(_("reason not adopted"), null=True, blank=True, editable=False)
     confidential_until = models.DateField(_("confidential until"), null=True, blank=True)
-    snapshot = models.JSONField(_("electorate and count"), null=True, blank=True, editable=False)
+    snapshot = models.JSONField(_("eligible voters and vote count"), null=True, blank=True, editable=False)
     source = optional_link(Source, _("source"), related_name="decisions", editable=False)
     supersedes = optional_link("self", _("supersedes"), related_name="superseded_by")
     adopted_on = models.DateField(_("adopted on"), null=True, blank=True, editable=False)
@@ -179,7 +179,7 @@ class Decision(models.Model):
 
     def clean(self):
         if self.by_consensus and any([self.votes_for, self.votes_against, self.votes_abstain]):
-            raise ValidationError({"by_consensus": _("Give either the votes or «by consensus», not both.")})
+            raise ValidationError({"by_consensus": _("Enter the votes or tick “by consensus”, but not both.")})
         if self.supersedes_id:
             self.require_superseding()
         if self._state.adding and self.agenda_item_id:
@@ -200,7 +200,9 @@ class Decision(models.Model):
         if newer is not None:
             raise ValidationError(
                 {
-                    "supersedes": _("Decision %(old)s is superseded by %(new)s already: name that one.")
+                    "supersedes": _(
+                        "Decision %(old)s has already been superseded by %(new)s. Enter that decision instead."
+                    )
                     % {"old": reference(older.number), "new": reference(newer.number)}
                 }
             )

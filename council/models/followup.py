@@ -81,15 +81,15 @@ class ActionItem(models.Model):
     number = models.PositiveSmallIntegerField(_("number"), editable=False)
     agenda_item = optional_link(AgendaItem, _("agenda item"), on_delete=models.SET_NULL, related_name="action_items")
     decision = optional_link(Decision, _("decision"), on_delete=models.SET_NULL, related_name="action_items")
-    text = NormalisedTextField(_("what is to be done"))
+    text = NormalisedTextField(_("action required"))
     text_en = NormalisedTextField(_("text in English"), blank=True)
     seat = optional_link(Seat, _("seat"), related_name="action_items")
     institution = optional_link(Institution, _("institution"), related_name="action_items")
     due_on = models.DateField(_("due on"), null=True, blank=True, db_index=True)
-    state = models.CharField(_("state"), max_length=9, choices=State.choices, default=State.OPEN, editable=False)
+    state = models.CharField(_("status"), max_length=9, choices=State.choices, default=State.OPEN, editable=False)
     closed_on = models.DateField(_("closed on"), null=True, blank=True, editable=False)
-    closing_note = NormalisedTextField(_("how it ended"), blank=True)
-    report = NormalisedTextField(_("what the owner reports"), blank=True, editable=False)
+    closing_note = NormalisedTextField(_("result"), blank=True)
+    report = NormalisedTextField(_("owner’s report"), blank=True, editable=False)
     reported_at = models.DateTimeField(_("reported at"), null=True, blank=True, editable=False)
     reported_by = user_link(_("reported by"), null=True, blank=True, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
@@ -101,13 +101,13 @@ class ActionItem(models.Model):
         verbose_name = _("action item")
         verbose_name_plural = _("action items")
         ordering = [F("due_on").asc(nulls_last=True), "pk"]
-        permissions = [("close_actionitem", _("Can close an action item and open it again"))]
+        permissions = [("close_actionitem", _("Can close and reopen an action item"))]
         constraints = [
             once(["meeting", "number"], "actionitem_number_once_a_meeting"),
             always(
                 Q(seat__isnull=False, institution__isnull=True) | Q(seat__isnull=True, institution__isnull=False),
                 "actionitem_one_owner",
-                _("An action item has one owner: a seat or an institution."),
+                _("An action item must have one owner: a seat or an institution."),
             ),
             always(
                 Q(state="open", closed_on__isnull=True) | (~Q(state="open") & Q(closed_on__isnull=False)),
@@ -160,13 +160,13 @@ class Agreement(models.Model):
     """What the cluster agreed with an institution, above all universities and vocational centres."""
 
     institution = required_link(Institution, _("institution"), related_name="agreements")
-    number = NormalisedCharField(_("number of the agreement"), max_length=60, blank=True)
+    number = NormalisedCharField(_("agreement number"), max_length=60, blank=True)
     subject = NormalisedCharField(_("subject"), max_length=300)
     subject_en = NormalisedCharField(_("subject in English"), max_length=300, blank=True)
-    valid_from = models.DateField(_("from day"))
-    valid_to = models.DateField(_("to day"), null=True, blank=True)
+    valid_from = models.DateField(_("start date"))
+    valid_to = models.DateField(_("end date"), null=True, blank=True)
     file = optional_link(StoredFile, _("file"), related_name="+")
-    is_file_public = models.BooleanField(_("the file is public"), default=False)
+    is_file_public = models.BooleanField(_("public file"), default=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
     objects = AgreementQuerySet.as_manager()
@@ -180,7 +180,7 @@ class Agreement(models.Model):
             always(
                 Q(valid_to__isnull=True) | Q(valid_to__gte=F("valid_from")),
                 "agreement_from_before_to",
-                _("An agreement ends on or after the day it begins."),
+                _("The agreement’s end date must be on or after its start date."),
             ),
         ]
 

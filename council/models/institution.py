@@ -29,7 +29,7 @@ class Institution(models.Model):
         INDUSTRIAL_TOWNS = "industrial_towns_company", _("industrial parks company")
         GOVERNORATE = "governorate", _("governorate")
         VOCATIONAL_TRAINING = "vocational_training", _("vocational training")
-        INDUSTRY_MINE_TRADE = "industry_mine_trade", _("industry, mine and trade")
+        INDUSTRY_MINE_TRADE = "industry_mine_trade", _("industry, mining and trade")
         UNIVERSITY = "university", _("university")
         INCUBATOR = "university_incubator", _("university incubator")
         LABOUR_WELFARE = "labour_welfare", _("labour and welfare")
@@ -41,7 +41,7 @@ class Institution(models.Model):
     name = NormalisedCharField(_("name"), max_length=200)
     name_en = NormalisedCharField(_("name in English"), max_length=200, blank=True)
     short_name = NormalisedCharField(_("short name"), max_length=60, blank=True)
-    kind = models.CharField(_("kind"), max_length=30, choices=Kind.choices)
+    kind = models.CharField(_("type"), max_length=30, choices=Kind.choices)
     is_support_institution = models.BooleanField(_("support institution"), default=False)
     website = WebsiteField(_("website"), blank=True)
     is_reported = models.BooleanField(_("named in a source"), default=False, editable=False)
@@ -91,22 +91,22 @@ class Seat(models.Model):
         DEPUTY = "deputy", _("deputy for small industries")
         SECRETARY = "secretary", _("secretary (cluster development agent)")
         SUPPORT = "support", _("support institution")
-        ACTOR = "actor", _("cluster actor")
+        ACTOR = "actor", _("cluster stakeholder")
         SUPERVISOR = "supervisor", _("technical supervisor")
         OBSERVER = "observer", _("observer")
 
     institution = optional_link(Institution, _("institution"), related_name="seats")
     person = NormalisedCharField(_("person"), max_length=120)
-    person_en = NormalisedCharField(_("person, in English"), max_length=120, blank=True)
+    person_en = NormalisedCharField(_("person’s name in English"), max_length=120, blank=True)
     user = user_link(_("user"), null=True, blank=True, related_name="seats")
     role = models.CharField(_("role"), max_length=12, choices=Role.choices)
     is_voting = models.BooleanField(_("has a vote"), default=True)
     alternate_for = optional_link("self", _("alternate for"), related_name="alternates")
-    email = EmailField(_("e-mail address for invitations (never public)"), blank=True)
+    email = EmailField(_("email address for invitations (never public)"), blank=True)
     decree_number = NormalisedCharField(_("decree number"), max_length=60, blank=True)
     decree_on = models.DateField(_("decree date"), null=True, blank=True)
-    valid_from = models.DateField(_("from day"))
-    valid_to = models.DateField(_("to day"), null=True, blank=True)
+    valid_from = models.DateField(_("start date"))
+    valid_to = models.DateField(_("end date"), null=True, blank=True)
     elected_by = optional_link("council.Decision", _("elected by"), related_name="elected_seats", editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
@@ -122,12 +122,12 @@ class Seat(models.Model):
             always(
                 Q(valid_to__isnull=True) | Q(valid_to__gte=F("valid_from")),
                 "seat_from_before_to",
-                _("A seat ends on or after the day it begins."),
+                _("The seat’s end date must be on or after its start date."),
             ),
             once(
                 ["role"],
                 "seat_one_open_chair",
-                _("There is a chair without an end date already: end that seat first."),
+                _("There is already a chair with no end date. End that seat first."),
                 condition=Q(role="chair", valid_to__isnull=True, alternate_for__isnull=True),
             ),
         ]
@@ -152,7 +152,7 @@ class Seat(models.Model):
     def clean(self):
         if self.alternate_for_id and self.alternate_for.alternate_for_id:
             raise ValidationError(
-                {"alternate_for": _("An alternate stands in for a member, not for another alternate.")}
+                {"alternate_for": _("An alternate can stand in only for a member, not for another alternate.")}
             )
         if (
             self.alternate_for_id
@@ -160,7 +160,7 @@ class Seat(models.Model):
             and not self.alternate_for.overlaps(self.valid_from, self.valid_to)
         ):
             raise ValidationError(
-                {"alternate_for": _("Nobody holds this seat at that time: it can have no alternate.")}
+                {"alternate_for": _("This seat is vacant in that period, so it cannot have an alternate.")}
             )
         if self.valid_from and self.alternate_for_id is None:
             self.require_one_role()
@@ -173,7 +173,9 @@ class Seat(models.Model):
         if held is not None:
             raise ValidationError(
                 {
-                    "role": _("%(person)s holds a seat as %(role)s at that time: one person has one role at a time.")
+                    "role": _(
+                        "%(person)s holds a seat as %(role)s in that period. A person can hold only one role at a time."
+                    )
                     % {"person": held.shown_person, "role": held.get_role_display()}
                 }
             )
@@ -203,51 +205,51 @@ class CouncilRule(models.Model):
     at a tie the chair's vote decides if the rule says so.
     """
 
-    valid_from = models.DateField(_("in force from"), unique=True)
-    quorum_numerator = models.PositiveSmallIntegerField(_("quorum: parts"), validators=[MinValueValidator(1)])
-    quorum_denominator = models.PositiveSmallIntegerField(_("quorum: of"), validators=[MinValueValidator(1)])
+    valid_from = models.DateField(_("effective from"), unique=True)
+    quorum_numerator = models.PositiveSmallIntegerField(_("quorum: at least"), validators=[MinValueValidator(1)])
+    quorum_denominator = models.PositiveSmallIntegerField(_("quorum: of every"), validators=[MinValueValidator(1)])
     second_call_numerator = models.PositiveSmallIntegerField(
-        _("quorum of the second call: parts"), validators=[MinValueValidator(1)]
+        _("second-call quorum: at least"), validators=[MinValueValidator(1)]
     )
     second_call_denominator = models.PositiveSmallIntegerField(
-        _("quorum of the second call: of"), validators=[MinValueValidator(1)]
+        _("second-call quorum: of every"), validators=[MinValueValidator(1)]
     )
     majority_numerator = models.PositiveSmallIntegerField(
-        _("majority: parts"), default=1, validators=[MinValueValidator(1)]
+        _("majority: more than"), default=1, validators=[MinValueValidator(1)]
     )
     majority_denominator = models.PositiveSmallIntegerField(
-        _("majority: of"), default=2, validators=[MinValueValidator(1)]
+        _("majority: of every"), default=2, validators=[MinValueValidator(1)]
     )
-    chair_casting_vote = models.BooleanField(_("the chair decides at a tie"), default=False)
+    chair_casting_vote = models.BooleanField(_("the chair has a casting vote"), default=False)
     interested_count = models.BooleanField(
-        _("who declared an interest counts in the quorum"),
+        _("members who declare an interest count towards the quorum"),
         default=True,
         db_default=True,
-        help_text=_("Whoever declared an interest in an item never votes on it."),
+        help_text=_("A member who has declared an interest in an item can never vote on it."),
     )
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
     objects = CouncilRuleQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("council rule")
-        verbose_name_plural = _("council rules")
+        verbose_name = _("voting rule for meetings")
+        verbose_name_plural = _("voting rules for meetings")
         ordering = ["-valid_from"]
         constraints = [
             always(
                 Q(quorum_numerator__gte=1, quorum_numerator__lte=F("quorum_denominator")),
                 "councilrule_quorum_up_to_1",
-                _("The quorum is a fraction of at most one."),
+                _("The quorum must be a fraction no greater than 1."),
             ),
             always(
                 Q(second_call_numerator__gte=1, second_call_numerator__lte=F("second_call_denominator")),
                 "councilrule_second_call_up_to_1",
-                _("The quorum of the second call is a fraction of at most one."),
+                _("The second-call quorum must be a fraction no greater than 1."),
             ),
             always(
                 Q(majority_numerator__gte=1, majority_numerator__lt=F("majority_denominator")),
                 "councilrule_majority_below_1",
-                _("The majority is a fraction below one: more than that share must agree."),
+                _("The majority must be a fraction less than 1. More than that share must vote in favour."),
             ),
         ]
 

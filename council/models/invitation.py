@@ -22,9 +22,9 @@ class Invitation(models.Model):
     """
 
     class Answer(models.TextChoices):
-        NONE = "", _("no answer yet")
+        NONE = "", _("no reply yet")
         COMING = "coming", _("will attend")
-        ALTERNATE = "alternate", _("sends an alternate")
+        ALTERNATE = "alternate", _("sending an alternate")
         APOLOGY = "apology", _("cannot attend")
 
     meeting = part_of(Meeting, _("meeting"), related_name="invitations", editable=False)
@@ -32,9 +32,9 @@ class Invitation(models.Model):
     round = models.PositiveSmallIntegerField(_("round"), default=1, editable=False)
     person = NormalisedCharField(_("person"), max_length=120, editable=False)
     message = optional_link(Message, _("message"), blank=False, related_name="+", editable=False)
-    agenda = models.JSONField(_("agenda as it was sent"), null=True, editable=False)  # see council.calling.changes.kept
+    agenda = models.JSONField(_("agenda as sent"), null=True, editable=False)  # see council.calling.changes.kept
     # The proposals with their subjects, on the first row of each round only: see council.calling.proposals.
-    proposals = models.JSONField(_("proposals as they were sent"), null=True, editable=False)
+    proposals = models.JSONField(_("proposals as sent"), null=True, editable=False)
     invited_at = models.DateTimeField(_("invited at"), default=timezone.now, editable=False)
     answer = models.CharField(_("answer"), max_length=9, choices=Answer.choices, blank=True, default=Answer.NONE)
     alternate = NormalisedCharField(_("alternate"), max_length=120, blank=True)
@@ -69,7 +69,7 @@ class Comment(models.Model):
     text = NormalisedTextField(_("comment"))
     written_at = models.DateTimeField(_("written at"), default=timezone.now, editable=False)
     remark = optional_link(
-        Remark, _("taken over as"), on_delete=models.SET_NULL, related_name="comments", editable=False
+        Remark, _("added to the minutes as"), on_delete=models.SET_NULL, related_name="comments", editable=False
     )
 
     objects = CommentQuerySet.as_manager()
@@ -96,8 +96,8 @@ class EditorDraft(models.Model):
     saved_at = models.DateTimeField(default=timezone.now, editable=False)
 
     class Meta:
-        verbose_name = _("draft of minutes")
-        verbose_name_plural = _("drafts of minutes")
+        verbose_name = _("draft minutes")
+        verbose_name_plural = _("drafts of the minutes")
         constraints = [once(["meeting", "user"], "editordraft_one_each")]
 
     def __str__(self):

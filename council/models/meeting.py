@@ -45,7 +45,7 @@ class Meeting(models.Model):
         DRAFT = "draft", _("draft")
         CALLED = "called", _("called")
         HELD = "held", _("held")
-        CONFIRMED = "confirmed", _("minutes confirmed")
+        CONFIRMED = "confirmed", _("minutes finalised")
         PUBLISHED = "published", _("published")
         CANCELLED = "cancelled", _("cancelled")
 
@@ -62,17 +62,17 @@ class Meeting(models.Model):
 
     year = models.ForeignKey(ProgramYear, on_delete=models.PROTECT, related_name="meetings", verbose_name=_("year"))
     number = models.PositiveSmallIntegerField(_("number"), validators=[MinValueValidator(1), MaxValueValidator(99)])
-    held_on = models.DateField(_("day"), db_index=True)
-    starts_at = models.TimeField(_("begins at"), null=True, blank=True)
-    ends_at = models.TimeField(_("ends at (planned)"), null=True, blank=True)
+    held_on = models.DateField(_("date"), db_index=True)
+    starts_at = models.TimeField(_("start time"), null=True, blank=True)
+    ends_at = models.TimeField(_("planned end time"), null=True, blank=True)
     ended_at = models.TimeField(_("end of the meeting"), null=True, blank=True)
-    place = NormalisedCharField(_("place"), max_length=200, blank=True)
-    place_en = NormalisedCharField(_("place in English"), max_length=200, blank=True, db_default="")
-    next_on = models.DateField(_("day of the next meeting"), null=True, blank=True)
-    next_place = NormalisedCharField(_("place of the next meeting"), max_length=200, blank=True, db_default="")
-    presider = optional_link(Seat, _("presided by"), related_name="presided_meetings")
+    place = NormalisedCharField(_("location"), max_length=200, blank=True)
+    place_en = NormalisedCharField(_("location in English"), max_length=200, blank=True, db_default="")
+    next_on = models.DateField(_("date of the next meeting"), null=True, blank=True)
+    next_place = NormalisedCharField(_("location of the next meeting"), max_length=200, blank=True, db_default="")
+    presider = optional_link(Seat, _("chaired by"), related_name="presided_meetings")
     call = models.PositiveSmallIntegerField(_("call"), choices=[(1, _("first call")), (2, _("second call"))], default=1)
-    state = models.CharField(_("state"), max_length=9, choices=State.choices, default=State.DRAFT, editable=False)
+    state = models.CharField(_("status"), max_length=9, choices=State.choices, default=State.DRAFT, editable=False)
     source = optional_link(Source, _("source"), related_name="meetings", editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
@@ -87,30 +87,30 @@ class Meeting(models.Model):
         ordering = ["-year__year", "-number"]
         permissions = [
             ("call_meeting", _("Can call, hold and cancel a meeting")),
-            ("publish_meeting", _("Can confirm and publish minutes")),
+            ("publish_meeting", _("Can finalise and publish minutes")),
         ]
         constraints = [
             once(
-                ["year", "number"], "meeting_number_once_a_year", _("The year has a meeting with this number already.")
+                ["year", "number"], "meeting_number_once_a_year", _("The year already has a meeting with this number.")
             ),
             always(Q(number__gte=0, number__lte=99), "meeting_number_up_to_99"),
         ]
 
     def __str__(self):
         if self.is_between:
-            return _("by mail, %(year)s") % {"year": localised(self.year.year)}
-        words = _("Meeting %(number)s of the year %(year)s")
+            return _("by correspondence, %(year)s") % {"year": localised(self.year.year)}
+        words = _("Meeting %(number)s of %(year)s")
         return words % {"number": localised(self.number), "year": localised(self.year.year)}
 
     def clean(self):
         if self.ends_at and self.starts_at is None:
-            raise ValidationError({"starts_at": _("Enter when the meeting begins, too.")})
+            raise ValidationError({"starts_at": _("Enter the meeting’s start time too.")})
         if self.ends_at and self.ends_at <= self.starts_at:
-            raise ValidationError({"ends_at": _("A meeting ends after it begins, on the same day.")})
+            raise ValidationError({"ends_at": _("The end time must be after the start time, on the same day.")})
         if self.ended_at and self.starts_at and self.ended_at <= self.starts_at:
-            raise ValidationError({"ended_at": _("A meeting ends after it begins, on the same day.")})
+            raise ValidationError({"ended_at": _("The end time must be after the start time, on the same day.")})
         if self.next_on and self.held_on and self.next_on <= self.held_on:
-            raise ValidationError({"next_on": _("The next meeting is on a later day than this one.")})
+            raise ValidationError({"next_on": _("The next meeting must be on a later date than this one.")})
 
     def next_order(self):
         """The place of one more item on the agenda."""
@@ -192,21 +192,21 @@ class AgendaItem(models.Model):
     class State(models.TextChoices):
         OPEN = "open", _("not yet dealt with")
         DONE = "done", _("dealt with")
-        POSTPONED = "postponed", _("put off to the next meeting")
-        WITHDRAWN = "withdrawn", _("taken off the agenda")
+        POSTPONED = "postponed", _("deferred to the next meeting")
+        WITHDRAWN = "withdrawn", _("removed from the agenda")
 
     UNFINISHED = (State.OPEN, State.POSTPONED)  # comes back on a later agenda
 
     meeting = models.ForeignKey(Meeting, on_delete=models.CASCADE, related_name="agenda", verbose_name=_("meeting"))
     order = models.PositiveSmallIntegerField(_("order"))
-    kind = models.CharField(_("kind"), max_length=12, choices=Kind.choices)
+    kind = models.CharField(_("type"), max_length=12, choices=Kind.choices)
     title = NormalisedCharField(_("title"), max_length=300)
     title_en = NormalisedCharField(_("title in English"), max_length=300, blank=True)
     presenter = NormalisedCharField(_("presenter"), max_length=200, blank=True)
     text = NormalisedTextField(_("text"), blank=True)
     notes = NormalisedTextField(_("working notes (never public)"), blank=True)
-    state = models.CharField(_("state"), max_length=9, choices=State.choices, default=State.OPEN)
-    why = NormalisedTextField(_("why it was put off or taken off"), blank=True, db_default="")
+    state = models.CharField(_("status"), max_length=9, choices=State.choices, default=State.OPEN)
+    why = NormalisedTextField(_("reason for deferral or removal"), blank=True, db_default="")
     carried_from = optional_link("self", _("carried over from"), on_delete=models.SET_NULL, related_name="carried_to")
     thread = models.BigIntegerField(null=True, blank=True, editable=False, db_index=True)
 
@@ -265,7 +265,10 @@ class Remark(models.Model):
                 | (Q(institution__isnull=True, seat__isnull=False, person="") & ~Q(text=""))
                 | (Q(institution__isnull=True, seat__isnull=True) & ~Q(person="") & ~Q(text="")),
                 "remark_has_one_speaker",
-                _("Say who spoke: an institution, a member or a person; and for a person what was said."),
+                _(
+                    "Specify who spoke: an institution, a member or another person. For another person, also enter "
+                    "what they said."
+                ),
             ),
         ]
 
@@ -293,25 +296,25 @@ class Attendance(models.Model):
     institution = optional_link(Institution, _("institution"), related_name="attendances")
     status = models.CharField(_("attendance"), max_length=8, choices=Status.choices, default=Status.PRESENT)
     by_alternate = NormalisedCharField(_("represented by (alternate)"), max_length=120, blank=True)
-    arrived_at = models.TimeField(_("came at"), null=True, blank=True)
+    arrived_at = models.TimeField(_("arrived at"), null=True, blank=True)
     left_at = models.TimeField(_("left at"), null=True, blank=True)
-    is_online = models.BooleanField(_("took part online"), default=False, db_default=False)
+    is_online = models.BooleanField(_("attended online"), default=False, db_default=False)
 
     class Meta:
         verbose_name = _("attendance")
         verbose_name_plural = _("attendance")
         ordering = ["pk"]
         constraints = [
-            once(["meeting", "seat"], "attendance_seat_once", _("This seat is in the list already.")),
+            once(["meeting", "seat"], "attendance_seat_once", _("This seat is already in the list.")),
             always(
                 Q(seat__isnull=False) | ~Q(person="") | ~Q(described_as=""),
                 "attendance_says_who",
-                _("Choose a seat, or write who it was."),
+                _("Choose a seat, or enter the person’s name."),
             ),
             always(
                 Q(arrived_at__isnull=True) | Q(left_at__isnull=True) | Q(left_at__gte=models.F("arrived_at")),
                 "attendance_came_before_left",
-                _("Nobody leaves before they came: check the two times."),
+                _("The departure time is before the arrival time. Check both."),
             ),
         ]
 

@@ -66,8 +66,8 @@ class TakenBackMinutes(models.Model):
     objects = AppendOnlyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("minutes whose confirmation was taken back")
-        verbose_name_plural = _("minutes whose confirmation was taken back")
+        verbose_name = _("reopened minutes")
+        verbose_name_plural = _("reopened minutes")
         ordering = ["-pk"]
 
     def __str__(self):
@@ -85,8 +85,8 @@ class Correction(models.Model):
     objects = AppendOnlyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("correction of minutes")
-        verbose_name_plural = _("corrections of minutes")
+        verbose_name = _("correction to minutes")
+        verbose_name_plural = _("corrections to minutes")
         ordering = ["pk"]
 
     def __str__(self):

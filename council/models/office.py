@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 from persian.fields import NormalisedTextField
 from persian.pairs import shown
 
-MARKDOWN = _("A line that begins with # is a heading, one with - an item of a list; an empty line parts paragraphs.")
+MARKDOWN = _("Start a line with # for a heading or - for a list item. Leave a blank line between paragraphs.")
 
 
 class SitePage(models.Model):
@@ -26,8 +26,8 @@ class SitePage(models.Model):
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     class Meta:
-        verbose_name = _("text of the secretariat")
-        verbose_name_plural = _("texts of the secretariat")
+        verbose_name = _("site page")
+        verbose_name_plural = _("site pages")
         ordering = ["pk"]
 
     def __str__(self) -> str:

@@ -31,22 +31,22 @@ class MeetingFile(models.Model):
     """A file at a meeting, or at one of its items."""
 
     class Kind(models.TextChoices):
-        PAPER = "paper", _("paper")
-        SCAN = "scan", _("signed scan of the minutes")
+        PAPER = "paper", _("document")
+        SCAN = "scan", _("scan of the signed minutes")
 
     meeting = part_of(Meeting, _("meeting"), related_name="files", editable=False)
     agenda_item = optional_link(AgendaItem, _("agenda item"), on_delete=models.SET_NULL, related_name="files")
-    kind = models.CharField(_("kind"), max_length=5, choices=Kind.choices, default=Kind.PAPER, editable=False)
+    kind = models.CharField(_("type"), max_length=5, choices=Kind.choices, default=Kind.PAPER, editable=False)
     file = required_link(StoredFile, _("file"), related_name="+", editable=False)
-    caption = NormalisedCharField(_("what it is"), max_length=200, blank=True)
+    caption = NormalisedCharField(_("file description"), max_length=200, blank=True)
     added_by = user_link(_("added by"), null=True, editable=False)
     added_at = models.DateTimeField(_("added at"), default=timezone.now, editable=False)
 
     objects = MeetingFileQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("file of a meeting")
-        verbose_name_plural = _("files of meetings")
+        verbose_name = _("meeting file")
+        verbose_name_plural = _("meeting files")
         ordering = ["pk"]
         constraints = [
             always(~models.Q(kind="scan", agenda_item__isnull=False), "meetingfile_scan_is_of_the_meeting"),

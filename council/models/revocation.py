@@ -31,7 +31,7 @@ class Revocation(models.Model):
         verbose_name = _("revocation of a decision")
         verbose_name_plural = _("revocations of decisions")
         ordering = ["-pk"]
-        constraints = [always(~Q(reason=""), "revocation_has_reason", _("Say why the decision is taken back."))]
+        constraints = [always(~Q(reason=""), "revocation_has_reason", _("Give a reason for revoking the decision."))]
 
     def __str__(self) -> str:
         return _("revocation of decision %(number)s") % {"number": reference(self.decision.number)}

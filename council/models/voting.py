@@ -43,18 +43,18 @@ class SeatElection(models.Model):
     decision = part_of(Decision, _("decision"), related_name="seat_elections")
     role = models.CharField(_("role"), max_length=12, choices=Seat.Role.choices)
     person = NormalisedCharField(_("person"), max_length=120)
-    person_en = NormalisedCharField(_("person, in English"), max_length=120, blank=True)
+    person_en = NormalisedCharField(_("person’s name in English"), max_length=120, blank=True)
     institution = optional_link(Institution, _("institution"), related_name="+")
     user = user_link(_("user"), null=True, blank=True)
     is_voting = models.BooleanField(_("has a vote"), default=True)
-    replaces = optional_link(Seat, _("replaces the seat of"), related_name="+")
-    valid_from = models.DateField(_("from day"), null=True, blank=True)
+    replaces = optional_link(Seat, _("takes over the seat of"), related_name="+")
+    valid_from = models.DateField(_("start date"), null=True, blank=True)
     opened_seat = optional_link(Seat, _("seat"), on_delete=models.SET_NULL, related_name="+", editable=False)
-    replaced_until = models.DateField(_("to day"), null=True, blank=True, editable=False)
+    replaced_until = models.DateField(_("end date"), null=True, blank=True, editable=False)
 
     class Meta:
-        verbose_name = _("appointment to a seat")
-        verbose_name_plural = _("appointments to seats")
+        verbose_name = _("appointment")
+        verbose_name_plural = _("appointments")
         ordering = ["pk"]
 
     def __str__(self):
@@ -63,14 +63,16 @@ class SeatElection(models.Model):
     def clean(self):
         """Who replaces somebody takes over a seat of the same role that is still held."""
         if self.replaces_id and self.replaces.role != self.role:
-            raise ValidationError({"replaces": _("The seat that is replaced has another role.")})
+            raise ValidationError({"replaces": _("The seat being replaced has a different role.")})
         if not self.decision_id:
             return
         if self.decision.state == Decision.State.PROPOSED and self.decision.is_sent_round:
-            raise ValidationError(_("The members are deciding on this by mail: it stays as it was sent."), code="asked")
+            raise ValidationError(
+                _("Members are voting on this by correspondence, so it cannot be changed."), code="asked"
+            )
         day = self.first_day(self.decision.decided_on)
         if self.replaces_id and self.replaces.has_ended(day):
-            raise ValidationError({"replaces": _("This seat has ended already.")})
+            raise ValidationError({"replaces": _("This seat has already ended.")})
         if self.role and self.person:
             self.require_free(day)
 
@@ -82,13 +84,17 @@ class SeatElection(models.Model):
         """One chair at a time, and nobody in two roles at once. Raises ValidationError at the field to change."""
         others = Seat.objects.overlapping(day).filter(alternate_for__isnull=True).exclude(pk=self.replaces_id)
         if self.role == Seat.Role.CHAIR and others.filter(role=Seat.Role.CHAIR).exists():
-            raise ValidationError({"replaces": _("There is a chair on that day: say whose seat is taken over.")})
+            raise ValidationError(
+                {"replaces": _("There is already a chair on that date. Specify whose seat is being taken over.")}
+            )
         others = others.exclude(role=self.role)
         held = next((seat for seat in others if seat.is_of(self.person, self.user_id)), None)
         if held is not None:
             raise ValidationError(
                 {
-                    "role": _("%(person)s holds a seat as %(role)s at that time: one person has one role at a time.")
+                    "role": _(
+                        "%(person)s holds a seat as %(role)s in that period. A person can hold only one role at a time."
+                    )
                     % {"person": held.shown_person, "role": held.get_role_display()}
                 }
             )

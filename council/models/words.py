@@ -17,8 +17,8 @@ class DecisionWords(models.Model):
     key = models.TextField()
 
     class Meta:
-        verbose_name = _("words of a decision")
-        verbose_name_plural = _("words of decisions")
+        verbose_name = _("search terms for a decision")
+        verbose_name_plural = _("decision search terms")
 
     def __str__(self) -> str:
         return self.key[:60]

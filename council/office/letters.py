@@ -30,7 +30,7 @@ def tell_office(*, name: str, contact: str, text: str, key: str, author: User | 
     for place, (address, language) in enumerate(readers()):
         digest = hashlib.sha256(f"{key}/{contact}/{text}".encode()).hexdigest()[:40]
         with translation.override(language):
-            subject = _("A message from %(name)s") % {"name": name}
+            subject = _("Message from %(name)s") % {"name": name}
             context = {"name": name, "contact": contact, "text": text}
             content = {"subject": subject, "key": f"office/{digest}/{place}", "reply_to": contact}
             send_letter(address, "council/email/written", context, kind=CONTACT, author=author or contact, **content)

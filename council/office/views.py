@@ -37,14 +37,14 @@ def contact(request: HttpRequest) -> HttpResponse:
     """What is written goes to the office's address, else to the facilitators, and can be answered from there."""
     form, can_write = WriteForm(request.POST or None, initial=door.known(request)), bool(readers())
     if request.method == "POST" and not can_write:
-        return closed_form(request, _("The secretariat cannot be written to here at the moment."), form=form)
+        return closed_form(request, _("You cannot contact the secretariat from this page at the moment."), form=form)
     if form.is_valid():
         if throttle.may(request, "begin", key=form.cleaned_data["contact"]):
             author = request.user if isinstance(request.user, User) else None
             tell_office(**form.cleaned_data, key=request.POST.get("key") or uuid.uuid4().hex, author=author)
-            messages.success(request, _("Thank you. Your words are on their way to the secretariat."))
+            messages.success(request, _("Thank you. Your message was sent to the secretariat."))
             return redirect("council:contact")
-        form.add_error(None, _("You have written often in a short time. Wait some minutes, then send it again."))
+        form.add_error(None, _("You have sent several messages in a short time. Wait a few minutes and try again."))
     is_sample = Cluster.objects.filter(has_sample_office=True).exists()
     context = {"form": form, "can_write": can_write, "key": uuid.uuid4().hex, "sample": is_sample}
     return render(request, "council/office/contact.html", context, status=REFUSED if form.is_bound else 200)

@@ -36,11 +36,13 @@ def ballot_answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     paper = link.subject
     form = VoteForm(paper, request.POST if request.method == "POST" else None, initial={"choice": paper.choice})
     if form.is_valid() and paper.ballot.is_withdrawn:
-        form.add_error(None, _("This ballot was withdrawn. Nothing was decided."))
+        form.add_error(None, _("This vote was withdrawn. No decision was made."))
     if form.is_valid():
         with refusal_in(form, at_fields=True):
             services.answer_ballot(paper=paper, choice=form.cleaned_data["choice"])
-            messages.success(request, _("Thank you, your vote is noted. Until the last day you can change it here."))
+            messages.success(
+                request, _("Thank you. Your vote has been recorded. You can change it here until the deadline.")
+            )
             return redirect("council:ballot_answer", link.token)
     context = {
         "room": "council",

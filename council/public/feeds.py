@@ -66,7 +66,7 @@ class ClusterFeed(Feed):
 
 
 class DecisionFeed(ClusterFeed):
-    name = gettext_lazy("Decisions of the council")
+    name = gettext_lazy("Council decisions")
     page, address, key = "council:decision_list", "council:feed", "decisions"
 
     def items(self):

@@ -70,11 +70,11 @@ def drop_item(*, item):
     require_open(meeting)
     if item.decisions.exists() or item.action_items.exists():
         raise ValidationError(
-            _("«%(item)s» has decisions or action items. Withdraw or move them before you drop the item.")
+            _("“%(item)s” has decisions or action items. Withdraw or move them before deleting the item.")
             % {"item": item}
         )
     if item.has_confidential_files:
-        raise ValidationError(_("This item has confidential files. Remove them before you drop the item."))
+        raise ValidationError(_("This item has confidential files. Remove them before deleting the item."))
     item.delete()
     renumber(meeting.agenda.order_by("order", "pk"))
     raise_version(meeting)

@@ -27,12 +27,12 @@ def appoint_agent(*, institution, contact, full_name, by, position=""):
     user = get_user_model().objects.find(contact)
     user = user or open_account(identifier=contact, full_name=full_name, is_proved=False)
     if institution.agents.current().filter(user=user).exists():
-        raise ValidationError(_("This person acts for the institution already."), code="acts")
+        raise ValidationError(_("This person already represents the institution."), code="acts")
     agent = InstitutionAgent(institution=institution, user=user, position=position)
     agent.full_clean()
     agent.save(force_insert=True)
     record_change(agent, by=by, old="", new=APPOINTED)
-    tell_appointed(user, lambda: _("You act for %(institution)s in the market now.") % {"institution": institution})
+    tell_appointed(user, lambda: _("You now represent %(institution)s in the market.") % {"institution": institution})
     return agent
 
 

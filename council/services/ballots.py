@@ -43,7 +43,7 @@ def row_between(day: dt.date) -> Meeting:
     """The row of the day's year for what is decided between meetings, made when it is first needed."""
     year = ProgramYear.objects.select_for_update().filter(start__lte=day, end__gte=day).first()
     if year is None:
-        text = _("%(day)s lies in no programme year. Open the year first: «Plan a year» on the desk.")
+        text = _("%(day)s is not in any programme year. Open the year first, under “Year planning” in the admin.")
         raise ValidationError(text % {"day": format_day(day)})
     values = {"held_on": year.start, "is_sample": year.is_sample}
     return Meeting.rows.get_or_create(year=year, number=Meeting.BETWEEN, defaults=values)[0]
@@ -72,12 +72,12 @@ def send_ballot(*, decision: Decision, last_day: dt.date, by: Any) -> Ballot:
     meeting, decision = lock(decision, while_asked=True)
     require_proposed(decision)
     if not meeting.is_between:
-        raise ValidationError(_("This proposal is on the agenda of a meeting: the council decides on it there."))
+        raise ValidationError(_("This proposal is on a meeting’s agenda, so the council will decide on it there."))
     if Ballot.objects.filter(decision=decision).exists():
-        raise ValidationError(_("This proposal was sent already."), code="sent")
+        raise ValidationError(_("This proposal has already been sent."), code="sent")
     rule, day = MailRule.objects.in_force(today()), today()
     if rule is None:
-        raise ValidationError(_("No rule for decisions by mail is in force. Enter the rule first."), code="rule")
+        raise ValidationError(_("No rule for voting by correspondence is in force. Add one first."), code="rule")
     if meeting.year.end < day:
         meeting = move_to_this_year(decision.agenda_item)
     require_in_year(last_day, meeting)
@@ -87,7 +87,7 @@ def send_ballot(*, decision: Decision, last_day: dt.date, by: Any) -> Ballot:
     ballot.save(force_insert=True)
     people = people_of(voting_seats(day))
     if not people:
-        raise ValidationError(_("Nobody holds a seat with a vote today. Staff enter the seats of the council first."))
+        raise ValidationError(_("No one currently holds a voting seat. Staff must add the council’s seats first."))
     voters = []
     for seats in people:
         values = {"seat": seats[0], "person": seats[0].person, "elector": describe_elector(seats)}
@@ -109,7 +109,7 @@ def move_to_this_year(item: AgendaItem) -> Meeting:
 def require_in_year(last_day: dt.date, meeting: Meeting) -> None:
     if last_day > meeting.year.end:
         text = _(
-            "The last day lies in the next year, whose decisions have numbers of their own: at the latest %(day)s."
+            "The deadline falls in the next year, whose decisions are numbered separately. Choose %(day)s or earlier."
         )
         raise ValidationError({"last_day": text % {"day": format_day(meeting.year.end)}})
 
@@ -120,7 +120,7 @@ def lock_running(decision: Decision) -> tuple[Meeting, Ballot]:
     require_proposed(decision)
     ballot = Ballot.objects.select_related("rule").filter(decision=decision).first()
     if ballot is None:
-        raise ValidationError(_("This proposal was not sent yet."))
+        raise ValidationError(_("This proposal has not been sent yet."))
     ballot.decision = decision
     return meeting, ballot
 
@@ -130,7 +130,7 @@ def resend_ballot(*, decision: Decision, by: Any) -> Outcome:
     """Send the ballot again, to the present address of each member who has not voted. Raises ValidationError."""
     _meeting, ballot = lock_running(decision)
     if not ballot.takes_answers:
-        raise ValidationError(_("The last day for answers is over."), code="over")
+        raise ValidationError(_("The voting deadline has passed."), code="over")
     outcome = ballot_messages.ask([voter for voter in voters_of(ballot) if voter.is_awaited], ballot_messages.AGAIN)
     if outcome.queued:
         record_change(ballot.decision, by=by, old="sent by mail", new="sent again")
@@ -142,7 +142,7 @@ def extend_ballot(*, decision: Decision, last_day: dt.date, by: Any) -> Outcome:
     """Move the last day later, also once it has passed, and tell the voters. Raises ValidationError."""
     meeting, ballot = lock_running(decision)
     if last_day <= ballot.last_day or last_day < today():
-        text = _("Choose a date after the present last day, %(day)s, and not in the past.")
+        text = _("Choose a date that is after the current deadline, %(day)s, and not in the past.")
         raise ValidationError({"last_day": text % {"day": format_day(ballot.last_day)}})
     require_in_year(last_day, meeting)
     ballot.last_day = last_day
@@ -157,9 +157,9 @@ def withdraw_ballot(*, decision: Decision, why: str, by: Any) -> Outcome:
     """Withdraw a proposal by mail, sent or not. Voters are told, and its linked items are free again."""
     meeting, decision = lock(decision, while_asked=True)
     if not meeting.is_between:
-        raise ValidationError(_("This proposal is on the agenda of a meeting: the council decides on it there."))
+        raise ValidationError(_("This proposal is on a meeting’s agenda, so the council will decide on it there."))
     if not normalise(why):
-        raise ValidationError({"why": _("Say why it is withdrawn.")})
+        raise ValidationError({"why": _("Give a reason for withdrawing it.")})
     decision = settle_decision(decision=decision, state=Decision.State.WITHDRAWN, by=by, why=why)
     ballot = Ballot.objects.filter(decision=decision).first()
     return ballot_messages.tell_withdrawn(ballot, voters_of(ballot), normalise(why)) if ballot else Outcome()
@@ -179,12 +179,12 @@ def propose_again_by_mail(*, decision: Decision, by: Any) -> Decision:
     """
     meeting, old = lock(decision, while_asked=True)
     if not meeting.is_between or old.state not in BALLOT_ENDED:
-        raise ValidationError(_("Only a withdrawn or failed ballot can be prepared again."))
+        raise ValidationError(_("Only a withdrawn or failed vote can be prepared again."))
     if not old.agenda_item.continuation:
         move_unfinished(old.agenda_item, hold_meeting(row_between(today())), by=by)
     new = successor_of(old)
     if new is None or not new.agenda_item.meeting.is_between:
-        raise ValidationError(_("This agenda item has been moved or dealt with already."), code="moved")
+        raise ValidationError(_("This agenda item has already been moved or dealt with."), code="moved")
     return new
 
 
@@ -199,9 +199,9 @@ def answer_ballot(*, paper: BallotPaper, choice: str, by: Any = None) -> BallotP
         BallotPaper.objects.select_for_update(of=("self",)).select_related("ballot__decision", "seat").get(pk=paper.pk)
     )
     if not paper.ballot.is_running:
-        raise ValidationError(_("The result is recorded already: no more votes are taken."), code="over")
+        raise ValidationError(_("The result has already been recorded, so voting is closed."), code="over")
     if by is None and not paper.ballot.takes_answers:
-        raise ValidationError(_("The last day for answers is over."), code="over")
+        raise ValidationError(_("The voting deadline has passed."), code="over")
     voter = voter_of(paper)
     if not (voter.seats if by else voter.guest):
         raise ValidationError(_("%(person)s can no longer vote.") % {"person": paper.person}, code="left")
@@ -227,7 +227,7 @@ def close_ballot(*, decision: Decision, by: Any, seen_changes: str | None = None
     answered = [paper for paper in papers if paper.choice]
     awaited = sum(voter.is_awaited for voter in voters)
     if awaited and ballot.takes_answers:
-        text = _("Answers are still missing: %(count)s. The result is recorded after the last day, %(day)s.")
+        text = _("Responses still outstanding: %(count)s. The result can be recorded after the deadline, %(day)s.")
         raise ValidationError(text % {"count": number(awaited), "day": format_day(ballot.last_day)}, code="early")
     if seen_changes is not None and seen_changes != backdated_changes(ballot, papers).key:
         text = _("The seats were changed after this page was opened. Check the page, then record the result.")

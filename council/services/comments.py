@@ -33,9 +33,11 @@ def answer_invitation(*, invitation, answer, by, alternate=""):
     rows = meeting.invitations.select_for_update(of=("self",)).select_related("meeting__year", "seat").order_by("pk")
     rows = list(rows.filter(round=invitation.round, seat__in=held))
     if invitation.pk not in {row.pk for row in rows}:
-        raise ValidationError(_("Only who holds the seat today answers its invitation."), code="seat")
+        raise ValidationError(_("Only the current seat holder can reply to this invitation."), code="seat")
     if invitation.round != last_round(meeting):
-        raise ValidationError(_("The meeting was called again since: answer the newest invitation."), code="round")
+        raise ValidationError(
+            _("A newer invitation has been sent for this meeting. Reply to that one instead."), code="round"
+        )
     note_answers(rows, answer, alternate, by)
     return next(row for row in rows if row.pk == invitation.pk)
 
@@ -51,7 +53,9 @@ def answer_by_link(*, token, answer, alternate=""):
         hold_meeting(invited.meeting)
         invited = find_invited(token)  # as it stands now: the meeting may have been called again
     if invited is None:
-        raise ValidationError(_("This link answers no invitation. Open it from the newest message."), code="link")
+        raise ValidationError(
+            _("This link cannot be used to reply to an invitation. Use the link in the latest message."), code="link"
+        )
     require_answerable(invited.meeting)
     note_answers(invited.rows, answer, alternate, by=None, why=BY_LINK)
     return invited.rows
@@ -59,15 +63,15 @@ def answer_by_link(*, token, answer, alternate=""):
 
 def require_answerable(meeting):
     if not takes_answers(meeting):
-        raise ValidationError(_("This meeting takes no answers any more."), code="over")
+        raise ValidationError(_("Replies for this meeting are closed."), code="over")
 
 
 def note_answers(rows, answer, alternate, by, why=""):
     """The same answer on each seat of one person."""
     if answer not in (Answer.COMING, Answer.ALTERNATE, Answer.APOLOGY):
-        raise ValidationError({"answer": _("Choose one of the three answers.")})
+        raise ValidationError({"answer": _("Choose one of the three options.")})
     if answer == Answer.ALTERNATE and not alternate.strip():
-        raise ValidationError({"alternate": _("Write the name of your alternate.")})
+        raise ValidationError({"alternate": _("Enter the name of your alternate.")})
     for row in rows:
         note_answer(row, answer, alternate if answer == Answer.ALTERNATE else "", by, why)
 
@@ -90,7 +94,9 @@ def write_comment(*, agenda_item, seat, text, by, key=""):
     meeting = hold_meeting(agenda_item.meeting)
     require_before(meeting)
     if not Seat.objects.in_force(meeting.held_on).filter(pk=seat.pk, user=by).exists():
-        raise ValidationError(_("Only who holds a seat on the day of the meeting comments on its agenda."), code="seat")
+        raise ValidationError(
+            _("Only those who hold a seat on the date of the meeting can comment on its agenda."), code="seat"
+        )
     if key and not claim_key(key=key_for(key, by, agenda_item), action="comment", user=by)[1]:
         return None
     comment = Comment(agenda_item=agenda_item, seat=seat, text=text)
@@ -112,17 +118,17 @@ def drop_comment(*, comment, by):
     if comment is None:
         return
     if comment.seat.user_id != by.pk:
-        raise ValidationError(_("Everybody takes back their own words only."), code="seat")
+        raise ValidationError(_("You can withdraw only your own comments."), code="seat")
     if comment.remark_id:
-        raise ValidationError(_("The secretary took this over into the minutes: it stands there now."))
+        raise ValidationError(_("The secretary has added this comment to the minutes, where it will remain."))
     comment.delete()
 
 
 def require_before(meeting):
     if meeting.state == Meeting.State.CANCELLED:
-        raise ValidationError(_("This meeting is cancelled"))
+        raise ValidationError(_("This meeting has been cancelled"))
     if meeting.state not in BEFORE:
-        raise ValidationError(_("Comments are written before the meeting. In the meeting, ask for the floor."))
+        raise ValidationError(_("Comments can be added only before the meeting. During the meeting, ask to speak."))
 
 
 @transaction.atomic
@@ -135,7 +141,7 @@ def take_over_comment(*, comment, by):
     require_open(meeting)
     comment = Comment.objects.select_for_update(of=("self",)).select_related("seat__institution").get(pk=comment.pk)
     if comment.remark_id:
-        raise ValidationError(_("This comment was taken over already."))
+        raise ValidationError(_("This comment has already been added to the minutes."))
     institution = comment.seat.institution
     if institution is None:
         words = normalise(comment.text, one_line=True)

@@ -36,10 +36,12 @@ def adopt_decision(*, decision, by, why="", votes=None, shown=None):
         require_as_shown(decision, shown)
     write_votes(decision, votes)
     if meeting.is_between:
-        raise ValidationError(_("This proposal is decided by mail: send it to the members, and record their answers."))
+        raise ValidationError(
+            _("This proposal is decided by correspondence. Send it to the members and record their votes.")
+        )
     if meeting.state != Meeting.State.HELD:
         raise ValidationError(
-            _("The meeting is «%(state)s». A decision is adopted once the meeting is recorded as held.")
+            _("The meeting’s status is “%(state)s”. Decisions can be adopted only after it is marked as held.")
             % {"state": meeting.get_state_display()}
         )
     quorum = quorum_of(meeting, at=decision.taken_at, item=decision.agenda_item)
@@ -116,7 +118,7 @@ def adopt_reported_decision(*, decision, source, by=None):
 def require_proposed(decision):
     if decision.state != Decision.State.PROPOSED:
         raise ValidationError(
-            _("This decision is «%(state)s» already.") % {"state": decision.get_state_display()}, code="decided"
+            _("This decision is already marked “%(state)s”.") % {"state": decision.get_state_display()}, code="decided"
         )
 
 
@@ -124,7 +126,10 @@ def require_time(decision, quorum):
     """Once somebody came later or left earlier, the quorum is that of the moment of the vote."""
     if quorum.has_hours and decision.taken_at is None:
         raise ValidationError(
-            _("Some members came later or left earlier. Enter the time of the vote: who was there then is counted."),
+            _(
+                "Some members arrived late or left early. Enter the time of the vote so that only those present at "
+                "the time are counted."
+            ),
             code="time",
         )
 
@@ -132,13 +137,13 @@ def require_time(decision, quorum):
 def require_quorum(quorum):
     """The quorum under the rule in force that day; the refusal says how many are missing."""
     if quorum.rule is None:
-        raise ValidationError(_("No council rule was in force on the day of the meeting. Enter the rule first."))
+        raise ValidationError(_("No voting rule was in force on the date of the meeting. Add one first."))
     if not quorum.is_met:
-        text = _("There is no quorum: %(present)s of %(all)s voting members are present, %(needed)s are needed.")
+        text = _("There is no quorum: %(present)s of %(all)s voting members are present, but %(needed)s are needed.")
         if not quorum.rule.interested_count and any(elector.has_interest for elector in quorum.electors):
             text = _(
-                "There is no quorum on this item: without those who declared an interest %(present)s of %(all)s voting "
-                "members are present, %(needed)s are needed."
+                "There is no quorum for this item. Excluding those who declared an interest, %(present)s of %(all)s "
+                "voting members are present, but %(needed)s are needed."
             )
         counts = {"present": quorum.present, "all": len(quorum.electors), "needed": quorum.needed}
         raise ValidationError(text % {name: number(count) for name, count in counts.items()}, code="quorum")
@@ -155,8 +160,8 @@ def require_majority(decision, quorum):
         text = _("%(votes)s votes were counted, but only %(present)s voting members are present.")
         if any(elector.has_interest for elector in quorum.electors):
             text = _(
-                "%(votes)s votes were counted, but only %(present)s of those present may vote: whoever declared an "
-                "interest in the item does not."
+                "%(votes)s votes were counted, but only %(present)s of those present can vote. Members who declared "
+                "an interest in the item cannot vote."
             )
         raise ValidationError(text % {"votes": number(sum(votes)), "present": number(quorum.voters)})
     if is_majority(votes[0], votes[1], quorum, decision.chair_vote):
@@ -165,9 +170,9 @@ def require_majority(decision, quorum):
     if not chair_decides(votes[0], votes[1], quorum):
         raise ValidationError(_("There is no majority: %(for)s for, %(against)s against.") % counts, code="majority")
     if decision.chair_vote:
-        text = _("%(for)s for, %(against)s against, and the chair voted against it: record the proposal as rejected.")
+        text = _("%(for)s for, %(against)s against, and the chair voted against. Record the proposal as rejected.")
         raise ValidationError(text % counts, code="majority")
-    text = _("%(for)s for, %(against)s against: at a tie the chair's vote decides. Say how the chair voted.")
+    text = _("%(for)s for, %(against)s against. The chair has the casting vote in a tie. Enter how the chair voted.")
     raise ValidationError(text % counts, code="chair")
 
 
@@ -190,22 +195,22 @@ def named_votes(decision, quorum):
     if not votes:
         return {}
     if decision.by_consensus:
-        raise ValidationError(_("Give either the votes or «by consensus», not both."))
+        raise ValidationError(_("Enter the votes or tick “by consensus”, but not both."))
     by_name = {}
     for elector in quorum.electors:
         own = [votes.pop(seat.pk).choice for seat in elector.seats if seat.pk in votes]
         if own and not elector.is_present:
-            raise ValidationError(_("%(person)s is not there and cannot vote.") % {"person": elector.person})
+            raise ValidationError(_("%(person)s is not present and cannot vote.") % {"person": elector.person})
         if own and elector.has_interest:
-            text = _("%(person)s declared an interest in this item and does not vote on it.")
+            text = _("%(person)s declared an interest in this item and cannot vote on it.")
             raise ValidationError(text % {"person": elector.person})
         if len(set(own)) > 1:
-            raise ValidationError(_("%(person)s holds two seats and votes once.") % {"person": elector.person})
+            raise ValidationError(_("%(person)s holds two seats but can vote only once.") % {"person": elector.person})
         if own:
             by_name[elector] = own[0]
     if votes:
         person = next(iter(votes.values())).seat.shown_person
-        raise ValidationError(_("%(person)s has no vote.") % {"person": person})
+        raise ValidationError(_("%(person)s is not entitled to vote.") % {"person": person})
     choices = list(by_name.values())
     decision.votes_for, decision.votes_against, decision.votes_abstain = map(choices.count, Vote.Choice.values)
     return by_name
@@ -307,20 +312,22 @@ def settle_decision(*, decision, state, by, why="", votes=None):
     """
     meeting, decision = lock(decision, while_asked=True)
     if meeting.is_between and state in (Decision.State.REJECTED, Decision.State.DEFERRED):
-        raise ValidationError(_("This proposal is decided by mail: send it to the members, and record their answers."))
+        raise ValidationError(
+            _("This proposal is decided by correspondence. Send it to the members and record their votes.")
+        )
     if decision.is_sent_round and state == Decision.State.PROPOSED:
-        raise ValidationError(_("The members were asked once already: write a new proposal."))
+        raise ValidationError(_("Members have already been asked to vote on this. Create a new proposal."))
     if meeting.state in SETTLED:
-        raise ValidationError(_("The minutes are confirmed: what they say about this decision stands."))
+        raise ValidationError(_("The minutes have been finalised, so their record of this decision cannot be changed."))
     if state == Decision.State.ADOPTED or state not in Decision.TRANSITIONS[decision.state]:
         raise ValidationError(
-            _("This decision is «%(state)s» already.") % {"state": decision.get_state_display()}, code="decided"
+            _("This decision is already marked “%(state)s”.") % {"state": decision.get_state_display()}, code="decided"
         )
     if state == Decision.State.PROPOSED or decision.is_continued:
         decision.require_not_moved()
     ended = {Decision.State.REJECTED, Decision.State.WITHDRAWN}
     if state == Decision.State.PROPOSED and decision.state in ended and not why.strip():
-        raise ValidationError(_("Say why this is taken back."), code="why")
+        raise ValidationError(_("Give a reason for undoing this."), code="why")
     old, decision.state = decision.state, state
     decision.reason = None if state == Decision.State.PROPOSED else normalise(why) or None
     if state == Decision.State.REJECTED:
@@ -328,7 +335,7 @@ def settle_decision(*, decision, state, by, why="", votes=None):
         quorum = quorum_of(meeting, at=decision.taken_at, item=decision.agenda_item)
         decision.chair_vote = chair_vote(decision, quorum, named_votes(decision, quorum))
         if decision.chair_vote == FOR:
-            raise ValidationError(_("The votes are equal and the chair voted for it: the proposal is adopted."))
+            raise ValidationError(_("The vote is tied and the chair voted in favour, so the proposal is adopted."))
     decision.save(update_fields=["state", "reason", *VOTES, *TOLD])
     raise_version(meeting)
     record_change(decision, by=by, old=old, new=state, why=why)

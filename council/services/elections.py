@@ -23,7 +23,7 @@ def propose_election(*, election, by):
     """Tie a person to a proposed decision that is to put them on a seat. Raises ValidationError at the field."""
     meeting, decision = lock(election.decision)
     if decision.state != Decision.State.PROPOSED:
-        raise ValidationError(_("Only a proposed decision can elect somebody."))
+        raise ValidationError(_("An appointment can be added only to a proposed decision."))
     election.full_clean()
     election.save()
     raise_version(meeting)
@@ -35,7 +35,7 @@ def withdraw_election(*, election, by):
     """Take a person off a decision that was not adopted."""
     meeting, decision = lock(election.decision)
     if decision.state == Decision.State.ADOPTED:
-        raise ValidationError(_("The decision was adopted: only a later decision can change it."))
+        raise ValidationError(_("The decision has been adopted and can be changed only by a later decision."))
     election.delete()
     raise_version(meeting)
 
@@ -70,10 +70,13 @@ def undo_elections(decision, by, why):
             with transaction.atomic():
                 seat.delete()
         except ProtectedError as used:
-            text = _("%(person)s has acted on the seat already, so the appointment stands. End the seat instead.")
+            text = _(
+                "%(person)s has already acted as the seat holder, so the appointment cannot be revoked. End the seat "
+                "instead."
+            )
             raise ValidationError(text % {"person": seat.shown_person}, code="used") from used
         if seat.user is not None and not seat.is_sample:
-            tell_appointed(seat.user, lambda: _("Your appointment to the council was taken back."))
+            tell_appointed(seat.user, lambda: _("Your appointment to the council was revoked."))
     for election in decision.seat_elections.filter(replaces__isnull=False).order_by("pk"):
         resume_seat(election.replaces, decision, by=by, why=why)
 
@@ -105,7 +108,7 @@ def save_days(seat):
         seat.clean()
         seat.validate_constraints()
     except ValidationError as refusal:
-        text = _("The seat of %(person)s must be corrected first: %(problem)s")
+        text = _("The seat held by %(person)s must be corrected first: %(problem)s")
         raise ValidationError(text % {"person": seat.shown_person, "problem": refusal.messages[0]}) from refusal
     seat.row_version += 1
     seat.save(update_fields=["valid_from", "valid_to", "row_version"])
@@ -121,11 +124,11 @@ def follow_date(change):
     for election in elections.order_by("pk"):
         opened = seats.get(pk=election.opened_seat_id)
         opened.valid_from = change.new
-        moved = [(opened, _("The seat of %(person)s begins on %(day)s."), change.new)]
+        moved = [(opened, _("The seat held by %(person)s starts on %(day)s."), change.new)]
         replaced = seats.filter(pk=election.replaces_id, valid_to=change.old - DAY).first()
         if replaced is not None:
             replaced.valid_to = min(change.new - DAY, election.replaced_until or dt.date.max)
-            moved.append((replaced, _("The seat of %(person)s ends on %(day)s."), replaced.valid_to))
+            moved.append((replaced, _("The seat held by %(person)s ends on %(day)s."), replaced.valid_to))
         for seat, text, day in moved if change.new > change.old else reversed(moved):  # never overlapping in between
             save_days(seat)
             record_change(seat, by=change.by, old="", new=CORRECTED, why=change.reason)
@@ -160,7 +163,7 @@ def tell_seated(seat):
     if seat.user is not None and not seat.is_sample:
         tell_appointed(
             seat.user,
-            lambda: _("You sit on the council now: %(role)s.") % {"role": seat.get_role_display()},
+            lambda: _("You now have a seat on the council: %(role)s.") % {"role": seat.get_role_display()},
             "council:desk",
         )
 
@@ -171,10 +174,10 @@ def end_replaced(election, day, decision, by):
         return
     seat = Seat.objects.get(pk=election.replaces_id)
     if seat.has_ended(day):
-        raise ValidationError(_("The seat of %(person)s has ended already.") % {"person": seat.shown_person})
+        raise ValidationError(_("The seat held by %(person)s has already ended.") % {"person": seat.shown_person})
     if seat.valid_from >= day:
         raise ValidationError(
-            _("The seat of %(person)s begins on %(day)s: it can be taken over from a later day on.")
+            _("The seat held by %(person)s starts on %(day)s and can be taken over only after that date.")
             % {"person": seat.shown_person, "day": format_day(seat.valid_from)}
         )
     election.replaced_until, seat.valid_to = seat.valid_to, day - DAY

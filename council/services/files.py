@@ -31,7 +31,7 @@ def add_scan(*, meeting: Meeting, upload: Any, by: Any) -> MeetingFile:
     """Keep the signed minutes beside the document that was confirmed. Raises ValidationError."""
     meeting = hold_meeting(meeting)
     if meeting.state not in SETTLED:
-        text = _("Confirm the minutes first, print and sign them: the scan stands beside what was confirmed.")
+        text = _("Finalise, print and sign the minutes first. The scan is stored alongside the finalised version.")
         raise ValidationError(text, code="open")
     return keep(meeting, MeetingFile.Kind.SCAN, upload, by)
 

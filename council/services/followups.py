@@ -41,7 +41,7 @@ def add_action_item(
 def close_action_item(*, item, state, by, note="", on=None):
     """It is done or called off, at any time: an earlier meeting's minutes may be closed long since."""
     if state not in (State.DONE, State.CANCELLED):
-        raise ValidationError(_("An action item ends as done or as cancelled."))
+        raise ValidationError(_("An action item must be closed as either done or cancelled."))
     return move(item, state, by=by, why=note, closed_on=on or today(), closing_note=note)
 
 
@@ -49,7 +49,7 @@ def close_action_item(*, item, state, by, note="", on=None):
 def reopen_action_item(*, item, by, why):
     """It was closed too early; it stands on the next agenda again. What its owner reported is past and in the book."""
     if not why.strip():
-        raise ValidationError(_("Say why the action item is opened again."))
+        raise ValidationError(_("Give a reason for reopening the action item."))
     nothing = {"report": "", "reported_at": None, "reported_by": None}
     return move(item, State.OPEN, by=by, why=why, closed_on=None, closing_note="", **nothing)
 
@@ -58,6 +58,7 @@ def move(item, state, *, by, why, **fields):
     item = ActionItem.objects.select_for_update(of=("self",)).select_related("meeting__year").get(pk=item.pk)
     if state not in ActionItem.TRANSITIONS[item.state]:
         raise ValidationError(
-            _("%(item)s is «%(state)s» already.") % {"item": item, "state": item.get_state_display()}, code="decided"
+            _("%(item)s is already marked “%(state)s”.") % {"item": item, "state": item.get_state_display()},
+            code="decided",
         )
     return move_row(item, state, by=by, why=why, **fields)

@@ -204,16 +204,16 @@ def letter_context(meeting, guest, title):
 def require_callable(meeting):
     """What an invitation has to say, and that it comes before the day. Raises ValidationError."""
     if not meeting.agenda.exists():
-        raise ValidationError(_("Enter at least one agenda item before the meeting is called."))
+        raise ValidationError(_("Add at least one agenda item before calling the meeting."))
     if meeting.held_on < today():
         raise ValidationError(
-            _("The day of the meeting is over. Correct the day; a meeting that took place is recorded as held."),
+            _("The meeting date has passed. Correct the date, or mark the meeting as held if it took place."),
             code="past",
         )
     if meeting.starts_at is None:
-        raise ValidationError(_("Enter the time at which the meeting begins: the invitation names it."))
+        raise ValidationError(_("Enter the meeting’s start time. It is needed for the invitation."))
     if not meeting.place:
-        raise ValidationError(_("Enter the place of the meeting: the invitation names it."))
+        raise ValidationError(_("Enter the meeting’s location. It is needed for the invitation."))
 
 
 @transaction.atomic
@@ -226,12 +226,12 @@ def call_again(*, meeting, by, seen=None, why=""):
     meeting = Meeting.objects.select_for_update(of=("self",)).select_related("year").get(pk=meeting.pk)
     if meeting.state != Meeting.State.CALLED:
         raise ValidationError(
-            _("The meeting is «%(state)s»: only a called meeting is called again.")
+            _("The meeting’s status is “%(state)s”. Invitations can be resent only for a meeting that has been called.")
             % {"state": meeting.get_state_display()}
         )
     require_callable(meeting)
     if seen is not None and seen != last_round(meeting):
-        raise ValidationError(_("The invitation was sent again already."), code="sent")
+        raise ValidationError(_("The invitation has already been resent."), code="sent")
     invite(meeting)
     raise_version(meeting)
     record_change(meeting, by=by, old=meeting.state, new=meeting.state, why=why or "called again")

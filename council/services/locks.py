@@ -19,7 +19,7 @@ def lock(decision, *, while_asked=False):
     decisions = Decision.objects.select_for_update(of=("self",)).select_related("agenda_item__meeting__year")
     decision = decisions.get(pk=decision.pk, agenda_item__meeting=meeting)
     if not while_asked and decision.state == Decision.State.PROPOSED and decision.is_sent_round:
-        raise ValidationError(_("The members are deciding on this by mail: it stays as it was sent."), code="asked")
+        raise ValidationError(_("Members are voting on this by correspondence, so it cannot be changed."), code="asked")
     return meeting, decision
 
 
@@ -37,6 +37,6 @@ def require_open(meeting):
     """Nothing is written under a meeting whose minutes are closed. Raises ValidationError."""
     if not meeting.is_open:
         raise ValidationError(
-            _("The minutes of this meeting are closed: nothing of it changes any more. Add a correction instead."),
+            _("The minutes of this meeting are closed and can no longer be edited. Add a correction instead."),
             code="closed",
         )

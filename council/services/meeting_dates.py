@@ -34,7 +34,7 @@ def correct_meeting_date(*, meeting: Meeting, held_on: dt.date, reason: str, by:
     require_correctable(meeting)
     require_possible(meeting, held_on)
     if not reason:
-        raise ValidationError({"reason": _("Say why this is corrected.")})
+        raise ValidationError({"reason": _("Give a reason for the correction.")})
     old = meeting.held_on
     if meeting.state == State.PUBLISHED:
         write(meeting, "held_on", held_on, reason, by)
@@ -74,19 +74,19 @@ def preview_meeting_date(**arguments: Any) -> list[str]:
 
 def require_correctable(meeting: Meeting) -> None:
     if meeting.source_id:
-        raise ValidationError(_("A source reports this meeting: it stands as the source has it."), code="reported")
+        raise ValidationError(_("This meeting was reported by a source and must stay as reported."), code="reported")
     if meeting.state == State.CONFIRMED:
-        text = _("The minutes are confirmed. Revoke the confirmation on the meeting's page, then correct the date.")
+        text = _("The minutes have been finalised. Reopen them on the meeting’s page, then correct the date.")
         raise ValidationError(text, code="confirmed")
     if meeting.state not in (State.HELD, State.PUBLISHED):
-        raise ValidationError(_("This meeting has not been held. Change its date in the meeting's form."), code="open")
+        raise ValidationError(_("This meeting has not been held. Change its date on the meeting form."), code="open")
 
 
 def require_possible(meeting: Meeting, day: dt.date) -> None:
     if day == meeting.held_on:
         raise ValidationError({"held_on": _("The meeting already has this date.")})
     if day > today():
-        raise ValidationError({"held_on": _("The day of the meeting lies in the future.")})
+        raise ValidationError({"held_on": _("The meeting date is in the future.")})
     if meeting.next_on and meeting.next_on <= day:
         text = _("The minutes set the next meeting for %(day)s. Correct that date first.")
         raise ValidationError({"held_on": text % {"day": format_day(meeting.next_on)}})
@@ -97,7 +97,7 @@ def move_to_its_year(meeting: Meeting) -> Iterator[str]:
     if meeting.year.start <= meeting.held_on <= meeting.year.end:
         return
     if meeting.state == State.PUBLISHED:
-        raise ValidationError({"held_on": _("A published meeting stays in the year of its number.")})
+        raise ValidationError({"held_on": _("A published meeting must stay in the year shown in its number.")})
     if Decision.objects.filter(agenda_item__meeting=meeting, number__isnull=False).exists():
         text = _(
             "This date is in another year, and the numbers of the meeting's decisions cannot change. Revoke the "
@@ -117,7 +117,7 @@ def date_decisions(meeting: Meeting, reason: str, by: Any) -> list[str]:
         write(decision, "adopted_on", meeting.held_on, reason, by)
         old, decision.adopted_on = decision.adopted_on, meeting.held_on
         decision.save(update_fields=["adopted_on"])
-        text = _("Decision %(number)s is dated %(day)s, with a public note of the correction.")
+        text = _("Decision %(number)s will be dated %(day)s, with a public note about the correction.")
         lines.append(text % {"number": reference(decision.number), "day": format_day(meeting.held_on)})
         if old and decision.is_in_force:
             lines += redating.follow(redating.DateChange(decision, old, meeting.held_on, reason, by))
@@ -138,17 +138,17 @@ def seat_changes(meeting: Meeting, before: set[Seat]) -> Iterator[str]:
         if seat in after:
             yield _("%(person)s held a seat on the new date, but not on the old one.") % {"person": seat.shown_person}
         else:
-            yield _("%(person)s held no seat on the new date.") % {"person": seat.shown_person}
+            yield _("%(person)s did not hold a seat on the new date.") % {"person": seat.shown_person}
     if meeting.is_open:
         meeting.attendances.filter(seat__in=before - after, status=Attendance.Status.UNRECORDED).delete()
 
 
 def quorum_changes(before: Quorum, after: Quorum) -> Iterator[str]:
     if after.rule is None:
-        yield _("No council rule was in force on the new date.")
+        yield _("No voting rule was in force on the new date.")
         return
     if after.rule != before.rule:
-        yield _("The council rule of %(day)s applies on the new date.") % {"day": format_day(after.rule.valid_from)}
+        yield _("The voting rule dated %(day)s applies on the new date.") % {"day": format_day(after.rule.valid_from)}
     text = _("On the new date %(present)s of %(all)s voting members count as present; the quorum is %(needed)s.")
     counts = {"present": after.present, "all": len(after.electors), "needed": after.needed}
     yield text % {name: number(count) for name, count in counts.items()}

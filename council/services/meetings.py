@@ -60,7 +60,7 @@ def prefill_attendance(*, meeting):
     """
     meeting = Meeting.objects.select_for_update(of=("self",)).get(pk=meeting.pk)
     if not meeting.is_open:
-        raise ValidationError(_("The minutes are closed: the attendance stands as it is."))
+        raise ValidationError(_("The minutes are closed, so attendance cannot be changed."))
     seats = Seat.objects.in_force(meeting.held_on).filter(alternate_for__isnull=True)
     missing = seats.exclude(attendances__meeting=meeting).order_by("-is_voting", "pk")
     answers = answers_to(meeting)
@@ -99,9 +99,9 @@ def require_ready(meeting, state, why):
     if state == Meeting.State.CALLED:
         require_callable(meeting)
     if state == Meeting.State.HELD and meeting.held_on > today():
-        raise ValidationError(_("The day of the meeting lies in the future."))
+        raise ValidationError(_("The meeting date is in the future."))
     if state == Meeting.State.CANCELLED and not why.strip():
-        raise ValidationError(_("Say why the meeting is cancelled."))
+        raise ValidationError(_("Give a reason for cancelling the meeting."))
     if state == Meeting.State.CONFIRMED:
         require_recorded(meeting)
     undecided = Decision.objects.filter(agenda_item__meeting=meeting, state=Decision.State.PROPOSED)
@@ -146,4 +146,4 @@ def require_recorded(meeting):
     missing = asked.exclude(pk__in=said.filter(seat__isnull=False)).order_by("-is_voting", "pk")
     if missing:
         names = _(", ").join(f"{seat.shown_person} ({seat.get_role_display()})" for seat in missing)
-        raise ValidationError(_("It is not recorded who of these was there: %(names)s.") % {"names": names})
+        raise ValidationError(_("Attendance has not been recorded for: %(names)s.") % {"names": names})

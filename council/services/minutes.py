@@ -27,10 +27,10 @@ def add_correction(*, meeting, text, by):
     """Add a dated note to confirmed minutes; the minutes stay as they are. Raises ValidationError."""
     meeting = Meeting.objects.select_for_update(of=("self",)).select_related("year").get(pk=meeting.pk)
     if meeting.state not in SETTLED:
-        raise ValidationError(_("The minutes are not confirmed yet: correct them in the editor."), code="open")
+        raise ValidationError(_("The minutes have not been finalised yet. Correct them in the editor."), code="open")
     last = meeting.corrections.order_by("-pk").first()
     if last and last.text == normalise(text):
-        raise ValidationError(_("This correction was added already."), code="twice")
+        raise ValidationError(_("This correction has already been added."), code="twice")
     correction = Correction(meeting=meeting, text=text, by=by)
     correction.full_clean()
     correction.save(force_insert=True)

@@ -51,7 +51,7 @@ def move_unfinished(item: AgendaItem, meeting: Meeting, *, by: Any, is_second_ca
     """The move itself, with both meetings locked. ``meeting`` may be the row for decisions by mail."""
     found = AgendaItem.objects.unfinished().select_related("meeting__year").filter(pk=item.pk).first()
     if found is None:
-        raise ValidationError(_("This agenda item has been moved or dealt with already."), code="moved")
+        raise ValidationError(_("This agenda item has already been moved or dealt with."), code="moved")
     was_discussed = found.meeting.state in Meeting.AFTER and not is_second_call
     new = continue_item(found, meeting, text="" if was_discussed else found.text, by=by)
     for proposal in found.decisions.movable().select_for_update(of=("self",)).order_by("pk"):
@@ -149,7 +149,7 @@ def move_left_behind(*, item: AgendaItem, meeting: Meeting, by: Any) -> None:
     meeting, new = require_target(meeting, item), None
     proposals = list(left_behind().filter(agenda_item=item).select_related("agenda_item").order_by("pk"))
     if not proposals:
-        raise ValidationError(_("This agenda item has been moved or dealt with already."), code="moved")
+        raise ValidationError(_("This agenda item has already been moved or dealt with."), code="moved")
     for proposal in proposals:
         copy = open_copy_of(proposal)
         if copy is None or copy.agenda_item.meeting_id != meeting.pk:

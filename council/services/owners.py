@@ -22,12 +22,14 @@ def report_done(*, item, text, by):
     """
     item = ActionItem.objects.select_for_update(of=("self",)).select_related("meeting__year").get(pk=item.pk)
     if not ActionItem.objects.owned_by(by, today()).filter(pk=item.pk).exists():
-        raise ValidationError(_("Only the owner of an action item reports that it is done."), code="owner")
+        raise ValidationError(_("Only the owner of an action item can report it as done."), code="owner")
     if not ActionItem.objects.open().filter(pk=item.pk).exists():
-        raise ValidationError(_("%(item)s is closed already: nothing is to be reported.") % {"item": item}, code="done")
+        raise ValidationError(
+            _("%(item)s is already closed, so there is nothing to report.") % {"item": item}, code="done"
+        )
     text = normalise(text).strip()
     if not text:
-        raise ValidationError({"text": _("Say in a few words what was done.")})
+        raise ValidationError({"text": _("Briefly describe what was done.")})
     if item.report == text and item.reported_by_id == by.pk:
         return item
     item.report, item.reported_by, item.reported_at = text, by, timezone.now()

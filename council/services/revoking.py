@@ -32,7 +32,7 @@ def revoke_decision(*, decision: Decision, by: Any, why: str) -> Revocation:
     revocation.save(force_insert=True)  # first, so that whoever undoes something sees the world without the decision
     effects.undo_all(decision, by, revocation.reason)
     for item in ActionItem.objects.open().filter(decision=decision).order_by("pk"):
-        note = _("Decision %(number)s was taken back.") % {"number": reference(decision.number)}
+        note = _("Decision %(number)s was revoked.") % {"number": reference(decision.number)}
         close_action_item(item=item, state=ActionItem.State.CANCELLED, by=by, note=note)
     raise_version(meeting)
     record_change(decision, by=by, old=Decision.State.ADOPTED, new=REVOKED, why=revocation.reason)
@@ -42,20 +42,22 @@ def revoke_decision(*, decision: Decision, by: Any, why: str) -> Revocation:
 def require_revocable(meeting: Meeting, decision: Decision) -> None:
     """Only an adopted decision, once, on which no later one rests, and not after its minutes were closed."""
     if not decision.is_in_force:
-        raise ValidationError(_("Only an adopted decision can be taken back, and only once."), code="decided")
+        raise ValidationError(_("Only an adopted decision can be revoked, and only once."), code="decided")
     if decision.source_id:
-        raise ValidationError(_("A source reports this decision: it stands as the source has it."), code="reported")
+        raise ValidationError(_("This decision was reported by a source and must stay as reported."), code="reported")
     if meeting.state == Meeting.State.PUBLISHED:
-        text = _("The minutes are published: only a later decision can take this one's place.")
+        text = _("The minutes have been published, so this decision can be superseded only by a later one.")
         raise ValidationError(text, code="published")
     if meeting.state == Meeting.State.CONFIRMED:
-        text = _("The minutes are confirmed. Take that back first; then the decision can be taken back.")
+        text = _("The minutes have been finalised. Reopen them first, then revoke the decision.")
         raise ValidationError(text, code="confirmed")
     later = Meeting.objects.published().filter(held_on__gte=decision.adopted_on)
     if meeting.is_between and later.exists():
-        text = _("A meeting was published since: only a later decision can take this one's place.")
+        text = _(
+            "Minutes of a meeting have since been published, so this decision can be superseded only by a later one."
+        )
         raise ValidationError(text, code="published")
     newer = decision.superseded_by.adopted().first()
     if newer is not None:
-        text = _("Decision %(number)s took its place. Take that one back first.")
+        text = _("Decision %(number)s superseded this one. Revoke that decision first.")
         raise ValidationError(text % {"number": reference(newer.number)}, code="superseded")

@@ -28,7 +28,7 @@ def call_second_time(*, meeting: Meeting, held_on: dt.date, by: Any) -> Meeting:
     meeting = hold_meeting(meeting)
     require_missed(meeting)
     if held_on <= meeting.held_on:
-        raise ValidationError({"held_on": _("The second call lies on a later day than the first.")})
+        raise ValidationError({"held_on": _("The second call must be on a later date than the first.")})
     second = add_meeting(held_on=held_on)
     second.call, second.place, second.place_en = SECOND, meeting.place, meeting.place_en
     second.starts_at, second.ends_at = meeting.starts_at, meeting.ends_at
@@ -44,12 +44,14 @@ def call_second_time(*, meeting: Meeting, held_on: dt.date, by: Any) -> Meeting:
 def require_missed(meeting: Meeting) -> None:
     """It was held for the first time, it is recorded who was there, and they were too few."""
     if meeting.state != Meeting.State.HELD or meeting.call != FIRST:
-        raise ValidationError(_("A second call follows a first one that was held and whose minutes are still open."))
+        raise ValidationError(
+            _("A second call is possible only if the first-call meeting was held and its minutes are still open.")
+        )
     if was_called_again(meeting):
-        raise ValidationError(_("This meeting has been called a second time already."), code="called")
+        raise ValidationError(_("A second call has already been issued for this meeting."), code="called")
     require_recorded(meeting)
     if quorum_of(meeting).is_met:
-        raise ValidationError(_("The meeting had its quorum. What it left open is carried over to the next meeting."))
+        raise ValidationError(_("The meeting had a quorum. Unfinished items are carried over to the next meeting."))
 
 
 def was_called_again(meeting: Meeting) -> bool:

@@ -21,13 +21,13 @@ def take_back_step(*, meeting: Meeting, by: Any, why: str) -> Meeting:
     """Confirmed → held → as it was before it; cancelled → draft. The book keeps both. Raises ValidationError."""
     why = normalise(why, one_line=True)
     if not why:
-        raise ValidationError({"why": _("Say why this is taken back.")})
+        raise ValidationError({"why": _("Give a reason for undoing this.")})
     meeting = hold_meeting(meeting)
     if meeting.state == State.PUBLISHED:
-        text = _("The minutes are published and stay as they are. Correct them: the right value stands in its place.")
+        text = _("Published minutes cannot be withdrawn. Make a correction to replace the wrong value.")
         raise ValidationError(text, code="published")
     if meeting.state not in BEFORE:
-        text = _("The meeting is «%(state)s»: there is nothing to take back.")
+        text = _("The meeting is “%(state)s”, so there is nothing to undo.")
         raise ValidationError(text % {"state": meeting.get_state_display()}, code="nothing")
     before = BEFORE[meeting.state](meeting, by, why)
     return move_row(meeting, before, by=by, why=why)
@@ -43,7 +43,7 @@ def unhold(meeting: Meeting, by: Any, why: str) -> str:
     """What was decided at it is taken back before."""
     decided = Decision.objects.filter(agenda_item__meeting=meeting)
     if decided.adopted().exists() or decided.filter(state=Decision.State.REJECTED).exists():
-        text = _("Decisions of this meeting are recorded. Take them back first.")
+        text = _("This meeting has recorded decisions. Revoke them first.")
         raise ValidationError(text, code="decided")
     lines = StateChange.objects.filter(model=meeting._meta.label_lower, object_key=meeting.key, new=State.HELD)
     old = lines.exclude(old=State.CONFIRMED).order_by("-pk").values_list("old", flat=True).first()

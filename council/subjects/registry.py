@@ -146,6 +146,9 @@ def require_unlocked(which: Q) -> None:
     """
     if under_ballot(which).exists():
         raise ValidationError(
-            _("The council is voting on this by mail. It cannot be changed until the ballot is closed or withdrawn."),
+            _(
+                "The council is voting on this by correspondence. It cannot be changed until the vote is closed or "
+                "withdrawn."
+            ),
             code="asked",
         )

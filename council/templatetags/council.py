@@ -26,7 +26,7 @@ FRACTIONS = {
 @register.simple_tag
 def fraction(part, whole):
     """«دوسوم»: the share that a rule asks for, as people say it; a rare one in figures."""
-    rare = _("%(part)s of %(whole)s parts") % {"part": shown(part), "whole": shown(whole)}
+    rare = _("%(part)s of every %(whole)s") % {"part": shown(part), "whole": shown(whole)}
     return FRACTIONS.get((part, whole), rare)
 
 
@@ -43,8 +43,8 @@ def decision_name(decision, plain=False):
 def meeting_name(meeting):
     """«جلسه ۱ سال ۱۴۰۳»."""
     if meeting.is_between:
-        return _("Decisions by mail, %(year)s") % {"year": localised(meeting.year.year)}
-    words = _("Meeting %(number)s of the year %(year)s")
+        return _("Decisions by correspondence, %(year)s") % {"year": localised(meeting.year.year)}
+    words = _("Meeting %(number)s of %(year)s")
     return words % {"number": localised(meeting.number), "year": localised(meeting.year.year)}
 
 

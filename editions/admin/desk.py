@@ -37,10 +37,10 @@ class ErratumForm(forms.Form):
         label=gettext_lazy("What is corrected and why"),
         max_length=LONGEST,
         widget=area(3),
-        help_text=gettext_lazy("Stands on the page of both editions: which figure was wrong, why, and what it is now."),
+        help_text=gettext_lazy("Shown on both versions’ pages. Say which figure was wrong, why, and what it is now."),
     )
     erratum_en = NormalisedCharField(
-        label=gettext_lazy("The same in English"), max_length=LONGEST, required=False, widget=area(3)
+        label=gettext_lazy("English version"), max_length=LONGEST, required=False, widget=area(3)
     )
 
 
@@ -51,9 +51,7 @@ class NoteForm(forms.Form):
     """
 
     reason = NormalisedCharField(label=gettext_lazy("Reason"), max_length=LONGEST, widget=area())
-    corrective_action = NormalisedCharField(
-        label=gettext_lazy("What is done about it"), max_length=LONGEST, widget=area()
-    )
+    corrective_action = NormalisedCharField(label=gettext_lazy("Corrective action"), max_length=LONGEST, widget=area())
 
     def __init__(self, *args, task, **kwargs):
         self.task, note, told = task, task.note, task.proposed
@@ -91,7 +89,7 @@ class EditionChoice(forms.ModelChoiceField):
 
 
 class ProposeForm(forms.Form):
-    edition = EditionChoice(label=gettext_lazy("Edition"), queryset=YearEdition.objects.none())
+    edition = EditionChoice(label=gettext_lazy("Annual report"), queryset=YearEdition.objects.none())
 
     def __init__(self, *args, user, **kwargs):
         super().__init__(*args, **kwargs)
@@ -110,7 +108,7 @@ def edition_years(request):
     """Every programme year with its editions, newest first. Two queries beside the frame's."""
     years = years_without_edition() if request.GET.get("waits") == "1" else ProgramYear.objects.all()
     years = years.order_by("-year").prefetch_related("editions")
-    context = frame(request, title=_("Yearly editions"), years=list(years), may_freeze=request.user.has_perm(FREEZE))
+    context = frame(request, title=_("Annual reports"), years=list(years), may_freeze=request.user.has_perm(FREEZE))
     return render(request, "admin/editions/years.html", context)
 
 
@@ -186,7 +184,7 @@ class Page:
                 return False
             said = self.erratum.cleaned_data
         edition = begin_edition(year=self.year, by=self.request.user, **said)
-        messages.success(self.request, _("%(edition)s is in preparation.") % {"edition": edition})
+        messages.success(self.request, _("%(edition)s is being prepared.") % {"edition": edition})
         return True
 
     def note(self):
@@ -194,9 +192,9 @@ class Page:
         self.require_draft()
         kept = self.keep()
         if kept == 0:
-            self.refused = [_("Nothing was written that is not kept already.")]
+            self.refused = [_("There were no changes to save.")]
         if kept:
-            messages.success(self.request, _("Kept."))
+            messages.success(self.request, _("Saved."))
         return bool(kept)
 
     def keep(self):
@@ -225,27 +223,27 @@ class Page:
     def drop(self):
         self.require_draft()
         drop_edition(edition=self.draft, by=self.request.user)
-        messages.success(self.request, _("The edition was given up; nothing of it was public."))
+        messages.success(self.request, _("The draft report was discarded. None of it had been published."))
         return True
 
     def take_back(self):
         """The newest frozen edition, with the reason."""
         if not self.frozen:
-            raise ValidationError(_("No edition of this year is frozen."))
+            raise ValidationError(_("This year has no final annual report."))
         take_back_edition(edition=self.frozen[0], by=self.request.user, why=self.request.POST.get("why", ""))
-        messages.success(self.request, _("%(edition)s was taken back.") % {"edition": self.frozen[0]})
+        messages.success(self.request, _("%(edition)s was withdrawn.") % {"edition": self.frozen[0]})
         return True
 
     def require_draft(self):
         if self.draft is None:
-            raise ValidationError(_("No edition of this year is in preparation any more. Look at the list below."))
+            raise ValidationError(_("No annual report is being prepared for this year any more. See the list below."))
 
     def context(self):
         rows = [(task, self.forms.get(name_of(task))) for task in self.tasks]
         open_rows = [pair for pair in rows if not pair[0].is_done]
         return frame(
             self.request,
-            title=_("Edition of the year %(year)s") % {"year": localised(self.year.year)},
+            title=_("Annual report %(year)s") % {"year": localised(self.year.year)},
             year=self.year,
             draft=self.draft,
             frozen=self.frozen,

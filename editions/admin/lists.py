@@ -28,7 +28,7 @@ def edition_propose(request, pk):
         return redirect("admin:editions_propose", decision.pk)
     context = admin.site.each_context(request) | {
         "opts": YearEdition._meta,
-        "title": _("Publish an edition by a decision"),
+        "title": _("Publish an annual report by decision"),
         "decision": decision,
         "meeting": decision.agenda_item.meeting,
         "tied": tied,
@@ -48,7 +48,7 @@ def act(request, decision, tied, form):
             withdraw(request, decision, tied)
         else:
             propose_edition(edition=form.cleaned_data["edition"], decision=decision, by=request.user)
-            messages.success(request, _("The edition is published when the decision is adopted."))
+            messages.success(request, _("The annual report will be published when the decision is adopted."))
     except ValidationError as refusal:
         form.full_clean()
         if is_withdrawn:
@@ -60,15 +60,18 @@ def act(request, decision, tied, form):
 
 def withdraw(request, decision, tied):
     if tied is None:
-        raise ValidationError(_("No edition is tied to this decision any more."))
+        raise ValidationError(_("No annual report is linked to this decision any more."))
     withdraw_edition(edition=tied, decision=decision, by=request.user)
-    messages.success(request, _("The edition was taken off the decision."))
+    messages.success(request, _("The annual report was removed from the decision."))
 
 
 class ToPublishFilter(WaitsFilter):
     queues = {
         "publish": Queue(
-            "editions.propose_edition", YearEdition.objects.to_publish, gettext_lazy("Frozen editions to publish"), ""
+            "editions.propose_edition",
+            YearEdition.objects.to_publish,
+            gettext_lazy("Final annual reports to publish"),
+            "",
         )
     }
 
@@ -92,7 +95,7 @@ class YearEditionAdmin(ReadOnlyAdmin):
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user).defer("document")
 
-    @admin.display(description=gettext_lazy("edition"), ordering="year__year")
+    @admin.display(description=gettext_lazy("annual report"), ordering="year__year")
     def shown_name(self, edition):
         return str(edition)
 

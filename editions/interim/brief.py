@@ -6,7 +6,7 @@ from typing import Any
 
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import ngettext, pgettext
 
 from council.documents.addresses import absolute
 from documents.cells import Cell, beside, code, figure, quiet, stacked
@@ -39,7 +39,7 @@ def plans(reader: Reader) -> Iterator[Block]:
         ["#", _("Action plan"), _("Progress"), _("Planned"), _("Reported"), _("Verified"), _("Variance")],
         [0, 1, 0, 0, 0, 0, 0],
         [plan_line(plan, reader) for plan in rows],
-        ["", _("The year"), "", *percents(progress, reader), ""] if is_summed else None,
+        ["", _("Year"), "", *percents(progress, reader), ""] if is_summed else None,
     )
 
 
@@ -62,17 +62,17 @@ def late(reader: Reader) -> Iterator[Block]:
     overdue = Counter(row["key"].rpartition("/")[0] for row in overdue_activities(reader.document))
     if not rows and not overdue:
         return
-    yield heading(_("What is late, and why"))
+    yield heading(_("Delays and their causes"))
     if rows:
         yield table(
-            [_("Action plan"), _("What stood in the way"), _("What is done about it")],
+            [_("Action plan"), _("Obstacles"), _("Corrective action")],
             [2, 3, 3],
             [late_line(plan, said, overdue[plan["key"]], reader) for plan, said in rows],
         )
     if count := overdue.total():
         text = ngettext(
-            "In all, the last day of %(count)s activity has passed before its end was verified.",
-            "In all, the last day of %(count)s activities has passed before their end was verified.",
+            "In total, %(count)s activity is past its deadline and not verified as complete.",
+            "In total, %(count)s activities are past their deadline and not verified as complete.",
             count,
         )
         yield words(text % {"count": reader.words.figure(count)})
@@ -86,7 +86,7 @@ def late_line(plan: Document, said: Said, overdue: int, reader: Reader) -> list[
     told = text % {"count": reader.words.figure(overdue)} if overdue else ""
     return [
         stacked(plan_name(plan | {"title": short(plan["title"])}, reader), quiet(stopped or told)),
-        typed(said.reason, reader) or quiet(_("nothing was said")),
+        typed(said.reason, reader) or quiet(_("not stated")),
         typed(said.action, reader) or "—",
     ]
 
@@ -117,12 +117,12 @@ def money(reader: Reader) -> Iterator[Block]:
     if others := largest[INSTITUTIONS:]:
         rest = {name: sum(amounts[name] for _institution, amounts in others) for name in ("approved", "paid")}
         largest[INSTITUTIONS:] = [(_("Others"), rest)]
-    yield heading(_("Money, in rials"))
+    yield heading(_("Budget (rials)"))
     yield table(
         [_("Institution"), _("Approved"), _("Paid")],
         [1, 0, 0],
         [[institution, *amounts_of(amounts, reader)] for institution, amounts in largest],
-        [_("Sum"), *amounts_of(found["total"], reader)],
+        [pgettext("editions", "Total"), *amounts_of(found["total"], reader)],
     )
 
 
@@ -135,7 +135,7 @@ def decisions(reader: Reader) -> Iterator[Block]:
     rows = sorted(reader.document["decisions"], key=lambda row: (row["adopted_on"], row["number"]), reverse=True)
     if not rows:
         return
-    yield heading(_("The council's newest decisions"))
+    yield heading(_("Latest council decisions"))
     yield table(
         [_("Decision"), _("Adopted on"), _("Text")],
         [0, 0, 1],
@@ -155,7 +155,7 @@ def more(reader: Reader) -> Iterator[Block]:
     edition = reader.document["edition"]
     page = absolute("reports:year_detail", edition["year"])
     day = format_day(date_of(edition["as_of"]), "iso")
-    yield words(beside(quiet(_("Everything behind these figures, with every decision:")), code(f"{page}?as_of={day}")))
+    yield words(beside(quiet(_("Full details of these figures, and all decisions:")), code(f"{page}?as_of={day}")))
 
 
 def short(pair: Document) -> Document:

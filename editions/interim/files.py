@@ -57,7 +57,7 @@ def state_workbook(document: Document) -> bytes:
     data, reader = state_data(document), Reader(document, get_language())
     day, year = reader.document["edition"]["as_of"], document["edition"]["year"]
     page = absolute("reports:year_detail", year) + f"?as_of={format_day(date_of(day), 'iso')}"
-    about = [[data["draft"], data["note"]], [_("The same as a page"), page]]
+    about = [[data["draft"], data["note"]], [_("View online"), page]]
     if data["sample_note"]:
         about.append([_("Sample"), data["sample_note"]])
     return written(reader, tables_of(reader, about, _("About this file")), title=data["title"])
@@ -71,12 +71,15 @@ def state_data(document: Document) -> dict[str, Any]:
     return {
         "language": reader.language,
         "date": [found.year, found.month, found.day],
-        "title": _("The state of the cluster on %(day)s") % {"day": reader.day(day)},
+        "title": _("Cluster status report as of %(day)s") % {"day": reader.day(day)},
         "author": reader.text(document["cluster"]["name"]) if document["cluster"] else "",
-        "draft": _("Not final"),
-        "marks": [_("Not final"), *([_("Sample")] if is_sample else [])],
-        "note": _("As known when this file was made: figures can still change. Only a frozen edition is final."),
-        "sample_note": _("It holds sample rows and reports no fact.") if is_sample else "",
+        "draft": _("Provisional"),
+        "marks": [_("Provisional"), *([_("Sample")] if is_sample else [])],
+        "note": _(
+            "These figures were current when this file was created and may still change. Only the final annual report "
+            "is definitive."
+        ),
+        "sample_note": _("This document contains sample data, not real figures.") if is_sample else "",
         "headline": headline(reader),
         "tiles": [*cover.work_tiles(reader)],
         "blocks": [*blocks(reader)],

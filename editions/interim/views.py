@@ -73,12 +73,12 @@ def as_word(document: dict, name: str) -> HttpResponse:
 
 def files_of_day(year: ProgramYear, day: dt.date, words: Words) -> list[dict[str, str]]:
     """For the downloads of the year's page: the day that it shows."""
-    detail = _("not final; figures for %(day)s") % {"day": words.day(day)}
+    detail = _("provisional; figures as of %(day)s") % {"day": words.day(day)}
     asked = f"?as_of={format_day(day, 'iso')}"
     titles = [
-        ("PDF", "state_pdf", _("The state of the cluster")),
-        ("DOCX", "state_word", _("The same to edit")),
-        ("XLSX", "state_workbook", _("All tables of the year")),
+        ("PDF", "state_pdf", _("Status report")),
+        ("DOCX", "state_word", _("Editable copy")),
+        ("XLSX", "state_workbook", _("All tables for the year")),
     ]
     return [
         {

@@ -30,7 +30,7 @@ def progress_words(reader: Reader) -> str:
     document = reader.document
     if not document["plans"]:
         day = reader.day(document["edition"]["as_of"])
-        return _("On %(day)s no action plan of the year was in force.") % {"day": day}
+        return _("None of the year’s action plans was in force on %(day)s.") % {"day": day}
     return cover.summary(reader)
 
 
@@ -62,7 +62,7 @@ def money_words(document: Document) -> str:
     if not document["money"]["lines"]:
         return ""
     amounts = {name: rial_in_words(document["money"]["total"][name]) for name in ("paid", "approved")}
-    return _("Of %(approved)s that the council approved, %(paid)s was paid.") % amounts
+    return _("Of the %(approved)s approved by the council, %(paid)s has been paid.") % amounts
 
 
 def decision_words(reader: Reader) -> str:
@@ -70,8 +70,8 @@ def decision_words(reader: Reader) -> str:
     if not count:
         return ""
     text = ngettext(
-        "The council adopted %(count)s decision in the year.",
-        "The council adopted %(count)s decisions in the year.",
+        "The council adopted %(count)s decision during the year.",
+        "The council adopted %(count)s decisions during the year.",
         count,
     )
     return text % {"count": reader.words.count(count)}

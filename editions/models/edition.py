@@ -5,6 +5,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import always, once
 from council.models import Decision, ProgramYear
@@ -43,7 +44,7 @@ class YearEdition(models.Model):
 
     class State(models.TextChoices):
         DRAFT = "draft", _("in preparation")
-        FROZEN = "frozen", _("frozen")
+        FROZEN = "frozen", _("final")
         PUBLISHED = "published", _("published")
         SUPERSEDED = "superseded", _("superseded")
 
@@ -55,39 +56,39 @@ class YearEdition(models.Model):
     }
 
     year = models.ForeignKey(ProgramYear, on_delete=models.PROTECT, related_name="editions", verbose_name=_("year"))
-    number = models.PositiveSmallIntegerField(_("edition"), validators=[MinValueValidator(1)])
-    state = models.CharField(_("state"), max_length=10, choices=State.choices, default=State.DRAFT, editable=False)
-    as_of = models.DateField(_("figures for"), null=True, blank=True, editable=False)
+    number = models.PositiveSmallIntegerField(_("annual report"), validators=[MinValueValidator(1)])
+    state = models.CharField(_("status"), max_length=10, choices=State.choices, default=State.DRAFT, editable=False)
+    as_of = models.DateField(_("figures as of"), null=True, blank=True, editable=False)
     erratum = NormalisedTextField(_("what is corrected and why"), max_length=2000, blank=True)
-    erratum_en = NormalisedTextField(_("the same in English"), max_length=2000, blank=True)
+    erratum_en = NormalisedTextField(_("English version"), max_length=2000, blank=True)
     document = models.TextField(_("document"), blank=True, editable=False)
     sha256 = models.CharField(_("SHA-256"), **SHA256)
-    previous = models.CharField(_("SHA-256 of the edition before"), **SHA256)
-    place = models.PositiveIntegerField(_("place in its chain"), null=True, blank=True, editable=False)
-    seal = models.CharField(_("latest seal of the book"), **SHA256)
+    previous = models.CharField(_("SHA-256 of the previous report"), **SHA256)
+    place = models.PositiveIntegerField(_("position in the chain"), null=True, blank=True, editable=False)
+    seal = models.CharField(_("latest audit checksum"), **SHA256)
     begun_by = user_link(null=True, editable=False)
     frozen_by = user_link(null=True, blank=True, editable=False)
-    frozen_at = models.DateTimeField(_("frozen at"), null=True, blank=True, editable=False)
-    decision = optional_link(Decision, _("publishing decision"), related_name="editions")
+    frozen_at = models.DateTimeField(_("finalised at"), null=True, blank=True, editable=False)
+    decision = optional_link(Decision, _("decision to publish"), related_name="editions")
     published_at = models.DateTimeField(_("published at"), null=True, blank=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
     objects = YearEditionQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("edition")
-        verbose_name_plural = _("editions")
+        verbose_name = _("annual report")
+        verbose_name_plural = _("annual reports")
         ordering = ["-year__year", "-number"]
         permissions = [
-            ("freeze_edition", _("Can prepare and freeze an edition")),
-            ("propose_edition", _("Can put the publication of an edition to the council")),
+            ("freeze_edition", _("Can prepare and finalise an annual report")),
+            ("propose_edition", _("Can propose publishing an annual report to the council")),
         ]
         constraints = [
             once(["year", "number"], "yearedition_number_once_a_year"),
             once(
                 ["year"],
                 "yearedition_one_draft_a_year",
-                _("An edition of this year is in preparation already."),
+                _("An annual report is already being prepared for this year."),
                 condition=Q(state="draft"),
             ),
             once(["year"], "yearedition_one_valid_a_year", condition=Q(state="published")),
@@ -112,12 +113,12 @@ class YearEdition(models.Model):
             always(
                 Q(number=1) | ~Q(erratum=""),
                 "yearedition_later_one_says_what_changed",
-                _("Say what this edition corrects and why."),
+                _("Explain what this version corrects and why."),
             ),
         ]
 
     def __str__(self):
-        return _("Edition %(number)s of the year %(year)s") % {
+        return _("Annual report %(year)s, version %(number)s") % {
             "number": localised(self.number),
             "year": localised(self.year.year),
         }
@@ -135,7 +136,11 @@ class TakenBackEdition(models.Model):
     """A frozen edition that is not to be published: frozen by a slip. It keeps its place in the chain. Append-only."""
 
     edition = models.OneToOneField(
-        YearEdition, on_delete=models.PROTECT, related_name="taken_back", verbose_name=_("edition"), editable=False
+        YearEdition,
+        on_delete=models.PROTECT,
+        related_name="taken_back",
+        verbose_name=_("annual report"),
+        editable=False,
     )
     reason = NormalisedTextField(_("reason"))
     by = user_link(null=True, editable=False)
@@ -144,10 +149,10 @@ class TakenBackEdition(models.Model):
     objects = AppendOnlyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("edition that was taken back")
-        verbose_name_plural = _("editions that were taken back")
+        verbose_name = _("withdrawn annual report")
+        verbose_name_plural = _("withdrawn annual reports")
         ordering = ["-pk"]
-        constraints = [always(~Q(reason=""), "takenbackedition_has_reason", _("Say why this is taken back."))]
+        constraints = [always(~Q(reason=""), "takenbackedition_has_reason", _("Give a reason for undoing this."))]
 
     def __str__(self):
         return str(self.edition)
@@ -167,8 +172,10 @@ class EditionFile(models.Model):
         CSV = "csv", "CSV"
         JSON = "json", "JSON"
 
-    edition = models.ForeignKey(YearEdition, on_delete=models.PROTECT, related_name="files", verbose_name=_("edition"))
-    kind = models.CharField(_("kind"), max_length=4, choices=Kind.choices)
+    edition = models.ForeignKey(
+        YearEdition, on_delete=models.PROTECT, related_name="files", verbose_name=_("annual report")
+    )
+    kind = models.CharField(_("type"), max_length=4, choices=Kind.choices)
     language = models.CharField(_("language"), max_length=2, blank=True)  # empty: the same in every language
     sha256 = models.CharField(_("SHA-256"), max_length=64, db_index=True)
     file = models.ForeignKey(StoredFile, on_delete=models.PROTECT, related_name="+", verbose_name=_("file"))
@@ -176,8 +183,8 @@ class EditionFile(models.Model):
     objects = EditionFileQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("file of an edition")
-        verbose_name_plural = _("files of an edition")
+        verbose_name = _("annual report file")
+        verbose_name_plural = _("annual report files")
         ordering = ["edition", "kind", "language"]
         constraints = [
             once(["edition", "kind", "language"], "editionfile_once"),
@@ -194,11 +201,13 @@ class EditionNote(models.Model):
     """
 
     class Kind(models.TextChoices):
-        UNVERIFIED = "unverified", _("a report that is not verified")
+        UNVERIFIED = "unverified", _("an unverified report")
         BEHIND = "behind", _("a plan more than ten points behind")
 
-    edition = models.ForeignKey(YearEdition, on_delete=models.CASCADE, related_name="notes", verbose_name=_("edition"))
-    kind = models.CharField(_("about"), max_length=10, choices=Kind.choices)
+    edition = models.ForeignKey(
+        YearEdition, on_delete=models.CASCADE, related_name="notes", verbose_name=_("annual report")
+    )
+    kind = models.CharField(pgettext_lazy("editions", "subject"), max_length=10, choices=Kind.choices)
     subject = NormalisedCharField(_("key"), max_length=60)
     reason = NormalisedTextField(_("reason"), max_length=2000)
     corrective_action = NormalisedTextField(_("corrective action"), max_length=2000, blank=True)
@@ -206,15 +215,15 @@ class EditionNote(models.Model):
     at = models.DateTimeField(_("at"), default=timezone.now, editable=False)
 
     class Meta:
-        verbose_name = _("note of an edition")
-        verbose_name_plural = _("notes of an edition")
+        verbose_name = _("annual report note")
+        verbose_name_plural = _("annual report notes")
         ordering = ["edition", "kind", "subject"]
         constraints = [
             once(["edition", "kind", "subject"], "editionnote_once"),
             always(
                 ~Q(reason="") & (Q(kind="unverified") | ~Q(corrective_action="")),
                 "editionnote_says_why",
-                _("Say the reason, and what is done about it."),
+                _("Enter the reason and the corrective action."),
             ),
         ]
 

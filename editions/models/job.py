@@ -12,14 +12,16 @@ from post.models import OrderedWork
 class EditionJob(OrderedWork):
     """``done`` of ``total``: percent of the work."""
 
-    edition = models.ForeignKey(YearEdition, on_delete=models.CASCADE, related_name="jobs", verbose_name=_("edition"))
+    edition = models.ForeignKey(
+        YearEdition, on_delete=models.CASCADE, related_name="jobs", verbose_name=_("annual report")
+    )
     language = models.CharField(max_length=2)
     done = models.PositiveSmallIntegerField(default=0)
     total = models.PositiveSmallIntegerField(default=100)
 
     class Meta:
-        verbose_name = _("freezing of an edition")
-        verbose_name_plural = _("freezings of editions")
+        verbose_name = _("annual report finalisation")
+        verbose_name_plural = _("annual report finalisations")
         ordering = ["-pk"]
         constraints = [once(["edition"], "editionjob_one_at_a_time", condition=Q(state__in=["waiting", "running"]))]
 

@@ -1,6 +1,7 @@
 """How a reader checks a file of an edition: what is printed on its last page and stands on its last sheet."""
 
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from council.documents.addresses import absolute
 from persian.jalali import titled_year
@@ -16,16 +17,16 @@ def check_lines(reader, sha256, seal):
     edition, chain = reader.document["edition"], reader.document["chain"]
     name = f"{edition['year']}-edition-{edition['number']}-snapshot.json"
     return [
-        [_("Edition"), edition["key"]],
+        [_("Annual report"), edition["key"]],
         [_("SHA-256 of the document"), sha256],
-        [_("SHA-256 of the edition before"), chain["previous"] or _("none: it is the first of its chain")],
-        [_("Chain"), _("sample editions") if chain["kind"] == "sample" else _("facts")],
-        [_("Place in its chain"), str(chain["place"])],
-        [_("Latest seal of the book of changes"), seal or _("none")],
-        [_("Schema of the document"), reader.document["schema"]],
-        [_("With standard tools"), f"sha256sum {name}"],
-        [_("Page that checks files"), check_address()],
-        *([[_("Sample"), _("This edition holds sample rows and reports no fact.")]] if edition["is_sample"] else []),
+        [_("SHA-256 of the previous report"), chain["previous"] or _("none (first in its chain)")],
+        [_("Chain"), _("sample reports") if chain["kind"] == "sample" else _("real data")],
+        [_("Position in the chain"), str(chain["place"])],
+        [_("Latest audit checksum"), seal or _("none")],
+        [_("Document schema"), reader.document["schema"]],
+        [_("Using standard tools"), f"sha256sum {name}"],
+        [_("File verification page"), check_address()],
+        *([[_("Sample"), _("This report contains sample data, not real figures.")]] if edition["is_sample"] else []),
     ]
 
 
@@ -33,4 +34,4 @@ def title_of(reader):
     """«Yearly report 1403, edition 1»."""
     edition, language = reader.document["edition"], reader.words.language
     names = {"year": titled_year(edition["year"], language), "number": reader.words.digits(edition["number"])}
-    return _("Yearly report %(year)s, edition %(number)s") % names
+    return pgettext("editions", "Annual report %(year)s, version %(number)s") % names

@@ -68,7 +68,7 @@ def plan_lines(reader):
                 plan["weight"],
                 *shares(plan),
                 plan["variance"],
-                reader.status(plan["status"]),
+                reader.export_label("status", plan["status"]),
                 "",
                 "",
                 decision,

@@ -9,6 +9,7 @@ from editions.told import actor, date_of, institution_names, name_of, report_wor
 from persian.jalali import format_day
 from persian.pairs import PERSIAN
 from reports.pages.words import Words
+from spreadsheets.export.labels import export_label
 
 
 class Reader:
@@ -69,6 +70,9 @@ class Reader:
 
     def label(self, kind, value):
         return label(kind, value)
+
+    def export_label(self, kind, value):
+        return export_label(label(kind, value))
 
     def status(self, value):
         return label("status", value)

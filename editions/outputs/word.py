@@ -32,7 +32,7 @@ def report_word(document: dict[str, Any], sha256: str, language: str) -> bytes:
         author=data["author"],
         day=date_of(edition["as_of"]),
         marks=[cover["sample"]],
-        foot=[_("A copy to edit, not the edition itself. The edition stands here:"), code(address)],
+        foot=[_("This is an editable copy, not the final annual report. The final report is here:"), code(address)],
     )
     file.title(cover["heading"])
     file.words(beside(cover["cluster"], quiet(cover["place"])))
@@ -51,8 +51,8 @@ def report_word(document: dict[str, Any], sha256: str, language: str) -> bytes:
 
 def copy_note(sha256: str) -> Cell:
     note = _(
-        "This file was drawn from the document of the edition so that it can be edited. It is not the edition: whoever "
-        "cites figures cites the edition, whose document has this SHA-256:"
+        "This editable file was generated from the annual report’s data. It is not the final report. When quoting "
+        "figures, cite the final report, whose data file has this SHA-256:"
     )
     return stacked(quiet(note), ["m", code(sha256)])
 

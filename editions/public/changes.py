@@ -37,8 +37,8 @@ PARTS = {
     "indicators": gettext_lazy("Indicator {number} of plan {plan}: {name}"),
 }
 KINDS = {
-    "added": gettext_lazy("only in the later edition"),
-    "removed": gettext_lazy("only in the earlier edition"),
+    "added": gettext_lazy("only in the later version"),
+    "removed": gettext_lazy("only in the earlier version"),
 }
 
 
@@ -73,7 +73,7 @@ def row_or_notice(change, titles, words):
         "old": "",
         "new": "",
         "by": "",
-        "kind": _("They differ here; both values stand in the frozen data."),
+        "kind": _("The versions differ here. Both values are in the final data."),
         "is_figure": False,
     }
 

@@ -148,14 +148,14 @@ def answer(request, typed):
     if upload.size > MOST_BYTES:
         return refused(request, too_large(), TOO_LARGE)
     if not upload.size:
-        return refused(request, _("The file is empty. Choose the right file and send it again."), REFUSED)
+        return refused(request, _("The file is empty. Choose the correct file and upload it again."), REFUSED)
     return shown(request, check_file(upload, request.user), safe_name(upload.name))
 
 
 def answer_typed(request, typed):
     sha256 = typed_hash(typed)
     if not sha256:
-        text = _("This is no SHA-256: it has 64 signs, digits and the letters a to f.")
+        text = _("Enter a valid SHA-256 checksum: 64 characters, using digits and the letters a to f.")
         return refused(request, text, REFUSED)
     return shown(request, check_hash(sha256, request.user))
 
@@ -167,7 +167,7 @@ def length_of(request):
 
 
 def too_large():
-    text = _("The file is larger than %(limit)s MB, so it is none of an edition.")
+    text = _("The file is larger than %(limit)s MB, so it cannot be an annual report file.")
     return text % {"limit": localised(MOST_BYTES // (1024 * 1024))}
 
 
@@ -201,7 +201,7 @@ def context_of(found=None, name="", problem=""):
 
 
 def edition_words(edition, words):
-    return _("Year %(year)s, edition %(number)s") % {
+    return _("Year %(year)s, version %(number)s") % {
         "year": words.digits(edition.year.year),
         "number": words.digits(edition.number),
     }

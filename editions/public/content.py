@@ -71,11 +71,11 @@ def roll_up(document, words):
             "of": _("of %(count)s plans") % {"count": words.figure(sum(counts.values()))},
         },
         "curve": charts.curve(span, as_of, points(progress["series"]), month_ends(span.year), words),
-        "curve_title": _("Progress curve of %(year)s up to %(day)s")
+        "curve_title": _("Progress curve for %(year)s up to %(day)s")
         % {"year": words.digits(span.year), "day": words.short_day(as_of)},
         "curve_text": _(
-            "Planned %(planned)s, reported %(reported)s, verified %(verified)s percent. "
-            "All numbers stand in the table below the chart."
+            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the table "
+            "below the chart."
         )
         % shown,
     }

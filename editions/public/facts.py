@@ -116,8 +116,11 @@ def firms(found, words):
 
 def state_of_returns(found, words):
     if not found["closed_on"]:
-        return _("When this was frozen, returns were still coming in; these sums are of those filed by then.")
-    return _("The returns were closed on %(day)s.") % {"day": words.day(date(found["closed_on"]))}
+        return _(
+            "The annual survey was still open when this report was finalised. These totals cover the responses "
+            "received by then."
+        )
+    return _("The annual survey closed on %(day)s.") % {"day": words.day(date(found["closed_on"]))}
 
 
 def table_row(title, row, words):

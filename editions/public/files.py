@@ -96,7 +96,7 @@ NEWEST = 50
 class EditionFeed(ClusterFeed):
     """Two queries."""
 
-    name = gettext_lazy("Frozen editions")
+    name = gettext_lazy("Final annual reports")
     page, address, key = "reports:progress_index", "editions:feed", "editions"
 
     def items(self):
@@ -110,7 +110,7 @@ class EditionFeed(ClusterFeed):
     def item_title(self, edition):
         """Sample editions and those that were corrected since say so: a reader may show nothing but this line."""
         numbers = {"year": localised(edition.year.year), "number": localised(edition.number)}
-        title = _("Year %(year)s, frozen edition %(number)s") % numbers
+        title = _("Final annual report %(year)s, version %(number)s") % numbers
         if edition.is_sample:
             title = f"{_('Sample')}{pgettext('after a name', ': ')}{title}"
         return f"{title} ({edition.get_state_display()})" if edition.superseded_at else title
@@ -123,7 +123,7 @@ class EditionFeed(ClusterFeed):
         }
         facts = [
             in_language(edition.erratum, edition.erratum_en),
-            _("Figures for %(day)s") % {"day": format_day(edition.as_of)},
+            _("Figures as of %(day)s") % {"day": format_day(edition.as_of)},
             sentence(_("published on %(day)s by decision %(number)s") % published),
             f"SHA-256 {edition.sha256}",
         ]

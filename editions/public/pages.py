@@ -18,10 +18,10 @@ from reports.pages.words import Words, sentence
 
 State = YearEdition.State
 FORMATS = {
-    "pdf": (gettext_lazy("Report to print"), "report_pdf"),
+    "pdf": (gettext_lazy("Printable report"), "report_pdf"),
     "xlsx": (gettext_lazy("All tables"), "report_xlsx"),
-    "csv": (gettext_lazy("Progress of the year, its plans and activities, a line each"), "report_csv"),
-    "json": (gettext_lazy("The frozen data"), "snapshot"),
+    "csv": (gettext_lazy("Progress for the year, its plans and activities, one row each"), "report_csv"),
+    "json": (gettext_lazy("Final data"), "snapshot"),
 }
 SCHEMA_PAGES = {SCHEMA: "editions:schema", SCHEMA_2: "editions:schema_2", SCHEMA_3: "editions:schema_3"}
 
@@ -71,15 +71,16 @@ def crumbs(edition, words):
     return [
         (_("Progress"), reverse("reports:progress_index")),
         (_("Year %(year)s") % {"year": year}, year_url(edition)),
-        (_("Frozen editions"), reverse("editions:edition_list", args=[edition.year.year])),
-        (_("Edition %(number)s") % {"number": words.digits(edition.number)}, ""),
+        (_("Final annual reports"), reverse("editions:edition_list", args=[edition.year.year])),
+        (_("Version %(number)s") % {"number": words.digits(edition.number)}, ""),
     ]
 
 
 def head(edition, words):
     numbers = {"year": words.digits(edition.year.year), "number": words.digits(edition.number)}
     return {
-        "title": _("Year %(year)s, frozen edition %(number)s") % (numbers | {"year": titled_year(edition.year.year)}),
+        "title": _("Final annual report %(year)s, version %(number)s")
+        % (numbers | {"year": titled_year(edition.year.year)}),
         "chip": sentence(edition.get_state_display()),
         "as_of": words.day(edition.as_of) if edition.as_of else "",
         "frozen_at": format_moment(edition.frozen_at) if edition.frozen_at else "",
@@ -104,8 +105,8 @@ def files(rows, words):
     ]
     copy = {
         "format": "DOCX",
-        "title": _("Report to edit, for a letterhead"),
-        "detail": _("drawn from the frozen data when you open it; not a file of the edition"),
+        "title": _("Editable report, for your letterhead"),
+        "detail": _("generated from the final data when you open it; not one of the report’s official files"),
         "url": address("report_word", rows.edition),
     }
     return [*found[:1], copy, *found[1:]]
@@ -123,7 +124,7 @@ def chain_row(row, here, words):
     day = row.published_at or row.frozen_at
     return {
         "url": "" if row.pk == here.pk else address("edition_detail", row),
-        "word": _("Year %(year)s, edition %(number)s")
+        "word": _("Year %(year)s, version %(number)s")
         % {"year": words.digits(row.year.year), "number": words.digits(row.number)},
         "day": words.day(timezone.localdate(day)),
         "state": row.get_state_display(),

@@ -54,10 +54,10 @@ class Reports:
     def makes(self, key, activity):
         """Which of the two figures rest on this report."""
         if key == activity["reported_entry"] == activity["verified_entry"]:
-            return _("makes the reported and the verified figure")
+            return _("source of the reported and verified figures")
         if key == activity["verified_entry"]:
-            return _("makes the verified figure")
-        return _("makes the reported figure")
+            return _("source of the verified figure")
+        return _("source of the reported figure")
 
     def view(self, verdict, row):
         if verdict["verdict"] == RETURNED:

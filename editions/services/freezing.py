@@ -44,7 +44,9 @@ def freeze_edition(*, edition, by, tell=lambda _share: None, at=None):
         if frozen is not None:
             seal_changes()
             return frozen
-    raise ValidationError(_("Somebody else changes or freezes editions at this moment. Try again."), code="busy")
+    raise ValidationError(
+        _("Someone else is editing or finalising an annual report right now. Try again."), code="busy"
+    )
 
 
 def read_document(edition):
@@ -58,7 +60,7 @@ def read_document(edition):
 
 
 def refusal():
-    return _("The edition cannot be frozen yet. Do what the list names first:")
+    return _("The annual report cannot be finalised yet. Complete these tasks first:")
 
 
 def tail_of(is_sample):

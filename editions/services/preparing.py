@@ -23,7 +23,7 @@ def begin_edition(*, year, by, erratum="", erratum_en=""):
     """
     year = ProgramYear.objects.select_for_update().get(pk=year.pk)
     if year.state == ProgramYear.State.PLANNING and not year.reported_plan_count:
-        text = _("The year %(year)s is still in planning: there is nothing to freeze yet.")
+        text = _("The year %(year)s is still being planned, so there is nothing to finalise yet.")
         raise ValidationError(text % {"year": localised(year.year)}, code="planning")
     edition = year.editions.filter(state=State.DRAFT).first()
     is_new = edition is None
@@ -45,7 +45,7 @@ def require_decided(newest):
     if newest is None or newest.state != State.FROZEN or hasattr(newest, "taken_back"):
         return
     if newest.decision is None or newest.decision.state not in TURNED_DOWN:
-        text = _("%(edition)s is frozen and not published: it can be corrected once the council has decided on it.")
+        text = _("%(edition)s is final but not yet published. It can be corrected once the council has decided on it.")
         raise ValidationError(text % {"edition": newest}, code="unpublished")
 
 
@@ -73,9 +73,9 @@ def lock_draft(edition):
     """The edition's row, held and ``renewed``. Raises ValidationError once it is frozen or given up."""
     held = YearEdition.objects.select_for_update(of=("self",)).select_related("year").filter(pk=edition.pk).first()
     if held is None:
-        raise ValidationError(_("This edition was given up in the meantime. Begin it anew."), code="dropped")
+        raise ValidationError(_("This draft report has since been discarded. Start a new one."), code="dropped")
     if held.is_frozen:
-        text = _("This edition is frozen and never changes. What is wrong in it is corrected by a new edition.")
+        text = _("This annual report is final and cannot be changed. To correct it, prepare a new version.")
         raise ValidationError(text, code="frozen")
     return renewed(held)
 

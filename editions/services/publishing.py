@@ -24,17 +24,19 @@ def propose_edition(*, edition, decision, by):
     """
     meeting, decision = lock(decision)
     if decision.state != Decision.State.PROPOSED:
-        text = _("Only a proposed decision publishes an edition; this one is %(state)s.")
+        text = _("An annual report can only be linked to a proposed decision. This one is %(state)s.")
         raise ValidationError(text % {"state": decision.get_state_display()}, code="decision")
     edition = lock_edition(edition)
     if edition.state != State.FROZEN:
-        text = _("Only a frozen edition is put to the council; this one is %(state)s.")
+        text = _("Only a final annual report can be put to the council. This one is %(state)s.")
         raise ValidationError(text % {"state": edition.get_state_display()}, code="state")
     if hasattr(edition, "taken_back"):
-        raise ValidationError(_("This edition was taken back: it is not published any more."), code="taken back")
+        raise ValidationError(_("This annual report was withdrawn and can no longer be published."), code="taken back")
     held_by = edition.decision
     if held_by != decision and is_undecided(held_by):
-        raise ValidationError(_("The edition waits for another proposed decision. Take it off there first."))
+        raise ValidationError(
+            _("The annual report is linked to another proposed decision. Remove it from that decision first.")
+        )
     for other in lock_tied(decision):
         if other.pk != edition.pk:
             take_off(other, decision, by=by)
@@ -51,9 +53,9 @@ def withdraw_edition(*, edition, decision, by):
     meeting, decision = lock(decision)
     edition = lock_edition(edition)
     if edition.state != State.FROZEN or decision.state == Decision.State.ADOPTED:
-        raise ValidationError(_("The decision was adopted: only a later decision can change it."))
+        raise ValidationError(_("The decision has been adopted and can be changed only by a later decision."))
     if edition.decision_id != decision.pk:
-        raise ValidationError(_("The edition is not tied to this decision any more."))
+        raise ValidationError(_("The annual report is no longer linked to this decision."))
     take_off(edition, decision, by=by)
     raise_version(meeting)
 
@@ -66,12 +68,18 @@ def take_back_edition(*, edition, by, why):
     """
     edition = lock_edition(edition)
     if edition.state != State.FROZEN:
-        text = _("Only a frozen edition that is not published can be taken back. What is public is corrected anew.")
+        text = _(
+            "Only a final annual report that has not been published can be withdrawn. To correct a published report, "
+            "prepare a new version."
+        )
         raise ValidationError(text, code="state")
     if hasattr(edition, "taken_back"):
-        raise ValidationError(_("This edition was taken back: it is not published any more."), code="taken back")
+        raise ValidationError(_("This annual report was withdrawn and can no longer be published."), code="taken back")
     if is_undecided(edition.decision):
-        raise ValidationError(_("The edition waits for a proposed decision. Take it off there first."), code="proposed")
+        raise ValidationError(
+            _("The annual report is linked to a proposed decision. Remove it from that decision first."),
+            code="proposed",
+        )
     row = TakenBackEdition(edition=edition, reason=normalise(why), by=by)
     row.full_clean()
     row.save(force_insert=True)
@@ -103,7 +111,7 @@ def undo_publication(decision, by, why):
     """A published edition stays: whoever holds a copy can check it for ever. Raises ValidationError."""
     edition = YearEdition.objects.published().filter(decision=decision).select_related("year").first()
     if edition is not None:
-        text = _("%(edition)s is published and stays so: what is wrong in it is corrected by a further edition.")
+        text = _("%(edition)s has been published and cannot be withdrawn. To correct it, prepare a new version.")
         raise ValidationError(text % {"edition": edition}, code="published")
 
 
@@ -119,11 +127,11 @@ def publish(edition, decision, *, by, at=None):
     loading past records; else it is now.
     """
     if sha256_of(edition.document) != edition.sha256:
-        raise ValidationError(_("The document of the edition was changed: run verify_editions first."))
+        raise ValidationError(_("The annual report’s data has been altered. Run verify_editions first."))
     published = YearEdition.objects.select_for_update(of=("self",)).select_related("year")
     earlier = published.filter(year=edition.year, state=State.PUBLISHED).first()
     if earlier is not None and earlier.number > edition.number:
-        raise ValidationError(_("A later edition of this year is published already."))
+        raise ValidationError(_("A later version of this annual report has already been published."))
     at = at or clock.now()
     if earlier is not None:
         move(earlier, State.SUPERSEDED, by=by, why=edition.key, at=at)

@@ -37,12 +37,12 @@ WORDS: dict[str, Any] = {
     "verified": _("verified"),
     "returned": _("returned"),
     "open": _("open"),
-    "locked": _("locked"),
+    "locked": _("month closed"),
     "public": _("public"),
     "private": _("private"),
     "loaded": _("loaded"),
-    "sample loaded": _("sample loaded"),
-    "sample removed": _("sample removed"),
+    "sample loaded": _("sample data loaded"),
+    "sample removed": _("sample data removed"),
     "confirmed": _("confirmed"),
     "system": _("system"),  # nobody: the portal itself
     "pledged": _("pledged"),
@@ -55,17 +55,17 @@ WORDS: dict[str, Any] = {
     "representative": _("representative"),
     "representative joined": _("representative joined"),
     "representative left": _("representative left"),
-    "letters wanted": _("messages wanted"),
-    "no letters": _("no messages"),
-    "agent appointed": _("agent appointed"),
-    "agent dismissed": _("agent dismissed"),
+    "letters wanted": _("subscribed to messages"),
+    "no letters": _("unsubscribed from messages"),
+    "agent appointed": _("representative appointed"),
+    "agent dismissed": _("representative removed"),
     "issued": _("issued"),
     "revoked": _("revoked"),
-    "taken back": _("taken back"),
+    "taken back": _("revoked"),
     "corrected": _("corrected"),
     "moved to another meeting": _("moved to another meeting"),
     "reviewed": _("reviewed"),
-    "sent again": _("sent again"),
+    "sent again": _("resent"),
     "extended": _("extended"),
     "asked": _("asked"),
     "answered": _("answered"),
@@ -73,11 +73,11 @@ WORDS: dict[str, Any] = {
     "file added": _("file added"),
     "file removed": _("file removed"),
     "held": _("held"),
-    "goes_on": _("goes on in the next year"),
+    "goes_on": _("continues next year"),
     "ends": _("ends with the year"),
     "to be confirmed": _("to be confirmed"),
     "not assessed": _("not assessed"),
-    "role passed on": _("role passed on"),
+    "role passed on": _("role transferred"),
     "ended": _("ended"),
     "deleted": _("deleted"),
     "withdrawn": _("withdrawn"),
@@ -87,25 +87,25 @@ WORDS: dict[str, Any] = {
     "not released": _("not released"),
 }
 REASONS: dict[str, Any] = {  # what services write as a reason themselves: whole, or before «: » and an object or a text
-    "by the link in the letter": _("by the link in the letter"),
+    "by the link in the letter": _("via the link in the message"),
     "called again": _("called again"),
-    "closed on": _("closed on the report"),
+    "closed on": _("closed based on the report"),
     "corrected": _("corrected"),
     "out of turn": _("out of turn"),
     "plan linked": _("plan linked"),
-    "plan taken off": _("plan taken off"),
+    "plan taken off": _("plan unlinked"),
     "proposed": _("proposed"),
     "reported as done": _("reported as done"),
     "sample": _("sample"),
-    "the address was proved anew": _("the address was proved anew"),
-    "the sample was removed": _("the sample was removed"),
+    "the address was proved anew": _("the contact was verified again"),
+    "the sample was removed": _("the sample data was removed"),
     "the year was closed": _("the year was closed"),
-    "told of changes": _("told of changes"),
+    "told of changes": _("notified of changes"),
     "withdrawn": _("withdrawn"),
 }
 PHRASES = {  # the same with what it is about inside
     re.compile(r"weight (?P<weight>\S+), must-have (?P<must>yes|no), threshold (?P<threshold>\S+)"): _(
-        "weight %(weight)s, must-have: %(must)s, threshold %(threshold)s"
+        "weight %(weight)s, required: %(must)s, pass score %(threshold)s"
     ),
     re.compile(r"(?:sample )?(?P<document>[0-9a-f]{64}) files (?P<files>[0-9a-f]{64})"): _(
         "document %(document)s, files %(files)s"
@@ -123,8 +123,8 @@ ACTIVITY = re.compile(r"(?P<whole>\d{4}/\d+)/(?P<mark>)(?P<number>\d+)")
 PARTS: dict[str, Any] = {
     "": _("%(whole)s, activity %(number)s"),
     "a": _("%(whole)s, action item %(number)s"),
-    "b": _("%(whole)s, baseline %(number)s"),
-    "f": _("%(whole)s, funding %(number)s"),
+    "b": _("%(whole)s, approved version %(number)s"),
+    "f": _("%(whole)s, budget line %(number)s"),
     "i": _("%(whole)s, indicator %(number)s"),
     "p": _("%(whole)s, payment %(number)s"),
 }
@@ -235,4 +235,4 @@ def state_in_words(label: str, state: str) -> Any:
         choices = {}
     names: dict[str, Any] = dict(pair for words in choices.values() for pair in words.items())
     names |= WORDS | choices.get("state", {})  # a role or a score is said where a row has no state
-    return names.get(state) or localised(state.replace("baseline", str(_("baseline"))))
+    return names.get(state) or localised(state.replace("baseline", str(_("approved version"))))

@@ -59,7 +59,9 @@ def record_changes(objects, *, by, old, new, at=None, why_of=lambda _obj: ""):
 def require_step(row, state):
     """Raises ValidationError when ``state`` does not follow from where the row is now; its model says what may."""
     if state not in row.TRANSITIONS[row.state]:
-        text = _("The %(kind)s is «%(old)s» and cannot become «%(new)s». Open its page again to see what was done.")
+        text = _(
+            "The %(kind)s is “%(old)s” and cannot be changed to “%(new)s”. Reload its page to see what has happened."
+        )
         words = {
             "kind": row._meta.verbose_name,
             "old": row.get_state_display(),

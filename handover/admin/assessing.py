@@ -37,12 +37,12 @@ class RefusedError(Exception):
 class DayForm(forms.Form):
     """The day of all scores of the page."""
 
-    as_of = JalaliDateField(label=gettext_lazy("Day of the scores"))
+    as_of = JalaliDateField(label=gettext_lazy("Assessment date"))
 
     def clean_as_of(self) -> dt.date:
         day: dt.date = self.cleaned_data["as_of"]
         if day > today():
-            raise ValidationError(_("The day lies in the future: assess what is true up to today."))
+            raise ValidationError(_("The date cannot be in the future. Assess the situation up to today."))
         return day
 
 
@@ -89,7 +89,7 @@ def assess_list(request: HttpRequest) -> HttpResponse:
         return listing(request, criteria, DayForm(initial={"as_of": request.POST.get("as_of", "")}))
     verdicts = [day.is_valid(), *(criterion.form.is_valid() for criterion in scored)]
     if not scored:
-        return listing(request, criteria, day, problem=_("Nothing is scored yet."))
+        return listing(request, criteria, day, problem=_("Nothing has been scored yet."))
     if not all(verdicts):
         return listing(request, criteria, day)
     if act != "confirm":
@@ -123,10 +123,10 @@ def confirm(request: HttpRequest, scored: list[Any], day: DayForm) -> HttpRespon
     except RefusedError:
         return None
     if is_first:
-        text = ngettext("%(count)s score is recorded.", "%(count)s scores are recorded.", len(scored))
+        text = ngettext("%(count)s score was recorded.", "%(count)s scores were recorded.", len(scored))
         messages.success(request, text % {"count": number(len(scored))})
     else:
-        messages.info(request, _("These scores were already recorded."))
+        messages.info(request, _("These scores have already been recorded."))
     return redirect("admin:handover_assess_list")
 
 
@@ -181,5 +181,5 @@ def listing(request: HttpRequest, criteria: list[Any], day: DayForm, *, problem:
 
 
 def frame(request: HttpRequest, **context: Any) -> dict[str, Any]:
-    page = {"opts": Criterion._meta, "title": _("Assess the transfer")}
+    page = {"opts": Criterion._meta, "title": _("Assess the handover")}
     return admin.site.each_context(request) | page | context

@@ -30,7 +30,7 @@ def closing_propose(request, pk):
         closing = HandoverClosing.objects.filter(decision=decision).first()
     context = admin.site.each_context(request) | {
         "opts": HandoverClosing._meta,
-        "title": _("Close the transfer by a decision"),
+        "title": _("Sign off the handover by decision"),
         "decision": decision,
         "meeting": decision.agenda_item.meeting,
         "closing": closing,
@@ -48,12 +48,12 @@ def act(request, decision, form):
     with refusal_in(form):
         if pressed == "withdraw":
             services.withdraw_closing(decision=decision, seen=data["seen"], by=request.user)
-            messages.success(request, _("The closing was taken off the decision."))
+            messages.success(request, _("The sign-off was removed from the decision."))
         elif pressed == "propose":
             services.propose_closing(decision=decision, by=request.user, **data)
-            messages.success(request, _("The decision closes the transfer when it is adopted."))
+            messages.success(request, _("The handover will be signed off when the decision is adopted."))
         else:
-            raise ValidationError(_("Press one of the buttons."))
+            raise ValidationError(_("Click one of the buttons."))
         return True
     return False
 

@@ -55,7 +55,7 @@ def confirm(request):
     if form.is_valid():
         with refusal_in(form):
             count = services.confirm_criteria(**form.cleaned_data, by=request.user)
-            text = ngettext("%(count)s criterion is confirmed.", "%(count)s criteria are confirmed.", count)
+            text = ngettext("%(count)s criterion was confirmed.", "%(count)s criteria were confirmed.", count)
             messages.success(request, text % {"count": number(count)})
             return redirect("admin:handover_criterion_changelist")
     context = frame(request, title=_("What the council confirmed"), form=form)
@@ -69,9 +69,9 @@ def reopen(request, pk):
     if form.is_valid():
         with refusal_in(form):
             services.reopen_criterion(criterion=criterion, by=request.user, **form.cleaned_data)
-            messages.success(request, _("The criterion is open. The council confirms it anew."))
+            messages.success(request, _("The criterion has been reopened. The council will need to confirm it again."))
             return redirect("admin:handover_criterion_change", criterion.pk)
-    context = frame(request, title=_("Open a confirmed criterion"), criterion=criterion, form=form)
+    context = frame(request, title=_("Reopen a confirmed criterion"), criterion=criterion, form=form)
     return render(request, "admin/handover/reopen.html", context, status=REFUSED if form.errors else 200)
 
 
@@ -95,7 +95,7 @@ def assess_one(request, pk):
     history = list(read_assessments(today()).filter(criterion=criterion).select_related("by"))
     mark_visible(history, request.user)
     kept = [(kept_token(file), file) for file in form.kept]
-    context = frame(request, title=_("Assess the transfer"), criterion=criterion, form=form, history=history,
+    context = frame(request, title=_("Assess the handover"), criterion=criterion, form=form, history=history,
                     kept=kept, key=uuid.uuid4().hex)  # fmt: skip
     return render(request, "admin/handover/assess.html", context, status=REFUSED if form.errors else 200)
 
@@ -114,7 +114,7 @@ def write(request, criterion, form):
     except ValidationError as refusal:
         form.take(refusal)
         return False
-    text = _("The score is recorded and public: %(criterion)s.") if is_first else _("This score was already recorded.")
+    text = _("Score recorded and published: %(criterion)s.") if is_first else _("This score has already been recorded.")
     messages.success(request, text % {"criterion": criterion} if is_first else text)
     return True
 
@@ -187,7 +187,7 @@ class CriterionAdmin(ClosingAdmin, FigureAdminMixin, CouncilAdmin):
         if db_field.name != "counted":
             return super().formfield_for_dbfield(db_field, request, **kwargs)
         choices = [("", "—"), *((measure.key, measure.label) for measure in measures.general())]
-        help_text = _("In the half year before; it is shown beside the score, which the supervisor gives.")
+        help_text = _("Covers the previous six months. Shown next to the supervisor’s score.")
         return forms.ChoiceField(label=db_field.verbose_name, choices=choices, required=False, help_text=help_text)
 
     def has_delete_permission(self, request, obj=None):
@@ -205,12 +205,12 @@ class CriterionAdmin(ClosingAdmin, FigureAdminMixin, CouncilAdmin):
 
     shown_weight = column(gettext_lazy("weight"), "weight", number)
 
-    @admin.display(description=gettext_lazy("score from which it is met"), ordering="threshold")
+    @admin.display(description=gettext_lazy("pass score"), ordering="threshold")
     def shown_threshold(self, criterion):
         return _("to be set by the council") if criterion.threshold is None else number(criterion.threshold)
 
     shown_score = column(gettext_lazy("score"), "score", number, order=None)
 
-    @admin.display(description=gettext_lazy("state"))
+    @admin.display(description=gettext_lazy("status"))
     def shown_state(self, criterion):
         return _("To be confirmed by the council") if criterion.is_open else _("confirmed")

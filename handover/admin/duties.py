@@ -23,8 +23,8 @@ from persian.jalali import format_day, today
 ON_A_PAGE = 50
 STEPS = {"begin": services.start_shadowing, "transfer": services.transfer_duty}
 DONE = {
-    "begin": gettext_lazy("«%(duty)s» is done together from today."),
-    "transfer": gettext_lazy("«%(duty)s» is transferred. It waits for the word of %(network)s."),
+    "begin": gettext_lazy("“%(duty)s” will be done jointly from today."),
+    "transfer": gettext_lazy("“%(duty)s” has been handed over and is awaiting acceptance by %(network)s."),
 }
 OPEN = [Duty.State.PLANNED, Duty.State.SHADOWING]
 
@@ -52,7 +52,7 @@ def duty_board(request):
     page = Paginator(rows.order_by("number"), ON_A_PAGE).get_page(request.GET.get("page"))
     context = admin.site.each_context(request) | {
         "opts": Duty._meta,
-        "title": _("Transfer duties"),
+        "title": _("Handover tasks"),
         "page": page,
         "waits": waits if waits in WAITS else "",
         "query": f"waits={waits}" if waits in WAITS else "",
@@ -103,8 +103,8 @@ class NetworkOfficerAdmin(CouncilAdmin, admin.ModelAdmin):
         super().save_model(request, obj, form, change)
         record_change(obj, by=request.user, old=form.initial["role"], new="ended" if obj.valid_to else obj.role)
 
-    shown_from = column(gettext_lazy("from day"), "valid_from", format_day)
-    shown_to = column(gettext_lazy("to day"), "valid_to", format_day)
+    shown_from = column(gettext_lazy("start date"), "valid_from", format_day)
+    shown_to = column(gettext_lazy("end date"), "valid_to", format_day)
 
 
 @admin.register(Duty)
@@ -139,4 +139,4 @@ class DutyAdmin(WorkingDaysAdmin, ClosingAdmin, CouncilAdmin):
         super().delete_model(request, obj)
 
     shown_giver = column(gettext_lazy("held by"), "giver_name", order=None)
-    shown_due = column(gettext_lazy("to be transferred by"), "due_on", format_day)
+    shown_due = column(gettext_lazy("handover deadline"), "due_on", format_day)

@@ -2,6 +2,7 @@
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from accounts.models import User
 from actionplans.desks.forms import Refusable, one_of_a_kind
@@ -16,11 +17,11 @@ from persian.jalali import today
 from persian.text import plain
 
 SCALE = [
-    _("0: nothing yet"),
-    _("1: begun"),
-    _("2: half way"),
+    _("0: not started"),
+    _("1: started"),
+    _("2: halfway"),
     _("3: in place"),
-    _("4: fully in place and proved"),
+    _("4: fully in place, with evidence"),
 ]
 
 
@@ -32,7 +33,7 @@ class ScoreField(forms.TypedChoiceField):
     def __init__(self, **kwargs):
         choices = [(str(score), words) for score, words in enumerate(SCALE)]
         super().__init__(choices=choices, coerce=int, **kwargs)
-        self.error_messages["invalid_choice"] = _("A score is a whole number from 0 to 4.")
+        self.error_messages["invalid_choice"] = _("The score must be a whole number from 0 to 4.")
         self.error_messages["required"] = _("Choose a score from 0 to 4.")
 
     def to_python(self, value):
@@ -56,13 +57,13 @@ class AssessForm(Refusable):
 
     as_of = JalaliDateField(label=_("as of"))
     score = ScoreField(label=_("score"))
-    note = NormalisedCharField(label=_("why this score"), max_length=2000, widget=forms.Textarea({"rows": 3}))
+    note = NormalisedCharField(label=_("reason for this score"), max_length=2000, widget=forms.Textarea({"rows": 3}))
     caption = NormalisedCharField(
-        label=_("what the files show"), max_length=200, required=False, help_text=_("Shown to everybody.")
+        label=_("what the files show"), max_length=200, required=False, help_text=_("Visible to everyone.")
     )
     evidence = forms.Field(
         label=_("evidence"),
-        help_text=_("Files stay private until staff release them; caption and fingerprint are public."),
+        help_text=_("Files stay private until staff publish them. Their captions and checksums are public."),
         required=False,
         widget=ManyFiles,
     )
@@ -84,7 +85,9 @@ class AssessForm(Refusable):
 
 
 class WhyForm(forms.Form):
-    why = NormalisedCharField(label=_("Why"), max_length=1000, widget=forms.Textarea({"rows": 3}))
+    why = NormalisedCharField(
+        label=pgettext_lazy("handover", "Reason"), max_length=1000, widget=forms.Textarea({"rows": 3})
+    )
 
 
 class DecisionChoice(forms.ModelChoiceField):
@@ -99,8 +102,8 @@ class CriteriaChoice(ManyRowsField):
 class ConfirmForm(forms.Form):
     """Which criteria an adopted decision confirmed."""
 
-    decision = DecisionChoice(label=_("Decision that confirms them"), queryset=Decision.objects.none())
-    criteria = CriteriaChoice(label=_("Criteria that it confirms"), queryset=Criterion.objects.none())
+    decision = DecisionChoice(label=_("Confirming decision"), queryset=Decision.objects.none())
+    criteria = CriteriaChoice(label=_("Criteria to confirm"), queryset=Criterion.objects.none())
 
     def __init__(self, *args, request, **kwargs):
         super().__init__(*args, **kwargs)
@@ -113,10 +116,13 @@ class ConfirmForm(forms.Form):
 class ClosingForm(forms.Form):
     seen = forms.CharField(required=False, max_length=16)  # the version that the page showed
     exception = NormalisedCharField(
-        label=_("The exception that the decision states"),
+        label=_("Exception stated in the decision"),
         max_length=2000,
         required=False,
-        help_text=_("Only if the council closes the transfer although something is missing: what, and why. Public."),
+        help_text=_(
+            "Fill this in only if the council signs off the handover with requirements outstanding. Say which, and "
+            "why. This is public."
+        ),
         widget=forms.Textarea({"rows": 3}),
     )
 
@@ -124,7 +130,9 @@ class ClosingForm(forms.Form):
 class PersonField(forms.CharField):
     """An account by its e-mail address or mobile number, typed in any digits."""
 
-    default_error_messages = {"unknown": _("Nobody has an account with this address. They open one first.")}
+    default_error_messages = {
+        "unknown": _("No account has these contact details. The person needs to create an account first.")
+    }
 
     def clean(self, value):
         value = super().clean(value)
@@ -137,7 +145,7 @@ class PersonField(forms.CharField):
 class OfficerForm(forms.ModelForm):
     """Who acts for a network; the person is named by an address, because staff see no list of users."""
 
-    person = PersonField(label=_("user: e-mail or mobile number"), max_length=254)
+    person = PersonField(label=_("user (email or mobile number)"), max_length=254)
 
     class Meta:
         model = NetworkOfficer
@@ -179,15 +187,17 @@ class OfficerForm(forms.ModelForm):
 class PeopleForm(forms.Form):
     """Who leaves and who arrives."""
 
-    leaving = PersonField(label=_("Who passes the roles on: e-mail or mobile number"), max_length=254)
-    arriving = PersonField(label=_("Who takes them: e-mail or mobile number"), max_length=254)
+    leaving = PersonField(label=_("Transfer from (email or mobile number)"), max_length=254)
+    arriving = PersonField(label=_("Transfer to (email or mobile number)"), max_length=254)
 
 
 class RolesForm(PeopleForm):
     """The same with the roles, after they were looked at."""
 
-    groups = forms.MultipleChoiceField(label=_("Roles that pass on"), widget=forms.CheckboxSelectMultiple)
-    sure = forms.BooleanField(label=_("I have looked at both people and what waits, and pass these roles on now."))
+    groups = forms.MultipleChoiceField(label=_("Roles to transfer"), widget=forms.CheckboxSelectMultiple)
+    sure = forms.BooleanField(
+        label=_("I have reviewed both people and the pending work, and want to transfer these roles now.")
+    )
 
     def __init__(self, *args, choices, **kwargs):
         super().__init__(*args, **kwargs)

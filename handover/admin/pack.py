@@ -75,7 +75,7 @@ def pack_page(request):
     job = Export.objects.visible_to(request.user).select_related("file", "by").first()
     context = frame(
         request,
-        title=_("Transfer pack"),
+        title=_("Handover export"),
         job=job,
         states=Export.State,
         may_export=may_export,
@@ -104,7 +104,7 @@ def transfer_roles(request):
     people = PeopleForm(request.GET if "leaving" in request.GET else None)
     if not people.is_valid():
         status = REFUSED if people.is_bound else 200
-        context = frame(request, title=_("Pass roles on"), form=people, step=1)
+        context = frame(request, title=_("Transfer roles"), form=people, step=1)
         return render(request, "admin/handover/roles.html", context, status=status)
     form = RolesForm(choices=choices_of(people.cleaned_data["leaving"]), initial=people.data.dict())
     return look(request, form, people.cleaned_data)
@@ -119,7 +119,7 @@ def look(request, form, people, status=200):
     """Both people side by side: last sign-ins, second factors, roles, what waits for who leaves."""
     context = frame(
         request,
-        title=_("Pass roles on"),
+        title=_("Transfer roles"),
         form=form,
         step=2,
         leaving=person_facts(people["leaving"]),
@@ -131,7 +131,7 @@ def look(request, form, people, status=200):
 def move(request):
     people = PeopleForm(request.POST)
     if not people.is_valid():
-        context = frame(request, title=_("Pass roles on"), form=people, step=1)
+        context = frame(request, title=_("Transfer roles"), form=people, step=1)
         return render(request, "admin/handover/roles.html", context, status=REFUSED)
     who = people.cleaned_data
     form = RolesForm(request.POST, choices=choices_of(who["leaving"]))
@@ -139,7 +139,7 @@ def move(request):
         with refusal_in(form):
             names = move_roles(**who, groups=form.cleaned_data["groups"], by=request.user)
             shown = _(", ").join(str(roles.word(name)) for name in names)
-            text = _("%(roles)s passed from %(leaving)s to %(arriving)s.")
+            text = _("%(roles)s transferred from %(leaving)s to %(arriving)s.")
             messages.success(request, text % {"roles": shown, **who})
             return redirect("admin:handover_pack")
     return look(request, form, who, REFUSED)

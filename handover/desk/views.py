@@ -25,7 +25,7 @@ ORDER = [Duty.State.TRANSFERRED, Duty.State.SHADOWING, Duty.State.PLANNED, Duty.
 
 class ReasonForm(forms.Form):
     why = NormalisedCharField(
-        label=gettext_lazy("Why it goes back"), max_length=1000, widget=forms.Textarea({"rows": 3})
+        label=gettext_lazy("Reason for returning"), max_length=1000, widget=forms.Textarea({"rows": 3})
     )
 
     def __init__(self, *args, duty=None, **kwargs):
@@ -44,7 +44,7 @@ def show(request, status=200, number=None, form=None):
     """``form``: a reason that was refused, at the duty with this number. Two queries."""
     offices = list(NetworkOfficer.objects.in_force(today()).filter(user=request.user).select_related("network"))
     if not offices:
-        raise PermissionDenied(_("Nobody made you an officer of a network. Ask the industrial-parks staff."))
+        raise PermissionDenied(_("You are not an officer of any network. Contact the secretariat."))
     rows = Duty.objects.filter(receiver__in=[office.network_id for office in offices])
     duties = list(rows.select_related("holder", "holder_seat", "receiver", "accepted_by"))
     duties.sort(key=lambda duty: (ORDER.index(duty.state), duty.due_on, duty.number))
@@ -81,7 +81,9 @@ def duty_accept(request, number):
     duty = own_duty(request, number)
     with refusal_told(request):
         accept_duty(duty=duty, by=request.user)
-        messages.success(request, _("«%(duty)s» is accepted: the network does it from today.") % {"duty": duty})
+        messages.success(
+            request, _("“%(duty)s” has been accepted. The network is responsible for it from today.") % {"duty": duty}
+        )
     return back(request, duty)
 
 
@@ -97,7 +99,9 @@ def duty_give_back(request, number):
             give_back_duty(duty=duty, by=request.user, why=form.cleaned_data["why"])
         except ValidationError as refusal:
             return closed_form(request, " ".join(refusal.messages), back=back(request, duty).url, form=form)
-        messages.success(request, _("«%(duty)s» went back; the giver reads your reason.") % {"duty": duty})
+        messages.success(
+            request, _("“%(duty)s” has been returned. The current owner will see your reason.") % {"duty": duty}
+        )
         return back(request, duty)
     if not Duty.objects.of_receiver(request.user, today()).filter(pk=duty.pk).exists():
         return back(request, duty)

@@ -33,26 +33,31 @@ class HandoverClosing(models.Model):
     decision = models.OneToOneField(
         Decision, on_delete=models.PROTECT, related_name="handover_closing", verbose_name=_("decision")
     )
-    state = models.CharField(_("state"), max_length=8, choices=State.choices, default=State.PROPOSED, editable=False)
-    exception = NormalisedTextField(_("the exception that the decision states"), max_length=2000, blank=True)
+    state = models.CharField(_("status"), max_length=8, choices=State.choices, default=State.PROPOSED, editable=False)
+    exception = NormalisedTextField(_("exception stated in the decision"), max_length=2000, blank=True)
     snapshot = models.JSONField(default=dict, blank=True, editable=False)
-    closed_on = models.DateField(_("transferred on"), null=True, blank=True, editable=False)
+    closed_on = models.DateField(_("handed over on"), null=True, blank=True, editable=False)
     proposed_by = user_link(_("proposed by"), editable=False)
     proposed_at = models.DateTimeField(_("proposed at"), default=timezone.now, editable=False)
 
     objects = HandoverClosingQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("closing of the transfer")
-        verbose_name_plural = _("closings of the transfer")
+        verbose_name = _("handover sign-off")
+        verbose_name_plural = _("handover sign-offs")
         ordering = ["-pk"]
-        permissions = [("propose_closing", _("Can put the closing of the transfer to the council"))]
+        permissions = [("propose_closing", _("Can propose the handover sign-off to the council"))]
         constraints = [
             always(
                 Q(state="proposed", closed_on__isnull=True) | Q(state="closed", closed_on__isnull=False),
                 "handoverclosing_closed_has_day",
             ),
-            once(["state"], "handoverclosing_once", _("The transfer is closed already."), condition=Q(state="closed")),
+            once(
+                ["state"],
+                "handoverclosing_once",
+                _("The handover has already been signed off."),
+                condition=Q(state="closed"),
+            ),
         ]
 
     def __str__(self):

@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import Case, OuterRef, Q, Subquery, When
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from actionplans import measures
 from core.db.constraints import always
@@ -51,28 +52,28 @@ class Criterion(models.Model):
     """
 
     key = models.SlugField(_("key"), max_length=60, unique=True)
-    order = models.PositiveSmallIntegerField(_("place in the list"), unique=True)
+    order = models.PositiveSmallIntegerField(_("position in the list"), unique=True)
     text = NormalisedCharField(_("criterion"), max_length=300)
     text_en = NormalisedCharField(_("criterion in English"), max_length=300, blank=True)
-    source = NormalisedCharField(_("where it comes from"), max_length=300, blank=True)
-    source_en = NormalisedCharField(_("where it comes from, in English"), max_length=300, blank=True)
+    source = NormalisedCharField(_("origin"), max_length=300, blank=True)
+    source_en = NormalisedCharField(_("origin, in English"), max_length=300, blank=True)
     weight = models.DecimalField(
         _("weight"),
         max_digits=5,
         decimal_places=2,
         validators=[MinValueValidator(Decimal("0.01")), MaxValueValidator(100)],
     )
-    must_have = models.BooleanField(_("must-have"), default=False)
+    must_have = models.BooleanField(_("required"), default=False)
     threshold = models.PositiveSmallIntegerField(
-        _("score from which it is met"),
+        _("pass score"),
         null=True,
         blank=True,
         default=USUAL_THRESHOLD,
         validators=[MinValueValidator(1), MaxValueValidator(BEST)],
     )
-    measure = NormalisedCharField(_("what the score looks at"), max_length=300, blank=True)
-    measure_en = NormalisedCharField(_("what the score looks at, in English"), max_length=300, blank=True)
-    counted = models.CharField(_("counted by the portal"), max_length=40, blank=True, default="", db_default="")
+    measure = NormalisedCharField(_("what is assessed"), max_length=300, blank=True)
+    measure_en = NormalisedCharField(_("what is assessed, in English"), max_length=300, blank=True)
+    counted = models.CharField(_("counted automatically"), max_length=40, blank=True, default="", db_default="")
     confirmed_by = optional_link(Decision, _("confirmed by"), related_name="criteria", editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
@@ -80,20 +81,20 @@ class Criterion(models.Model):
     objects = CriterionQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("transfer criterion")
-        verbose_name_plural = _("transfer criteria")
+        verbose_name = _("handover criterion")
+        verbose_name_plural = _("handover criteria")
         ordering = ["order"]
-        permissions = [("confirm_criterion", _("Can record that the council confirmed criteria"))]
+        permissions = [("confirm_criterion", _("Can record the council’s confirmation of criteria"))]
         constraints = [
             always(
                 Q(threshold__isnull=True) | Q(threshold__gte=1, threshold__lte=BEST),
                 "criterion_threshold_within_1_4",
-                _("The score from which it is met is 1, 2, 3 or 4; leave it empty if unknown."),
+                _("The pass score must be 1, 2, 3 or 4. Leave it blank if unknown."),
             ),
             always(
                 Q(weight__gt=0, weight__lte=100),
                 "criterion_weight_within_0_100",
-                _("A weight is more than 0 and at most 100."),
+                _("The weight must be greater than 0 and no more than 100."),
             ),
         ]
 
@@ -132,10 +133,10 @@ class AssessmentQuerySet(AppendOnlyQuerySet):
 class Assessment(models.Model):
     """The supervisor's score of a criterion for one day. Never edited: a correction is a new row."""
 
-    criterion = required_link(Criterion, _("transfer criterion"), related_name="assessments")
+    criterion = required_link(Criterion, _("handover criterion"), related_name="assessments")
     as_of = models.DateField(_("as of"))
     score = models.PositiveSmallIntegerField(_("score"), validators=[MaxValueValidator(BEST)])
-    note = NormalisedTextField(_("why this score"), max_length=2000)
+    note = NormalisedTextField(_("reason for this score"), max_length=2000)
     by = user_link(_("by"), editable=False)
     at = models.DateTimeField(_("at"), default=timezone.now, editable=False)
 
@@ -145,13 +146,13 @@ class Assessment(models.Model):
         verbose_name = _("assessment")
         verbose_name_plural = _("assessments")
         ordering = ["-as_of", "-pk"]
-        permissions = [("assess_criterion", _("Can assess the transfer criteria"))]
+        permissions = [("assess_criterion", _("Can assess handover criteria"))]
         indexes = [models.Index(fields=["criterion", "-as_of", "-id"], name="assessment_newest")]
         constraints = [
             always(
                 Q(score__gte=0, score__lte=BEST),
                 "assessment_score_within_0_4",
-                _("A score is a whole number from 0 to 4."),
+                _("The score must be a whole number from 0 to 4."),
             )
         ]
 
@@ -166,7 +167,7 @@ class Assessment(models.Model):
 
     def clean(self):
         if self.as_of is not None and self.as_of > today():
-            raise ValidationError({"as_of": _("The day lies in the future: assess what is true up to today.")})
+            raise ValidationError({"as_of": _("The date cannot be in the future. Assess the situation up to today.")})
 
 
 class AssessmentEvidenceQuerySet(models.QuerySet):
@@ -188,8 +189,8 @@ class AssessmentEvidence(models.Model):
     objects = AssessmentEvidenceQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("evidence of an assessment")
-        verbose_name_plural = _("evidence of assessments")
+        verbose_name = _("assessment evidence")
+        verbose_name_plural = pgettext_lazy("handover", "assessment evidence")
         ordering = ["pk"]
 
     def __str__(self):

@@ -29,33 +29,33 @@ class NetworkOfficer(models.Model):
     """A person who acts for a network here: takes over duties in its name."""
 
     class Role(models.TextChoices):
-        SECRETARY = "secretary", _("secretary of the network")
-        CHAIR = "chair", _("chair of the network's board")
-        BOARD = "board", _("member of the network's board")
+        SECRETARY = "secretary", _("network secretary")
+        CHAIR = "chair", _("chair of the network’s board")
+        BOARD = "board", _("member of the network’s board")
 
     network = models.ForeignKey(Network, on_delete=models.PROTECT, related_name="officers", verbose_name=_("network"))
     user = user_link(_("user"), related_name="network_offices")
     role = models.CharField(_("role"), max_length=9, choices=Role.choices, default=Role.SECRETARY)
-    valid_from = models.DateField(_("from day"))
-    valid_to = models.DateField(_("to day"), null=True, blank=True)
+    valid_from = models.DateField(_("start date"))
+    valid_to = models.DateField(_("end date"), null=True, blank=True)
 
     objects = NetworkOfficerQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("officer of a network")
-        verbose_name_plural = _("officers of networks")
+        verbose_name = _("network officer")
+        verbose_name_plural = _("network officers")
         ordering = ["network", "-valid_from", "pk"]
         constraints = [
             once(
                 ["network", "user"],
                 "networkofficer_once_at_a_time",
-                _("This person acts for the network already."),
+                _("This person already represents the network."),
                 condition=Q(valid_to__isnull=True),
             ),
             always(
                 Q(valid_to__isnull=True) | Q(valid_to__gte=F("valid_from")),
                 "networkofficer_from_before_to",
-                _("The last day is on or after the first."),
+                _("The end date cannot be before the start date."),
             ),
         ]
 
@@ -82,8 +82,8 @@ class Duty(models.Model):
 
     class State(models.TextChoices):
         PLANNED = "planned", _("planned")
-        SHADOWING = "shadowing", _("done together")
-        TRANSFERRED = "transferred", _("transferred, waits for acceptance")
+        SHADOWING = "shadowing", _("done jointly")
+        TRANSFERRED = "transferred", _("handed over, awaiting acceptance")
         ACCEPTED = "accepted", _("accepted")
 
     TRANSITIONS = {
@@ -94,34 +94,34 @@ class Duty(models.Model):
     }
 
     number = models.PositiveSmallIntegerField(_("number"), unique=True)
-    title = NormalisedCharField(_("duty"), max_length=200)
-    title_en = NormalisedCharField(_("duty in English"), max_length=200, blank=True)
-    holder = optional_link(Institution, _("held by the institution"), related_name="duties")
-    holder_seat = optional_link(Seat, _("held by the seat"), related_name="duties")
-    receiver = required_link(Network, _("received by the network"), related_name="duties")
-    due_on = models.DateField(_("to be transferred by"))
-    state = models.CharField(_("state"), max_length=11, choices=State.choices, default=State.PLANNED, editable=False)
-    shadowing_on = models.DateField(_("done together since"), null=True, blank=True, editable=False)
-    transferred_on = models.DateField(_("transferred on"), null=True, blank=True, editable=False)
+    title = NormalisedCharField(_("task"), max_length=200)
+    title_en = NormalisedCharField(_("task in English"), max_length=200, blank=True)
+    holder = optional_link(Institution, _("current owner (institution)"), related_name="duties")
+    holder_seat = optional_link(Seat, _("current owner (seat)"), related_name="duties")
+    receiver = required_link(Network, _("receiving network"), related_name="duties")
+    due_on = models.DateField(_("handover deadline"))
+    state = models.CharField(_("status"), max_length=11, choices=State.choices, default=State.PLANNED, editable=False)
+    shadowing_on = models.DateField(_("done jointly since"), null=True, blank=True, editable=False)
+    transferred_on = models.DateField(_("handed over on"), null=True, blank=True, editable=False)
     transferred_by = user_link(null=True, editable=False)
     accepted_on = models.DateField(_("accepted on"), null=True, blank=True, editable=False)
     accepted_by = user_link(null=True, editable=False)
-    returned_because = NormalisedTextField(_("why it came back"), max_length=1000, blank=True, editable=False)
+    returned_because = NormalisedTextField(_("reason for return"), max_length=1000, blank=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = DutyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("duty to transfer")
-        verbose_name_plural = _("duties to transfer")
+        verbose_name = _("handover task")
+        verbose_name_plural = _("handover tasks")
         ordering = ["number"]
-        permissions = [("transfer_duty", _("Can transfer duties to a network"))]
+        permissions = [("transfer_duty", _("Can hand over tasks to a network"))]
         constraints = [
             always(
                 Q(holder__isnull=False, holder_seat__isnull=True) | Q(holder__isnull=True, holder_seat__isnull=False),
                 "duty_of_one_holder",
-                _("Name who holds the duty today: either an institution or a seat."),
+                _("Choose the task’s current owner: either an institution or a seat."),
             ),
             always(
                 Q(state="planned", shadowing_on__isnull=True) | (~Q(state="planned") & Q(shadowing_on__isnull=False)),
@@ -140,7 +140,7 @@ class Duty(models.Model):
             always(
                 Q(accepted_by__isnull=True) | ~Q(accepted_by=F("transferred_by")),
                 "duty_not_accepted_by_its_giver",
-                _("You transferred this duty: somebody else of the network accepts it."),
+                _("You handed over this task, so someone else in the network must accept it."),
             ),
         ]
 
@@ -149,7 +149,7 @@ class Duty(models.Model):
 
     def clean(self):
         if bool(self.holder_id) == bool(self.holder_seat_id):
-            raise ValidationError(_("Name who holds the duty today: either an institution or a seat."))
+            raise ValidationError(_("Choose the task’s current owner: either an institution or a seat."))
 
     @property
     def key(self):

@@ -25,17 +25,17 @@ class Export(OrderedWork):
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     rows = models.PositiveBigIntegerField(_("rows"), default=0, editable=False)
-    missing = models.PositiveIntegerField(_("files that were not there"), default=0, editable=False)
+    missing = models.PositiveIntegerField(_("missing files"), default=0, editable=False)
     file = models.ForeignKey(StoredFile, null=True, blank=True, on_delete=models.SET_NULL, related_name="+")
 
     objects = ExportQuerySet.as_manager()
 
     class Meta(OrderedWork.Meta):
-        verbose_name = _("export of everything")
-        verbose_name_plural = _("exports of everything")
+        verbose_name = _("full export")
+        verbose_name_plural = _("full exports")
         permissions = [
             ("export_portal", _("Can export all data and files")),
-            ("read_pack", _("Can open the transfer pack")),
+            ("read_pack", _("Can open the handover export")),
         ]
 
 
@@ -56,10 +56,10 @@ class RoleTransfer(models.Model):
     objects = RoleTransferQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("transfer of a role")
-        verbose_name_plural = _("transfers of roles")
+        verbose_name = _("role transfer")
+        verbose_name_plural = _("role transfers")
         ordering = ["-pk"]
-        permissions = [("transfer_role", _("Can pass roles from one person to another"))]
+        permissions = [("transfer_role", _("Can transfer roles from one person to another"))]
         constraints = [always(~models.Q(leaving=models.F("arriving")), "roletransfer_between_two_people")]
 
     def __str__(self):

@@ -5,7 +5,7 @@ from pathlib import Path
 from allauth.mfa.models import Authenticator
 from django.contrib.auth import get_user_model
 from django.db.models import Exists, OuterRef
-from django.utils.translation import get_language
+from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
 
 from accounts import roles
@@ -34,12 +34,12 @@ def pdf_data(day):
     return {
         "language": get_language(),
         "date": [day.year, day.month, day.day],
-        "title": _("Checklist of the transfer, %(day)s") % {"day": format_day(day)},
-        "heading": _("Checklist of the transfer"),
+        "title": _("Handover checklist, %(day)s") % {"day": format_day(day)},
+        "heading": _("Handover checklist"),
         "cluster": str(Cluster.objects.first() or ""),
         "day": format_day(day),
         "sample": _("Sample") if is_sample else "",
-        "sample_note": _("It holds sample rows and certifies nothing.") if is_sample else "",
+        "sample_note": _("This checklist contains sample data and does not certify anything.") if is_sample else "",
         "standing": standing_words(readiness_of(criteria), duties),
         "closing": closing_words(),
         "missing": [str(text) for text in missing_of(criteria, duties)],
@@ -54,7 +54,7 @@ def pdf_data(day):
 def standing_words(found, duties):
     accepted = sum(duty.state == Duty.State.ACCEPTED for duty in duties)
     return _(
-        "Readiness %(share)s percent; %(met)s of %(all)s must-haves met; %(done)s of %(duties)s duties accepted."
+        "Readiness %(share)s%%; %(met)s of %(all)s required criteria met; %(done)s of %(duties)s tasks accepted."
     ) % {
         "share": percent(found.share),
         "met": number(found.met),
@@ -69,13 +69,13 @@ def closing_words():
     if closing is None:
         return ""
     facts = {"day": format_day(closing.closed_on), "decision": closing.decision}
-    return _("Transferred on %(day)s by %(decision)s.") % facts
+    return _("Handed over on %(day)s by %(decision)s.") % facts
 
 
 def criterion_row(row):
     return {
         "text": str(row),
-        "must_have": _("must-have") if row.must_have else "",
+        "must_have": _("required") if row.must_have else "",
         "weight": number(row.weight),
         "threshold": _("to be set by the council") if row.threshold is None else number(row.threshold),
         "score": number(row.score),
@@ -117,29 +117,29 @@ def account_row(user):
 
 def labels():
     return {
-        "missing": _("What is missing"),
-        "nothing": _("Nothing: every must-have is confirmed and met, and every duty accepted."),
+        "missing": _("Still outstanding"),
+        "nothing": _("Nothing. All required criteria are confirmed and met, and all tasks have been accepted."),
         "criteria": _("Criteria"),
         "criterion": _("Criterion"),
         "weight": _("Weight"),
-        "threshold": _("Met from"),
+        "threshold": _("Pass score"),
         "score": _("Score"),
-        "standing": _("Standing"),
-        "duties": _("Duties"),
-        "duty": _("Duty"),
-        "giver": _("Giver"),
-        "receiver": _("Receiver"),
+        "standing": _("Status"),
+        "duties": pgettext("handover", "Tasks"),
+        "duty": _("Task"),
+        "giver": _("Current owner"),
+        "receiver": _("Recipient"),
         "due": _("Due"),
-        "state": _("State"),
+        "state": _("Status"),
         "none": _("None."),
-        "accounts": _("Accounts with a desk"),
+        "accounts": _("Accounts with staff access"),
         "person": _("Person"),
         "roles": _("Roles"),
         "last": _("Last sign-in"),
-        "factor": _("Second factor"),
+        "factor": _("Two-factor authentication"),
         "signatures": _("Signatures"),
-        "gives": _("For those who transfer"),
-        "takes": _("For the network that takes over"),
-        "signature": _("Name, day, signature"),
+        "gives": _("For the party handing over"),
+        "takes": _("For the receiving network"),
+        "signature": _("Name, date, signature"),
         "page": _("Page"),
     }

@@ -30,7 +30,7 @@ State = Export.State
 def begin_export(*, by):
     """Ask the worker for an export; the one that is being made, if there is one. Raises PermissionDenied."""
     if not by.has_perm(EXPORT):
-        raise PermissionDenied(_("Only an administrator exports everything."))
+        raise PermissionDenied(_("Only an administrator can run a full export."))
     job, is_new = ordered(Export.objects, by=by)
     if is_new:
         record_change(job, by=by, old="", new=State.WAITING)

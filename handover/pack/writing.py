@@ -165,18 +165,31 @@ def lines(day, address, rows, files, missing):
     return [
         _("Export of the portal %(address)s, %(day)s") % facts,
         "",
-        _("data/: %(rows)s rows, one file for each table, one row a line (JSON, UTF-8).") % facts,
-        _("A column that ends in _id holds the key of a row in another table. Days are Gregorian, money whole rials."),
-        _("files/: %(files)s stored files under their SHA-256; data/filing.storedfile.jsonl has their names.") % facts,
-        _("Files that were not on the disk: %(missing)s. They are listed in MISSING.txt.") % facts,
+        _("data/: %(rows)s rows, one file per table, one row per line (JSON, UTF-8).") % facts,
+        _(
+            "Columns ending in _id contain the key of a row in another table. Dates are Gregorian, and amounts are in "
+            "whole rials."
+        ),
+        _("files/: %(files)s stored files, named by SHA-256; their original names are in data/filing.storedfile.jsonl.")
+        % facts,
+        _("Files missing from the disk: %(missing)s. They are listed in MISSING.txt.") % facts,
         "",
-        _("Left out: passwords, one-time codes, second factors, sessions, texts of messages, keys of forms."),
-        _("Left out too: offers under seal or taken back, grades of ideas before all are in, codes of ideas."),
-        _("Private messages, enquiries to firms and job applications are left out. A backup holds them."),
-        _("The portal went on while the tables were read, one after the other. For one moment's state take a back-up."),
-        _("This file holds personal data: keep it as you keep the portal itself, and delete it once it is not needed."),
+        _(
+            "Excluded: passwords, one-time codes, two-factor authentication settings, sessions, message texts and "
+            "form keys."
+        ),
+        _("Also excluded: sealed or withdrawn bids, idea scores while scoring is incomplete, and idea tracking codes."),
+        _("Private messages, enquiries to firms and job applications are excluded. They are included in backups."),
+        _(
+            "The portal stayed in use while the tables were exported one by one. For a snapshot of a single moment, "
+            "make a backup."
+        ),
+        _(
+            "This file contains personal data. Protect it as you would the portal itself, and delete it when you no "
+            "longer need it."
+        ),
         "",
-        _("To check it, unpack it and run in its folder:"),
+        _("To verify the export, extract it and run this command in its folder:"),
         "  sha256sum -c SHA256SUMS",
         "",
         _("Tables:"),

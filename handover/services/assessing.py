@@ -21,7 +21,7 @@ def assess(*, criterion, as_of, score, note, by, evidence=()):
     PermissionDenied for everybody but the supervisor, ValidationError keyed by field.
     """
     if not by.has_perm(ASSESS):
-        raise PermissionDenied(_("Only the technical supervisor assesses the criteria."))
+        raise PermissionDenied(_("Only the technical supervisor can assess the criteria."))
     held = Criterion.objects.select_for_update().get(pk=criterion.pk)
     made = Assessment(criterion=held, as_of=as_of, score=score, note=note, by=by, at=clock.now())
     made.full_clean()
@@ -47,7 +47,7 @@ def release_evidence(*, evidence, is_public, by):
     held = AssessmentEvidence.objects.select_for_update(of=("self",)).select_related("assessment__criterion", "file")
     held = held.get(pk=evidence.pk)
     if held.is_public == is_public:
-        raise ValidationError(_("Somebody else changed this in the meantime. Look at it again."))
+        raise ValidationError(_("Someone else has just changed this. Please review it again."))
     held.is_public = is_public
     held.save(update_fields=["is_public"])
     old, new = (PRIVATE, PUBLIC) if is_public else (PUBLIC, PRIVATE)

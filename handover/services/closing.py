@@ -29,7 +29,9 @@ def propose_closing(*, decision, exception="", seen=None, by):
         require_seen(closing, seen)
     others = HandoverClosing.objects.exclude(decision=decision)
     if others.filter(undecided()).exists():
-        raise ValidationError(_("The closing waits for another proposed decision already. Take it off there first."))
+        raise ValidationError(
+            _("The sign-off is already linked to another proposed decision. Remove it from that decision first.")
+        )
     others.exclude(decision__state__in=[Decision.State.ADOPTED, Decision.State.REJECTED]).delete()
     old = closing.state if closing else ""
     closing = closing or HandoverClosing(decision=decision, proposed_by=by)
@@ -47,10 +49,10 @@ def withdraw_closing(*, decision, seen=None, by):
     meeting, decision = lock(decision)
     held = HandoverClosing.objects.select_for_update().filter(decision=decision).first()
     if held is None:
-        raise ValidationError(_("The closing is not tied to this decision any more: somebody took it off before."))
+        raise ValidationError(_("The sign-off is no longer linked to this decision. Someone has already removed it."))
     require_seen(held, seen)
     if held.state == State.CLOSED or decision.state == Decision.State.ADOPTED:
-        raise ValidationError(_("The decision was adopted: only a later decision can change it."))
+        raise ValidationError(_("The decision has been adopted and can be changed only by a later decision."))
     record_change(held, by=by, old=State.PROPOSED, new="withdrawn")
     held.delete()
     raise_version(meeting)
@@ -86,7 +88,7 @@ def undo_closing(decision, by, why):
     if closing is None:
         return
     if RoleTransfer.objects.filter(at__gte=decision.recorded_at).exists():
-        text = _("Roles were passed on since the transfer was closed, so it stays closed.")
+        text = _("Roles have been transferred since the handover was signed off, so it cannot be reopened.")
         raise ValidationError(text, code="passed on")
     record_change(closing, by=by, old=State.CLOSED, new="withdrawn", why=why)
     closing.delete()  # the database refuses to update a closed row, and a revoked decision is never adopted again
@@ -104,15 +106,15 @@ def missing_for(decision):
 
 def refusal():
     return _(
-        "The transfer cannot be closed yet. Settle what is missing, or state the exception where the closing is tied "
-        "to the decision. Missing:"
+        "The handover cannot be signed off yet. Resolve the outstanding items, or state an exception on the page that "
+        "links the sign-off to the decision. Outstanding:"
     )
 
 
 def require_proposed(decision):
     if decision.state != Decision.State.PROPOSED:
         raise ValidationError(
-            _("Only a proposed decision takes the closing; this one is %(state)s.")
+            _("The sign-off can only be linked to a proposed decision. This one is %(state)s.")
             % {"state": decision.get_state_display()}
         )
 
@@ -123,12 +125,12 @@ def require_seen(closing, seen):
         return
     if closing is None:
         raise ValidationError(
-            _("Somebody else took the closing off this decision in the meantime. Send it once more to tie it again.")
+            _("Someone else has just removed the sign-off from this decision. Submit again to relink it.")
         )
     raise ValidationError(
         _(
-            "Somebody else changed the closing in the meantime. The exception saved now: «%(theirs)s». What you "
-            "typed stands in the form, nothing of it was saved; send it once more to keep yours."
+            "Someone else changed the sign-off while you were editing. The saved exception is now “%(theirs)s”. Your "
+            "text is still in the form but has not been saved. Submit again to keep your version."
         )
         % {"theirs": closing.exception or "—"}
     )
@@ -137,7 +139,7 @@ def require_seen(closing, seen):
 def require_open():
     """The cluster is handed over once."""
     if HandoverClosing.objects.filter(state=State.CLOSED).exists():
-        raise ValidationError(_("The transfer is closed already."))
+        raise ValidationError(_("The handover has already been signed off."))
 
 
 def snapshot_of(criteria, duties, missing):

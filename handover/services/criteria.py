@@ -43,7 +43,7 @@ def default_source():
     words = {}
     for name, language in (("source", "fa"), ("source_en", "en")):
         with translation.override(language):
-            words[name] = _("Default list of the portal; to be confirmed by the council")
+            words[name] = _("The portal’s default list; to be confirmed by the council")
     return words
 
 
@@ -65,13 +65,13 @@ def terms_of(criterion):
 def confirm_criteria(*, criteria, decision, by):
     """Note that an adopted decision confirmed these criteria as they stand. Raises ValidationError. Gives how many."""
     if not decision.is_in_force:
-        raise ValidationError(_("Only an adopted decision confirms criteria: adopt it first."))
+        raise ValidationError(_("Only an adopted decision can confirm criteria. Adopt it first."))
     held = list(Criterion.objects.select_for_update().filter(pk__in=[row.pk for row in criteria]).order_by("order"))
     if not held:
         raise ValidationError(_("Choose at least one criterion."))
     for criterion in held:
         if criterion.confirmed_by_id is not None:
-            raise ValidationError(_("«%(criterion)s» is confirmed already.") % {"criterion": criterion})
+            raise ValidationError(_("“%(criterion)s” is already confirmed.") % {"criterion": criterion})
     for criterion in held:
         criterion.confirmed_by = decision
         criterion.row_version += 1
@@ -90,10 +90,10 @@ def undo_confirmation(decision, by, why):
 def reopen_criterion(*, criterion, why, by):
     """Open a confirmed criterion for a change that the council is to confirm anew. Raises ValidationError."""
     if not why.strip():
-        raise ValidationError({"why": _("Say why the criterion is opened again.")})
+        raise ValidationError({"why": _("Enter a reason for reopening the criterion.")})
     held = Criterion.objects.select_for_update().get(pk=criterion.pk)
     if held.confirmed_by_id is None:
-        raise ValidationError(_("«%(criterion)s» is open already.") % {"criterion": held})
+        raise ValidationError(_("“%(criterion)s” is already open.") % {"criterion": held})
     held.confirmed_by = None
     held.row_version += 1
     held.save(update_fields=["confirmed_by", "row_version"])

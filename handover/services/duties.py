@@ -50,7 +50,7 @@ def transfer_duty(*, duty, by):
 
 
 def waits(duty):
-    return _("The duty «%(duty)s» was transferred to %(network)s and waits for your acceptance.") % {
+    return _("The task “%(duty)s” has been handed over to %(network)s and is awaiting your acceptance.") % {
         "duty": duty,
         "network": duty.receiver,
     }
@@ -69,7 +69,7 @@ def accept_duty(*, duty, by):
     require_receiver(held, by)
     if by.pk == held.transferred_by_id or holds(by, held):
         raise ValidationError(
-            _("You give this duty away, so you cannot accept it: somebody else of %(network)s must accept it.")
+            _("You are handing over this task, so you cannot accept it. Someone else from %(network)s must do so.")
             % {"network": held.receiver},
             code="giver",
         )
@@ -83,11 +83,13 @@ def give_back_duty(*, duty, by, why):
     require_receiver(held, by)
     why = why.strip()
     if not why:
-        raise ValidationError({"why": _("Say why it goes back, so that the giver knows what is missing.")})
+        raise ValidationError(
+            {"why": _("Explain why you are returning the task, so that its current owner knows what is missing.")}
+        )
     if held.state not in (State.TRANSFERRED, State.ACCEPTED):
         raise wrong_state(held, State.SHADOWING)
     if held.state == State.ACCEPTED and HandoverClosing.objects.filter(state=HandoverClosing.State.CLOSED).exists():
-        raise ValidationError(_("The transfer is closed: an accepted duty stays with the network."))
+        raise ValidationError(_("The handover has been signed off, so accepted tasks stay with the network."))
     return move(held, State.SHADOWING, by=by, why=why, returned_because=why, **NOTHING)
 
 
@@ -98,7 +100,7 @@ def hold(duty):
 
 def require_giver(by):
     if not by.has_perm(TRANSFER):
-        raise PermissionDenied(_("Duties are transferred by the facilitator or by staff."))
+        raise PermissionDenied(_("Only the facilitator or staff can hand over tasks."))
 
 
 def require_receiver(duty, by):
@@ -108,11 +110,11 @@ def require_receiver(duty, by):
         return
     if gives or holds(by, duty):
         raise ValidationError(
-            _("You are on the giver's side: only %(network)s can accept this duty or give it back.")
+            _("You are on the side handing over. Only %(network)s can accept or return this task.")
             % {"network": duty.receiver},
             code="giver",
         )
-    raise PermissionDenied(_("Only who acts for the receiving network can do this."))
+    raise PermissionDenied(_("Only a representative of the receiving network can do this."))
 
 
 def holds(user, duty):
@@ -131,7 +133,7 @@ def move(duty, state, *, by, why="", **fields):
 def wrong_state(duty, state):
     facts = {"duty": duty, "old": duty.get_state_display(), "new": State(state).label}
     return ValidationError(
-        _("«%(duty)s» is «%(old)s» and cannot become «%(new)s». Look at the page again.") % facts, code="state"
+        _("“%(duty)s” is “%(old)s” and cannot be changed to “%(new)s”. Reload the page.") % facts, code="state"
     )
 
 
@@ -144,7 +146,10 @@ def appoint_officer(*, officer, by):
     record_change(officer, by=by, old="", new=officer.role)
     tell_appointed(
         officer.user,
-        lambda: _("You act for %(network)s now: you accept duties in its name.") % {"network": officer.network},
+        lambda: (
+            _("You now represent %(network)s and can accept handover tasks on its behalf.")
+            % {"network": officer.network}
+        ),
         "handover:desk",
     )
     return officer
@@ -153,10 +158,10 @@ def appoint_officer(*, officer, by):
 def require_networks_own(person, by):
     """The receiver is the network's: nobody who hands duties over, and nobody who names themselves."""
     if person == by:
-        raise ValidationError(_("Nobody names themselves an officer of a network."), code="self")
+        raise ValidationError(_("You cannot appoint yourself as a network officer."), code="self")
     if person.has_perm(TRANSFER):
         raise ValidationError(
-            _("%(person)s transfers duties here and cannot receive them: name somebody of the network.")
+            _("%(person)s hands over tasks and so cannot receive them. Choose someone from the network.")
             % {"person": person},
             code="giver",
         )

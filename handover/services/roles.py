@@ -28,7 +28,7 @@ def move_roles(*, leaving, arriving, groups, by):
     do first. Seats of the council and offices of a network are not moved: those are decided elsewhere.
     """
     if not by.has_perm(TRANSFER_ROLE):
-        raise PermissionDenied(_("Only an administrator passes roles on."))
+        raise PermissionDenied(_("Only an administrator can transfer roles."))
     leaving, arriving = held(leaving, arriving)
     require_people(leaving, arriving, by)
     names = sorted(set(groups))
@@ -57,10 +57,10 @@ def require_people(leaving, arriving, by):
     if leaving == arriving:
         raise ValidationError(_("Choose two different people."))
     if by == leaving:
-        raise ValidationError(_("Nobody passes on their own roles: ask another administrator."))
+        raise ValidationError(_("You cannot transfer your own roles. Ask another administrator."))
     if not arriving.is_active or arriving.is_pseudonym:
         raise ValidationError(
-            _("%(person)s cannot sign in: open the account first, in the list of users.") % {"person": arriving}
+            _("%(person)s cannot sign in. First activate their account under Users.") % {"person": arriving}
         )
 
 
@@ -72,17 +72,18 @@ def require_roles(leaving, arriving, names):
     foreign = [name for name in names if name not in own]
     if foreign:
         raise ValidationError(
-            _("%(person)s does not have the role «%(role)s» any more. Look at the page again.")
+            _("%(person)s no longer has the role “%(role)s”. Reload the page.")
             % {"person": leaving, "role": roles.word(foreign[0])}
         )
     if roles.ADMINISTRATOR in names and not other_administrators(leaving).exists():
         raise ValidationError(
-            _("%(person)s is the last administrator: make another one first, in the list of users.")
-            % {"person": leaving}
+            _("%(person)s is the only administrator. First add another one under Users.") % {"person": leaving}
         )
     has = set(arriving.groups.values_list("name", flat=True)) | set(names)
     if roles.SUPERVISOR in has and has & APART:
-        raise ValidationError(_("Nobody verifies their own work: the technical supervisor takes no role that reports."))
+        raise ValidationError(
+            _("No one may verify their own work, so the technical supervisor cannot take a role that reports progress.")
+        )
 
 
 def other_administrators(leaving):
@@ -94,7 +95,7 @@ def other_administrators(leaving):
 def require_second_factor(arriving):
     if not Authenticator.objects.filter(user=arriving, type__in=FACTORS).exists():
         raise ValidationError(
-            _("%(person)s has no second factor: they set one up in their account, then the roles can pass on.")
+            _("%(person)s must set up two-factor authentication on their account before the roles can be transferred.")
             % {"person": arriving}
         )
 

@@ -44,7 +44,7 @@ def on(service):
 ACTS = {
     "pass": Act(
         SCREEN, (State.SUBMITTED,), forms.PlainForm, on(services.pass_screening),
-        _("The idea passed screening. Now choose who scores it."),
+        _("The idea passed screening. Now choose who will score it."),
     ),
     "ask": Act(
         SCREEN, (State.SUBMITTED,), forms.AskForm, on(services.ask_submitter), _("The question was saved."),
@@ -55,24 +55,25 @@ ACTS = {
     ),
     "assign": Act(
         SCREEN, (State.SCREENED,), forms.ScorersForm, on(services.assign_scorers),
-        _("They find the idea on their desk."),
+        _("They will see the idea on their dashboard."),
     ),
     "drop": Act(
         SCREEN, (State.SCREENED,), forms.DropForm,
-        lambda idea, by, score: services.drop_scorer(score=score, by=by), _("This person is not asked any more."),
+        lambda idea, by, score: services.drop_scorer(score=score, by=by),
+            _("This person is no longer asked to score the idea."),
     ),
     "shortlist": Act(
         SHORTLIST, (State.SCORED, State.SHORTLISTED), forms.ShortlistForm, on(services.shortlist_idea),
-        _("The idea is on the agenda. Tie it to a decision in the meeting's editor."),
+        _("The idea is on the agenda. Link it to a decision in the meeting editor."),
     ),
     "leave": Act(
         SHORTLIST, (State.SHORTLISTED,), forms.LeaveForm, on(services.leave_shortlist),
-        _("The idea is off the agenda."),
+        _("The idea was removed from the agenda."),
     ),
     "withdraw": Act(
         SHORTLIST, (State.SHORTLISTED,), forms.WithdrawForm,
         lambda idea, by, proposal: services.withdraw_proposal(proposal=proposal, by=by),
-        _("The idea is off the decision; it stays shortlisted."),
+        _("The idea was removed from the decision. It is still shortlisted."),
     ),
     "plan": Act(
         CONVERT, (State.ADOPTED,), forms.PlanForm, on(services.convert_to_plan), _("This is the draft plan."),
@@ -80,11 +81,11 @@ ACTS = {
     ),
     "activity": Act(
         CONVERT, (State.ADOPTED,), forms.ActivityForm, on(services.convert_to_activity),
-        _("The activity stands in this draft plan: set its weight and days."), judges=False,
+        _("The activity was added to this draft plan. Set its weight and dates."), judges=False,
     ),
     "erase": Act(
         SCREEN, tuple(State), forms.EraseForm, lambda idea, by, name: erase_submitter(idea=idea, by=by),
-        _("The person's data is gone."), judges=False,
+        _("The person’s data was erased."), judges=False,
     ),
 }  # fmt: skip
 
@@ -147,7 +148,7 @@ def read(request, idea, name, form):
     scores = [] if barred else list(scores)
     return admin.site.each_context(request) | {
         "opts": Idea._meta,
-        "title": _("Desk of the idea"),
+        "title": _("Manage idea"),
         "idea": idea,
         "forms": offered,
         "refused": form,

@@ -35,11 +35,11 @@ class PlainForm(DeskForm):
 
 
 class AskForm(DeskForm):
-    question = NormalisedCharField(label=_("What the submitter is to tell"), max_length=2000, widget=text_box())
+    question = NormalisedCharField(label=_("Question for the submitter"), max_length=2000, widget=text_box())
 
 
 class RejectForm(DeskForm):
-    reason = NormalisedCharField(label=_("Reason that the submitter reads"), max_length=2000, widget=text_box())
+    reason = NormalisedCharField(label=_("Reason (shown to the submitter)"), max_length=2000, widget=text_box())
 
 
 class ScorersForm(DeskForm):
@@ -47,9 +47,9 @@ class ScorersForm(DeskForm):
 
     scorers = ManyRowsField(
         None,
-        label=_("Who is to score it?"),
+        label=_("Who will score it?"),
         widget=forms.CheckboxSelectMultiple,
-        error_messages={"required": _("Choose who is to score the idea.")},
+        error_messages={"required": _("Choose who will score the idea.")},
     )
 
     def __init__(self, *args, idea, **kwargs):
@@ -70,7 +70,7 @@ class DropForm(DeskForm):
 class ShortlistForm(DeskForm):
     agenda_item = forms.ModelChoiceField(
         None, label=_("Agenda item"), empty_label=_("Choose an agenda item"), error_messages={
-            "required": _("Choose the agenda item under which the council decides.")
+            "required": _("Choose the agenda item under which the council will decide.")
         }
     )  # fmt: skip
 
@@ -84,7 +84,7 @@ class ShortlistForm(DeskForm):
 
 
 class LeaveForm(DeskForm):
-    why = NormalisedCharField(label=_("Why (for the book of changes)"), max_length=200, required=False)
+    why = NormalisedCharField(label=_("Reason (for the audit log)"), max_length=200, required=False)
 
 
 class WithdrawForm(DeskForm):
@@ -100,7 +100,7 @@ class PlanForm(DeskForm):
         ProgramYear.objects.exclude(state=ProgramYear.State.CLOSED).order_by("-year"),
         label=_("Programme year"),
         empty_label=_("Choose a year"),
-        error_messages={"required": _("Choose the year of the plan.")},
+        error_messages={"required": _("Choose the plan’s year.")},
     )
 
     def __init__(self, *args, idea, **kwargs):
@@ -116,7 +116,7 @@ class ActivityForm(DeskForm):
         .order_by("-year__year", "number"),
         label=_("Draft plan"),
         empty_label=_("Choose a draft plan"),
-        error_messages={"required": _("Choose the draft plan that takes the activity.")},
+        error_messages={"required": _("Choose the draft plan to add the activity to.")},
     )
 
     def __init__(self, *args, idea, **kwargs):
@@ -127,12 +127,12 @@ class ActivityForm(DeskForm):
 class EraseForm(DeskForm):
     """The name is typed, because nothing brings the data back."""
 
-    name = NormalisedCharField(label=_("Name of the submitter, once more"), max_length=160)
+    name = NormalisedCharField(label=_("Retype the submitter’s name"), max_length=160)
 
     def clean_name(self):
         typed, wanted = (search_key(text).replace(" ", "") for text in (self.cleaned_data["name"], self.idea.submitter))
         if typed != wanted:
-            raise ValidationError(gettext("This is not the name of the submitter."))
+            raise ValidationError(gettext("This does not match the submitter’s name."))
         return self.cleaned_data["name"]
 
 
@@ -150,12 +150,12 @@ class ProposeForm(forms.Form):
         error_messages={"required": _("Choose at least one idea.")},
     )
     act = forms.ChoiceField(
-        label=_("What the decision does"),
+        label=_("Effect of the decision"),
         choices=IdeaProposal.Act.choices,
         initial=IdeaProposal.Act.ADOPT,
     )
     reason = NormalisedCharField(
-        label=_("Reason that the submitters read, when they are not taken up"),
+        label=_("Reason for declining (shown to the submitters)"),
         max_length=2000,
         required=False,
         widget=text_box(3),

@@ -39,7 +39,7 @@ def ideas_propose(request, pk):
     if request.method == "POST" and form.is_valid():
         with refusal_in(form):
             services.propose_ideas(decision=decision, by=request.user, **form.cleaned_data)
-            messages.success(request, _("The ideas are on the decision; they are decided when it is adopted."))
+            messages.success(request, _("The ideas are linked to the decision and will be decided when it is adopted."))
             return back_to_meeting(decision)
     context = admin.site.each_context(request) | {
         "opts": Idea._meta,
@@ -120,7 +120,7 @@ class IdeaAdmin(ReadOnlyAdmin, CouncilAdmin):
 
     shown_submitter = column(gettext_lazy("submitted by"), "submitter", isolated, order=None)
 
-    @admin.display(description=gettext_lazy("weighted mean"))
+    @admin.display(description=gettext_lazy("weighted average"))
     def shown_mean(self, idea):
         """Not for who must not judge the idea."""
         return "—" if idea.mean is None or idea.is_barred else number(idea.mean, 2)
@@ -148,9 +148,9 @@ class IdeaCallAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHist
     }
     fieldsets = [
         (None, {"fields": ["title", "title_en", "slug", "text", "text_en", "sections"]}),
-        (gettext_lazy("Days"), {"fields": [("opens_on", "closes_on")]}),
+        (gettext_lazy("Dates"), {"fields": [("opens_on", "closes_on")]}),
         (
-            gettext_lazy("What counts, in percent; together 100"),
+            gettext_lazy("Scoring weights (percentages that add up to 100)"),
             {"fields": [("weight_feasibility", "weight_effect", "weight_cost", "weight_fit")]},
         ),
     ]
@@ -160,7 +160,7 @@ class IdeaCallAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHist
 
     shown_title = column(pgettext_lazy("for ideas", "call"), "", isolated, order="title")
 
-    @admin.display(description=gettext_lazy("days"), ordering="opens_on")
+    @admin.display(description=gettext_lazy("dates"), ordering="opens_on")
     def shown_days(self, call):
         return f"{format_day(call.opens_on)} – {format_day(call.closes_on)}"
 

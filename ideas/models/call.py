@@ -39,19 +39,22 @@ class IdeaCall(models.Model):
     """Public from the moment it is written. Its weights stand once somebody has scored by them."""
 
     slug = models.SlugField(
-        _("address"), max_length=60, unique=True, help_text=_("Latin letters, digits and dashes: part of the address.")
+        _("address"),
+        max_length=60,
+        unique=True,
+        help_text=_("Used in the page’s URL. Latin letters, digits and hyphens only."),
     )
     title = NormalisedCharField(_("title"), max_length=160)
     title_en = NormalisedCharField(_("title in English"), max_length=160, blank=True)
-    text = NormalisedTextField(_("what is looked for"), max_length=4000)
-    text_en = NormalisedTextField(_("what is looked for, in English"), max_length=4000, blank=True)
-    sections = models.ManyToManyField(Section, blank=True, related_name="idea_calls", verbose_name=_("sections"))
-    opens_on = models.DateField(_("open from day"))
-    closes_on = models.DateField(_("open to day"))
-    weight_feasibility = weight_field(_("weight of feasibility"))
-    weight_effect = weight_field(_("weight of effect"))
-    weight_cost = weight_field(_("weight of cost"))
-    weight_fit = weight_field(_("weight of fit"))
+    text = NormalisedTextField(_("what we are looking for"), max_length=4000)
+    text_en = NormalisedTextField(_("what we are looking for, in English"), max_length=4000, blank=True)
+    sections = models.ManyToManyField(Section, blank=True, related_name="idea_calls", verbose_name=_("sectors"))
+    opens_on = models.DateField(_("opening date"))
+    closes_on = models.DateField(_("closing date"))
+    weight_feasibility = weight_field(_("feasibility weight"))
+    weight_effect = weight_field(_("impact weight"))
+    weight_cost = weight_field(_("cost weight"))
+    weight_fit = weight_field(_("fit weight"))
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
     created_at = models.DateTimeField(_("created at"), default=timezone.now, editable=False)
@@ -67,7 +70,7 @@ class IdeaCall(models.Model):
             always(
                 Q(closes_on__gte=F("opens_on")),
                 "ideacall_days_in_order",
-                _("A call ends on or after the day it begins."),
+                _("The closing date cannot be before the opening date."),
             ),
             models.CheckConstraint(  # a hair's breadth: SQLite adds decimals as floating-point numbers
                 condition=Q(
@@ -75,12 +78,12 @@ class IdeaCall(models.Model):
                     weight_feasibility__lt=WHOLE + HAIR - F("weight_effect") - F("weight_cost") - F("weight_fit"),
                 ),
                 name="ideacall_weights_sum_to_100",
-                violation_error_message=_("The four weights sum to 100."),
+                violation_error_message=_("The four weights must add up to 100."),
             ),
             always(
                 Q(weight_feasibility__gte=0, weight_effect__gte=0, weight_cost__gte=0, weight_fit__gte=0),
                 "ideacall_no_weight_below_0",
-                _("A weight is between 0 and 100."),
+                _("The weight must be between 0 and 100."),
             ),
         ]
 
@@ -105,15 +108,17 @@ class IdeaCall(models.Model):
         """The days are in order, the weights are a whole and stay what they were when somebody scored by them."""
         errors = {}
         if self.opens_on and self.closes_on and self.closes_on < self.opens_on:
-            errors["closes_on"] = _("A call ends on or after the day it begins.")
+            errors["closes_on"] = _("The closing date cannot be before the opening date.")
         if self.slug in RESERVED_SLUGS:
-            errors["slug"] = _("This address is taken. Choose another.")
+            errors["slug"] = _("This URL is already in use. Choose another.")
         weights = list(self.weights.values())
         if None not in weights:
             if sum(weights) != WHOLE:
-                errors["weight_fit"] = _("The four weights sum to 100.")
+                errors["weight_fit"] = _("The four weights must add up to 100.")
             elif self.pk and self.weights_before() not in (None, self.weights):
-                errors["weight_fit"] = _("Somebody has scored by the weights already: they stay as they are.")
+                errors["weight_fit"] = _(
+                    "The weights cannot be changed because they have already been used for scoring."
+                )
         if errors:
             raise ValidationError(errors)
 

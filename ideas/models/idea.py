@@ -103,13 +103,13 @@ class Idea(models.Model):
 
     class State(models.TextChoices):
         SUBMITTED = "submitted", _("submitted")
-        ASKED = "asked", _("waits for the submitter's answer")
+        ASKED = "asked", _("awaiting the submitter’s reply")
         SCREENED = "screened", _("passed screening, being scored")
         SCORED = "scored", _("scored")
         SHORTLISTED = "shortlisted", _("shortlisted for the council")
         ADOPTED = "adopted", _("adopted")
-        REJECTED = "rejected", _("not taken up")
-        CONVERTED = "converted", _("became a plan")
+        REJECTED = "rejected", _("declined")
+        CONVERTED = "converted", _("turned into a plan")
 
     TRANSITIONS = {
         State.SUBMITTED: {State.ASKED, State.SCREENED, State.REJECTED},
@@ -125,27 +125,27 @@ class Idea(models.Model):
 
     code = models.CharField(_("tracking code"), max_length=24, unique=True, default=new_tracking_code, editable=False)
     call = optional_link(IdeaCall, pgettext_lazy("for ideas", "call"), related_name="ideas")
-    title = NormalisedCharField(_("title of the idea"), max_length=160)
-    problem = NormalisedTextField(_("the problem"), max_length=3000)
-    solution = NormalisedTextField(_("the solution"), max_length=3000)
-    expected_effect = NormalisedTextField(_("expected effect"), max_length=3000)
-    sections = models.ManyToManyField(Section, blank=True, related_name="ideas", verbose_name=_("sections"))
+    title = NormalisedCharField(_("idea title"), max_length=160)
+    problem = NormalisedTextField(pgettext_lazy("ideas", "problem"), max_length=3000)
+    solution = NormalisedTextField(_("solution"), max_length=3000)
+    expected_effect = NormalisedTextField(_("expected impact"), max_length=3000)
+    sections = models.ManyToManyField(Section, blank=True, related_name="ideas", verbose_name=_("sectors"))
 
     firm = optional_link(Firm, _("firm"), related_name="ideas")
-    name = NormalisedCharField(_("name of the submitter"), max_length=120, blank=True)
-    contact = models.CharField(_("e-mail or mobile number"), max_length=254, blank=True, db_index=True)
+    name = NormalisedCharField(_("submitter’s name"), max_length=120, blank=True)
+    contact = models.CharField(_("email or mobile number"), max_length=254, blank=True, db_index=True)
     user = user_link(_("account"), null=True, blank=True, related_name="ideas")
-    is_named = models.BooleanField(_("the public may read who had the idea, once it is adopted"), default=False)
+    is_named = models.BooleanField(_("the submitter may be named publicly once the idea is adopted"), default=False)
     language = models.CharField(
-        _("language of messages"), max_length=2, choices=[("fa", _("Persian")), ("en", _("English"))], default="fa"
+        _("message language"), max_length=2, choices=[("fa", _("Persian")), ("en", _("English"))], default="fa"
     )
 
     state = models.CharField(
-        _("state"), max_length=11, choices=State.choices, default=State.SUBMITTED, editable=False, db_index=True
+        _("status"), max_length=11, choices=State.choices, default=State.SUBMITTED, editable=False, db_index=True
     )
-    question = NormalisedTextField(_("what was asked"), max_length=2000, blank=True, editable=False)
-    answer = NormalisedTextField(_("the answer"), max_length=3000, blank=True, editable=False)
-    reason = NormalisedTextField(_("why it is not taken up"), max_length=2000, blank=True, editable=False)
+    question = NormalisedTextField(_("question asked"), max_length=2000, blank=True, editable=False)
+    answer = NormalisedTextField(_("answer"), max_length=3000, blank=True, editable=False)
+    reason = NormalisedTextField(_("reason for declining"), max_length=2000, blank=True, editable=False)
     agenda_item = optional_link(
         AgendaItem, _("agenda item"), on_delete=models.SET_NULL, related_name="ideas", editable=False
     )
@@ -154,9 +154,9 @@ class Idea(models.Model):
     activity = optional_link(Activity, _("activity"), related_name="ideas", editable=False)
     submitted_at = models.DateTimeField(_("submitted at"), default=timezone.now, editable=False, db_index=True)
     screened_at = models.DateTimeField(_("screened at"), null=True, blank=True, editable=False)
-    scored_at = models.DateTimeField(_("all scores were in at"), null=True, blank=True, editable=False)
+    scored_at = models.DateTimeField(_("scoring completed at"), null=True, blank=True, editable=False)
     decided_at = models.DateTimeField(_("decided at"), null=True, blank=True, editable=False)
-    converted_at = models.DateTimeField(_("became a plan at"), null=True, blank=True, editable=False)
+    converted_at = models.DateTimeField(_("turned into a plan at"), null=True, blank=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
     sort_text = SortKeyField(source="title")
@@ -168,7 +168,7 @@ class Idea(models.Model):
         verbose_name_plural = _("ideas")
         ordering = ["-submitted_at", "-pk"]
         permissions = [
-            ("screen_idea", _("Can screen ideas, name scorers and reject")),
+            ("screen_idea", _("Can screen ideas, assign scorers and reject ideas")),
             ("score_idea", _("Can score ideas")),
             ("shortlist_idea", _("Can put ideas to the council")),
             ("convert_idea", _("Can turn adopted ideas into plans")),
@@ -177,7 +177,7 @@ class Idea(models.Model):
             always(
                 Q(firm__isnull=False) | (~Q(name="") & ~Q(contact="")),
                 "idea_by_a_firm_or_a_person",
-                _("Name the firm, or the person with an address."),
+                _("Enter the firm, or the person’s name and contact details."),
             ),
             always(~Q(state="rejected") | ~Q(reason=""), "idea_rejected_with_reason"),
             always(~Q(state__in=["adopted", "converted"]) | Q(decision__isnull=False), "idea_adopted_by_a_decision"),

@@ -20,23 +20,23 @@ class IdeaProposal(models.Model):
 
     class Act(models.TextChoices):
         ADOPT = "adopt", _("adopt")
-        REJECT = "reject", _("not take up")
+        REJECT = "reject", _("decline")
 
     decision = required_link(Decision, _("decision"), related_name="idea_proposals")
     idea = models.ForeignKey(Idea, on_delete=models.PROTECT, related_name="proposals", verbose_name=_("idea"))
-    act = models.CharField(_("act"), max_length=6, choices=Act.choices, default=Act.ADOPT)
-    reason = NormalisedTextField(_("reason that the submitter reads"), max_length=2000, blank=True)
+    act = models.CharField(_("action"), max_length=6, choices=Act.choices, default=Act.ADOPT)
+    reason = NormalisedTextField(_("reason shown to the submitter"), max_length=2000, blank=True)
 
     class Meta:
         verbose_name = _("proposal about an idea")
         verbose_name_plural = _("proposals about ideas")
         ordering = ["pk"]
         constraints = [
-            once(["decision", "idea"], "ideaproposal_once", _("This decision names the idea already.")),
+            once(["decision", "idea"], "ideaproposal_once", _("This decision already includes the idea.")),
             always(
                 ~Q(act="reject") | ~Q(reason=""),
                 "ideaproposal_rejects_with_reason",
-                _("Write the reason; the submitter reads it."),
+                _("Enter a reason. The submitter will see it."),
             ),
         ]
 
@@ -56,8 +56,8 @@ class IdeaDraft(ContactDraft):
     idea = models.ForeignKey(Idea, null=True, blank=True, on_delete=models.CASCADE, related_name="drafts")
 
     class Meta(ContactDraft.Meta):
-        verbose_name = _("draft of an idea")
-        verbose_name_plural = _("drafts of ideas")
+        verbose_name = _("draft idea")
+        verbose_name_plural = _("draft ideas")
 
 
 class IdeaAttachmentQuerySet(models.QuerySet):
@@ -91,8 +91,8 @@ class IdeaAttachment(models.Model):
     objects = IdeaAttachmentQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("attachment of an idea")
-        verbose_name_plural = _("attachments of ideas")
+        verbose_name = _("idea attachment")
+        verbose_name_plural = _("idea attachments")
         ordering = ["pk"]
 
     def __str__(self):

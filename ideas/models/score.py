@@ -4,6 +4,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import always, once
 from ideas.models.idea import Idea
@@ -48,24 +49,26 @@ class IdeaScore(models.Model):
     idea = models.ForeignKey(Idea, on_delete=models.CASCADE, related_name="scores", verbose_name=_("idea"))
     scorer = user_link(_("scorer"), related_name="idea_scores")
     feasibility = grade_field(_("feasibility"))
-    effect = grade_field(_("effect"))
+    effect = grade_field(pgettext_lazy("ideas", "impact"))
     cost = grade_field(_("cost"))
     fit = grade_field(_("fit with the cluster"))
     comment = NormalisedTextField(_("comment"), max_length=2000, blank=True)
     has_conflict = models.BooleanField(_("conflict of interest"), default=False)
-    conflict = NormalisedTextField(_("which conflict"), max_length=500, blank=True)
+    conflict = NormalisedTextField(_("nature of the conflict"), max_length=500, blank=True)
     assigned_at = models.DateTimeField(_("asked at"), default=timezone.now, editable=False)
     given_at = models.DateTimeField(_("scored at"), null=True, blank=True, editable=False)
-    is_final = models.BooleanField(_("all were in: it never changes again"), default=False, editable=False)
+    is_final = models.BooleanField(_("all scores received; can no longer be changed"), default=False, editable=False)
 
     objects = IdeaScoreQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("score of an idea")
-        verbose_name_plural = _("scores of ideas")
+        verbose_name = _("idea score")
+        verbose_name_plural = _("idea scores")
         ordering = ["pk"]
         constraints = [
-            once(["idea", "scorer"], "ideascore_once_a_scorer", _("This person was asked about the idea already.")),
+            once(
+                ["idea", "scorer"], "ideascore_once_a_scorer", _("This person has already been asked about the idea.")
+            ),
             always(
                 Q(
                     given_at__isnull=True,

@@ -12,10 +12,10 @@ from post.outcome import Outcome, can_reach
 from post.services import send_letter
 
 SUBJECTS = {
-    "submitted": gettext_lazy("Your idea was received: %(idea)s"),
+    "submitted": gettext_lazy("We received your idea: %(idea)s"),
     "asked": gettext_lazy("A question about your idea: %(idea)s"),
-    "rejected": gettext_lazy("Your idea is not taken up: %(idea)s"),
-    "reopened": gettext_lazy("The decision on your idea was taken back: %(idea)s"),
+    "rejected": gettext_lazy("Your idea was not accepted: %(idea)s"),
+    "reopened": gettext_lazy("The decision on your idea was revoked: %(idea)s"),
     "adopted": gettext_lazy("The council adopted your idea: %(idea)s"),
 }
 

@@ -22,10 +22,10 @@ from persian.digits import localised
 from persian.forms import NormalisedCharField
 
 HINTS = {
-    "feasibility": gettext_lazy("Can it be done here, with the people and the time there are? 5: certainly."),
-    "effect": gettext_lazy("How much will firms, jobs or sales gain? 5: very much."),
-    "cost": gettext_lazy("What does it cost against what it brings? 5: little."),
-    "fit": gettext_lazy("Does it fit the cluster and what is under way? 5: exactly."),
+    "feasibility": gettext_lazy("Can it be done here, with the people and time available? 5 = definitely."),
+    "effect": gettext_lazy("How much will it benefit firms, jobs or sales? 5 = a great deal."),
+    "cost": gettext_lazy("How high is the cost compared with the benefit? 5 = low."),
+    "fit": gettext_lazy("Does it fit the cluster and its current work? 5 = perfectly."),
 }
 GRADES = range(IdeaScore.LOWEST, IdeaScore.HIGHEST + 1)
 
@@ -51,7 +51,7 @@ class ScoreForm(forms.Form):
                 choices=[(grade, localised(grade)) for grade in GRADES],
                 coerce=int,
                 widget=forms.RadioSelect,
-                error_messages={"required": gettext_lazy("Choose a grade from 1 to 5.")},
+                error_messages={"required": gettext_lazy("Choose a score from 1 to 5.")},
             )
         self.order_fields([*QUESTIONS, "comment"])
 
@@ -70,8 +70,8 @@ class ConflictForm(forms.Form):
     use_required_attribute = False
 
     conflict = NormalisedCharField(
-        label=gettext_lazy("Which conflict of interest is it?"),
-        help_text=gettext_lazy("Such as: I work with the submitter. Read by who runs the ideas."),
+        label=gettext_lazy("What is the conflict of interest?"),
+        help_text=gettext_lazy("For example, “I work with the submitter.” Visible to the people who manage ideas."),
         max_length=500,
     )
 
@@ -112,7 +112,7 @@ def scoring_idea(request, pk):
     idea.refresh_from_db(fields=["state", "scored_at"])
     if act and idea.state != Idea.State.SCREENED:
         back, form = reverse("ideas:scoring_idea", args=[idea.pk]), declaring if act == "conflict" else scoring
-        return closed_form(request, _("Scoring of this idea has ended."), back=back, form=form, status=REFUSED)
+        return closed_form(request, _("Scoring for this idea has closed."), back=back, form=form, status=REFUSED)
     return idea_page(request, idea, own, scoring, declaring, status=REFUSED if act else 200)
 
 
@@ -124,7 +124,7 @@ def take_score(request, idea, form):
     """Whether it was kept; the refusal stands in the form."""
     with refusal_in(form):
         services.give_score(idea=idea, by=request.user, grades=form.grades, comment=form.cleaned_data["comment"])
-        messages.success(request, _("Your score is kept. It can be changed until all are in."))
+        messages.success(request, _("Your score was saved. You can change it until everyone has scored."))
         return True
     return False
 
@@ -132,7 +132,7 @@ def take_score(request, idea, form):
 def take_conflict(request, idea, form):
     with refusal_in(form):
         services.declare_conflict(idea=idea, by=request.user, conflict=form.cleaned_data["conflict"])
-        messages.success(request, _("Thank you. Others judge this idea."))
+        messages.success(request, _("Thank you. Others will score this idea."))
         return True
     return False
 

@@ -15,14 +15,14 @@ def reasons(idea):
     by_mail = Q(emailaddress__email=idea.contact, emailaddress__verified=True)
     by_mobile = Q(mobile=idea.contact, is_mobile_verified=True)
     return [
-        (people.filter(Q(ideas=idea) | by_mail | by_mobile), _("You had this idea yourself: others judge it.")),
+        (people.filter(Q(ideas=idea) | by_mail | by_mobile), _("This is your own idea, so others will assess it.")),
         (
             people.filter(representations__firm__ideas=idea),
-            _("You act or acted for the firm that submitted this idea: others judge it."),
+            _("You are or were a representative of the firm that submitted this idea, so others will assess it."),
         ),
         (
             people.filter(idea_scores__idea=idea, idea_scores__has_conflict=True),
-            _("You declared a conflict of interest: others judge this idea."),
+            _("You declared a conflict of interest, so others will assess this idea."),
         ),
     ]
 

@@ -54,7 +54,7 @@ def convert_to_activity(*, idea, plan, by):
     """A new activity of a draft plan, over its whole year and without weight yet. Gives it. Raises ValidationError."""
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=plan.pk)
     if plan.state != ActionPlan.State.DRAFT:
-        text = _("%(plan)s is %(state)s: only a draft plan takes another activity.")
+        text = _("%(plan)s is %(state)s. Activities can only be added to a draft plan.")
         raise ValidationError({"plan": text % {"plan": plan, "state": plan.get_state_display()}})
     idea = lock_idea(idea)
     require_step(idea, CONVERTED)

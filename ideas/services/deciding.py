@@ -23,7 +23,7 @@ def shortlist_idea(*, idea, agenda_item, by):
     meeting = hold_meeting(agenda_item.meeting)
     require_open(meeting)
     if agenda_item.kind != AgendaItem.Kind.DECISION:
-        raise ValidationError({"agenda_item": _("Choose an agenda item that asks for a decision.")})
+        raise ValidationError({"agenda_item": _("Choose an agenda item that requires a decision.")})
     idea = lock_idea(idea)
     refuse_conflict(idea, by)
     refuse_open_proposal(idea)
@@ -56,7 +56,7 @@ def drop_stale_links(idea):
 def refuse_open_proposal(idea):
     if idea.proposals.filter(undecided()).exists():
         raise ValidationError(
-            _("A proposed decision names «%(idea)s». Take it off that decision first.") % {"idea": idea},
+            _("“%(idea)s” is linked to a proposed decision. Remove it from that decision first.") % {"idea": idea},
             code="proposed",
         )
 
@@ -67,10 +67,11 @@ def propose_ideas(*, decision, ideas, act, by, reason=""):
     meeting, decision = lock(decision)
     if decision.state != Decision.State.PROPOSED:
         raise ValidationError(
-            _("Only a proposed decision takes ideas; this one is %(state)s.") % {"state": decision.get_state_display()}
+            _("Ideas can only be linked to a proposed decision. This one is %(state)s.")
+            % {"state": decision.get_state_display()}
         )
     if act == Act.REJECT:
-        require_words(reason, "reason", _("Write the reason; the submitter reads it."))
+        require_words(reason, "reason", _("Enter a reason. The submitter will see it."))
     held = [lock_idea(idea) for idea in sorted(ideas, key=lambda idea: idea.pk)]
     if not held:
         raise ValidationError({"ideas": _("Choose at least one idea.")})
@@ -81,7 +82,7 @@ def propose_ideas(*, decision, ideas, act, by, reason=""):
 
 def propose_idea(decision, idea, act, reason, by):
     if idea.state != State.SHORTLISTED:
-        text = _("«%(idea)s» is «%(state)s»: only shortlisted ideas are put to the council.")
+        text = _("“%(idea)s” is “%(state)s”. Only shortlisted ideas can be put to the council.")
         raise ValidationError(text % {"idea": idea, "state": idea.get_state_display()}, code="wrong_state")
     refuse_conflict(idea, by)
     refuse_open_proposal(idea)
@@ -103,7 +104,7 @@ def withdraw_proposal(*, proposal, by):
     """
     meeting, decision = lock(proposal.decision)
     if decision.state not in (Decision.State.PROPOSED, Decision.State.DEFERRED):
-        text = _("This decision is %(state)s: what it said about the idea stays.")
+        text = _("This decision is %(state)s, so what it says about the idea cannot be changed.")
         raise ValidationError(text % {"state": decision.get_state_display()}, code="decided")
     refuse_conflict(lock_idea(proposal.idea), by)
     proposal.delete()
@@ -118,7 +119,7 @@ def decide_ideas(decision, by):
     for proposal in decision.idea_proposals.select_related("idea").order_by("idea_id"):
         idea = lock_idea(proposal.idea)
         if idea.state != State.SHORTLISTED:
-            text = _("«%(idea)s» is «%(state)s» by now. Take it off the decision.")
+            text = _("“%(idea)s” is now “%(state)s”. Remove it from the decision.")
             raise ValidationError(text % {"idea": idea, "state": idea.get_state_display()})
         decide_idea(idea, proposal, decision, by)
 
@@ -127,7 +128,7 @@ def undo_ideas(decision, by, why):
     """What a decision said of ideas is open again, unless one became a plan; their submitters are told."""
     for idea in map(lock_idea, Idea.objects.filter(decision=decision).order_by("pk")):
         if idea.state == State.CONVERTED:
-            text = _("«%(idea)s» became %(plan)s already, so the decision on it stands.")
+            text = _("“%(idea)s” has already become %(plan)s, so the decision on it stands.")
             raise ValidationError(text % {"idea": idea, "plan": idea.plan}, code="converted")
         move_row(idea, State.SHORTLISTED, by=by, why=why, decision=None, decided_at=None, reason="")
         tell_submitter(idea, "reopened")

@@ -27,8 +27,8 @@ class DraftChanged(ValidationError):  # noqa: N818  (an event between two tabs)
 
     def __init__(self):
         text = _(
-            "This was changed in another tab or on another device meanwhile. Your text stands below: keep it once more "
-            "to put it in place of the other."
+            "This draft was changed in another tab or on another device. Your text is below. Save again to replace "
+            "the other version."
         )
         super().__init__(text, code="changed")
 
@@ -49,7 +49,10 @@ def begin_own_draft(*, user, language, firm=None):
     confirmed = confirmed_addresses(user)
     contact = next((address for address in (user.email, user.mobile) if address in confirmed), None)
     if contact is None:
-        raise ValidationError(_("No address of your account is confirmed. Confirm one first."), code="unconfirmed")
+        raise ValidationError(
+            _("Your account has no verified contact details. Verify an email address or mobile number first."),
+            code="unconfirmed",
+        )
     require_representative(user, firm)
     return IdeaDraft.objects.create(
         contact=contact,
@@ -64,7 +67,7 @@ def begin_own_draft(*, user, language, firm=None):
 def require_representative(user, firm):
     """Raises ValidationError unless the firm is an active member for which this person acts now."""
     if firm is not None and not Firm.objects.of(user).active().filter(pk=firm.pk).exists():
-        text = _("You do not act for an active member firm of this name. Submit the idea in your own name.")
+        text = _("You do not represent an active member firm with this name. Submit the idea in your own name.")
         raise ValidationError(text, code="firm")
 
 
@@ -115,7 +118,7 @@ def add_file(*, draft, upload):
     """Check and keep one file of a draft. Raises ValidationError that says what to do."""
     fresh = hold_draft(draft)
     if fresh.attachments.count() >= MOST_FILES:
-        text = _("At most %(limit)s files can be sent. Remove one first.") % {"limit": localised(MOST_FILES)}
+        text = _("You can attach up to %(limit)s files. Remove one first.") % {"limit": localised(MOST_FILES)}
         raise ValidationError(text, code="too_many")
     made = IdeaAttachment.objects.create(draft=fresh, file=store_file(upload, by=fresh.user))
     IdeaDraft.objects.filter(pk=fresh.pk).update(touched_at=timezone.now())

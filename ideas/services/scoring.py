@@ -37,16 +37,18 @@ def assign_scorers(*, idea, scorers, by):
     new = [person for person in scorers if person.pk not in before]
     for person in new:
         if not person.has_perm("ideas.score_idea"):
-            raise ValidationError(_("%(person)s may not score ideas.") % {"person": person}, code="role")
+            raise ValidationError(
+                _("%(person)s does not have permission to score ideas.") % {"person": person}, code="role"
+            )
         if conflict_of(idea, person):
-            text = _("%(person)s had this idea or acts for its firm, and cannot judge it. Choose somebody else.")
+            text = _("%(person)s submitted this idea or represents its firm, and cannot score it. Choose someone else.")
             raise ValidationError(text % {"person": person}, code="conflict")
     if idea.scores.asked().count() + len(new) < FEWEST:
-        raise ValidationError(_("Choose at least two people: one alone decides nothing."), code="few")
+        raise ValidationError(_("Choose at least two people. One scorer is not enough."), code="few")
     rows = IdeaScore.objects.bulk_create(IdeaScore(idea=idea, scorer=person) for person in new)
     record_changes(rows, by=by, old="", new=ASKED)
     for person in new:
-        tell_appointed(person, lambda: _("You are asked to score the idea «%(idea)s».") % {"idea": idea}, SCORING)
+        tell_appointed(person, lambda: _("You have been asked to score the idea “%(idea)s”.") % {"idea": idea}, SCORING)
     return rows
 
 
@@ -60,11 +62,13 @@ def drop_scorer(*, score, by):
     refuse_conflict(idea, by)
     row = idea.scores.select_for_update(of=("self",)).get(pk=score.pk)
     if row.given_at:
-        raise ValidationError(_("This person has scored already: the score stands."), code="given")
+        raise ValidationError(_("This person has already scored the idea, and their score stands."), code="given")
     if row.has_conflict:
-        raise ValidationError(_("This person declared a conflict of interest: that stands."), code="declared")
+        raise ValidationError(
+            _("This person has declared a conflict of interest, which cannot be undone."), code="declared"
+        )
     if idea.scores.asked().exclude(pk=row.pk).count() < FEWEST:
-        raise ValidationError(_("At least two people score an idea. Ask somebody else first."), code="few")
+        raise ValidationError(_("An idea needs at least two scorers. Ask someone else first."), code="few")
     record_change(row, by=by, old=ASKED, new=DROPPED)
     row.delete()
     reveal_when_complete(idea, by=by)
@@ -75,7 +79,7 @@ def declare_conflict(*, idea, by, conflict):
     """A scorer says that they cannot judge: their figures, if any, go, and nobody counts on them. ValidationError."""
     idea = hold_open(idea)
     row = own_row(idea, by)
-    require_words(conflict, "conflict", _("Write in a few words which conflict it is."))
+    require_words(conflict, "conflict", _("Briefly describe the conflict of interest."))
     old = GIVEN if row.given_at else ASKED
     row.has_conflict, row.conflict, row.given_at, row.comment = True, conflict, None, ""
     for name in QUESTIONS:
@@ -109,9 +113,11 @@ def hold_open(idea):
     """The locked idea while it is being scored. Raises ValidationError before and after."""
     idea = lock_idea(idea)
     if idea.is_revealed:
-        raise ValidationError(_("All scores are in and shown: none of them changes any more."), code="revealed")
+        raise ValidationError(
+            _("All scores have been submitted and revealed, so they can no longer be changed."), code="revealed"
+        )
     if idea.state != Idea.State.SCREENED:
-        text = _("This idea is «%(state)s»: it is not being scored.") % {"state": idea.get_state_display()}
+        text = _("This idea is “%(state)s” and is not open for scoring.") % {"state": idea.get_state_display()}
         raise ValidationError(text, code="wrong_state")
     return idea
 
@@ -119,13 +125,13 @@ def hold_open(idea):
 def own_row(idea, user):
     row = idea.scores.select_for_update(of=("self",)).filter(scorer=user).first()
     if row is None:
-        raise ValidationError(_("You were not asked to score this idea."), code="not_asked")
+        raise ValidationError(_("You have not been asked to score this idea."), code="not_asked")
     return row
 
 
 def require_grade(name, grade):
     if not isinstance(grade, int) or not IdeaScore.LOWEST <= grade <= IdeaScore.HIGHEST:
-        raise ValidationError({name: _("Choose a grade from 1 to 5.")})
+        raise ValidationError({name: _("Choose a score from 1 to 5.")})
     return grade
 
 

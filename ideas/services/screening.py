@@ -28,7 +28,7 @@ def ask_submitter(*, idea, by, question):
     idea = lock_idea(idea)
     require_step(idea, State.ASKED)
     refuse_conflict(idea, by)
-    require_words(question, "question", _("Write what the submitter is to tell."))
+    require_words(question, "question", _("Enter your question for the submitter."))
     move_idea(idea, State.ASKED, by=by, question=question, answer="")
     tell_submitter(idea, "asked")
     return idea
@@ -38,9 +38,9 @@ def ask_submitter(*, idea, by, question):
 def answer_question(*, idea, answer, by=None):
     """The submitter's answer; the idea waits for screening again. Raises ValidationError."""
     idea = lock_idea(idea)
-    require_words(answer, "answer", _("Write your answer."))
+    require_words(answer, "answer", _("Enter your answer."))
     if idea.state != State.ASKED:
-        raise ValidationError(_("Nothing is asked about this idea now."), code="wrong_state")
+        raise ValidationError(_("There is no open question about this idea."), code="wrong_state")
     return move_idea(idea, State.SUBMITTED, by=by, answer=answer)
 
 
@@ -53,9 +53,9 @@ def reject_idea(*, idea, by, reason):
     idea = lock_idea(idea)
     require_step(idea, State.REJECTED)
     refuse_conflict(idea, by)
-    require_words(reason, "reason", _("Write the reason; the submitter reads it."))
+    require_words(reason, "reason", _("Enter a reason. The submitter will see it."))
     if idea.state == State.SHORTLISTED and not Idea.objects.turned_down().filter(pk=idea.pk).exists():
-        text = _("This idea is before the council: the council decides. It can be taken off the shortlist first.")
+        text = _("This idea is with the council for a decision. You can remove it from the shortlist first.")
         raise ValidationError(text, code="council")
     move_idea(idea, State.REJECTED, by=by, reason=reason, decided_at=timezone.now())
     tell_submitter(idea, "rejected")

@@ -39,11 +39,11 @@ def submit_idea(*, draft, sections, **values):
 
 def require_proof(draft):
     if draft.confirmed_at is None:
-        raise ValidationError(_("Type the code that was sent to you first."), code="unproved")
+        raise ValidationError(_("First enter the code we sent you."), code="unproved")
 
 
 def require_open(call):
     """An idea may answer a call on its days only; without a call it may come on any day."""
     if call is not None and not call.is_open_on(today()):
-        text = _("The call «%(call)s» is not open today. Choose another one, or send the idea without a call.")
+        text = _("The call “%(call)s” is not currently open. Choose another, or submit the idea without a call.")
         raise ValidationError(text % {"call": call}, code="closed")

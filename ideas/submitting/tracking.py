@@ -37,45 +37,45 @@ class IdeaForm(forms.Form):
     use_required_attribute = False
     keeps_all = True
 
-    title = NormalisedCharField(label=gettext_lazy("Title of the idea"), max_length=160, widget=box())
+    title = NormalisedCharField(label=gettext_lazy("Idea title"), max_length=160, widget=box())
     problem = NormalisedCharField(
         label=gettext_lazy("The problem"),
-        help_text=gettext_lazy("What is missing or goes wrong, for whom, and how do you know?"),
+        help_text=gettext_lazy("What is missing or not working, who is affected, and how do you know?"),
         max_length=3000,
     )
     solution = NormalisedCharField(
         label=gettext_lazy("Your solution"),
-        help_text=gettext_lazy("What is to be done, by whom, and what does it take?"),
+        help_text=gettext_lazy("What should be done, who should do it, and what is needed?"),
         max_length=3000,
     )
     expected_effect = NormalisedCharField(
-        label=gettext_lazy("Expected effect"),
-        help_text=gettext_lazy("What will be different in a year: firms, jobs, sales, skills?"),
+        label=gettext_lazy("Expected impact"),
+        help_text=gettext_lazy("What will have changed in a year for firms, jobs, sales or skills?"),
         max_length=3000,
     )
     call = forms.ModelChoiceField(
-        label=gettext_lazy("Answers the call"),
+        label=gettext_lazy("Call for ideas"),
         queryset=IdeaCall.objects.none(),
         required=False,
-        empty_label=gettext_lazy("No call: an idea of its own"),
+        empty_label=gettext_lazy("Not for a specific call"),
         error_messages={
-            "invalid_choice": gettext_lazy("This call has closed. Choose another one, or send the idea without a call.")
+            "invalid_choice": gettext_lazy("This call has closed. Choose another, or submit the idea without a call.")
         },
     )
     sections = ManyRowsField(
-        label=gettext_lazy("Sections of the cluster that it is about"),
+        label=gettext_lazy("Related sectors"),
         queryset=Section.objects.all(),
         required=False,
         widget=forms.CheckboxSelectMultiple,
     )
     name = NormalisedCharField(
         label=gettext_lazy("Your name"),
-        help_text=gettext_lazy("Seen by those who work on the idea."),
+        help_text=gettext_lazy("Visible to the people who work on the idea."),
         max_length=120,
         widget=box(autocomplete="name"),
     )
     is_named = forms.BooleanField(
-        label=gettext_lazy("If the idea is adopted, the public may read who had it."), required=False
+        label=gettext_lazy("If the idea is adopted, the submitter may be named publicly."), required=False
     )
 
     def __init__(self, *args, has_firm=False, **kwargs):
@@ -125,7 +125,7 @@ class TrackForm(forms.Form):
         label=gettext_lazy("Tracking code"),
         max_length=60,
         help_text=gettext_lazy("Sixteen letters and digits, such as K7Q2-M9XT-4RWB-8HJN."),
-        error_messages={"required": gettext_lazy("Type the tracking code of the message that you were sent.")},
+        error_messages={"required": gettext_lazy("Enter the tracking code from the message we sent you.")},
         widget=box(dir="ltr", autocomplete="off", autocapitalize="characters", spellcheck="false"),
     )
 
@@ -210,7 +210,9 @@ def take_answer(request, link):
         return throttle.too_many(request)
     here = reverse("ideas:track", args=[link.token])
     if idea.state != Idea.State.ASKED:
-        return closed_form(request, _("Nothing is asked about this idea now."), back=here, form=form, status=REFUSED)
+        return closed_form(
+            request, _("There is no open question about this idea."), back=here, form=form, status=REFUSED
+        )
     if form.is_valid():
         with refusal_in(form):
             answer_question(idea=idea, answer=form.cleaned_data["answer"], by=link.user)

@@ -48,37 +48,39 @@ class CheckForm(ActForm):
         label=gettext_lazy("Could members have supplied it?"), choices=[*CHOOSE, *ProcurementCase.Supply.choices]
     )
     able_members = WholeNumberField(
-        label=gettext_lazy("How many of them"), min_value=1, max_value=MOST_ABLE, required=False,
-        help_text=gettext_lazy("Those whose capability and size fit; the suggestion beside counts capabilities only."),
+        label=gettext_lazy("Number of members"), min_value=1, max_value=MOST_ABLE, required=False,
+        help_text=gettext_lazy(
+            "Count members with the right capability and size. The suggestion shown considers capability only."),
     )  # fmt: skip
     buyer = forms.ModelChoiceField(
-        Institution.objects.all(), label=gettext_lazy("The buyer is this institution"), required=False,
-        help_text=gettext_lazy("Leave it empty where the buyer is none of them."),
+        Institution.objects.all(), label=gettext_lazy("Buying institution"), required=False,
+        help_text=gettext_lazy("Leave blank if the buyer is not listed."),
     )  # fmt: skip
     note = NormalisedCharField(
-        label=gettext_lazy("Note for who checks (the filer does not see it)"), max_length=2000, required=False,
+        label=gettext_lazy("Note for reviewers (hidden from the reporter)"), max_length=2000, required=False,
         widget=forms.Textarea({"rows": 3}),
     )  # fmt: skip
 
 
 class CountForm(ActForm):
     is_other = forms.BooleanField(
-        label=gettext_lazy("It is another purchase than the counted one with the same request number."), required=False
+        label=gettext_lazy("This is a different purchase from the one already counted with the same request number."),
+        required=False,
     )
 
 
 class RejectForm(ActForm):
     reason = NormalisedCharField(
-        label=gettext_lazy("Why it does not count; the filer reads it"), max_length=1000, required=False,
+        label=gettext_lazy("Reason for not counting it (shown to the reporter)"), max_length=1000, required=False,
         widget=forms.Textarea({"rows": 4}),
     )  # fmt: skip
 
 
 class ReleaseForm(ActForm):
-    names_buyer = forms.BooleanField(label=gettext_lazy("The public may know the buyer"), required=False)
-    names_firm = forms.BooleanField(label=gettext_lazy("The public may know the firm that filed it"), required=False)
+    names_buyer = forms.BooleanField(label=gettext_lazy("Name the buyer publicly"), required=False)
+    names_firm = forms.BooleanField(label=gettext_lazy("Name the reporting firm publicly"), required=False)
     why = NormalisedCharField(
-        label=gettext_lazy("Why; it stands in the book of changes"), max_length=1000, required=False,
+        label=gettext_lazy("Reason (recorded in the audit log)"), max_length=1000, required=False,
         widget=forms.Textarea({"rows": 3}),
     )  # fmt: skip
 
@@ -86,8 +88,8 @@ class ReleaseForm(ActForm):
 State = ProcurementCase.State
 LATE, REFUSED = 409, 422
 STEPS = dict(State.choices) | {  # else names were released
-    "not released": gettext_lazy("release taken back"),
-    CORRECTED: gettext_lazy("corrected by who sent it; before and after:"),
+    "not released": gettext_lazy("publication of names revoked"),
+    CORRECTED: gettext_lazy("corrected by the reporter; before and after:"),
 }
 on_page = method_decorator(read_or_write)
 
@@ -105,7 +107,7 @@ class Act(NamedTuple):
 ACTS = {
     "check": Act(
         "market.check_case", (State.SUBMITTED,), CheckForm, services.check_case,
-        gettext_lazy("What was found is recorded."),
+        gettext_lazy("The review was saved."),
     ),
     "count": Act(
         "market.decide_case", (State.CHECKED,), CountForm, services.count_case,
@@ -117,7 +119,7 @@ ACTS = {
     ),
     "release": Act(
         "market.release_case", (State.COUNTED,), ReleaseForm, services.release_case,
-        gettext_lazy("What the public may know was recorded."),
+        gettext_lazy("The public visibility settings were saved."),
     ),
 }  # fmt: skip
 
@@ -154,9 +156,9 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
 
     shown_buyer = column(gettext_lazy("buyer"), "shown_buyer", isolated, order=None)
 
-    @admin.display(description=gettext_lazy("filed by"))
+    @admin.display(description=gettext_lazy("reported by"))
     def shown_filer(self, case):
-        return format_html("<bdi>{}</bdi>", case.filer or _("the office"))
+        return format_html("<bdi>{}</bdi>", case.filer or _("the secretariat"))
 
     shown_amount = column(gettext_lazy("amount"), "amount", rial)
 
@@ -174,7 +176,7 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
             case = firm_views.send(request, form)
             if case:
                 return redirect("admin:market_procurementcase_change", case.pk)
-        context = self.frame(request, title=_("Report a purchase for the office"), form=form)
+        context = self.frame(request, title=_("Report a purchase on behalf of the secretariat"), form=form)
         return render(request, "admin/market/case_new.html", context, status=REFUSED if form.errors else 200)
 
     @on_page
@@ -216,7 +218,7 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
             reasons=list(case.reasons.all()),
             papers=list(case.evidence.select_related("file")),
             can_correct=is_correctable(case, request.user),
-            steps=[(STEPS.get(row.new, _("names are released")), row) for row in reading.steps_of(case)],
+            steps=[(STEPS.get(row.new, _("names made public")), row) for row in reading.steps_of(case)],
             following=ProcurementCase.objects.waiting().exclude(pk=case.pk).first(),
         )
 
@@ -270,13 +272,13 @@ class CaseFiguresAdmin(ReadOnlyAdmin):
 
     shown_number = column(gettext_lazy("publication number"), "number", number)
 
-    @admin.display(description=gettext_lazy("made by"))
+    @admin.display(description=gettext_lazy("published by"))
     def shown_maker(self, figures):
         return figures.made_by or _("the portal")
 
-    shown_added = column(gettext_lazy("cases that were added"), "added", number)
+    shown_added = column(gettext_lazy("cases added"), "added", number)
 
-    @admin.display(description=gettext_lazy("figures"))
+    @admin.display(description=gettext_lazy("statistics"))
     def shown_figures(self, figures):
         context = {"headline": headline(figures.document), "tables": tables(figures.document)}
         return render_to_string("admin/market/figures_table.html", context)
@@ -295,12 +297,12 @@ class CaseFiguresAdmin(ReadOnlyAdmin):
             except ValidationError as refused:
                 refusal, status = " ".join(refused.messages), REFUSED
             else:
-                done = _("The figures are published; %(count)s cases were added.") % {"count": number(figures.added)}
+                done = _("The statistics were published. Cases added: %(count)s.") % {"count": number(figures.added)}
                 messages.success(request, done)
                 return redirect("admin:market_casefigures_changelist")
         context = self.admin_site.each_context(request) | {
             "opts": CaseFigures._meta,
-            "title": _("Publish the figures now"),
+            "title": _("Publish statistics now"),
             "pending": ProcurementCase.objects.pending().count(),
             "newest": CaseFigures.objects.order_by("-number").first(),
             "refusal": refusal,

@@ -9,7 +9,7 @@ from django.db.models import Q
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import waiting
 from actionplans.models import ActionPlan, IndicatorReading
@@ -51,7 +51,10 @@ class WhyForm(forms.Form):
     hides_optional = True
 
     why = NormalisedCharField(
-        label=gettext_lazy("Why"), max_length=MOST_SIGNS, required=False, widget=forms.Textarea({"rows": 2})
+        label=pgettext_lazy("handover", "Reason"),
+        max_length=MOST_SIGNS,
+        required=False,
+        widget=forms.Textarea({"rows": 2}),
     )
 
 
@@ -74,9 +77,9 @@ class LinkForm(forms.Form):
 class CloseForm(forms.Form):
     """The report that shows the remedy. Those that cannot close it yet are offered too, with what they lack."""
 
-    report = forms.ChoiceField(label=gettext_lazy("The report that shows that the gap is closed"))
+    report = forms.ChoiceField(label=gettext_lazy("Report showing that the gap is closed"))
     note = NormalisedCharField(
-        label=gettext_lazy("How it was solved, in a sentence (public)"),
+        label=gettext_lazy("How it was resolved, in one sentence (public)"),
         max_length=MOST_SIGNS,
         required=False,
         widget=forms.Textarea({"rows": 2}),
@@ -104,7 +107,7 @@ def label_of(candidate):
         about, unit = report.indicator, in_language(report.indicator.unit, report.indicator.unit_en)
         figure = f"{number(report.value)} {unit}"
     else:
-        about, figure = report.activity, _("%(percent)s percent") % {"percent": number(report.percent)}
+        about, figure = report.activity, _("%(percent)s%%") % {"percent": number(report.percent)}
     return _("plan %(number)s of %(year)s: %(title)s, %(figure)s, %(day)s: %(standing)s") % {
         "number": localised(report.plan.number),
         "year": localised(report.plan.year.year),
@@ -117,12 +120,12 @@ def label_of(candidate):
 
 State = Finding.State
 DONE = {
-    "accept": gettext_lazy("The finding is accepted; the public sees it now."),
-    "reject": gettext_lazy("The finding is rejected. It stays here with its reason."),
-    "link": gettext_lazy("The plan is linked."),
-    "unlink": gettext_lazy("The plan was taken off."),
-    "close": gettext_lazy("The finding is closed with this evidence."),
-    "reopen": gettext_lazy("The finding is open again."),
+    "accept": gettext_lazy("The finding was accepted and is now public."),
+    "reject": gettext_lazy("The finding was rejected. It stays here with the reason."),
+    "link": gettext_lazy("The plan was linked."),
+    "unlink": gettext_lazy("The plan was unlinked."),
+    "close": gettext_lazy("The finding was closed with this evidence."),
+    "reopen": gettext_lazy("The finding was reopened."),
 }
 
 
@@ -172,7 +175,7 @@ def finding_desk(request, pk):
         finding = get_object_or_404(rows, pk=pk)
     context = admin.site.each_context(request) | {
         "opts": Finding._meta,
-        "title": _("Desk of the finding"),
+        "title": _("Manage finding"),
         "finding": finding,
         "links": finding.links.select_related("plan__year").order_by("plan__year__year", "plan__number"),
         "forms": forms,
@@ -188,7 +191,7 @@ def finding_desk(request, pk):
 def take(request, finding, act, forms):
     """Run one act; None when it was done, else the refusals, which stand above the page or at their field."""
     if act not in DONE:
-        return [_("Choose what is to be done.")]
+        return [_("Choose an action.")]
     form = forms._asdict().get(act)
     if form is not None and not form.is_valid():
         return []
@@ -242,10 +245,10 @@ class FindingAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAd
     fieldsets = [
         (None, {"fields": [("kind", "severity"), "section", ("title", "title_en"), ("text", "text_en")]}),
         (
-            gettext_lazy("Where it was found"),
+            gettext_lazy("Where it was identified"),
             {"fields": [("origin", "identified_on"), ("source_text", "source_text_en"), "agenda_item"]},
         ),
-        (gettext_lazy("Who looks after it"), {"fields": [("owner_seat", "owner_institution")]}),
+        (pgettext_lazy("market", "Owner"), {"fields": [("owner_seat", "owner_institution")]}),
     ]
     never = ("delete",)  # a finding that is none is rejected, with the reason
     own_pages = [path("<int:pk>/desk/", finding_desk, name="market_finding_desk")]

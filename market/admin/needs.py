@@ -17,7 +17,7 @@ from persian.digits import localised
 from persian.jalali import format_moment
 from spreadsheets.importing.admin import ImportingAdmin
 
-WAITS = {"outcome": (_("past the deadline, without an outcome"), lambda rows: rows.without_outcome(timezone.now()))}
+WAITS = {"outcome": (_("past the deadline, with no outcome"), lambda rows: rows.without_outcome(timezone.now()))}
 
 
 @admin.register(Need)
@@ -25,13 +25,13 @@ class NeedAdmin(ImportingAdmin, ReadOnlyAdmin, CouncilAdmin):
     """Needs as a list, which a spreadsheet of state purchases may fill."""
 
     import_permission = POST
-    import_title = _("State purchases from a spreadsheet")
+    import_title = _("Import tenders from a spreadsheet")
     import_about = ABOUT
     import_help = "market"
 
     list_display = ["shown_number", "shown_title", "institution", "state", "shown_deadline", "outcome", "is_sample"]
     list_display_links = ["shown_number"]
-    list_filter = [choice_filter(_("what waits"), "waits", WAITS), "state", "outcome", "institution"]
+    list_filter = [choice_filter(_("pending"), "waits", WAITS), "state", "outcome", "institution"]
     list_select_related = ["institution"]
     search_fields = ["title", "title_en", "institution__name"]
     show_full_result_count = False
@@ -42,12 +42,12 @@ class NeedAdmin(ImportingAdmin, ReadOnlyAdmin, CouncilAdmin):
 
     shown_number = column(_("number"), "number", localised)
 
-    @admin.display(description=_("request of a buyer"))
+    @admin.display(description=_("buyer request"))
     def shown_title(self, need):
         """Leads to the page where it is worked at."""
         return format_html('<a href="{}"><bdi>{}</bdi></a>', reverse("market:need_desk", args=[need.number]), need)
 
-    shown_deadline = column(_("deadline for answers"), "deadline", format_moment)
+    shown_deadline = column(_("bid deadline"), "deadline", format_moment)
 
     def importer(self, request):
         host = Institution.objects.filter(pk__in=Cluster.objects.values("host_institution"))

@@ -51,12 +51,13 @@ def send(request, form, **filer):
         take(form, refusal)
         return None
     if is_first:
-        messages.success(request, _("Thank you. The case has the code %(code)s and waits for staff.") % {"code": case})
+        messages.success(request, _("Thank you. Your case code is %(code)s. Staff will review it.") % {"code": case})
         twins = earlier(case)
         if twins:
             messages.warning(
                 request,
-                _("You have filed a case with this request number before: %(codes)s.") % {"codes": ", ".join(twins)},
+                _("You have already reported a case with this request number: %(codes)s.")
+                % {"codes": ", ".join(twins)},
             )
     return case
 
@@ -79,8 +80,8 @@ def file_once(request, form, filer):
         form.data = form.data.copy()
         form.data["key"] = new_key()
         text = _(
-            "This page was sent before and is kept as the case %(code)s, with other words than these. To correct that "
-            "case, open it; sending again files a second case."
+            "This form was already submitted with different details and saved as case %(code)s. To correct that case, "
+            "open it. Submitting again will create a second case."
         )
         raise ValidationError(text % {"code": result_of(page)}, code="sent_before")
     return ProcurementCase.objects.get(code=result_of(page)), False
@@ -115,7 +116,7 @@ def paper(request, case):
     except ValidationError as refusal:
         form.add_error("upload", refusal.messages)
         return form
-    messages.success(request, _("The paper was added."))
+    messages.success(request, _("The document was added."))
     return None
 
 
@@ -133,7 +134,7 @@ def correction(request, case):
         except ValidationError as refusal:
             take(form, refusal)
         else:
-            messages.success(request, _("The report is corrected."))
+            messages.success(request, _("The report was corrected."))
             return None
     return form
 
@@ -178,7 +179,7 @@ def firm_case_new(request, firm):
         if request.method != "POST":
             raise Http404
         back, form = reverse("market:firm_cases", args=[firm.tracking_code]), CaseForm(by=request.user, is_firm=True)
-        return closed_form(request, _("Only active firms file cases."), back=back, form=form, status=404)
+        return closed_form(request, _("Only active firms can report purchases."), back=back, form=form, status=404)
     form = CaseForm(posted(request), request.FILES or None, by=request.user, is_firm=True, initial={"key": new_key()})
     if request.method == "POST" and form.is_valid():
         case = send(request, form, firm=firm)
@@ -230,7 +231,7 @@ def own_pages(user):
     """The page of who acts for an institution, offered on the page of the account. One query."""
     if not InstitutionAgent.objects.institutions_of(user).exists():
         return []
-    return [Desk(_("Purchases that left the province"), reverse("market:own_cases"))]
+    return [Desk(_("Outside purchases"), reverse("market:own_cases"))]
 
 
 def institutions_of(user):
@@ -261,7 +262,10 @@ def own_cases(request):
     try:
         institutions = institutions_of(request.user)
     except Http404:  # a public page leads here
-        text = _("Purchases are reported here by who acts for an institution or a union. The secretariat names them.")
+        text = _(
+            "Only representatives of an institution or union can report purchases here. They are appointed by the "
+            "secretariat."
+        )
         raise PermissionDenied(text) from None
     cases = reading.listed(own_only(request, institutions))
     page = Paginator(cases, ON_A_PAGE).get_page(request.GET.get("page"))

@@ -6,7 +6,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from core.forms.layouts import Group, laid_out
 from council.models import Institution
@@ -35,54 +35,56 @@ class CaseForm(forms.Form):
     hides_optional = ("reasons",)
 
     institution = forms.ModelChoiceField(
-        Institution.objects.none(), label=gettext_lazy("You file it for"), empty_label=None, to_field_name="key"
+        Institution.objects.none(), label=gettext_lazy("On behalf of"), empty_label=None, to_field_name="key"
     )
     buyer_name = NormalisedCharField(
         label=gettext_lazy("Buyer"),
         max_length=160,
         help_text=gettext_lazy(
-            "The department or company that bought. The public never reads it unless it is released."
+            "The department or company that made the purchase. Its name stays private unless staff make it public."
         ),
     )
     need_number = CodeField(
-        label=gettext_lazy("Request number in Setad"), max_length=40, required=False,
-        help_text=gettext_lazy("The number of the request or tender; with it staff find two reports of one purchase."),
+        label=gettext_lazy("Setad request number"), max_length=40, required=False,
+        help_text=gettext_lazy(
+            "The request or tender number. It helps staff spot duplicate reports of the same purchase."),
     )  # fmt: skip
     category = forms.ChoiceField(label=gettext_lazy("What was bought"))
-    decided_on = JalaliDateField(label=gettext_lazy("Day of the decision"))
+    decided_on = JalaliDateField(label=gettext_lazy("Decision date"))
     amount = RialField(
         label=gettext_lazy("Amount in rials"), max_value=LARGEST, widget=RialInput({"data-rials": "", "size": 24}),
-        help_text=gettext_lazy("Whole rials, such as 1,500,000,000."),
+        help_text=gettext_lazy("In whole rials, for example 1,500,000,000."),
     )  # fmt: skip
     winner = forms.ChoiceField(label=gettext_lazy("Where the winner was from"), choices=[*CHOOSE, *Winner.choices])
     claimed_supply = forms.ChoiceField(
-        label=gettext_lazy("Could firms of the cluster have supplied it?"),
+        label=gettext_lazy("Could firms in the cluster have supplied it?"),
         choices=Supply.choices,
         initial=Supply.UNKNOWN,
     )
     reasons = forms.ModelMultipleChoiceField(
         CaseReason.objects.none(), to_field_name="key", required=False, widget=forms.CheckboxSelectMultiple,
-        label=gettext_lazy("Why no firm of the province got it"), help_text=gettext_lazy("All that apply."),
+        label=gettext_lazy("Why no firm in the province won"), help_text=gettext_lazy("Select all that apply."),
     )  # fmt: skip
     text = NormalisedCharField(
         label=gettext_lazy("What happened"), max_length=3000, required=False, widget=forms.Textarea({"rows": 5})
     )
     upload = forms.FileField(
-        label=gettext_lazy("A paper that shows it"), required=False,
+        label=gettext_lazy("Supporting document"), required=False,
         widget=forms.FileInput({"accept": ACCEPTED}),
-        help_text=gettext_lazy("Such as the announcement or the result. Only staff and your own people read it."),
+        help_text=gettext_lazy(
+            "For example, the tender notice or the result. Only staff and your colleagues can see it."),
     )  # fmt: skip
     firm_agrees = forms.BooleanField(
-        label=gettext_lazy("If staff release this case to the public, our firm may be named in it."), required=False
+        label=gettext_lazy("Our firm may be named if staff make this case public."), required=False
     )
     key = forms.CharField(max_length=64, required=False, widget=forms.HiddenInput)
     kept = forms.UUIDField(required=False, widget=forms.HiddenInput)
     helper = laid_out(
         Group(
             "institution", "buyer_name", "need_number", "category", "decided_on", "amount",
-            title=gettext_lazy("The purchase"),
+            title=gettext_lazy("Purchase"),
         ),
-        Group("winner", "claimed_supply", "reasons", "text", title=gettext_lazy("How it ended")),
+        Group("winner", "claimed_supply", "reasons", "text", title=pgettext_lazy("market", "Outcome")),
         Group("upload", "firm_agrees", title=gettext_lazy("Evidence")),
     )  # fmt: skip
 
@@ -108,7 +110,7 @@ class CaseForm(forms.Form):
     def clean_decided_on(self):
         day = self.cleaned_data["decided_on"]
         if day > today():
-            raise ValidationError(_("The decision lies in the future. Write the day on which it was made."))
+            raise ValidationError(_("The decision date cannot be in the future. Enter the date the decision was made."))
         return day
 
     def clean(self):
@@ -132,7 +134,7 @@ class CaseForm(forms.Form):
         if self.file:
             self.data = self.data.copy()
             self.data["kept"] = str(self.file.pk)
-            words = _("«%(name)s» is kept; choose a file only to send another one.")
+            words = _("“%(name)s” has been saved. Choose a file only if you want to upload a different one.")
             self["upload"].help_text = words % {"name": self.file.name}
 
     def facts(self):
@@ -150,7 +152,7 @@ class CorrectionForm(CaseForm):
         known = {name: getattr(case, name) for name in KEPT}
         known |= {"category": case.category.key, "reasons": list(case.reasons.all()), "seen": case.row_version}
         super().__init__(*args, initial=known, is_firm=bool(case.firm_id), **kwargs)
-        self.fields["upload"].label = _("One more paper")
+        self.fields["upload"].label = _("Another document")
 
 
 def branches():
@@ -168,4 +170,4 @@ def branches():
 class PaperForm(forms.Form):
     """One more paper of a case."""
 
-    upload = forms.FileField(label=gettext_lazy("One more paper"), widget=forms.FileInput({"accept": ACCEPTED}))
+    upload = forms.FileField(label=gettext_lazy("Another document"), widget=forms.FileInput({"accept": ACCEPTED}))

@@ -15,8 +15,8 @@ from post.services import letter
 
 State = ProcurementCase.State
 SUBJECTS = {
-    State.COUNTED: _("The case %(code)s counts"),
-    State.REJECTED: _("The case %(code)s was not accepted"),
+    State.COUNTED: _("Case %(code)s is included in the statistics"),
+    State.REJECTED: _("Case %(code)s was not accepted"),
 }
 
 

@@ -7,7 +7,7 @@ from django.db.models import F
 from django.http import Http404
 from django.shortcuts import render
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, pgettext
+from django.utils.translation import gettext_lazy, pgettext, pgettext_lazy
 from django.views.decorators.http import require_safe
 
 from core.cache.caching import public_page
@@ -20,29 +20,32 @@ from members.suppression import LEAST_FIRMS, LEAST_TOTAL
 from persian.digits import localised
 from persian.jalali import years_of_quarter
 from persian.numbers import number, percent, rial, rial_in_words, rounded_percent
+from spreadsheets.export.labels import export_label
 from spreadsheets.export.spreadsheets import csv_response
 
 PER_PAGE = 20
 TITLES = {
     WINNERS: gettext_lazy("Where the winners were from"),
-    CATEGORIES: gettext_lazy("By what was bought"),
+    CATEGORIES: gettext_lazy("By product or service"),
     REASONS: gettext_lazy("By reason"),
     QUARTERS: gettext_lazy("By quarter"),
     SUPPLY: gettext_lazy("Could members have supplied it?"),
 }
 HEADS = {
-    WINNERS: gettext_lazy("Where from"),
+    WINNERS: pgettext_lazy("market", "Location"),
     CATEGORIES: gettext_lazy("What was bought"),
     REASONS: gettext_lazy("Reason"),
     QUARTERS: gettext_lazy("Quarter"),
-    SUPPLY: gettext_lazy("As staff found"),
+    SUPPLY: gettext_lazy("Staff assessment"),
 }
 NOTES = {
-    WINNERS: gettext_lazy("All counted purchases; shares are of their value."),
-    CATEGORIES: gettext_lazy("Purchases that an outside winner got; shares are of their value."),
-    REASONS: gettext_lazy("A purchase may have several reasons and then stands in each, so the rows do not add up."),
-    QUARTERS: gettext_lazy("By the day of the buyer's decision, in quarters of the Jalali year."),
-    SUPPLY: gettext_lazy("From the capabilities that members registered, looked at case by case."),
+    WINNERS: gettext_lazy("All counted purchases. Shares are by value."),
+    CATEGORIES: gettext_lazy("Purchases won by suppliers outside the province. Shares are by value."),
+    REASONS: gettext_lazy(
+        "A purchase can have several reasons and is counted under each, so the rows do not add up to the total."
+    ),
+    QUARTERS: gettext_lazy("By the date of the buyer’s decision, in quarters of the Jalali year."),
+    SUPPLY: gettext_lazy("Based on members’ registered capabilities, reviewed case by case."),
 }
 ORDER = (WINNERS, REASONS, CATEGORIES, QUARTERS, SUPPLY)
 SEASONS = {
@@ -109,7 +112,7 @@ def money(amount):
 
 def share(part, whole):
     """«38.2 percent» of two whole numbers."""
-    return _("%(share)s percent") % {"share": percent(Fraction(100 * part, whole))}
+    return _("%(share)s%%") % {"share": percent(Fraction(100 * part, whole))}
 
 
 def tables(document):
@@ -181,7 +184,8 @@ def csv_lines(document):
             yield _("total"), words, document[key]["cases"], document[key]["amount"], ""
     for name in ORDER:
         for row in document["tables"].get(name, []):
-            yield str(TITLES[name]), str(name_of(name, row)), *cells(row, total_of(name, document))
+            label = export_label(name_of(name, row)) if name in (WINNERS, SUPPLY) else str(name_of(name, row))
+            yield export_label(TITLES[name]), label, *cells(row, total_of(name, document))
 
 
 def cells(row, whole):

@@ -15,11 +15,11 @@ def waiting_items(user):
     items = []
     if user.has_perm("market.check_case"):
         items.append(
-            item(State.SUBMITTED, _("Reported purchases to check"), _("What firms and unions file comes here."))
+            item(State.SUBMITTED, _("Reported purchases to review"), _("Reports from firms and unions appear here."))
         )
     if user.has_perm("market.decide_case"):
         items.append(
-            item(State.CHECKED, _("Checked purchases to count or reject"), _("The filer waits for the answer."))
+            item(State.CHECKED, _("Reviewed purchases to count or reject"), _("The reporter is waiting for a reply."))
         )
     return items
 
@@ -35,6 +35,4 @@ def cases_in(state):
 
 def desks(user):
     """The list of cases, for who checks them. No query of rows."""
-    return desks_of(
-        user, ("market.check_case", _("Purchases that left the province"), "admin:market_procurementcase_changelist")
-    )
+    return desks_of(user, ("market.check_case", _("Outside purchases"), "admin:market_procurementcase_changelist"))

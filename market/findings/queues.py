@@ -23,19 +23,19 @@ QUEUES = {
         JUDGE,
         to_judge,
         gettext_lazy("Findings to accept or reject"),
-        gettext_lazy("The public sees a finding once it is accepted."),
+        gettext_lazy("A finding becomes public once it is accepted."),
     ),
     "close": Queue(
         JUDGE,
         ready_to_close,
-        gettext_lazy("Findings that may be closed"),
+        gettext_lazy("Findings ready to close"),
         gettext_lazy("A plan that addresses them has a verified result with evidence."),
     ),
     "doubt": Queue(
         JUDGE,
         in_doubt,
-        gettext_lazy("Closed findings whose proof was returned"),
-        gettext_lazy("Open them again, or wait until the report is verified anew."),
+        gettext_lazy("Closed findings whose supporting report was returned"),
+        gettext_lazy("Reopen them, or wait until the report is verified again."),
         is_urgent=True,
         kind=Kind.LATE,
     ),
@@ -49,4 +49,4 @@ def waiting_items(user):
 
 def desks(user):
     """The list of findings, for who writes them. No query of rows."""
-    return desks_of(user, (JUDGE, _("Findings and gaps"), "admin:market_finding_changelist"))
+    return desks_of(user, (JUDGE, _("Market gaps"), "admin:market_finding_changelist"))

@@ -33,7 +33,7 @@ def story(finding, links, verdicts, *, open_to_desk):
 
 def found(finding, *, open_to_desk):
     event = {"kind": _("Identified"), "day": finding.identified_on, "icon": "i-find"}
-    title = _("Found in %(origin)s") % {"origin": finding.get_origin_display()}
+    title = _("Identified in %(origin)s") % {"origin": finding.get_origin_display()}
     event["title"] = title
     if finding.origin != Finding.Origin.FIRM or open_to_desk:
         event["lines"] = lines(bdi(finding.shown_source))
@@ -63,7 +63,7 @@ def judged(finding):
         ]
     if finding.accepted_on is None:
         return []
-    text = _("It is a finding of the cluster and public from this day on.")
+    text = _("Accepted as a cluster finding and public from this date.")
     return [{"kind": _("Accepted"), "day": finding.accepted_on, "title": text, "icon": "s-ok"}]
 
 
@@ -87,7 +87,7 @@ def linked(link):
 def addressed(finding):
     if finding.addressed_on is None:
         return []
-    text = _("A plan that the council approved addresses it.")
+    text = _("Addressed by a plan that the council has approved.")
     return [{"kind": _("Addressed"), "day": finding.addressed_on, "title": text, "icon": "s-ok"}]
 
 
@@ -148,7 +148,7 @@ def proof_words(finding, verdict):
         figure, title = f"{number(verdict.value)} {unit}", in_language(indicator.title, indicator.title_en)
     else:
         activity = finding.closing_entry.activity
-        figure = _("%(percent)s percent") % {"percent": number(verdict.percent)}
+        figure = _("%(percent)s%%") % {"percent": number(verdict.percent)}
         title = in_language(activity.title, activity.title_en)
     return format_html("{}: {}", bdi(title), figure)
 

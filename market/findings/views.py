@@ -67,7 +67,7 @@ def read_sections():
 def section_options(asked, sections):
     """(value, words, is chosen) of the list of sections."""
     values = [(str(row.order), str(row)) for row in sections]
-    values.append((GENERAL, _("The whole cluster")))
+    values.append((GENERAL, _("Whole cluster")))
     return [(value, words, value == asked.section) for value, words in values]
 
 
@@ -77,8 +77,8 @@ def lists(asked, sections):
     states = [(value, capfirst(Finding.State(value).label), value == asked.state) for value in Finding.PUBLIC]
     return [
         ("kind", _("Kind"), kinds),
-        ("section", _("Section"), section_options(asked, sections)),
-        ("state", _("State"), states),
+        ("section", _("Sector"), section_options(asked, sections)),
+        ("state", _("Status"), states),
     ]
 
 

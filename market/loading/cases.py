@@ -31,13 +31,13 @@ WAYS = {
 def code(value):
     """The code by which people name the case."""
     if not isinstance(value, str) or canonical_code(value, CODE_GROUPS) != value:
-        raise ValueError(_("A code such as K7Q2-M9XT is expected here."))
+        raise ValueError(_("Enter a code such as K7Q2-M9XT."))
     return value
 
 
 def amount(value):
     if files.whole(value) not in range(1, LARGEST + 1):
-        raise ValueError(_("An amount is a whole number of rials above zero."))
+        raise ValueError(_("The amount must be a whole number of rials greater than zero."))
     return value
 
 
@@ -95,7 +95,9 @@ def load(data, *, context):
 def made_case(place, row, loading):
     """A checked row that is not written yet."""
     if row["decided_on"] > today():
-        raise place.at("decided_on").refuse(_("The decision lies in the future. Write the day on which it was made."))
+        raise place.at("decided_on").refuse(
+            _("The decision date cannot be in the future. Enter the date the decision was made.")
+        )
     case = files.made(
         ProcurementCase,
         {"need_number": None} | row,

@@ -108,7 +108,7 @@ def proof_of(place, row, finding):
     kinds = {"entry": (ProgressEntry, Activity, "activity"), "reading": (IndicatorReading, Indicator, "indicator")}
     named = [name for name in kinds if name in row]
     if len(named) != 1:
-        raise place.refuse(_("A closed finding names one report: entry or reading."))
+        raise place.refuse(_("A closed finding must refer to one report: entry or reading."))
     [name] = named
     at, (model, about, link) = place.at(name), kinds[name]
     about_key, _at, day = row[name].partition("@")

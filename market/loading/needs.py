@@ -147,7 +147,7 @@ def load_answers(place, row, need, loading):
             record_change(answer, by=loading.by, old=Offer.SUBMITTED, new=answer.state, at=noon(need.decided_on))
         load_partners(at, given, answer, loading)
     if need.outcome == Need.Outcome.LOCAL and not need.answers.filter(state=Offer.CHOSEN).exists():
-        raise place.at("winner").refuse(_("Choose which answer won."))
+        raise place.at("winner").refuse(_("Choose the winning bid."))
 
 
 def load_partners(place, row, answer, loading):
@@ -156,7 +156,7 @@ def load_partners(place, row, answer, loading):
         firm = at.find(given, "firm", loading.firms)
         network = shared_network(answer.firm, firm)
         if network is None:
-            raise at.at("firm").refuse(_("Choose a firm that is in a network with yours."))
+            raise at.at("firm").refuse(_("Choose a firm that shares a network with yours."))
         confirmed = {"asked_at": answer.filed_at, "confirmed_at": answer.filed_at}
         loading.context.save(
             at, files.made(AnswerPartner, given, answer=answer, firm=firm, network=network, **confirmed)

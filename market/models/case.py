@@ -10,6 +10,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import always, once
 from council.models import Institution, InstitutionAgent
@@ -31,11 +32,11 @@ class CaseReason(models.Model):
     name = NormalisedCharField(_("name"), max_length=120)
     name_en = NormalisedCharField(_("name in English"), max_length=120, blank=True)
     order = models.PositiveSmallIntegerField(_("order"), default=0)
-    is_in_use = models.BooleanField(_("offered in the form"), default=True)
+    is_in_use = models.BooleanField(_("shown in the form"), default=True)
 
     class Meta:
-        verbose_name = _("reason why a purchase left")
-        verbose_name_plural = _("reasons why purchases left")
+        verbose_name = _("purchase reason")
+        verbose_name_plural = _("purchase reasons")
         ordering = ["order", "pk"]
 
     def __str__(self):
@@ -49,19 +50,19 @@ class CaseFigures(models.Model):
     """
 
     number = models.PositiveIntegerField(_("publication number"), unique=True, editable=False)
-    made_at = models.DateTimeField(_("made at"), default=timezone.now, editable=False)
-    made_by = user_link(_("made by"), null=True)
-    added = models.PositiveIntegerField(_("cases that were added"), editable=False)
-    document = models.JSONField(_("figures"), editable=False)
+    made_at = models.DateTimeField(_("published at"), default=timezone.now, editable=False)
+    made_by = user_link(_("published by"), null=True)
+    added = models.PositiveIntegerField(_("cases added"), editable=False)
+    document = models.JSONField(_("statistics"), editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
     objects = AppendOnlyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("published figures of cases")
-        verbose_name_plural = _("published figures of cases")
+        verbose_name = _("published statistics")
+        verbose_name_plural = _("published statistics")
         ordering = ["-pk"]
-        permissions = [("publish_casefigures", _("Can publish the figures of cases"))]
+        permissions = [("publish_casefigures", _("Can publish outside purchase statistics"))]
 
     def __str__(self):
         return f"{self._meta.verbose_name} {localised(self.number)}"
@@ -109,7 +110,7 @@ class ProcurementCase(models.Model):
 
     class State(models.TextChoices):
         SUBMITTED = "submitted", _("submitted")
-        CHECKED = "checked", _("checked")
+        CHECKED = "checked", pgettext_lazy("market", "reviewed")
         COUNTED = "counted", _("counted")
         REJECTED = "rejected", _("rejected")
 
@@ -122,63 +123,67 @@ class ProcurementCase(models.Model):
     WAITING = (State.SUBMITTED, State.CHECKED)
 
     class Winner(models.TextChoices):
-        LOCAL = "local", _("of the province")
-        OTHER_PROVINCE = "other_province", _("of another province")
-        ABROAD = "abroad", _("of another country")
-        CANCELLED = "cancelled", _("nobody: the purchase was cancelled")
-        UNKNOWN = "unknown", _("not known")
+        LOCAL = "local", _("from this province")
+        OTHER_PROVINCE = "other_province", _("from another province")
+        ABROAD = "abroad", _("from another country")
+        CANCELLED = "cancelled", _("no one: the purchase was cancelled")
+        UNKNOWN = "unknown", _("unknown")
 
     OUTSIDE = (Winner.OTHER_PROVINCE, Winner.ABROAD)
 
     class Supply(models.TextChoices):
         YES = "yes", _("yes")
         NO = "no", _("no")
-        UNKNOWN = "unknown", _("not known")
+        UNKNOWN = "unknown", _("unknown")
 
     code = models.CharField(_("code"), max_length=9, unique=True, editable=False)
-    filed_by = user_link(_("filed by"), editable=False)
-    filed_at = models.DateTimeField(_("filed at"), default=timezone.now, editable=False)
-    firm = optional_link(Firm, _("firm that filed it"), related_name="cases")
+    filed_by = user_link(_("reported by"), editable=False)
+    filed_at = models.DateTimeField(pgettext_lazy("market", "reported at"), default=timezone.now, editable=False)
+    firm = optional_link(Firm, _("reporting firm"), related_name="cases")
     institution = models.ForeignKey(
         Institution, null=True, blank=True, on_delete=models.PROTECT, related_name="cases",
-        verbose_name=_("institution that filed it"),
+        verbose_name=_("reporting institution"),
     )  # fmt: skip
-    firm_agrees = models.BooleanField(_("the firm may be named when the case is released"), default=False)
+    firm_agrees = models.BooleanField(_("the firm may be named if the case is made public"), default=False)
     buyer_name = NormalisedCharField(_("buyer"), max_length=160)
     buyer = models.ForeignKey(
         Institution, null=True, blank=True, on_delete=models.PROTECT, related_name="+",
-        verbose_name=_("buyer among the institutions"),
+        verbose_name=_("buying institution"),
     )  # fmt: skip
-    need_number = CodeField(_("request number in Setad"), max_length=40)
+    need_number = CodeField(_("Setad request number"), max_length=40)
     category = required_link(Capability, _("what was bought"), related_name="cases")
     decided_on = models.DateField(_("decided on"))
     amount = models.BigIntegerField(_("amount in rials"))
     winner = models.CharField(_("the winner was"), max_length=14, choices=Winner.choices)
     claimed_supply = models.CharField(
-        _("could firms of the cluster have supplied it"), max_length=7, choices=Supply.choices, default=Supply.UNKNOWN
+        _("could firms in the cluster have supplied it"), max_length=7, choices=Supply.choices, default=Supply.UNKNOWN
     )
     reasons = models.ManyToManyField(CaseReason, related_name="cases", verbose_name=_("reasons"))
     text = NormalisedTextField(_("what happened"), max_length=3000, blank=True)
 
     state = models.CharField(
-        _("state"), max_length=9, choices=State.choices, default=State.SUBMITTED, editable=False, db_index=True
+        _("status"), max_length=9, choices=State.choices, default=State.SUBMITTED, editable=False, db_index=True
     )
     checked_supply = models.CharField(
-        _("members could have supplied, as checked"), max_length=7, choices=Supply.choices, blank=True, editable=False
+        _("members could have supplied it, as reviewed"),
+        max_length=7,
+        choices=Supply.choices,
+        blank=True,
+        editable=False,
     )
-    able_members = models.PositiveSmallIntegerField(_("how many members"), null=True, blank=True, editable=False)
+    able_members = models.PositiveSmallIntegerField(_("number of members"), null=True, blank=True, editable=False)
     checked_by = user_link(null=True, editable=False)
-    checked_at = models.DateTimeField(_("checked at"), null=True, editable=False)
-    note = NormalisedTextField(_("note of who checks"), max_length=2000, blank=True, editable=False)
+    checked_at = models.DateTimeField(_("reviewed at"), null=True, editable=False)
+    note = NormalisedTextField(_("reviewer’s note"), max_length=2000, blank=True, editable=False)
     decided_by = user_link(null=True, editable=False)
     decided_at = models.DateTimeField(_("counted or rejected at"), null=True, editable=False)
-    rejected_because = NormalisedTextField(_("why it was rejected"), max_length=1000, blank=True, editable=False)
-    names_buyer = models.BooleanField(_("the public may know the buyer"), default=False, editable=False)
-    names_firm = models.BooleanField(_("the public may know the firm"), default=False, editable=False)
+    rejected_because = NormalisedTextField(_("reason for rejection"), max_length=1000, blank=True, editable=False)
+    names_buyer = models.BooleanField(_("the buyer may be named publicly"), default=False, editable=False)
+    names_firm = models.BooleanField(_("the firm may be named publicly"), default=False, editable=False)
     amount_withheld = models.BooleanField(_("amount withheld"), default=False, db_default=False, editable=False)
-    released_at = models.DateTimeField(_("released at"), null=True, editable=False)
+    released_at = models.DateTimeField(_("made public at"), null=True, editable=False)
     released_by = user_link(null=True, editable=False)
-    batch = models.PositiveIntegerField(_("first published with"), null=True, editable=False)
+    batch = models.PositiveIntegerField(_("first published in"), null=True, editable=False)
     branch = models.ForeignKey(Capability, on_delete=models.PROTECT, related_name="+", editable=False)
     filer_key = models.CharField(max_length=20, editable=False)
     buyer_key = models.CharField(max_length=170, editable=False)
@@ -189,14 +194,14 @@ class ProcurementCase(models.Model):
     objects = ProcurementCaseQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("procurement case")
-        verbose_name_plural = _("procurement cases")
+        verbose_name = _("outside purchase")
+        verbose_name_plural = _("outside purchases")
         ordering = ["-filed_at", "-pk"]
         permissions = [
-            ("file_case", _("Can file procurement cases for the office")),
-            ("check_case", _("Can check procurement cases")),
-            ("decide_case", _("Can count and reject procurement cases")),
-            ("release_case", _("Can release names of procurement cases")),
+            ("file_case", _("Can report outside purchases on behalf of the secretariat")),
+            ("check_case", _("Can review outside purchases")),
+            ("decide_case", _("Can count and reject outside purchases")),
+            ("release_case", _("Can make names in outside purchases public")),
         ]
         indexes = [
             models.Index(fields=["need_number"], name="case_need_number"),
@@ -213,7 +218,7 @@ class ProcurementCase(models.Model):
             always(
                 Q(amount__gte=1, amount__lte=LARGEST),
                 "case_amount_above_0",
-                _("An amount is a whole number of rials above zero."),
+                _("The amount must be a whole number of rials greater than zero."),
             ),
             always(
                 Q(state="submitted", checked_at__isnull=True, checked_supply="")
@@ -238,7 +243,7 @@ class ProcurementCase(models.Model):
             always(
                 ~Q(checked_supply="yes") | Q(able_members__isnull=False, able_members__gte=1),
                 "case_supply_names_how_many",
-                _("Say how many members could have supplied: at least one."),
+                _("Enter how many members could have supplied it (at least one)."),
             ),
         ]
 
@@ -283,8 +288,8 @@ class CaseEvidence(models.Model):
     objects = CaseEvidenceQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("evidence of a case")
-        verbose_name_plural = _("evidence of cases")
+        verbose_name = _("case evidence")
+        verbose_name_plural = pgettext_lazy("market", "case evidence")
         ordering = ["pk"]
         constraints = [once(["case", "file"], "caseevidence_once")]
 

@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import always
 from market.models.need import Need
@@ -34,7 +35,7 @@ class NeedQuestionQuerySet(models.QuerySet["NeedQuestion"]):
 class NeedQuestion(models.Model):
     """Which firm asked stands on no page, the buyer's neither: offers are sealed, and so is who thinks of one."""
 
-    need = part_of(Need, _("request of a buyer"), related_name="questions")
+    need = part_of(Need, _("buyer request"), related_name="questions")
     firm = required_link(Firm, _("firm"), related_name="need_questions")
     text = NormalisedTextField(_("question"), max_length=1000)
     asked_by = user_link(_("asked by"), editable=False)
@@ -70,16 +71,16 @@ class NeedQuestion(models.Model):
 class NeedAddendum(models.Model):
     """Further words of the buyer, a new deadline, or a tender's ``corrections``: ``{field: [old, new]}``."""
 
-    need = part_of(Need, _("request of a buyer"), related_name="addenda")
+    need = part_of(Need, _("buyer request"), related_name="addenda")
     text = NormalisedTextField(_("addendum"), max_length=2000, blank=True)
-    deadline = models.DateTimeField(_("answers until"), null=True, blank=True)
+    deadline = models.DateTimeField(pgettext_lazy("market", "bid deadline"), null=True, blank=True)
     corrections = models.JSONField(_("corrections"), null=True, blank=True, editable=False)
     written_by = user_link(_("written by"), editable=False)
     written_at = models.DateTimeField(_("written at"), default=timezone.now, editable=False)
 
     class Meta:
-        verbose_name = _("addendum to a request")
-        verbose_name_plural = _("addenda to requests")
+        verbose_name = _("request addendum")
+        verbose_name_plural = _("request addenda")
         ordering = ["pk"]
         constraints = [
             always(~Q(text="") | Q(deadline__isnull=False) | Q(corrections__isnull=False), "needaddendum_not_empty")

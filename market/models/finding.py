@@ -100,46 +100,44 @@ class Finding(models.Model):
     PUBLIC = (State.ACCEPTED, State.ADDRESSED, State.CLOSED)
 
     number = models.PositiveIntegerField(_("number"), unique=True, editable=False, validators=[MinValueValidator(1)])
-    kind = models.CharField(_("kind"), max_length=11, choices=Kind.choices)
+    kind = models.CharField(_("type"), max_length=11, choices=Kind.choices)
     section = optional_link(
-        Section, _("section"), related_name="findings", help_text=_("Empty: it is about the whole cluster.")
+        Section, _("sector"), related_name="findings", help_text=_("Leave blank if it applies to the whole cluster.")
     )
-    severity = models.CharField(
-        _("how much it matters"), max_length=6, choices=Severity.choices, default=Severity.MEDIUM
-    )
+    severity = models.CharField(_("importance"), max_length=6, choices=Severity.choices, default=Severity.MEDIUM)
     title = NormalisedCharField(_("title"), max_length=200)
     title_en = NormalisedCharField(_("title in English"), max_length=200, blank=True)
-    text = NormalisedTextField(_("what was found"), max_length=2000, blank=True)
-    text_en = NormalisedTextField(_("what was found, in English"), max_length=2000, blank=True)
-    identified_on = models.DateField(_("found on"), default=today)
-    origin = models.CharField(_("found in"), max_length=7, choices=Origin.choices)
+    text = NormalisedTextField(_("description of the finding"), max_length=2000, blank=True)
+    text_en = NormalisedTextField(_("description of the finding, in English"), max_length=2000, blank=True)
+    identified_on = models.DateField(_("identified on"), default=today)
+    origin = models.CharField(_("identified in"), max_length=7, choices=Origin.choices)
     source_text = NormalisedCharField(
-        _("where it stands"),
+        _("reference"),
         max_length=300,
         blank=True,
-        help_text=_("The title of the study, or what was said. The words of a firm are not shown to the public."),
+        help_text=_("The title of the study, or what was said. A firm’s statements are not shown publicly."),
     )
-    source_text_en = NormalisedCharField(_("where it stands, in English"), max_length=300, blank=True)
-    agenda_item = optional_link(AgendaItem, _("agenda item of the meeting"), related_name="findings")
-    owner_seat = optional_link(Seat, _("looked after by the seat"), related_name="findings")
-    owner_institution = optional_link(Institution, _("looked after by the institution"), related_name="findings")
+    source_text_en = NormalisedCharField(_("reference, in English"), max_length=300, blank=True)
+    agenda_item = optional_link(AgendaItem, _("agenda item"), related_name="findings")
+    owner_seat = optional_link(Seat, _("owner (seat)"), related_name="findings")
+    owner_institution = optional_link(Institution, _("owner (institution)"), related_name="findings")
     plans = models.ManyToManyField(ActionPlan, through="FindingPlan", related_name="findings", verbose_name=_("plans"))
 
     state = models.CharField(
-        _("state"), max_length=10, choices=State.choices, default=State.IDENTIFIED, editable=False, db_index=True
+        _("status"), max_length=10, choices=State.choices, default=State.IDENTIFIED, editable=False, db_index=True
     )
     accepted_on = models.DateField(_("accepted on"), null=True, blank=True, editable=False)
     addressed_on = models.DateField(_("addressed since"), null=True, blank=True, editable=False)
     closed_on = models.DateField(_("closed on"), null=True, blank=True, editable=False)
     rejected_on = models.DateField(_("rejected on"), null=True, blank=True, editable=False)
-    rejected_because = NormalisedTextField(_("why it was rejected"), max_length=500, blank=True, editable=False)
+    rejected_because = NormalisedTextField(_("reason for rejection"), max_length=500, blank=True, editable=False)
     closing_entry = optional_link(
-        ProgressEntry, _("report that closed it"), related_name="closed_findings", editable=False
+        ProgressEntry, _("supporting progress report"), related_name="closed_findings", editable=False
     )
     closing_reading = optional_link(
-        IndicatorReading, _("reading that closed it"), related_name="closed_findings", editable=False
+        IndicatorReading, _("supporting indicator reading"), related_name="closed_findings", editable=False
     )
-    closing_note = NormalisedTextField(_("how it was solved"), max_length=500, blank=True, editable=False)
+    closing_note = NormalisedTextField(_("how it was resolved"), max_length=500, blank=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
@@ -156,17 +154,17 @@ class Finding(models.Model):
             always(
                 Q(owner_seat__isnull=True) | Q(owner_institution__isnull=True),
                 "finding_one_owner",
-                _("A finding is looked after by a seat or by an institution, not by both."),
+                _("A finding’s owner can be a seat or an institution, but not both."),
             ),
             always(
                 Q(agenda_item__isnull=False) | ~Q(source_text=""),
                 "finding_says_its_source",
-                _("Say where it was found: name the study, the words, or an agenda item."),
+                _("Say where it was identified: give the study, the statement or an agenda item."),
             ),
             always(
                 Q(agenda_item__isnull=True) | Q(origin="meeting"),
                 "finding_agenda_item_of_a_meeting",
-                _("An agenda item belongs to what was found in a meeting."),
+                _("Choose an agenda item only if the finding came from a meeting."),
             ),
             always(
                 Q(
@@ -203,7 +201,7 @@ class Finding(models.Model):
         """A finding is of today or earlier."""
         if self.identified_on and self.identified_on > today():
             raise ValidationError(
-                {"identified_on": _("The day lies in the future: write down what was found already.")}
+                {"identified_on": _("The date cannot be in the future. Record only what has already been found.")}
             )
 
     @property
@@ -252,10 +250,10 @@ class FindingPlan(models.Model):
     linked_on = models.DateField(_("linked on"), default=today, editable=False)
 
     class Meta:
-        verbose_name = _("plan of a finding")
-        verbose_name_plural = _("plans of findings")
+        verbose_name = _("linked plan")
+        verbose_name_plural = _("linked plans")
         ordering = ["plan__year__year", "plan__number"]
-        constraints = [once(["finding", "plan"], "findingplan_once", _("This plan is linked already."))]
+        constraints = [once(["finding", "plan"], "findingplan_once", _("This plan is already linked."))]
 
     def __str__(self):
         return f"{self.finding} · {self.plan}"

@@ -43,11 +43,11 @@ class AnswerPartner(models.Model):
     is taken out.
     """
 
-    answer = part_of(NeedAnswer, _("answer to a request"), related_name="partners")
+    answer = part_of(NeedAnswer, _("bid"), related_name="partners")
     firm = required_link(Firm, _("firm"), related_name="joint_answers")
     network = required_link(Network, _("network"), related_name="joint_answers")
-    share = models.DecimalField(_("share in percent"), max_digits=5, decimal_places=2)
-    task = NormalisedCharField(_("what it does"), max_length=300)
+    share = models.DecimalField(_("share (percent)"), max_digits=5, decimal_places=2)
+    task = NormalisedCharField(_("part of the work"), max_length=300)
     asked_at = models.DateTimeField(_("asked at"), default=timezone.now, editable=False)
     confirmed_at = models.DateTimeField(_("confirmed at"), null=True, blank=True, editable=False)
     former_member = models.BooleanField(
@@ -58,8 +58,8 @@ class AnswerPartner(models.Model):
     delivery: Any = None  # what the service that returned this row queued; not stored
 
     class Meta:
-        verbose_name = _("partner in an answer")
-        verbose_name_plural = _("partners in answers")
+        verbose_name = _("bid partner")
+        verbose_name_plural = _("bid partners")
         ordering = ["-share", "pk"]
         constraints = [
             once(["answer", "firm"], "answerpartner_once"),

@@ -72,19 +72,19 @@ class Need(models.Model):
 
     class State(models.TextChoices):
         DRAFT = "draft", _("draft")
-        OPEN = "open", _("open for answers")
+        OPEN = "open", _("open for bids")
         CLOSED = "closed", pgettext_lazy("a need", "closed")
         DECIDED = "decided", pgettext_lazy("a need", "decided")
         WITHDRAWN = "withdrawn", _("withdrawn")
 
     class Outcome(models.TextChoices):
-        LOCAL = "local", _("bought from a firm of the cluster")
+        LOCAL = "local", _("bought from a member firm")
         OUTSIDE = "outside", _("bought elsewhere")
         CANCELLED = "cancelled", pgettext_lazy("a need", "not bought")
-        UNKNOWN = "unknown", _("not known")
+        UNKNOWN = "unknown", _("unknown")
 
     class Band(models.TextChoices):
-        UNSAID = "unsaid", _("not said")
+        UNSAID = "unsaid", pgettext_lazy("market", "not stated")
         UP_TO_1 = "up_to_1", _("up to 1 billion rials")
         UP_TO_5 = "up_to_5", _("1 to 5 billion rials")
         UP_TO_20 = "up_to_20", _("5 to 20 billion rials")
@@ -104,24 +104,24 @@ class Need(models.Model):
     posted_by = user_link(_("posted by"), editable=False)
     title = NormalisedCharField(_("title"), max_length=160)
     title_en = NormalisedCharField(_("title in English"), max_length=160, blank=True)
-    text = NormalisedTextField(_("what is needed"), max_length=4000)
-    text_en = NormalisedTextField(_("what is needed, in English"), max_length=4000, blank=True)
-    capabilities = models.ManyToManyField(Capability, related_name="needs", verbose_name=_("capabilities asked for"))
-    sections = models.ManyToManyField(Section, blank=True, related_name="needs", verbose_name=_("sections"))
+    text = NormalisedTextField(_("requirements"), max_length=4000)
+    text_en = NormalisedTextField(_("requirements in English"), max_length=4000, blank=True)
+    capabilities = models.ManyToManyField(Capability, related_name="needs", verbose_name=_("required capabilities"))
+    sections = models.ManyToManyField(Section, blank=True, related_name="needs", verbose_name=_("sectors"))
     band = models.CharField(_("amount"), max_length=9, choices=Band.choices, default=Band.UNSAID)
-    city = NormalisedCharField(_("city of delivery"), max_length=60, blank=True)
-    place = NormalisedCharField(_("place of delivery"), max_length=200, blank=True)
-    place_en = NormalisedCharField(_("place of delivery in English"), max_length=200, blank=True, db_default="")
-    contact = NormalisedTextField(_("whom firms can ask (only member firms see it)"), max_length=300, blank=True)
+    city = NormalisedCharField(_("delivery city"), max_length=60, blank=True)
+    place = NormalisedCharField(_("delivery location"), max_length=200, blank=True)
+    place_en = NormalisedCharField(_("delivery location in English"), max_length=200, blank=True, db_default="")
+    contact = NormalisedTextField(_("contact for questions (visible to member firms only)"), max_length=300, blank=True)
     file = optional_link(StoredFile, _("attachment (public)"), related_name="+", editable=False)
-    deadline = models.DateTimeField(_("deadline for answers"), db_index=True)
-    questions_until = models.DateField(_("last day for questions"), null=True, blank=True)
-    setad_number = CodeField(_("request number in Setad"), max_length=40)
+    deadline = models.DateTimeField(_("bid deadline"), db_index=True)
+    questions_until = models.DateField(_("deadline for questions"), null=True, blank=True)
+    setad_number = CodeField(_("Setad request number"), max_length=40)
     buyer_name = NormalisedCharField(_("buyer"), max_length=160, blank=True, db_default="")
-    notice_url = WebsiteField(_("page of the notice"), blank=True, db_default="")
+    notice_url = WebsiteField(_("link to the notice"), blank=True, db_default="")
 
     state = models.CharField(
-        _("state"), max_length=9, choices=State.choices, default=State.DRAFT, editable=False, db_index=True
+        _("status"), max_length=9, choices=State.choices, default=State.DRAFT, editable=False, db_index=True
     )
     opened_at = models.DateTimeField(_("opened at"), null=True, blank=True, editable=False)
     told_up_to = models.PositiveBigIntegerField(default=0, editable=False)
@@ -130,8 +130,8 @@ class Need(models.Model):
         pgettext_lazy("a need", "outcome"), max_length=9, choices=Outcome.choices, blank=True, editable=False
     )
     why = NormalisedTextField(_("reason"), max_length=1000, blank=True, editable=False)
-    amount = models.PositiveBigIntegerField(_("amount of the purchase in rials"), null=True, blank=True, editable=False)
-    supplier_place = NormalisedCharField(_("where the supplier is from"), max_length=80, blank=True, editable=False)
+    amount = models.PositiveBigIntegerField(_("purchase amount in rials"), null=True, blank=True, editable=False)
+    supplier_place = NormalisedCharField(_("supplier’s location"), max_length=80, blank=True, editable=False)
     decided_on = models.DateField(_("decided on"), null=True, blank=True, editable=False, db_index=True)
     case = models.OneToOneField(
         ProcurementCase,
@@ -150,8 +150,8 @@ class Need(models.Model):
     delivery = None  # what the service that returned this row queued; not stored
 
     class Meta:
-        verbose_name = _("request of a buyer")
-        verbose_name_plural = _("requests of buyers")
+        verbose_name = _("buyer request")
+        verbose_name_plural = _("buyer requests")
         ordering = ["-number"]
         permissions = [("post_need", _("Can post requests on behalf of buyers and record their outcome"))]
         indexes = [models.Index(fields=["state", "deadline"], name="need_state_deadline")]
@@ -179,7 +179,9 @@ class Need(models.Model):
 
     def clean(self):
         if self.questions_until and self.deadline and self.questions_until > timezone.localdate(self.deadline):
-            raise ValidationError({"questions_until": _("Questions end with the last day for answers, or earlier.")})
+            raise ValidationError(
+                {"questions_until": _("The deadline for questions must be on or before the deadline for bids.")}
+            )
 
     @property
     def key(self):
@@ -276,17 +278,17 @@ class NeedAnswer(models.Model):
         State.NOT_CHOSEN: set(),
     }
 
-    need = required_link(Need, _("request of a buyer"), related_name="answers")
+    need = required_link(Need, _("buyer request"), related_name="answers")
     firm = models.ForeignKey(Firm, on_delete=models.PROTECT, related_name="need_answers", verbose_name=_("firm"))
-    text = NormalisedTextField(_("your offer"), max_length=4000)
+    text = NormalisedTextField(_("your bid"), max_length=4000)
     price = models.PositiveBigIntegerField(
         _("price in rials"), null=True, blank=True, validators=[MinValueValidator(1)]
     )
     file = optional_link(StoredFile, _("file"), related_name="+", editable=False)
-    filed_by = user_link(_("filed by"), editable=False)
-    filed_at = models.DateTimeField(_("filed at"), default=timezone.now, editable=False)
+    filed_by = user_link(_("reported by"), editable=False)
+    filed_at = models.DateTimeField(pgettext_lazy("market", "reported at"), default=timezone.now, editable=False)
     changed_at = models.DateTimeField(_("changed at"), default=timezone.now, editable=False)  # by the firm itself
-    state = models.CharField(_("state"), max_length=10, choices=State.choices, default=State.SUBMITTED, editable=False)
+    state = models.CharField(_("status"), max_length=10, choices=State.choices, default=State.SUBMITTED, editable=False)
     former_member = models.BooleanField(
         _("not a member when the outcome was recorded"), default=False, db_default=False, editable=False
     )
@@ -295,8 +297,8 @@ class NeedAnswer(models.Model):
     objects = NeedAnswerQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("answer to a request")
-        verbose_name_plural = _("answers to requests")
+        verbose_name = _("bid")
+        verbose_name_plural = _("bids")
         ordering = ["pk"]
         constraints = [
             once(["need", "firm"], "needanswer_one_of_a_firm"),
@@ -329,20 +331,20 @@ class NeedAnswer(models.Model):
 
     def clean(self):
         if not self.text:
-            raise ValidationError({"text": _("Say what you offer.")})
+            raise ValidationError({"text": _("Describe your bid.")})
 
 
 class NeedLetters(models.Model):
     """A firm's word that it wants to be written to about needs that match it. Without a row, or off: no letter."""
 
     firm = models.OneToOneField(Firm, on_delete=models.CASCADE, related_name="need_letters", verbose_name=_("firm"))
-    is_on = models.BooleanField(_("wants messages about requests"), default=False)
+    is_on = models.BooleanField(_("receives request alerts"), default=False)
     changed_by = user_link(null=True, editable=False)
     changed_at = models.DateTimeField(_("changed at"), default=timezone.now, editable=False)
 
     class Meta:
-        verbose_name = _("firm's wish for messages about requests")
-        verbose_name_plural = _("firms' wishes for messages about requests")
+        verbose_name = _("firm’s request alert preference")
+        verbose_name_plural = _("firms’ request alert preferences")
 
     def __str__(self):
         return str(self.firm_id)

@@ -20,7 +20,9 @@ class QuestionForm(forms.Form):
 
     text = NormalisedCharField(
         label=gettext_lazy("your question"),
-        help_text=gettext_lazy("It is public with its answer; your firm's name is not, so do not write it here."),
+        help_text=gettext_lazy(
+            "Your question is published with its answer, but without your firm’s name, so do not include the name here."
+        ),
         max_length=1000,
         widget=forms.Textarea({"rows": 3}),
     )
@@ -33,7 +35,7 @@ class ReplyForm(forms.Form):
 
     text = NormalisedCharField(
         label=gettext_lazy("your answer"),
-        help_text=gettext_lazy("All firms read it. It cannot be changed afterwards."),
+        help_text=gettext_lazy("All firms can read it. It cannot be changed once published."),
         max_length=2000,
         widget=forms.Textarea({"rows": 3}),
     )
@@ -49,7 +51,7 @@ def is_too_often(request: Any, form: forms.Form, action: str, key: str) -> bool:
     """Whether a good form comes too soon after others; it then says so."""
     if not form.is_valid() or throttle.may(request, action, key=key):
         return False
-    form.add_error(None, _("You have written often in a short time. Wait some minutes, then send it again."))
+    form.add_error(None, _("You have sent several messages in a short time. Wait a few minutes and try again."))
     return True
 
 

@@ -31,17 +31,17 @@ def waiting_items(user):
         return []
     url = reverse("admin:market_need_changelist") + "?waits=outcome"
     count = Need.objects.without_outcome(timezone.now()).count()
-    hint = _("The deadline is over; the buyer, or you for the buyer, record the outcome.")
-    return [WaitingItem(count, _("Buyers' requests without an outcome"), url, hint, kind=Kind.LATE)]
+    hint = _("The deadline has passed. The buyer records the outcome, or you can do it on their behalf.")
+    return [WaitingItem(count, _("Buyer requests with no outcome recorded"), url, hint, kind=Kind.LATE)]
 
 
 def desks(user):
     """The page of those who post for buyers. No query of rows."""
-    return [Desk(_("Buyers' requests"), reverse("market:need_desk_list"))] if user.has_perm(POST) else []
+    return [Desk(_("Buyer requests"), reverse("market:need_desk_list"))] if user.has_perm(POST) else []
 
 
 def own_pages(user):
     """The same page for who acts for a buyer. One query."""
     if InstitutionAgent.objects.institutions_of(user).exists():
-        return [Desk(_("Requests of your institution"), reverse("market:need_desk_list"))]
+        return [Desk(_("Your institution’s requests"), reverse("market:need_desk_list"))]
     return []

@@ -50,7 +50,7 @@ def report_change(request: Any, need: Need) -> None:
         need.delivery.report(request)
         return
     text = _(
-        "Messages queued for firms that got the announcement: %(count)s. Other firms that bid or asked are notified "
-        "if they can be reached; they are not counted here, because the bids are sealed."
+        "Messages queued for firms that received the announcement: %(count)s. Other firms that bid or asked a "
+        "question will be notified if they can be reached. They are not counted here because the bids are sealed."
     )
     messages.info(request, text % {"count": localised(need.delivery.queued)})

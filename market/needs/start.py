@@ -73,8 +73,8 @@ def asked_to_join(row: AnswerPartner) -> Ask:
     return Ask(
         title=str(need),
         url=at_desk(row.firm, need),
-        button=_("Read it and say yes or no"),
-        facts=[_("%(firm)s asks you to make an offer together.") % {"firm": row.answer.firm}, need.buyer],
+        button=_("Review and respond"),
+        facts=[_("%(firm)s has invited you to make a joint bid.") % {"firm": row.answer.firm}, need.buyer],
         due=localdate(need.deadline),
         place=row.firm.tracking_code,
         is_sample=need.is_sample,
@@ -85,8 +85,8 @@ def won_by(firm: Firm, need: Need) -> Ask:
     return Ask(
         title=str(need),
         url=at_desk(firm, need),
-        button=_("How to reach the buyer"),
-        facts=[_("Your offer was chosen."), need.buyer],
+        button=_("Buyer’s contact details"),
+        facts=[_("Your bid was chosen."), need.buyer],
         since=need.decided_on,
         place=firm.tracking_code,
         is_sample=need.is_sample,
@@ -98,7 +98,7 @@ def needs_for(firm: Firm, needs: list[Need]) -> Panel:
         Offer(
             title=str(need),
             url=at_desk(firm, need),
-            button=_("See it") if need.is_state_purchase else _("Make an offer"),
+            button=_("View") if need.is_state_purchase else _("Submit a bid"),
             facts=facts_of(need),
             is_sample=need.is_sample,
         )
@@ -106,14 +106,14 @@ def needs_for(firm: Firm, needs: list[Need]) -> Panel:
     ]
     links = [
         Desk(_("All open requests"), reverse("market:need_list")),
-        Desk(_("Your answers"), reverse("market:firm_needs", args=[firm.tracking_code])),
+        Desk(_("Your bids"), reverse("market:firm_needs", args=[firm.tracking_code])),
     ]
-    return Panel(title=_("Requests that fit your work"), rows=rows, links=links, place=firm.tracking_code)
+    return Panel(title=_("Matching requests"), rows=rows, links=links, place=firm.tracking_code)
 
 
 def facts_of(need: Need) -> list[str]:
     amount = "" if need.band == Need.Band.UNSAID else need.get_band_display()
-    until = _("answers by %(moment)s") % {"moment": format_moment(need.deadline)}
+    until = _("bids due %(moment)s") % {"moment": format_moment(need.deadline)}
     return [fact for fact in (need.buyer, city_name(need.city), amount, until) if fact]
 
 
@@ -125,8 +125,8 @@ def outcomes_owed(user: Any) -> list[Part]:
         Ask(
             title=str(need),
             url=reverse("market:need_desk", args=[need.number]),
-            button=_("Say what came of it"),
-            facts=[_("The time for answers is over.")],
+            button=_("Record the outcome"),
+            facts=[_("The deadline for bids has passed.")],
             since=localdate(need.deadline),
             is_sample=need.is_sample,
         )

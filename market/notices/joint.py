@@ -17,9 +17,9 @@ from post.outcome import Outcome, queue
 
 ASKED, ENDED, LEFT = "asked", "ended", "left"
 SUBJECTS = {
-    ASKED: _("A firm of your network asks you to make an offer together"),
-    ENDED: _("The joint offer goes on without your firm"),
-    LEFT: _("A partner of your joint offer has left"),
+    ASKED: _("A firm in your network has invited you to make a joint bid"),
+    ENDED: _("The joint bid continues without your firm"),
+    LEFT: _("A partner has left your joint bid"),
 }
 
 

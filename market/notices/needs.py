@@ -40,7 +40,7 @@ def announcement(composer, firm, to, key, *, asks):
     with translation.override(to.language):
         start_url = absolute("market:need_letters_start", start_token(firm, to)) if asks else ""
         stop_url = absolute("market:need_letters_stop", stop_token(firm))
-    subject = _("New tender: %(need)s") if composer.need.is_state_purchase else _("A buyer's request: %(need)s")
+    subject = _("New tender: %(need)s") if composer.need.is_state_purchase else _("New buyer request: %(need)s")
     context = {"kind": "new", "start_url": start_url, "stop_url": stop_url}
     facts = {"asks": int(asks)}
     return composer.write(
@@ -89,9 +89,9 @@ def tell_of_addendum(added, *, is_earlier=False):
     if added.corrections:
         subject = _("Tender corrected: %(need)s")
     elif is_earlier:
-        subject = _("Earlier deadline: %(need)s")
+        subject = _("Deadline brought forward: %(need)s")
     else:
-        subject = _("Addendum to the request: %(need)s") if added.text else _("More time to answer: %(need)s")
+        subject = _("Addendum to request: %(need)s") if added.text else _("Deadline extended: %(need)s")
     context, facts = {"added": added, "is_earlier": is_earlier}, {"addendum": added.pk}
 
     def write(firm, to, key):
@@ -103,7 +103,7 @@ def tell_of_addendum(added, *, is_earlier=False):
 def tell_cancelled(need, answers=()):
     """Only the firms behind ``answers`` read the buyer's reason."""
     composer, bidders = Composer(need), {firm.pk for _answer, firm in firms_behind(answers)}
-    subject = _("Tender cancelled: %(need)s") if need.is_state_purchase else _("The request was withdrawn: %(need)s")
+    subject = _("Tender cancelled: %(need)s") if need.is_state_purchase else _("Request withdrawn: %(need)s")
 
     def write(firm, to, key):
         context = {"kind": "withdrawn", "has_bid": firm.pk in bidders}
@@ -134,7 +134,7 @@ def tell_outcome(need, answers):
 
 def tell_buyer(need, count):
     """The deadline is over. A tender that reopened can reach it again."""
-    composer, subject = Composer(need), _("The deadline is over: %(need)s")
+    composer, subject = Composer(need), _("Deadline passed: %(need)s")
     context = {"kind": "closed", "count": count, "shown_count": lambda: number(count)}
     again = f"/{need.row_version}" if need.is_state_purchase else ""
     send_missing(

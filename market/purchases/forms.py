@@ -6,6 +6,7 @@ from django import forms
 from django.forms.utils import ErrorDict
 from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from core.forms.layouts import Drawn, Folded, Group, laid_out
 from council.models import Institution
@@ -27,14 +28,14 @@ class PurchaseForm(DeadlineForm, forms.ModelForm):
     use_required_attribute = False
 
     notice = NormalisedCharField(
-        label=_("The notice, as it stands in Setad, a newspaper or a message"),
-        help_text=_("Paste it whole: number, subject, buyer, place and last day are read from it."),
+        label=_("Text of the notice, as it appears in Setad, a newspaper or a message"),
+        help_text=_("Paste the full text. The number, subject, buyer, location and deadline are read from it."),
         max_length=LONGEST_NOTICE,
         required=False,
         widget=forms.Textarea({"rows": 6}),
     )
     helper = laid_out(
-        Group("setad_number", "title", "buyer_name", "city", "deadline", title=_("The purchase")),
+        Group("setad_number", "title", "buyer_name", "city", "deadline", title=_("Purchase")),
         Drawn("capabilities", template="portal/branches.html"),
         Folded("text", "notice_url", "title_en", "institution", title=_("More")),
     )
@@ -52,16 +53,16 @@ class PurchaseForm(DeadlineForm, forms.ModelForm):
             "capabilities": forms.CheckboxSelectMultiple,
         }
         labels = {
-            "title": _("What is bought"),
+            "title": _("What is being bought"),
             "capabilities": _("Who can supply it"),
-            "city": _("city of delivery"),
-            "text": _("more about it"),
+            "city": _("delivery city"),
+            "text": _("further details"),
             "institution": _("announced by"),
         }
         help_texts = {
-            "buyer_name": _("As the notice names it."),
-            "capabilities": _("Firms that can do one of these are written to."),
-            "notice_url": _("Where the notice can be read; without it messages lead to Setad itself."),
+            "buyer_name": _("As shown in the notice."),
+            "capabilities": _("Firms with any of these capabilities will be notified."),
+            "notice_url": _("A link to the notice. If left empty, messages link to Setad itself."),
         }
 
     def __init__(self, *args: Any, institutions: Any, **kwargs: Any) -> None:
@@ -69,8 +70,8 @@ class PurchaseForm(DeadlineForm, forms.ModelForm):
         fields: dict[str, Any] = self.fields
         fields["institution"].queryset = institutions
         fields["capabilities"].queryset = Capability.objects.all()
-        self.fields["deadline"].label = _("last moment for offers")
-        self.fields["deadline"].help_text = _("In Tehran.")
+        self.fields["deadline"].label = pgettext_lazy("market purchases", "bid deadline")
+        self.fields["deadline"].help_text = _("Tehran time.")
         self.fields["setad_number"].required = True
         self.fields["buyer_name"].required = True
         self.fields["text"].required = False
@@ -85,7 +86,7 @@ class TenderCorrectionForm(PurchaseForm):
 
     seen = RowVersionField()
     helper = laid_out(
-        Group("setad_number", "title", "buyer_name", "city", "deadline", title=_("The purchase")),
+        Group("setad_number", "title", "buyer_name", "city", "deadline", title=_("Purchase")),
         Drawn("capabilities", template="portal/branches.html"),
         Folded("text", "notice_url", "title_en", title=_("More")),
     )
@@ -96,7 +97,7 @@ class TenderCorrectionForm(PurchaseForm):
         initial |= {"buyer_name": need.buyer, "text": "" if need.text == need.title else need.text}
         super().__init__(data, initial=initial, institutions=Institution.objects.none())
         del self.fields["institution"], self.fields["notice"]
-        self.fields["deadline"].help_text = _("Tehran time. It can move earlier or later.")
+        self.fields["deadline"].help_text = _("Tehran time. The deadline can be moved earlier or later.")
         self.current_deadline = need.deadline
 
     def clean_deadline(self) -> Any:
@@ -142,6 +143,6 @@ class WonForm(CaseForm):
         Group("winner", "amount", "decided_on", "reasons", title=_("Who won?")),
         Folded(
             *("claimed_supply", "text", "upload", "buyer_name", "need_number", "category", "institution"),
-            title=_("More about this purchase"),
+            title=_("Purchase details"),
         ),
     )

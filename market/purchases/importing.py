@@ -63,11 +63,11 @@ COLUMNS = (
     Column("hour", gettext_lazy("Time of the deadline"), ("ساعت", "ساعت مهلت", "ساعت پایان", "Time")),
     Column("city", gettext_lazy("City of delivery"), ("شهر", "محل تحویل", "شهر محل تحویل", "City")),
 )
-PURCHASES = Kind("purchases", gettext_lazy("State purchases"), COLUMNS)
+PURCHASES = Kind("purchases", gettext_lazy("Tenders"), COLUMNS)
 ABOUT = gettext_lazy(
-    "A row for each purchase: its number in Setad, what is bought, who buys, the last day for offers. Who can "
-    "supply it is read from the title where no column says it. Firms that fit are written to at once; what they "
-    "know of already is passed over."
+    "Use one row per tender: its Setad number, what is being bought, the buyer and the deadline for bids. If there is "
+    "no column for capabilities, they are taken from the title. Matching firms are notified immediately. Tenders that "
+    "have already been announced are skipped."
 )
 LAST_MINUTE = dt.time(23, 59)
 
@@ -109,7 +109,7 @@ class Purchases(Records):
         named = [self.capabilities[key] for key in line.several("capabilities", self.words, self.choices)]
         able = named or capabilities_in(title)
         if not able and not line.bad and not self.checked.unknown:
-            line.refuse("capabilities", _("Say who can supply it: the title names no capability."))
+            line.refuse("capabilities", _("Specify who can supply it: no capability was found in the title."))
         teller = line.choice("institution", self.teller_words, self.names, otherwise=None)
         need = Need(
             setad_number=number,
@@ -126,9 +126,11 @@ class Purchases(Records):
     def validate(self, line: Line, record: tuple[Need, list[Capability]]) -> None:
         need = record[0]
         if need.institution_id is None:
-            raise ValidationError(_("The cluster has no host institution yet, in whose name purchases are told."))
+            raise ValidationError(
+                _("Tenders are announced in the name of the cluster’s host institution, which has not been set yet.")
+            )
         if not need.setad_number:
-            raise ValidationError({"setad_number": _("Write the number that the purchase has in Setad.")})
+            raise ValidationError({"setad_number": _("Enter the tender’s Setad number.")})
         if need.setad_number in self.seen:
             raise ValidationError({"setad_number": _("An earlier row has the same number.")})
         self.seen.add(need.setad_number)
@@ -156,7 +158,9 @@ class UndoPurchases(Undo):
     """Staff see every import of tenders; a buyer sees their own, and undoes it while they act for its institution."""
 
     kind = "purchases"
-    effect = gettext_lazy("Each tender is withdrawn with your reason, and the firms that heard of it are told.")
+    effect = gettext_lazy(
+        "Each tender will be withdrawn with your reason, and the firms that were told about it will be notified."
+    )
 
     def __init__(self, user: Any, tellers: Sequence[Institution]) -> None:
         super().__init__()
@@ -174,9 +178,9 @@ class UndoPurchases(Undo):
     def obstacles(self, batch: ImportBatch) -> Iterator[str]:
         for need in self.rows(batch).select_related("institution"):
             if not (self.user.has_perm(POST) or need.institution in self.tellers):
-                yield _("You no longer act for “%(row)s”.") % {"row": need.institution}
+                yield _("You no longer represent “%(row)s”.") % {"row": need.institution}
             elif not need.is_open:
-                yield _("The deadline of “%(row)s” is over.") % {"row": need}
+                yield _("The deadline for “%(row)s” has passed.") % {"row": need}
 
     def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
         for need in self.rows(batch):
@@ -190,7 +194,7 @@ def blank_purchases() -> BlankSheet:
             BlankColumn(_("Number in Setad"), 24),
             BlankColumn(_("What is bought"), 48),
             BlankColumn(_("Buyer"), 36),
-            BlankColumn(_("Last day for offers"), hint=_("A Jalali day, such as 1403/06/31.")),
+            BlankColumn(_("Last day for offers"), hint=_("A Jalali date, such as 1403/06/31.")),
             BlankColumn(_("Who can supply it"), 36, [str(row) for row in Capability.objects.filter(children=None)]),
             BlankColumn(_("City of delivery")),
         ],

@@ -45,7 +45,7 @@ def purchase_new(request: HttpRequest) -> HttpResponse:
     elif data is not None and form.is_valid():
         with refusal_in(form, at_fields=True):
             need = tell_once(request, form)
-            messages.success(request, _("The tender is announced."))
+            messages.success(request, _("The tender was announced."))
             report_announcement(request, need)
             return redirect("market:need_desk", need.number)
     context = {"form": form, "branches": branches(form), "key": uuid.uuid4().hex, "is_read": is_read_only}
@@ -152,6 +152,6 @@ def purchase_won(request: HttpRequest, number: int) -> HttpResponse:
         facts: dict[str, Any] = form.facts()
         with refusal_in(form, at_fields=True):
             case = conclude_purchase(need=need, by=request.user, institution=filer_of(need, request.user), **facts)
-            messages.success(request, _("The case %(case)s is filed and waits for staff.") % {"case": case})
+            messages.success(request, _("Case %(case)s was submitted and is awaiting staff review.") % {"case": case})
             return redirect("market:need_desk", need.number)
     return refused_page(request, own_need(request, number), "won", form)

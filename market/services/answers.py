@@ -64,7 +64,7 @@ def withdraw_answer(*, answer, by):
     require_open(need)
     answer = NeedAnswer.objects.select_related("need", "firm").get(pk=answer.pk)
     if State.WITHDRAWN not in NeedAnswer.TRANSITIONS[answer.state]:
-        raise ValidationError(_("This answer was withdrawn already."), code="wrong_state")
+        raise ValidationError(_("This bid has already been withdrawn."), code="wrong_state")
     old, answer.state = answer.state, State.WITHDRAWN
     answer.changed_at = timezone.now()
     answer.row_version += 1
@@ -77,22 +77,22 @@ def withdraw_answer(*, answer, by):
 def require_open(need):
     """Raises ValidationError when the need cannot be answered at this moment."""
     if need.is_state_purchase:
-        raise ValidationError(_("Offers for a state purchase are made in Setad, not here."), code="elsewhere")
+        raise ValidationError(_("Bids for tenders are submitted in Setad, not here."), code="elsewhere")
     if need.state == need.State.OPEN and not need.is_open:
-        text = _("The deadline was %(deadline)s. Answers are neither taken nor changed any more.")
+        text = _("The deadline was %(deadline)s. Bids can no longer be submitted or changed.")
         raise ValidationError(text % {"deadline": format_moment(need.deadline)}, code="over")
     if not need.is_open:
-        text = _("The request is «%(state)s»: it cannot be answered.")
+        text = _("The request’s status is “%(state)s”, so it is not accepting bids.")
         raise ValidationError(text % {"state": need.get_state_display()}, code="wrong_state")
 
 
 def require_able(need, firm, by):
     """Raises ValidationError unless the firm is an active member and this person is not on the buyer's side too."""
     if firm.state != Firm.State.ACTIVE:
-        text = _("The firm is «%(state)s»: only active members answer requests.")
+        text = _("The firm’s status is “%(state)s”. Only active members can bid.")
         raise ValidationError(text % {"state": firm.get_state_display()}, code="not_active")
     if stands_with_buyer(need, by):
-        text = _("You act for the buyer: a colleague of your firm answers.")
+        text = _("You represent the buyer, so a colleague at your firm must submit the bid.")
         raise ValidationError(text, code="interest")
 
 
@@ -100,7 +100,7 @@ def refuse_partner(need, firm):
     """Raises ValidationError for a firm that stands behind the answer of another."""
     joint = NeedAnswer.objects.standing().behind([firm.pk]).filter(need=need).exclude(firm=firm)
     if joint.exists():
-        text = _("Your firm stands behind a joint answer to this request. Leave that one first, then answer.")
+        text = _("Your firm is part of a joint bid for this request. Leave that bid before submitting your own.")
         raise ValidationError(text, code="partner")
 
 
@@ -115,8 +115,8 @@ def require_seen(answer, seen):
     """Raises ValidationError when the answer is another than the one that the form showed."""
     if (answer.row_version if answer else None) != seen:
         text = _(
-            "The answer was changed after this page was opened, by you or a colleague. It stands above as it is now; "
-            "what you typed stands below and was not saved. Compare: sending again replaces the one above."
+            "You or a colleague changed the bid after you opened this page. The current version is above. Your text "
+            "is below and has not been saved. Compare them: submitting again will replace the version above."
         )
         raise ValidationError(text, code="changed")
 

@@ -46,7 +46,7 @@ def correct_case(
         case.buyer = None  # which institution it is was said of the former name
     require_facts(case, reasons)
     if case.evidence.count() + len(new) > MOST_EVIDENCE:
-        raise ValidationError({"upload": _("The case has as many papers as it can hold.")}, code="full")
+        raise ValidationError({"upload": _("This case already has the maximum number of documents.")}, code="full")
     keep_keys(case)
     case.row_version += 1
     case.full_clean()
@@ -63,7 +63,7 @@ def correct_case(
 def require_unseen(case: ProcurementCase) -> None:
     """Raises ValidationError once staff have looked at the case."""
     if case.state != ProcurementCase.State.SUBMITTED:
-        text = _("Staff have looked at this report: tell the secretariat what is wrong, with the code %(code)s.")
+        text = _("Staff have already reviewed this report. Tell the secretariat what is wrong, quoting code %(code)s.")
         raise ValidationError(text % {"code": case.code}, code="looked_at")
 
 

@@ -31,7 +31,7 @@ def publish_figures(*, by):
     pending = ProcurementCase.objects.pending()
     keys = list(pending.select_for_update(of=("self",)).order_by("pk").values_list("pk", flat=True))
     if not keys:
-        raise ValidationError(_("No new case counts since the last publication."), code="nothing_new")
+        raise ValidationError(_("No new cases have been counted since the last publication."), code="nothing_new")
     if ProcurementCase.objects.published().exists():
         keys = [case.pk for case in entering(new_cases(pending))]
         if not keys:
@@ -62,14 +62,18 @@ def mark(pending, keys, number):
 
 def held_back_words():
     text = _(
-        "The new cases wait: at least %(cases)s must enter at once, and whatever figure moves, %(firms)s filers and as "
-        "many buyers must move it. Otherwise two publications would tell about single cases."
+        "The new cases are on hold. At least %(cases)s must be added at once, and any figure that changes must "
+        "reflect new cases from at least %(firms)s reporters and as many buyers. Otherwise, comparing two "
+        "publications could reveal individual cases."
     )
     return text % {"cases": localised(LEAST_ADDED), "firms": localised(LEAST_FIRMS)}
 
 
 def too_few_words():
-    text = _("Fewer than %(least)s filers stand behind the counted cases: figures are published from then on.")
+    text = _(
+        "Statistics are published only once the counted cases come from at least %(least)s reporters. There are fewer "
+        "at present."
+    )
     return text % {"least": localised(LEAST_TOTAL)}
 
 

@@ -91,11 +91,11 @@ def require_facts(case, reasons):
     """What the columns alone cannot say. Raises ValidationError by field."""
     refused = {}
     if case.decided_on and case.decided_on > today():
-        refused["decided_on"] = _("The decision lies in the future. Write the day on which it was made.")
+        refused["decided_on"] = _("The decision date cannot be in the future. Enter the date the decision was made.")
     if not reasons and case.winner != Winner.LOCAL:
         refused["reasons"] = _("Choose at least one reason.")
     if case.firm and case.firm.state != Firm.State.ACTIVE:
-        refused["firm"] = _("Only active firms file cases.")
+        refused["firm"] = _("Only active firms can report purchases.")
     if refused:
         raise ValidationError(refused)
 
@@ -105,9 +105,9 @@ def add_evidence(*, case, file, by):
     """One more paper, while staff have not decided. Raises ValidationError."""
     case = lock_case(case)
     if not case.is_open:
-        raise ValidationError(_("The case is decided: no paper is added any more."), code="decided")
+        raise ValidationError(_("This case has been decided, so no more documents can be added."), code="decided")
     if case.evidence.count() >= MOST_EVIDENCE:
-        raise ValidationError(_("The case has as many papers as it can hold."), code="full")
+        raise ValidationError(_("This case already has the maximum number of documents."), code="full")
     return CaseEvidence.objects.create(case=case, file=file, added_by=by)
 
 
@@ -136,7 +136,10 @@ def hold(case, *, by, seen):
     refuse_own(case, by)
     if case.row_version != seen:
         raise CaseChanged(
-            _("Somebody else has worked on this case since you opened it: it is «%(state)s» now. Nothing was written.")
+            _(
+                "Someone else has updated this case since you opened it. Its status is now “%(state)s”. Nothing was "
+                "saved."
+            )
             % {"state": case.get_state_display()},
             code="changed",
         )
@@ -160,7 +163,7 @@ def refuse_own(case, by):
     """Nobody judges what they filed, or a side that they stand for. Raises ValidationError."""
     if is_own(case, by):
         raise ValidationError(
-            _("You filed this case, or you stand for a side in it: somebody else works on it."), code="own"
+            _("You reported this case or represent one of the parties, so someone else must handle it."), code="own"
         )
 
 
@@ -185,7 +188,7 @@ def check_case(*, case, by, seen, supply, able_members=None, buyer=None, note=""
     case = hold(case, by=by, seen=seen)
     if supply == Supply.YES and not able_members:
         raise ValidationError(
-            {"able_members": _("Say how many members could have supplied: at least one.")}, code="how_many"
+            {"able_members": _("Enter how many members could have supplied it (at least one).")}, code="how_many"
         )
     case.checked_supply, case.able_members = supply, able_members if supply == Supply.YES else None
     case.buyer, case.note = buyer or case.buyer, note
@@ -215,7 +218,10 @@ def count_case(*, case, by, seen, is_other=False):
 
 
 def twin_words(twin):
-    text = _("Case %(code)s with the same request number counts already. Say that this is another one, or reject it.")
+    text = _(
+        "Case %(code)s has the same request number and is already counted. Confirm that this is a different purchase, "
+        "or reject it."
+    )
     return text % {"code": twin.code}
 
 
@@ -225,7 +231,7 @@ def reject_case(*, case, by, seen, reason):
     case = hold(case, by=by, seen=seen)
     case.rejected_because = reason.strip()
     if not case.rejected_because:
-        raise ValidationError({"reason": _("Give the reason; the filer reads it.")}, code="reason")
+        raise ValidationError({"reason": _("Enter a reason. The reporter will see it.")}, code="reason")
     case.decided_by, case.decided_at = by, clock.now()
     fields = ["decided_by", "decided_at", "rejected_because"]
     move(case, State.REJECTED, by=by, why=case.rejected_because, fields=fields)
@@ -242,11 +248,13 @@ def release_case(*, case, by, seen, names_buyer, names_firm, why):
     lock_batch(case)
     case = hold(case, by=by, seen=seen)
     if case.state != State.COUNTED:
-        raise ValidationError(_("Names are released only of a case that was checked and counts."), code="not_counted")
+        raise ValidationError(
+            _("Names can be released only for a case that has been checked and counted."), code="not_counted"
+        )
     if names_firm and not (case.firm_id and case.firm_agrees):
         raise ValidationError({"names_firm": _("The firm did not agree to be named.")}, code="not_agreed")
     if not why.strip():
-        raise ValidationError({"why": _("Give the reason; it stands in the book of changes.")}, code="reason")
+        raise ValidationError({"why": _("Enter a reason. It will be recorded in the audit log.")}, code="reason")
     old = release_words(case)
     if case.released_at is None or case.amount_withheld:
         case.amount_withheld = not ((names_buyer or names_firm) and may_show_amount(case))

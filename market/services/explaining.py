@@ -44,9 +44,9 @@ def require_questions(need: Need) -> None:
     if need.takes_questions:
         return
     if need.is_open and need.questions_until:
-        text = _("The last day for questions was %(day)s.") % {"day": format_day(need.questions_until)}
+        text = _("The deadline for questions was %(day)s.") % {"day": format_day(need.questions_until)}
         raise ValidationError(text, code="over")
-    raise ValidationError(_("Questions about this request are not taken here."), code="closed")
+    raise ValidationError(_("Questions about this request cannot be asked here."), code="closed")
 
 
 @transaction.atomic
@@ -55,14 +55,14 @@ def answer_question(*, need: Need, question: int, text: str, by: Any) -> NeedQue
     need, text = lock_need(need), normalise(text)
     asked = need.questions.select_related("asked_by", "firm").filter(pk=question).first()
     if asked is None:
-        raise ValidationError(_("This question is none about this request."), code="unknown")
+        raise ValidationError(_("This question does not belong to this request."), code="unknown")
     if asked.answered_at:
         if asked.answer == text:
             return asked
-        words = _("This question was answered meanwhile, and the answer stands on the page. Add to it by an addendum.")
+        words = _("This question has since been answered, and the answer is on the page. Use an addendum to add to it.")
         raise ValidationError(words, code="answered")
     if not need.is_open:
-        raise ValidationError(_("The deadline is over: an answer would help nobody any more."), code="over")
+        raise ValidationError(_("The deadline has passed, so it is too late to answer."), code="over")
     asked.need, asked.answer, asked.answered_by, asked.answered_at = need, text, by, timezone.now()
     asked.full_clean()
     asked.save(update_fields=["answer", "answered_by", "answered_at"])

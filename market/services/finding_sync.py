@@ -33,7 +33,7 @@ def follow_date(change: DateChange) -> Iterator[str]:
         before = finding.addressed_on
         after = settle(lock_finding(finding), by=change.by, why=change.reason).addressed_on
         if after and after != before:
-            text = _("Finding %(finding)s is now addressed since %(day)s.")
+            text = _("Finding %(finding)s is now marked as addressed from %(day)s.")
             yield text % {"finding": finding, "day": format_day(after)}
         elif after != before:
             yield _("Finding %(finding)s is no longer addressed by a plan.") % {"finding": finding}

@@ -41,13 +41,13 @@ def ask_partner(*, answer: NeedAnswer, firm: Firm, share: Decimal, task: str, by
     answer = NeedAnswer.objects.select_related("firm").get(pk=answer.pk)
     answer.need, task = need, normalise(task)
     if answer.state != NeedAnswer.State.SUBMITTED:
-        raise ValidationError(_("Send the answer first; then ask your partners."), code="wrong_state")
+        raise ValidationError(_("Submit the bid first, then invite your partners."), code="wrong_state")
     partner = answer.partners.filter(firm=firm).first()
     if partner and (partner.share, partner.task) == (share, task):
         return partner
     network = shared_network(answer.firm, firm)
     if network is None or firm == answer.firm or firm.state != Firm.State.ACTIVE:
-        raise ValidationError({"firm": _("Choose a firm that is in a network with yours.")})
+        raise ValidationError({"firm": _("Choose a firm that shares a network with yours.")})
     require_room(answer, firm, share)
     old = state_of(partner) if partner else ""
     partner = partner or AnswerPartner(answer=answer, firm=firm)
@@ -64,11 +64,11 @@ def require_room(answer: NeedAnswer, firm: Firm, share: Decimal) -> None:
     """Raises ValidationError when nothing of the whole stays with the leader, or the partners are too many."""
     others = answer.partners.exclude(firm=firm)
     if others.count() >= MOST:
-        text = _("An answer has at most %(most)s partners.") % {"most": number(MOST)}
+        text = _("A bid can have at most %(most)s partners.") % {"most": number(MOST)}
         raise ValidationError({"firm": text})
     free = WHOLE - (others.aggregate(sum=Sum("share"))["sum"] or 0)
     if share >= free:
-        text = _("All shares are 100 percent together, and %(free)s are left for this partner and your own firm.")
+        text = _("Shares must add up to 100%%. That leaves %(free)s%% for this partner and your own firm.")
         raise ValidationError({"share": text % {"free": percent(free)}})
 
 
@@ -85,12 +85,12 @@ def confirm_partner(*, partner: AnswerPartner, seen: str, by: Any = None) -> Ans
     require_open(need)
     found = standing_partner(partner)
     if found is None:
-        raise ValidationError(_("Your firm is not asked any more."), code="gone")
+        raise ValidationError(_("Your firm is no longer invited."), code="gone")
     firm = lock_firm(found.firm)
     if by or firm.state != Firm.State.ACTIVE:
         require_able(need, firm, by)
     if found.stamp != seen:
-        text = _("The offer was changed after you opened this page. Read it as it is now, then confirm.")
+        text = _("The bid changed after you opened this page. Review the current version before confirming.")
         raise ValidationError(text, code="changed")
     if found.confirmed_at:
         return found
@@ -110,7 +110,7 @@ def standing_partner(partner: AnswerPartner) -> AnswerPartner | None:
 def require_free(need: Any, firm: Firm) -> None:
     """Raises ValidationError when the firm stands behind an answer to this need already: it competes with itself."""
     if NeedAnswer.objects.standing().behind([firm.pk]).filter(need=need).exists():
-        text = _("Your firm stands behind another answer to this request. Withdraw that one first.")
+        text = _("Your firm is already part of another bid for this request. Withdraw from that one first.")
         raise ValidationError(text, code="twice")
 
 

@@ -32,10 +32,12 @@ def report_need(*, need, by, institution=None, **facts):
     """
     need = lock_need(need)
     if need.state != Need.State.DECIDED:
-        text = _("The request is «%(state)s»: record its outcome first.")
+        text = _("The request’s status is “%(state)s”. Record its outcome first.")
         raise ValidationError(text % {"state": need.get_state_display()}, code="wrong_state")
     if has_case(need):
-        raise ValidationError(_("This request is the case %(case)s already.") % {"case": need.case}, code="twice")
+        raise ValidationError(
+            _("This request has already been reported as case %(case)s.") % {"case": need.case}, code="twice"
+        )
     case = file_case(by=by, institution=institution, buyer=buyer_among(need), **facts)
     follow_case(need, case, by=by)
     if need.is_sample and not case.is_sample:

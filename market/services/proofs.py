@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from django.db.models import Exists, F, OuterRef, Q, Subquery
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from actionplans.models import Evidence, Indicator, IndicatorReading, ProgressEntry, Verification
 from market.models import Finding, FindingPlan
@@ -51,12 +52,12 @@ def with_evidence(model, name):
 
 def lacks(finding, report):
     if report.verdict is None:
-        return _("waits for the supervisor")
+        return _("awaiting the supervisor")
     if report.verdict != VERIFIED:
         return _("returned by the supervisor")
     if report.as_of < finding.identified_on:
-        return _("from before the finding")
-    return "" if report.is_proved else _("without evidence")
+        return _("predates the finding")
+    return "" if report.is_proved else pgettext("market", "no evidence")
 
 
 def ready_to_close():

@@ -33,7 +33,7 @@ CORRECTABLE = ("setad_number", "title", "title_en", "text", "buyer_name", "city"
 def tell_purchase(*, need: Need, capabilities: Any, by: Any) -> Need:
     """Write it down and open it at once: the worker writes to the firms that fit. Raises ValidationError."""
     if not need.setad_number:
-        raise ValidationError({"setad_number": _("Write the number that the purchase has in Setad.")})
+        raise ValidationError({"setad_number": _("Enter the tender’s Setad number.")})
     require_new_number(need)
     need.text = need.text or need.title
     need.full_clean(exclude=["number", "posted_by"], validate_constraints=False)
@@ -67,7 +67,7 @@ def correct_tender(*, need: Need, by: Any, seen: int | None = None, capabilities
     if not (deadline or changes or is_retargeted):
         return need
     if seen is not None and seen != need.row_version:
-        text = _("Somebody changed this tender after you opened the form. Check its page, then save again.")
+        text = _("Someone changed this tender after you opened the form. Check its page, then save again.")
         raise ValidationError(text, code="changed")
     for name, (_old, new) in changes.items():
         setattr(need, name, new)

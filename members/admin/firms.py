@@ -51,7 +51,7 @@ class DocumentInline(ReadOnlyInline):
         return format_html('<a href="{}"><bdi>{}</bdi></a>', reverse("filing:file", args=[row.file_id]), row.file)
 
     shown_added = column(_("added at"), "added_at", format_moment, order=None)
-    shown_removed = column(_("taken back at"), "removed_at", format_moment, order=None)
+    shown_removed = column(_("withdrawn at"), "removed_at", format_moment, order=None)
 
 
 class ReviewInline(ReadOnlyInline):
@@ -65,7 +65,7 @@ class ChangeInline(ReadOnlyInline):
     model = FirmChange
     fields = readonly_fields = ["shown_link", "shown_asked", "asked_by", "decided_by", "message"]
 
-    @admin.display(description=_("state"))
+    @admin.display(description=_("status"))
     def shown_link(self, row):
         return format_html(
             '<a href="{}">{}</a>', reverse("admin:members_change_review", args=[row.pk]), row.get_state_display()
@@ -92,13 +92,13 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
                 ]
             },
         ),
-        (_("Reviewed"), {"fields": Firm.REVIEWED_FIELDS[2:]}),
+        (_("Subject to review"), {"fields": Firm.REVIEWED_FIELDS[2:]}),
         (
-            _("Kept by the firm"),
+            _("Maintained by the firm"),
             {"fields": ["shown_founded", *(name for name in Firm.KEPT_FIELDS if name != "founded"), "capabilities"]},
         ),
-        (_("Contacts (never public)"), {"fields": [*Firm.CONTACTS, "language"]}),
-        (_("What the public may see"), {"fields": ["is_listed", *Firm.CONSENTS]}),
+        (_("Contact details (never public)"), {"fields": [*Firm.CONTACTS, "language"]}),
+        (_("Public visibility"), {"fields": ["is_listed", *Firm.CONSENTS]}),
     ]  # fmt: skip
     own_pages = [
         path("review/", views.review_queue, name="members_review_queue"),
@@ -126,4 +126,4 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
     shown_applied = column(_("applied at"), "applied_at", format_moment, order=None)
     shown_since = column(_("member since"), "active_since", format_day)
     shown_until = column(_("profile confirmed until"), "confirmed_until", format_day)
-    shown_founded = column(_("founded in year"), "founded", order=None)
+    shown_founded = column(_("year founded"), "founded", order=None)

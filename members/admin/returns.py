@@ -6,7 +6,7 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.decorators import method_decorator
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext
 
 from core.admin.admin import column
 from core.admin.pages import read_or_write
@@ -60,7 +60,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
 
     shown_year = column(gettext_lazy("year"), "year__year", localised)
 
-    @admin.display(description=gettext_lazy("returns filed"))
+    @admin.display(description=gettext_lazy("responses received"))
     def shown_filed(self, return_round):
         return localised(filed_count(return_round))
 
@@ -79,9 +79,11 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
                 take(form, refusal)
             else:
                 warn_of_holidays(request, [form.cleaned_data["due_on"]])
-                messages.success(request, _("The round is open. Firms find it on their desk and are reminded of it."))
+                messages.success(
+                    request, _("The survey is open. Firms will see it in “My firm” and receive reminders.")
+                )
                 return redirect("admin:members_returnround_change", opened.pk)
-        context = self.frame(request, title=_("Open a round of returns"), form=form)
+        context = self.frame(request, title=_("Open an annual survey"), form=form)
         return render(request, "admin/members/returnround_open.html", context)
 
     @method_decorator(read_or_write)
@@ -101,7 +103,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
         page = page_of(late_firms(return_round), ON_A_PAGE, request.GET.get("page")) if return_round.is_open else None
         context = self.frame(
             request,
-            title=_("Returns of the year %(year)s") % {"year": localised(return_round.year.year)},
+            title=pgettext("members", "Annual survey %(year)s") % {"year": localised(return_round.year.year)},
             round=return_round,
             form=form,
             may_act=may_act and return_round.is_open,
@@ -132,7 +134,7 @@ def act(request, return_round, form):
         if form.is_valid():
             move_due_day(return_round=return_round, due_on=form.cleaned_data["due_on"], by=request.user)
             warn_of_holidays(request, [form.cleaned_data["due_on"]])
-            messages.success(request, _("The last day was moved. Late firms are reminded by it."))
+            messages.success(request, _("The deadline was changed. Reminders to firms will follow the new date."))
         else:
             return False
     except ValidationError as refusal:
@@ -145,4 +147,6 @@ def close(request, return_round):
     """Close the round; a refusal, when a colleague was first, is shown on its page."""
     with refusal_told(request):
         close_round(return_round=return_round, by=request.user)
-        messages.success(request, _("The round is closed; no return of this year is filed or corrected any more."))
+        messages.success(
+            request, _("The survey is closed. Responses for this year can no longer be submitted or corrected.")
+        )

@@ -23,7 +23,7 @@ from persian.forms import NormalisedCharField
 class ReasonForm(forms.Form):
     reason = NormalisedCharField(
         label=gettext_lazy("Reason"),
-        help_text=gettext_lazy("This person and everybody who represents the firm will read it."),
+        help_text=gettext_lazy("This person and all the firm’s representatives will see it."),
         max_length=500,
         widget=forms.Textarea({"rows": 3}),
     )

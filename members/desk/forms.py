@@ -47,12 +47,13 @@ class ProfileForm(VersionedFormMixin, forms.ModelForm):
         ),
         Drawn("capabilities", template="portal/branches.html"),
         Group(
-            "is_listed", *Firm.CONSENTS, title=gettext_lazy("What the public may see"),
-            hint=gettext_lazy("Without the name nothing else is shown. Contacts and address are never public."),
+            "is_listed", *Firm.CONSENTS, title=gettext_lazy("Public visibility"),
+            hint=gettext_lazy(
+                "If the name is hidden, nothing else is shown. Contact details and the address are never public."),
         ),
         Group(
             *PLACE, *Firm.CONTACTS, "language",
-            title=gettext_lazy("Address and contacts (never public)"),
+            title=gettext_lazy("Address and contact details (never public)"),
         ),
     )  # fmt: skip
 
@@ -71,7 +72,7 @@ class ProfileForm(VersionedFormMixin, forms.ModelForm):
         super().__init__(*args, **kwargs)
         own = Q(pk__in=self.instance.capabilities.values("pk"))  # a branch that was chosen before stays
         self.fields["capabilities"].queryset = Capability.objects.filter(Q(children=None) | own)
-        self.fields["public_phone"].help_text = _("The public sees it only if you agree to that below.")
+        self.fields["public_phone"].help_text = _("Shown publicly only if you agree below.")
         for name, day in agreed_since(self.instance).items():
             self.fields[name].help_text = _("agreed on %(day)s") % {"day": format_day(day)}
 
@@ -121,7 +122,7 @@ class ChangeForm(ReviewedForm):
     """For a member: what differs goes to a reviewer."""
 
     reason = NormalisedCharField(
-        label=gettext_lazy("Why this changes"), max_length=600, required=False, widget=forms.Textarea({"rows": 3})
+        label=gettext_lazy("Reason for the change"), max_length=600, required=False, widget=forms.Textarea({"rows": 3})
     )
 
     def values(self):
@@ -132,10 +133,10 @@ class ChangeForm(ReviewedForm):
 
 
 class DocumentForm(forms.Form):
-    kind = forms.ChoiceField(label=gettext_lazy("Kind of document"), choices=FirmDocument.Kind.choices)
+    kind = forms.ChoiceField(label=gettext_lazy("Document type"), choices=FirmDocument.Kind.choices)
     file = forms.FileField(
         label=gettext_lazy("File"),
-        help_text=gettext_lazy("PDF, a photo, or a file of Word, Excel, PowerPoint or LibreOffice; up to 20 MB."),
+        help_text=gettext_lazy("A PDF, photo, or Word, Excel, PowerPoint or LibreOffice file, up to 20 MB."),
         widget=forms.ClearableFileInput({"accept": ACCEPTED}),
     )
 
@@ -196,9 +197,9 @@ class JoinForm(forms.Form):
 class LeaveForm(forms.Form):
     """The name is typed, so that nobody leaves by a slip."""
 
-    name = NormalisedCharField(label=gettext_lazy("Type the name of the firm to confirm"), max_length=160)
+    name = NormalisedCharField(label=gettext_lazy("Type the firm’s name to confirm"), max_length=160)
     reason = NormalisedCharField(
-        label=gettext_lazy("Why the firm leaves"), max_length=2000, required=False, widget=forms.Textarea({"rows": 3})
+        label=gettext_lazy("Reason for leaving"), max_length=2000, required=False, widget=forms.Textarea({"rows": 3})
     )
 
     def __init__(self, *args, firm, **kwargs):
@@ -208,5 +209,5 @@ class LeaveForm(forms.Form):
     def clean_name(self):
         typed = self.cleaned_data["name"]
         if search_key(typed) not in {search_key(self.firm.name), search_key(self.firm.name_en) or None}:
-            raise forms.ValidationError(_("This is not the name of the firm."))
+            raise forms.ValidationError(_("This does not match the firm’s name."))
         return typed

@@ -50,7 +50,7 @@ def invite(request, firm, form):
     """False, with the reason in the form, when it was refused."""
     if not done(form, people.invite_representative, firm=firm, by=request.user, **form.cleaned_data):
         return False
-    messages.success(request, _("The invitation is on its way. It can be used once, within 14 days."))
+    messages.success(request, _("The invitation is being sent. It can be used once, within 14 days."))
     return True
 
 
@@ -59,7 +59,7 @@ def invite(request, firm, form):
 def desk_invitation_withdraw(request, firm, pk):
     invitation = get_object_or_404(firm.invitations, pk=pk)
     people.withdraw_invitation(invitation=invitation, by=request.user)
-    messages.success(request, _("The invitation was withdrawn; its link opens no more."))
+    messages.success(request, _("The invitation was withdrawn, and its link no longer works."))
     return redirect("members:desk_people", firm.tracking_code)
 
 
@@ -69,7 +69,7 @@ def desk_people_leave(request, firm):
     """A person stops representing the firm at their own wish."""
     with refusal_told(request):
         people.stop_representing(firm=firm, user=request.user)
-        messages.success(request, _("You do not act for %(firm)s any more.") % {"firm": firm})
+        messages.success(request, _("You no longer represent %(firm)s.") % {"firm": firm})
         return redirect("members:desk")
     return redirect("members:desk_people", firm.tracking_code)
 
@@ -91,7 +91,7 @@ def desk_join(request, link):
         return render(request, "members/desk/join.html", context | {"must_sign_in": True})
     form = JoinForm(posted(request), is_new=is_new)
     if request.method == "POST" and form.is_valid() and join(request, invitation, form):
-        messages.success(request, _("You act for %(firm)s now.") % {"firm": invitation.firm})
+        messages.success(request, _("You now represent %(firm)s.") % {"firm": invitation.firm})
         return redirect("members:desk_firm", invitation.firm.tracking_code)
     return render(request, "members/desk/join.html", context | {"form": form}, status=REFUSED if form.errors else 200)
 
@@ -153,7 +153,7 @@ def desk_document_take_back(request, firm, pk):
     document = get_object_or_404(papers_of(firm), pk=pk)
     with refusal_told(request):
         documents.take_back_document(document=document, by=request.user)
-        messages.success(request, _("The document was taken back. Reviewers can still read it."))
+        messages.success(request, _("The document was withdrawn. Reviewers can still see it."))
     return redirect("members:desk_documents", firm.tracking_code)
 
 

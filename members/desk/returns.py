@@ -37,21 +37,19 @@ class ReturnForm(forms.Form):
 
     staff = people(
         gettext_lazy("People employed at the end of the year"),
-        gettext_lazy("All who work in the firm, with its owners."),
+        gettext_lazy("Everyone who works at the firm, including its owners."),
     )
-    women = people(gettext_lazy("Of them women"))
-    graduates = people(gettext_lazy("Of them graduates of a university"))
+    women = people(gettext_lazy("Of whom women"))
+    graduates = people(gettext_lazy("Of whom university graduates"))
     sales_band = forms.ChoiceField(
-        label=gettext_lazy("Sales of the year"),
-        choices=[("", gettext_lazy("Choose a band")), *FirmReturn.SalesBand.choices],
+        label=gettext_lazy("Annual sales"),
+        choices=[("", gettext_lazy("Choose a range")), *FirmReturn.SalesBand.choices],
     )
     local_sales = money(
-        gettext_lazy("Of the sales, to buyers of the province, in rials"),
-        gettext_lazy("Whole rials, such as 1,500,000,000; zero if none."),
+        gettext_lazy("Of which sales within the province, in rials"),
+        gettext_lazy("In whole rials, such as 1,500,000,000. Enter 0 if none."),
     )
-    exports = money(
-        gettext_lazy("Of the sales, to other countries, in rials"), gettext_lazy("Whole rials; zero if none.")
-    )
+    exports = money(gettext_lazy("Of which exports, in rials"), gettext_lazy("In whole rials. Enter 0 if none."))
     seen_version = forms.IntegerField(required=False, min_value=0, widget=forms.HiddenInput)
 
     def clean(self):
@@ -142,9 +140,11 @@ def send(request, firm, return_round, form):
         form.take(refusal)
         return False
     if has_changed:
-        messages.success(request, _("Thank you. Your return is filed; you may correct it until the round is closed."))
+        messages.success(
+            request, _("Thank you. Your response was submitted. You can correct it until the survey closes.")
+        )
     else:
-        messages.info(request, _("These figures stand already; nothing was changed."))
+        messages.info(request, _("These figures have already been submitted. Nothing was changed."))
     return True
 
 

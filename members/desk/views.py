@@ -150,7 +150,11 @@ def desk_list(request, firm):
         raise Http404
     with refusal_told(request):
         profile.switch(firm=firm, name=name, is_on=is_on, by=request.user)
-        words = profile.SWITCHES[name] if is_on else _("No longer: %(consent)s") % {"consent": profile.SWITCHES[name]}
+        words = (
+            profile.SWITCHES[name]
+            if is_on
+            else _("Consent withdrawn: %(consent)s") % {"consent": profile.SWITCHES[name]}
+        )
         messages.success(request, f"{words}.")
     if "consent" in request.POST:
         return redirect("accounts:home")
@@ -165,7 +169,7 @@ def desk_answer(request, firm):
     if form.is_valid():
         facts = {"message": form.cleaned_data["message"], "documents": form.documents()}
         if done(form, answers.send_answer, firm=firm, by=request.user, **facts):
-            messages.success(request, _("Thank you. Your answer is with the reviewers."))
+            messages.success(request, _("Thank you. Your reply was sent to the reviewers."))
             return redirect("members:desk_firm", firm.tracking_code)
     firm.refresh_from_db()
     return overview(request, firm, status=REFUSED, form=form)
@@ -177,7 +181,7 @@ def desk_apply_again(request, firm):
     """A rejected firm begins anew."""
     form = MessageForm(request.POST)
     if form.is_valid() and done(form, answers.apply_again, firm=firm, by=request.user, **form.cleaned_data):
-        messages.success(request, _("Your new application is with the reviewers."))
+        messages.success(request, _("Your new application was sent to the reviewers."))
         return redirect("members:desk_firm", firm.tracking_code)
     firm.refresh_from_db()
     return overview(request, firm, status=REFUSED, form=form)
@@ -233,7 +237,7 @@ def desk_change(request, firm):
     if request.method == "POST" and form.is_valid():
         facts = {"values": form.values(), "reason": form.cleaned_data["reason"]}
         if done(form, changes.ask_change, firm=firm, by=request.user, **facts):
-            messages.success(request, _("Your change waits for review; until then the public page stays as it is."))
+            messages.success(request, _("Your change is awaiting review. The public page will not change until then."))
             return redirect("members:desk_change", firm.tracking_code)
     status = REFUSED if request.method == "POST" else 200
     may_edit = may_edit and not change
@@ -268,5 +272,5 @@ def leave(request, firm, form):
     """False, with the reason in the form, when it was refused."""
     if not done(form, leaving.leave_cluster, firm=firm, by=request.user, reason=form.cleaned_data["reason"]):
         return False
-    messages.success(request, _("The firm has left the cluster. Its data is kept and no longer public."))
+    messages.success(request, _("The firm has left the cluster. Its data is retained but is no longer public."))
     return True

@@ -33,7 +33,7 @@ DESK = "members:desk"
 def confirm(request, link):
     """Looking never confirms: mail programs open links by themselves. Used links say until when it is confirmed."""
     firm, is_used = link.subject.firm, link.subject.is_used
-    error = "" if firm.state == Firm.State.ACTIVE else _("Only the profile of an active firm can be confirmed.")
+    error = "" if firm.state == Firm.State.ACTIVE else _("Only an active firm’s profile can be confirmed.")
     if request.method == "POST" and not is_used:
         try:
             confirm_firm(firm=firm, by=link.user)

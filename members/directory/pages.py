@@ -129,7 +129,7 @@ def name_of(name, value, labels):
 def filters(found, asked, labels, address):
     """The filters with their options; an option that would find nothing is left out, save a chosen one."""
     groups = [
-        ("section", _("section"), list(labels["section"])),
+        ("section", _("sector"), list(labels["section"])),
         ("capability", _("capability"), branch_of(asked.capability, labels["capability"])),
         ("city", _("city"), cities(found, asked)),
         ("size", _("size"), list(SIZES)),

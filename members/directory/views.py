@@ -24,6 +24,7 @@ from members.directory.pages import SIZES, detail_context, further_facts, leaves
 from members.directory.searching import holding, search, under
 from members.models import DirectoryEntry, Firm, Network, NetworkMember
 from persian.jalali import format_day, today
+from spreadsheets.export.labels import export_label
 from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, formula_safe, taken
 
 ROWS = 500  # read and sent together
@@ -66,7 +67,7 @@ def cells(entry, labels):
         entry.name,
         entry.name_en,
         entry.city,
-        str(SIZES.get(entry.size, "")),
+        export_label(SIZES.get(entry.size, "")),
         "; ".join(sections),
         "; ".join(label.name for label in leaves(entry, labels)),
         entry.about,

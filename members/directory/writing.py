@@ -42,13 +42,11 @@ class EnquiryForm(forms.Form):
         label=gettext_lazy("Your name"), max_length=120, widget=forms.TextInput({"autocomplete": "name"})
     )
     contact = ContactField(
-        label=gettext_lazy("Where the firm can answer you"),
-        help_text=gettext_lazy("An e-mail address or a mobile number. Only this firm reads it."),
-        mail_help=gettext_lazy("An e-mail address. Only this firm reads it."),
+        label=gettext_lazy("Your contact details for a reply"),
+        help_text=gettext_lazy("An email address or mobile number. Only this firm will see it."),
+        mail_help=gettext_lazy("An email address. Only this firm will see it."),
     )
-    text = NormalisedCharField(
-        label=gettext_lazy("What you want to say"), max_length=3000, widget=forms.Textarea({"rows": 6})
-    )
+    text = NormalisedCharField(label=gettext_lazy("Your message"), max_length=3000, widget=forms.Textarea({"rows": 6}))
     helper = laid_out(Group("name", "contact", "text", title=gettext_lazy("Your message")))
 
 
@@ -80,12 +78,14 @@ def writing_page(request: HttpRequest, firm: Firm, *, name: str, trail: Sequence
             with refusal_in(form):
                 pass_on_once(request, firm, facts)
                 if ways_to(firm):
-                    messages.success(request, _("Your message was passed on. The firm answers you itself."))
+                    messages.success(request, _("Your message was sent. The firm will reply to you directly."))
                 else:
-                    messages.info(request, _("This is a sample firm: your message was saved, but nobody receives it."))
+                    messages.info(
+                        request, _("This is a sample firm. Your message was saved, but no one will receive it.")
+                    )
                 return redirect(request.path)
         else:
-            form.add_error(None, _("You have written often in a short time. Wait some minutes, then send it again."))
+            form.add_error(None, _("You have sent several messages in a short time. Wait a few minutes and try again."))
     context = {"firm": firm, "name": name, "trail": trail, "room": room, "form": form, "key": uuid.uuid4().hex}
     context["is_reachable"] = firm.is_sample or bool(ways_to(firm))
     return render(request, "members/firm_write.html", context, status=REFUSED if form.is_bound else 200)
@@ -118,7 +118,7 @@ def desk_enquiries(request: Any, firm: Firm) -> HttpResponse:
         if form.is_valid():
             with refusal_in(form, at_fields=True):
                 reply_to_enquiry(enquiry=chosen, by=request.user, **form.cleaned_data)
-                messages.success(request, _("Your reply was queued for %(name)s.") % {"name": chosen.name})
+                messages.success(request, _("Your reply to %(name)s is queued for sending.") % {"name": chosen.name})
                 return redirect(request.get_full_path())
         rows = rows.filter(pk=chosen.pk)  # newer enquiries may have pushed it to another page
     page = Paginator(rows.prefetch_related("replies__by"), ON_A_PAGE).get_page(request.GET.get("page"))

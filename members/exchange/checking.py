@@ -175,7 +175,10 @@ def fill_missing(
     if not new or names & {*NUMBERS}:
         return missing
     if values is not None:
-        text = _("Firms are known by this number, or by that of their guild licence. Add its column to the list.")
+        text = _(
+            "Firms are identified by this number or by their business licence number. Add this column to the "
+            "spreadsheet."
+        )
         checked.refuse(headings, NUMBERS[0], ValidationError(text))
     return [*missing, NUMBERS[0]]
 
@@ -224,7 +227,7 @@ def refuse_twins(checked: Checked) -> None:
             continue
         key = row.there.pk if row.there and row.is_named else (name, number)
         if key in seen:
-            text = _("The same number stands in row %(row)s too.") % {"row": place_in_words(seen[key], row)}
+            text = _("The same number also appears in row %(row)s.") % {"row": place_in_words(seen[key], row)}
             checked.refuse(row, name, ValidationError(text))
         seen.setdefault(key, row)
 
@@ -238,6 +241,6 @@ def compare(row: Row, checked: Checked) -> None:
     different = [name for name in row.given if differs(row, name)]
     row.action = "changed" if different else "unchanged"
     if different and not is_untouched(row.there):
-        text = _("This firm is there already («%(state)s») with another value; change it on its own page.")
+        text = _("This firm already exists (“%(state)s”) with a different value. Change it on the firm’s own page.")
         for name in different:
             checked.refuse(row, name, ValidationError(text % {"state": row.there.get_state_display()}))

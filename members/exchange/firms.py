@@ -36,7 +36,7 @@ def shown_firms(user, query):
     try:
         return admin.site.get_model_admin(Firm).get_changelist_instance(request).get_queryset(request)
     except (IncorrectLookupParameters, SuspiciousOperation, MessageFailure) as error:
-        raise ValidationError(_("The list does not know these filters."), code="refused") from error
+        raise ValidationError(_("These filters are not available for this list."), code="refused") from error
 
 
 def texts(columns, firms):

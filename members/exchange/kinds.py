@@ -17,6 +17,7 @@ from persian.digits import to_latin
 from persian.identifiers import canonical_code
 from persian.jalali import format_day, read_year, today, year_of
 from persian.text import normalise, search_key
+from spreadsheets.export.labels import export_label
 from spreadsheets.importing.values import day_of, split_names
 from spreadsheets.reading.cells import cell_text, says_nothing
 
@@ -95,7 +96,7 @@ class PastDay(Text):
         except ValueError as error:
             raise ValidationError(str(error)) from error
         if day and day > today():
-            raise ValidationError(_("This day is still to come."))
+            raise ValidationError(_("This date is in the future."))
         return day
 
     def write(self, value: Any) -> str:
@@ -119,7 +120,8 @@ class Choice(Text):
             texts = [value]
             for language in ("fa", "en"):
                 with translation.override(language):
-                    texts += [str(label), str(label).split(":")[0], str(label).split("(")[0]]
+                    for text in (str(label), export_label(label)):
+                        texts += [text, text.split(":")[0], text.split("(")[0]]
             found |= {search_key(text): value for text in texts}
         return found
 
@@ -133,14 +135,14 @@ class Choice(Text):
         text = cell_text(cell)
         if search_key(text) not in self.words and OTHERS not in self.words:
             allowed = "، ".join(str(label) for _value, label in self.choices)
-            raise unknown(_("Only one of these can stand here: %(allowed)s."), text, allowed=allowed)
+            raise unknown(_("Expected one of: %(allowed)s."), text, allowed=allowed)
         return self.words.get(search_key(text), "")
 
     def left_out(self, cell: Any) -> list[str]:
         return [] if self.read(cell) else [cell_text(cell)]
 
     def write(self, value: Any) -> str:
-        return str(dict(self.choices).get(value, value)).split(":")[0]
+        return export_label(dict(self.choices).get(value, value)).split(":")[0]
 
 
 class Size(Choice):
@@ -160,7 +162,7 @@ class Flag(Text):
     def read(self, cell: Any) -> bool:
         text = search_key(cell_text(cell))
         if text not in YES_WORDS | NO_WORDS:
-            raise ValidationError(_("Write «%(yes)s» or «%(no)s».") % {"yes": YES, "no": NO})
+            raise ValidationError(_("Enter “%(yes)s” or “%(no)s”.") % {"yes": YES, "no": NO})
         return text in YES_WORDS
 
     def write(self, value: Any) -> str:
@@ -195,7 +197,7 @@ class Names(Text):
         names = self.names_in(cell)
         strange = [name for name in names if search_key(name) not in self.known]
         if strange and OTHERS not in self.known:
-            raise ValidationError([unknown(_("«%(text)s» is not in the list."), name) for name in strange])
+            raise ValidationError([unknown(_("“%(text)s” is not in the list."), name) for name in strange])
         return [row for name in names for row in self.known.get(search_key(name), [])]
 
     def names_in(self, cell: Any) -> list[str]:

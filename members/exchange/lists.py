@@ -65,7 +65,7 @@ def word_of(key):
 def open_list(key, user, query):
     """Raises ValidationError when it is not this person's to take along, or not there any more."""
     if key not in kinds_of(user):
-        raise ValidationError(_("You may not take this list along any more."), code="refused")
+        raise ValidationError(_("You no longer have permission to export this list."), code="refused")
     return _kinds[key].open_sheet(user, query)
 
 

@@ -56,7 +56,7 @@ def asked(job: ImportJob) -> Checked:
     for name in dict.fromkeys([*questions.get("missing", []), *(name for name in said if name in COLUMNS)]):
         choices = tuple(columns.kinds[name].offered())
         if choices:
-            choices = (("", _("a column of the file says it")), *choices)
+            choices = (("", _("given in a column of the file")), *choices)
         is_column = not choices and name not in TYPED
         checked.missing.append(
             Missing(name, columns.title(name), choices, is_column=is_column, said=said.get(name, ""))
@@ -107,7 +107,7 @@ def answer(request: HttpRequest, job: ImportJob) -> None:
             answers.words.setdefault(group["column"], {})["*"] = ""  # they were too many to ask
     zeros = {"digits": int(said["digits"])} if said.get("digits", "").isdecimal() else {}
     if questions.get("zeros") and not zeros:
-        raise ValidationError(_("Say how the licence numbers are right."))
+        raise ValidationError(_("Choose the correct form of the licence numbers."))
     alike = known.get("alike", {}) | answers_alike(questions.get("alike", []), said)
     answer_import(job=job, answers=answers, alike=alike, **zeros)
 
@@ -118,5 +118,5 @@ def answers_alike(rows: list[dict[str, Any]], said: QueryDict) -> dict[str, str]
     found = {key: said.get(f"alike-{key}", "") for key in keys}
     found = {key: text for key, text in found.items() if text in ANSWERS}
     if rows and "*" not in found and len(found) < len(rows):
-        raise ValidationError(_("Say of each row whether it is the firm that is there already."))
+        raise ValidationError(_("For each row, specify whether it is the existing firm."))
     return found

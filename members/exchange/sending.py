@@ -63,7 +63,7 @@ def order_page(request, sheet, **order):
             return redirect(sheet.address)
     context = frame(
         request,
-        title=_("Order a file"),
+        title=_("Request an export"),
         sheet=sheet,
         rows=sheet.rows.count(),
         straight=STRAIGHT,
@@ -93,7 +93,7 @@ def export_job(request, pk):
     job = get_object_or_404(jobs, pk=pk)
     if request.method == "POST":
         return again(request, job)
-    context = frame(request, title=_("Export of a list"), job=job)
+    context = frame(request, title=_("List export"), job=job)
     return page_of(render(request, "admin/members/export_job.html", context), job)
 
 

@@ -43,7 +43,8 @@ class UndoFirms(Undo):
 
     kind = "firms"
     effect = gettext_lazy(
-        "The applications of new firms are closed without a message, and changed firms get their former values back."
+        "Applications from new firms will be closed without a message, and updated firms will revert to their "
+        "previous values."
     )
 
     def lock(self, batch: ImportBatch) -> None:
@@ -53,7 +54,7 @@ class UndoFirms(Undo):
         for chunk in in_chunks(batch.row_ids):
             for firm in Firm.objects.filter(pk__in=chunk).prefetch_related("reviews"):
                 if not (is_untouched(firm) or is_undone(firm)):
-                    yield _("“%(row)s” has been reviewed since.") % {"row": firm}
+                    yield _("“%(row)s” has been reviewed since the import.") % {"row": firm}
         yield from dependents(Firm, batch.created, own=[FirmReview])
 
     def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:

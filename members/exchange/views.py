@@ -69,14 +69,14 @@ def import_job(request, pk):
     job = get_object_or_404(ImportJob.objects.visible_to(request.user).select_related("file", "by"), pk=pk)
     undo = UndoFirms(str(job.pk))
     if "undo" in request.GET:
-        return undo_page(request, undo, TEMPLATE, frame(request, title=_("Import of firms"), job=job))
+        return undo_page(request, undo, TEMPLATE, frame(request, title=_("Firm import"), job=job))
     if request.method == "POST":
         take(request, job)
         return redirect("admin:members_importjob_change", job.pk)
     waiting = imported_by(job).count() if job.state == State.DONE else 0
     context = frame(
         request,
-        title=_("Import of firms"),
+        title=_("Firm import"),
         job=job,
         waiting=waiting,
         written=undo.batches(request.user).first() if job.state == State.DONE else None,
@@ -95,9 +95,9 @@ def approve(request, job):
         approved += approve_imported(firms=firms, by=request.user)
         if time.monotonic() > end:
             break
-    messages.success(request, _("%(count)s firms are members now.") % {"count": localised(approved)})
+    messages.success(request, _("%(count)s firms are now members.") % {"count": localised(approved)})
     if left := imported_by(job).count():
-        text = _("%(count)s firms still wait. Press the button again for them.")
+        text = _("%(count)s firms are still pending. Click the button again to process them.")
         messages.warning(request, text % {"count": localised(left)})
 
 
@@ -117,10 +117,10 @@ def take(request, job):
             answer_import(job=job, empties=request.POST.getlist("cell"))
         elif act == "drop":
             drop_import(job=job, by=request.user)
-            messages.success(request, _("The file was dropped; nothing of it was written."))
+            messages.success(request, _("The file was discarded. Nothing was imported."))
         elif act == "approve" and request.user.has_perm("members.approve_firm"):
             approve(request, job)
         else:
-            raise ValidationError(_("Choose what is to be done."))
+            raise ValidationError(_("Choose an action."))
     except ValidationError as refusal:
         messages.error(request, " ".join(refusal.messages))

@@ -14,16 +14,18 @@ class Capability(models.Model):
     """One good or service; a firm picks leaves, a search finds whoever is at or below what was asked."""
 
     key = models.SlugField(_("key"), max_length=60, unique=True)
-    parent = optional_link("self", _("part of"), related_name="children")
+    parent = optional_link("self", _("parent capability"), related_name="children")
     name = NormalisedCharField(_("name"), max_length=120)
     name_en = NormalisedCharField(_("name in English"), max_length=120, blank=True)
     other_words = NormalisedCharField(
-        _("other words for it"), max_length=300, blank=True, db_default="",
-        help_text=_("As people say it, parted by commas: by them notices of purchases are matched."),
+        _("synonyms"), max_length=300, blank=True, db_default="",
+        help_text=_("Everyday terms, separated by commas. They are used to match tender notices."),
     )  # fmt: skip
     section = optional_link(
-        Section, _("section"), related_name="capabilities", on_delete=models.SET_NULL,
-        help_text=_("Requests that ask for it belong to this section. Left blank, it is that of what it is part of."),
+        Section, _("sector"), related_name="capabilities", on_delete=models.SET_NULL,
+        help_text=_(
+            "Requests for this capability are listed under this sector. If left blank, the parent capability’s sector "
+            "is used."),
     )  # fmt: skip
     order = models.PositiveSmallIntegerField(_("order"), default=0)
     sort_text = SortKeyField(source="name")
@@ -36,7 +38,7 @@ class Capability(models.Model):
             always(
                 Q(parent__isnull=True) | ~Q(parent=F("id")),
                 "capability_not_its_own_parent",
-                _("A capability is not part of itself."),
+                _("A capability cannot be its own parent."),
             )
         ]
 

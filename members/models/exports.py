@@ -30,11 +30,11 @@ class ExportJob(OrderedWork):
         CSV = "csv", "CSV"
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    kind = models.CharField(_("kind of list"), max_length=20, editable=False)
+    kind = models.CharField(_("list type"), max_length=20, editable=False)
     query = models.CharField(max_length=2000, blank=True, editable=False)
     title = NormalisedCharField(_("list"), max_length=200, editable=False)
     ending = models.CharField(_("format"), max_length=4, choices=Ending.choices, editable=False)
-    done = models.PositiveIntegerField(_("rows done"), default=0, editable=False)
+    done = models.PositiveIntegerField(_("rows processed"), default=0, editable=False)
     total = models.PositiveIntegerField(_("rows"), default=0, editable=False)
     problem = models.TextField(blank=True, editable=False)
     file = optional_link(StoredFile, _("file"), on_delete=models.SET_NULL, related_name="+")
@@ -42,8 +42,8 @@ class ExportJob(OrderedWork):
     objects = ExportJobQuerySet.as_manager()
 
     class Meta(OrderedWork.Meta):
-        verbose_name = _("export of a list")
-        verbose_name_plural = _("exports of lists")
+        verbose_name = _("list export")
+        verbose_name_plural = _("exports")
         constraints = [
             once(
                 ["by", "kind", "query", "ending"],

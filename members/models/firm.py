@@ -83,7 +83,7 @@ class Firm(models.Model):
 
     class LegalKind(models.TextChoices):
         COMPANY = "company", _("company (with national ID)")
-        GUILD = "guild", _("guild unit (with licence)")
+        GUILD = "guild", _("licensed shop")
 
     class Size(models.TextChoices):
         MICRO = "micro", _("micro: under 10 people")
@@ -93,8 +93,8 @@ class Firm(models.Model):
 
     class State(models.TextChoices):
         DRAFT = "draft", _("draft")
-        APPLIED = "applied", _("waiting for review")
-        MORE_INFORMATION = "more_information", _("more information asked")
+        APPLIED = "applied", _("awaiting review")
+        MORE_INFORMATION = "more_information", _("more information requested")
         ACTIVE = "active", _("active")
         REJECTED = "rejected", _("rejected")
         SUSPENDED = "suspended", _("suspended")
@@ -137,49 +137,49 @@ class Firm(models.Model):
     name_en = NormalisedCharField(_("name in English"), max_length=160, blank=True)
     slug = models.SlugField(_("address"), max_length=80, unique=True, editable=False)
     tracking_code = models.CharField(_("tracking code"), max_length=14, unique=True, editable=False)
-    legal_kind = models.CharField(_("legal kind"), max_length=8, choices=LegalKind.choices)
-    national_id = CodeField(_("national ID of the company"), max_length=11, validators=[check_entity_id])
-    licence_number = CodeField(_("guild licence number"), max_length=20)
+    legal_kind = models.CharField(_("legal type"), max_length=8, choices=LegalKind.choices)
+    national_id = CodeField(_("company national ID"), max_length=11, validators=[check_entity_id])
+    licence_number = CodeField(_("business licence number"), max_length=20)
     guild = NormalisedCharField(_("guild union"), max_length=120, blank=True)
     founded = models.PositiveSmallIntegerField(
-        _("founded in year"), null=True, blank=True, validators=[MinValueValidator(1300), MaxValueValidator(MAX_YEAR)]
+        _("year founded"), null=True, blank=True, validators=[MinValueValidator(1300), MaxValueValidator(MAX_YEAR)]
     )
     city = NormalisedCharField(_("city"), max_length=60)
     address = NormalisedTextField(_("address (never public)"), max_length=500, blank=True)
     postal_code = CodeField(_("postal code"), max_length=10, validators=[check_postal_code])
     size = models.CharField(_("size"), max_length=6, choices=Size.choices)
-    sections = models.ManyToManyField(Section, related_name="firms", verbose_name=_("sections"), blank=True)
+    sections = models.ManyToManyField(Section, related_name="firms", verbose_name=_("sectors"), blank=True)
     capabilities = models.ManyToManyField(Capability, related_name="firms", verbose_name=_("capabilities"), blank=True)
     about = NormalisedTextField(_("what the firm does"), max_length=1500, blank=True)
-    about_en = NormalisedTextField(_("what the firm does, in English"), max_length=1500, blank=True)
+    about_en = NormalisedTextField(_("description of the firm in English"), max_length=1500, blank=True)
     website = WebsiteField(_("website"), blank=True)
-    public_phone = PhoneField(_("telephone for customers"), max_length=30, blank=True, default="", db_default="")
+    public_phone = PhoneField(_("phone for customers"), max_length=30, blank=True, default="", db_default="")
     contact_person = NormalisedCharField(_("contact person (never public)"), max_length=120, blank=True)
-    contact_email = EmailField(_("contact e-mail (never public)"), blank=True)
+    contact_email = EmailField(_("contact email (never public)"), blank=True)
     contact_phone = PhoneField(_("contact phone (never public)"), max_length=30, blank=True)
 
     wants_requests = models.BooleanField(
-        _("messages about requests of buyers that the firm can supply"), null=True, blank=True
+        _("alerts about buyer requests that the firm can supply"), null=True, blank=True
     )  # as it said when it registered; None: nobody asked
 
-    is_listed = models.BooleanField(_("the firm's name stands in the public directory"), default=False)
-    shows_sections = models.BooleanField(_("the public sees the sections"), default=False)
-    shows_capabilities = models.BooleanField(_("the public sees the capabilities"), default=False)
-    shows_city = models.BooleanField(_("the public sees the city"), default=False)
-    shows_size = models.BooleanField(_("the public sees the size"), default=False)
-    shows_about = models.BooleanField(_("the public sees what the firm does"), default=False)
-    shows_website = models.BooleanField(_("the public sees the website"), default=False)
-    shows_phone = models.BooleanField(_("the public sees the telephone for customers"), default=False, db_default=False)
+    is_listed = models.BooleanField(_("list the firm’s name in the public directory"), default=False)
+    shows_sections = models.BooleanField(_("show sectors publicly"), default=False)
+    shows_capabilities = models.BooleanField(_("show capabilities publicly"), default=False)
+    shows_city = models.BooleanField(_("show city publicly"), default=False)
+    shows_size = models.BooleanField(_("show size publicly"), default=False)
+    shows_about = models.BooleanField(_("show description publicly"), default=False)
+    shows_website = models.BooleanField(_("show website publicly"), default=False)
+    shows_phone = models.BooleanField(_("show phone for customers publicly"), default=False, db_default=False)
 
     state = models.CharField(
-        _("state"), max_length=16, choices=State.choices, default=State.DRAFT, editable=False, db_index=True
+        _("status"), max_length=16, choices=State.choices, default=State.DRAFT, editable=False, db_index=True
     )
     round = models.PositiveSmallIntegerField(_("application number"), default=1, editable=False)
     applied_at = models.DateTimeField(_("applied at"), null=True, blank=True, editable=False)
     active_since = models.DateField(_("member since"), null=True, blank=True, editable=False)
     confirmed_until = models.DateField(_("profile confirmed until"), null=True, blank=True, editable=False)
     language = models.CharField(
-        _("language of messages"), max_length=2, choices=[("fa", _("Persian")), ("en", _("English"))], default="fa"
+        _("message language"), max_length=2, choices=[("fa", _("Persian")), ("en", _("English"))], default="fa"
     )
     match_key = models.CharField(max_length=160, db_index=True, editable=False, default="")
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
@@ -199,9 +199,9 @@ class Firm(models.Model):
             models.Index(fields=["state", "confirmed_until"], name="firm_confirmed_until"),
         ]
         permissions = [
-            ("review_firm", _("Can review firms and ask for more")),
+            ("review_firm", _("Can review firms and request more information")),
             ("approve_firm", _("Can approve and reject firms")),
-            ("suspend_firm", _("Can suspend firms and let them leave")),
+            ("suspend_firm", _("Can suspend firms and end their membership")),
             ("import_firm", _("Can import firms")),
             ("export_firm", _("Can export firms")),
         ]
@@ -216,7 +216,7 @@ class Firm(models.Model):
                 Q(legal_kind="company", national_id__isnull=False)
                 | Q(legal_kind="guild", licence_number__isnull=False),
                 "firm_has_its_identifier",
-                _("A company has a national ID, a guild unit a licence number."),
+                _("A company needs a national ID, and a licensed shop needs a licence number."),
             ),
             always(~Q(state="active") | Q(active_since__isnull=False), "firm_active_since_a_day"),
         ]
@@ -236,9 +236,9 @@ class Firm(models.Model):
     def clean(self):
         """The other kind's identifier is not kept, so that a mistake of the first form does not stay in the row."""
         if self.legal_kind == self.LegalKind.COMPANY and not self.national_id:
-            raise ValidationError({"national_id": _("Enter the national ID of the company: 11 digits.")})
+            raise ValidationError({"national_id": _("Enter the company’s 11-digit national ID.")})
         if self.legal_kind == self.LegalKind.GUILD and not self.licence_number:
-            raise ValidationError({"licence_number": _("Enter the number of the guild licence.")})
+            raise ValidationError({"licence_number": _("Enter the business licence number.")})
 
 
 class RepresentativeQuerySet(models.QuerySet):
@@ -262,9 +262,7 @@ class Representative(models.Model):
     joined_at = models.DateTimeField(_("since"), default=timezone.now, editable=False)
     left_at = models.DateTimeField(_("until"), null=True, blank=True, editable=False)
     removed_by = optional_link(settings.AUTH_USER_MODEL, _("removed by"), related_name="+", editable=False)
-    removal_reason = NormalisedTextField(
-        _("reason for the removal"), max_length=500, blank=True, default="", db_default=""
-    )
+    removal_reason = NormalisedTextField(_("reason for removal"), max_length=500, blank=True, default="", db_default="")
     muted_topics = models.JSONField(
         _("messages that this person does not receive"), default=list, db_default=[], blank=True, editable=False
     )
@@ -301,7 +299,7 @@ class RepresentativeInvitation(models.Model):
     """A colleague is invited by e-mail or mobile; the signed link may be used once, within its time."""
 
     firm = models.ForeignKey(Firm, on_delete=models.CASCADE, related_name="invitations", verbose_name=_("firm"))
-    contact = models.CharField(_("e-mail or mobile number"), max_length=254)
+    contact = models.CharField(_("email or mobile number"), max_length=254)
     invited_by = user_link()
     invited_at = models.DateTimeField(_("invited at"), default=timezone.now, editable=False)
     expires_at = models.DateTimeField(_("open until"))
@@ -310,8 +308,8 @@ class RepresentativeInvitation(models.Model):
     objects = InvitationQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("invitation of a representative")
-        verbose_name_plural = _("invitations of representatives")
+        verbose_name = _("representative invitation")
+        verbose_name_plural = _("representative invitations")
         ordering = ["-pk"]
 
     def __str__(self):

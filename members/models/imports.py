@@ -37,13 +37,13 @@ class ImportJob(OrderedWork):
     """
 
     class State(models.TextChoices):
-        CHECKING = "checking", _("is being checked")
-        MATCHING = "matching", _("waits for your answers")
-        REFUSED = "refused", _("has mistakes")
-        READY = "ready", _("checked, waits for your word")
-        WRITING = "writing", _("is being written")
-        DONE = "done", _("written")
-        DROPPED = "dropped", _("dropped")
+        CHECKING = "checking", _("checking")
+        MATCHING = "matching", _("awaiting your answers")
+        REFUSED = "refused", _("has errors")
+        READY = "ready", _("checked, awaiting your confirmation")
+        WRITING = "writing", _("importing")
+        DONE = "done", _("import complete")
+        DROPPED = "dropped", _("discarded")
 
     TRANSITIONS = {
         State.CHECKING: {State.REFUSED, State.READY, State.MATCHING, State.DROPPED},
@@ -58,8 +58,8 @@ class ImportJob(OrderedWork):
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     file = optional_link(StoredFile, _("file"), blank=False, related_name="+", editable=False)
-    state = models.CharField(_("state"), max_length=8, choices=State.choices, default=State.CHECKING, editable=False)
-    done = models.PositiveIntegerField(_("rows done"), default=0, editable=False)
+    state = models.CharField(_("status"), max_length=8, choices=State.choices, default=State.CHECKING, editable=False)
+    done = models.PositiveIntegerField(_("rows processed"), default=0, editable=False)
     total = models.PositiveIntegerField(_("rows"), default=0, editable=False)
     problem = None  # but one for each row
     counts = models.JSONField(default=dict, editable=False)
@@ -72,11 +72,11 @@ class ImportJob(OrderedWork):
     objects = ImportJobQuerySet.as_manager()
 
     class Meta(OrderedWork.Meta):
-        verbose_name = _("import of firms")
-        verbose_name_plural = _("imports of firms")
+        verbose_name = _("import job")
+        verbose_name_plural = _("import jobs")
         constraints = [
             always(~Q(state__in=["done", "dropped"]) | Q(ended_at__isnull=False), "importjob_ended_at_a_time")
         ]
 
     def __str__(self):
-        return self.file.name if self.file_id else str(_("the file is no longer kept"))
+        return self.file.name if self.file_id else str(_("file no longer stored"))

@@ -3,6 +3,7 @@
 from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import always, once
 from core.db.periods import has_ended, in_force
@@ -28,19 +29,19 @@ class Network(models.Model):
         INCLUSIVE = "inclusive", _("umbrella network")
 
     class LegalForm(models.TextChoices):
-        AGREEMENT = "agreement", _("agreement of cooperation")
+        AGREEMENT = "agreement", _("cooperation agreement")
         CONSORTIUM = "consortium", _("consortium")
         COMPANY = "company", _("company")
         COOPERATIVE = "cooperative", _("cooperative")
         ASSOCIATION = "association", _("association")
 
     key = models.SlugField(_("key"), max_length=60, unique=True)
-    kind = models.CharField(_("kind"), max_length=9, choices=Kind.choices)
+    kind = models.CharField(_("type"), max_length=9, choices=Kind.choices)
     name = NormalisedCharField(_("name"), max_length=160)
     name_en = NormalisedCharField(_("name in English"), max_length=160, blank=True)
     legal_form = models.CharField(_("legal form"), max_length=12, choices=LegalForm.choices)
-    purpose = NormalisedTextField(_("what it is for"), max_length=1000, blank=True)
-    purpose_en = NormalisedTextField(_("what it is for, in English"), max_length=1000, blank=True)
+    purpose = NormalisedTextField(pgettext_lazy("members", "purpose"), max_length=1000, blank=True)
+    purpose_en = NormalisedTextField(pgettext_lazy("members", "purpose in English"), max_length=1000, blank=True)
     founded_on = models.DateField(_("founded on"), null=True, blank=True)
     dissolved_on = models.DateField(_("dissolved on"), null=True, blank=True)
     part_of = optional_link(
@@ -60,12 +61,12 @@ class Network(models.Model):
             always(
                 Q(kind="business") | Q(part_of__isnull=True),
                 "network_inclusive_is_part_of_none",
-                _("Only a business network is part of the umbrella network."),
+                _("Only a business network can be part of the umbrella network."),
             ),
             always(
                 Q(dissolved_on__isnull=True) | Q(founded_on__isnull=True) | Q(dissolved_on__gte=F("founded_on")),
                 "network_founded_before_dissolved",
-                _("A network is dissolved after it is founded."),
+                _("The dissolution date cannot be before the founding date."),
             ),
         ]
 
@@ -97,20 +98,20 @@ class NetworkMember(models.Model):
     objects = NetworkMemberQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("member of a network")
-        verbose_name_plural = _("members of networks")
+        verbose_name = _("network member")
+        verbose_name_plural = _("network members")
         ordering = ["joined_on", "pk"]
         constraints = [
             once(
                 ["network", "firm"],
                 "networkmember_once_at_a_time",
-                _("This firm is a member of the network already."),
+                _("This firm is already a member of the network."),
                 condition=Q(left_on__isnull=True),
             ),
             always(
                 Q(left_on__isnull=True) | Q(left_on__gte=F("joined_on")),
                 "networkmember_joined_before_left",
-                _("A firm leaves on or after the day it joined."),
+                _("The leaving date cannot be before the joining date."),
             ),
         ]
 
@@ -122,7 +123,7 @@ class JointAction(models.Model):
     """Something that a network did together."""
 
     network = models.ForeignKey(Network, on_delete=models.CASCADE, related_name="actions", verbose_name=_("network"))
-    done_on = models.DateField(_("day"))
+    done_on = models.DateField(_("date"))
     title = NormalisedCharField(_("title"), max_length=200)
     title_en = NormalisedCharField(_("title in English"), max_length=200, blank=True)
     result = NormalisedTextField(_("result"), max_length=1000, blank=True)

@@ -43,25 +43,25 @@ class FirmDocument(models.Model):
 
     class Kind(models.TextChoices):
         REGISTRATION = "registration", _("registration notice")
-        LICENCE = "licence", _("guild or business licence")
-        INTRODUCTION = "introduction", _("letter of introduction of the representative")
-        OTHER = "other", _("other paper")
+        LICENCE = "licence", _("business or operating licence")
+        INTRODUCTION = "introduction", _("representative’s letter of introduction")
+        OTHER = "other", _("other document")
 
     firm = optional_link(Firm, _("firm"), related_name="documents")
     draft = models.ForeignKey(
         RegistrationDraft, null=True, blank=True, on_delete=models.SET_NULL, related_name="documents"
     )
-    kind = models.CharField(_("kind"), max_length=12, choices=Kind.choices)
+    kind = models.CharField(_("type"), max_length=12, choices=Kind.choices)
     file = models.ForeignKey(StoredFile, on_delete=models.PROTECT, related_name="+", verbose_name=_("file"))
     added_by = user_link(_("added by"), null=True)
     added_at = models.DateTimeField(_("added at"), default=timezone.now, editable=False)
-    removed_at = models.DateTimeField(_("taken back at"), null=True, blank=True, editable=False)
+    removed_at = models.DateTimeField(_("withdrawn at"), null=True, blank=True, editable=False)
 
     objects = FirmDocumentQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("document of a firm")
-        verbose_name_plural = _("documents of firms")
+        verbose_name = _("firm document")
+        verbose_name_plural = _("firm documents")
         ordering = ["pk"]
 
     def __str__(self):

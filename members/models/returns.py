@@ -5,6 +5,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 from simple_history.models import HistoricalRecords
 
 from core.db.constraints import always, once
@@ -35,7 +36,7 @@ class ReturnRound(models.Model):
     due_on = models.DateField(_("due on"))
     closed_on = models.DateField(_("closed on"), null=True, blank=True)
     opened_by = user_link(_("opened by"), null=True)
-    asked = models.PositiveIntegerField(_("active firms when it was closed"), null=True, blank=True, editable=False)
+    asked = models.PositiveIntegerField(_("active firms at closing"), null=True, blank=True, editable=False)
     sums = models.JSONField(default=dict, editable=False)
     sections = models.JSONField(default=dict, editable=False)
     growth = models.JSONField(default=list, editable=False)
@@ -45,15 +46,15 @@ class ReturnRound(models.Model):
     objects = ReturnRoundQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("round of returns")
-        verbose_name_plural = _("rounds of returns")
+        verbose_name = _("annual survey")
+        verbose_name_plural = _("annual surveys")
         ordering = ["-year__year"]
-        permissions = [("open_returnround", _("Can open and close a round of returns"))]
+        permissions = [("open_returnround", _("Can open and close an annual survey"))]
         constraints = [
             always(
                 Q(due_on__gte=F("opened_on")),
                 "returnround_due_after_opening",
-                _("The day it is due comes after the day it is opened."),
+                _("The deadline must be after the opening date."),
             )
         ]
 
@@ -71,7 +72,7 @@ class ReturnRound(models.Model):
     def clean(self):
         """A round is opened for days to come."""
         if self.opened_on and self.due_on and self.due_on < self.opened_on:
-            raise ValidationError({"due_on": _("The day it is due comes after the day it is opened.")})
+            raise ValidationError({"due_on": _("The deadline must be after the opening date.")})
 
 
 class FirmReturnQuerySet(models.QuerySet):
@@ -107,14 +108,14 @@ class FirmReturn(models.Model):
     firm = models.ForeignKey(Firm, on_delete=models.PROTECT, related_name="returns", verbose_name=_("firm"))
     year = models.ForeignKey(ProgramYear, on_delete=models.PROTECT, related_name="returns", verbose_name=_("year"))
     staff = models.PositiveIntegerField(_("people employed"))
-    women = models.PositiveIntegerField(_("of them women"))
-    graduates = models.PositiveIntegerField(_("of them graduates"))
-    sales_band = models.CharField(_("sales of the year"), max_length=10, choices=SalesBand.choices)
+    women = models.PositiveIntegerField(_("of whom women"))
+    graduates = models.PositiveIntegerField(_("of whom graduates"))
+    sales_band = models.CharField(_("annual sales"), max_length=10, choices=SalesBand.choices)
     exports = models.PositiveBigIntegerField(_("exports, in rials"), default=0)
-    local_sales = models.PositiveBigIntegerField(_("sales to buyers of the province, in rials"), default=0)
+    local_sales = models.PositiveBigIntegerField(_("sales within the province, in rials"), default=0)
     cell = models.CharField(default="", editable=False)  # sections and size when it was filed
     filed_by = user_link(null=True)
-    filed_at = models.DateTimeField(_("filed at"), default=timezone.now, editable=False)
+    filed_at = models.DateTimeField(pgettext_lazy("market", "reported at"), default=timezone.now, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
@@ -122,20 +123,24 @@ class FirmReturn(models.Model):
     history = HistoricalRecords()
 
     class Meta:
-        verbose_name = _("yearly return")
-        verbose_name_plural = _("yearly returns")
+        verbose_name = _("survey response")
+        verbose_name_plural = _("survey responses")
         ordering = ["-year__year", "firm"]
         constraints = [
-            once(["firm", "year"], "firmreturn_once_a_year", _("This firm filed its return of the year already.")),
+            once(
+                ["firm", "year"],
+                "firmreturn_once_a_year",
+                _("This firm has already responded to the survey for this year."),
+            ),
             always(
                 Q(women__lte=F("staff")),
                 "firmreturn_women_within_staff",
-                _("Women are part of the people employed: at most as many."),
+                _("The number of women cannot exceed the number of people employed."),
             ),
             always(
                 Q(graduates__lte=F("staff")),
                 "firmreturn_graduates_within_staff",
-                _("Graduates are part of the people employed: at most as many."),
+                _("The number of graduates cannot exceed the number of people employed."),
             ),
         ]
 
@@ -146,14 +151,12 @@ class FirmReturn(models.Model):
         """Each part at most as large as the whole; said at the field of the part, where the mistake is seen."""
         problems = {}
         if None not in (self.staff, self.women) and self.women > self.staff:
-            problems["women"] = _("Women are part of the people employed: at most as many.")
+            problems["women"] = _("The number of women cannot exceed the number of people employed.")
         if None not in (self.staff, self.graduates) and self.graduates > self.staff:
-            problems["graduates"] = _("Graduates are part of the people employed: at most as many.")
+            problems["graduates"] = _("The number of graduates cannot exceed the number of people employed.")
         most = self.MOST_SALES.get(self.sales_band)
         if most and (self.exports or 0) + (self.local_sales or 0) > most:
-            problems["sales_band"] = _(
-                "Exports and sales to buyers of the province are more than these sales together."
-            )
+            problems["sales_band"] = _("Exports and sales within the province add up to more than total sales.")
         if problems:
             raise ValidationError(problems)
 
@@ -173,8 +176,8 @@ class PublishedReturn(models.Model):
     until = models.PositiveIntegerField(null=True)
 
     class Meta:
-        verbose_name = _("published survey answers")
-        verbose_name_plural = _("published survey answers")
+        verbose_name = _("published survey responses")
+        verbose_name_plural = _("published survey responses")
         default_permissions = ()
         constraints = [once(["round", "firm"], "publishedreturn_one_current", condition=Q(until__isnull=True))]
 

@@ -18,36 +18,36 @@ class FirmReview(models.Model):
 
     class Act(models.TextChoices):
         APPLIED = "applied", _("applied")
-        ASKED = "asked", _("asked for more")
-        ANSWERED = "answered", _("sent what was asked")
-        CHECKED = "checked", _("checked, ready to be accepted")
+        ASKED = "asked", _("asked for more information")
+        ANSWERED = "answered", _("sent the requested information")
+        CHECKED = "checked", _("checked, ready for approval")
         APPROVED = "approved", pgettext_lazy("firm", "approved")
         REJECTED = "rejected", pgettext_lazy("firm", "rejected")
-        APPLIED_AGAIN = "applied_again", _("applied again")
+        APPLIED_AGAIN = "applied_again", _("reapplied")
         CHANGE_ACCEPTED = "change_accepted", _("change accepted")
-        CHANGE_REFUSED = "change_refused", _("change refused")
+        CHANGE_REFUSED = "change_refused", _("change rejected")
         SUSPENDED = "suspended", _("suspended")
-        RESUMED = "resumed", _("active again")
+        RESUMED = "resumed", _("reactivated")
         LEFT = "left", _("left the cluster")
         REINSTATED = "reinstated", _("membership restored")
         IMPORTED = "imported", _("imported")
-        JOINED = "joined", _("its person was added to the same firm")
+        JOINED = "joined", _("applicant added to the existing firm")
 
     firm = models.ForeignKey(Firm, on_delete=models.PROTECT, related_name="reviews", verbose_name=_("firm"))
     round = models.PositiveSmallIntegerField(_("application number"))
     act = models.CharField(_("what was done"), max_length=16, choices=Act.choices)
     reasons = models.JSONField(_("reasons"), default=list)
-    message = NormalisedTextField(_("what the firm was told"), max_length=2000, blank=True)
+    message = NormalisedTextField(_("message sent to the firm"), max_length=2000, blank=True)
     note = NormalisedTextField(_("note for reviewers"), max_length=2000, blank=True)
-    checklist = models.JSONField(_("what was checked"), default=list)
+    checklist = models.JSONField(_("items checked"), default=list)
     by = user_link(_("by"), null=True)
     at = models.DateTimeField(_("at"), default=timezone.now, editable=False)
 
     objects = AppendOnlyQuerySet.as_manager()
 
     class Meta:
-        verbose_name = _("review of a firm")
-        verbose_name_plural = _("reviews of firms")
+        verbose_name = _("firm review")
+        verbose_name_plural = _("firm reviews")
         ordering = ["pk"]
 
     def __str__(self):
@@ -58,20 +58,20 @@ class ReviewReason(models.Model):
     """A reason that reviewers give often: picked by its title; its text goes into the letter, to be edited there."""
 
     class Use(models.TextChoices):
-        ASK = "ask", _("to ask for more")
+        ASK = "ask", _("to request more information")
         REJECT = "reject", _("to reject")
 
     key = models.SlugField(_("key"), max_length=60, unique=True)
-    use = models.CharField(_("used"), max_length=6, choices=Use.choices)
+    use = models.CharField(_("usage"), max_length=6, choices=Use.choices)
     title = NormalisedCharField(_("title"), max_length=120)
     title_en = NormalisedCharField(_("title in English"), max_length=120, blank=True)
-    text = NormalisedTextField(_("text to the firm"), max_length=600)
-    text_en = NormalisedTextField(_("text to the firm, in English"), max_length=600, blank=True)
-    is_in_use = models.BooleanField(_("offered to reviewers"), default=True)
+    text = NormalisedTextField(_("message to the firm"), max_length=600)
+    text_en = NormalisedTextField(_("message to the firm in English"), max_length=600, blank=True)
+    is_in_use = models.BooleanField(_("available to reviewers"), default=True)
 
     class Meta:
-        verbose_name = _("reason of a review")
-        verbose_name_plural = _("reasons of reviews")
+        verbose_name = _("review reason")
+        verbose_name_plural = _("review reasons")
         ordering = ["use", "pk"]
 
     def __str__(self):
@@ -89,7 +89,7 @@ class FirmChange(models.Model):
     """
 
     class State(models.TextChoices):
-        PENDING = "pending", _("waiting for review")
+        PENDING = "pending", _("awaiting review")
         ACCEPTED = "accepted", _("accepted")
         REFUSED = "refused", _("refused")
         WITHDRAWN = "withdrawn", _("withdrawn")
@@ -104,23 +104,23 @@ class FirmChange(models.Model):
     firm = models.ForeignKey(Firm, on_delete=models.PROTECT, related_name="changes", verbose_name=_("firm"))
     before = models.JSONField(_("before"))
     after = models.JSONField(_("after"))
-    reason = NormalisedTextField(_("why"), max_length=600, blank=True)
-    state = models.CharField(_("state"), max_length=9, choices=State.choices, default=State.PENDING, editable=False)
+    reason = NormalisedTextField(_("reason"), max_length=600, blank=True)
+    state = models.CharField(_("status"), max_length=9, choices=State.choices, default=State.PENDING, editable=False)
     asked_by = user_link(_("asked by"))
     asked_at = models.DateTimeField(_("asked at"), default=timezone.now, editable=False)
     decided_by = user_link(_("decided by"), null=True)
     decided_at = models.DateTimeField(_("decided at"), null=True, blank=True, editable=False)
-    message = NormalisedTextField(_("what the firm was told"), max_length=2000, blank=True)
+    message = NormalisedTextField(_("message sent to the firm"), max_length=2000, blank=True)
 
     class Meta:
-        verbose_name = _("change of a firm")
-        verbose_name_plural = _("changes of firms")
+        verbose_name = _("change request")
+        verbose_name_plural = _("change requests")
         ordering = ["-pk"]
         constraints = [
             once(
                 ["firm"],
                 "firmchange_one_open_per_firm",
-                _("A change of this firm waits for review already."),
+                _("A change request from this firm is already awaiting review."),
                 condition=Q(state="pending"),
             )
         ]

@@ -19,15 +19,15 @@ from post.services import send_letter
 
 Act = FirmReview.Act
 SUBJECTS = {
-    Act.ASKED: gettext_lazy("More is asked about the application of %(firm)s"),
-    Act.APPROVED: gettext_lazy("%(firm)s is a member of the cluster"),
-    Act.REJECTED: gettext_lazy("The application of %(firm)s was not accepted"),
-    Act.CHANGE_ACCEPTED: gettext_lazy("The change of %(firm)s was accepted"),
-    Act.CHANGE_REFUSED: gettext_lazy("The change of %(firm)s was not accepted"),
-    Act.SUSPENDED: gettext_lazy("The membership of %(firm)s is suspended"),
-    Act.RESUMED: gettext_lazy("The membership of %(firm)s is active again"),
+    Act.ASKED: gettext_lazy("More information is needed for the application from %(firm)s"),
+    Act.APPROVED: gettext_lazy("%(firm)s is now a member of the cluster"),
+    Act.REJECTED: gettext_lazy("The application from %(firm)s was not accepted"),
+    Act.CHANGE_ACCEPTED: gettext_lazy("The change request from %(firm)s was accepted"),
+    Act.CHANGE_REFUSED: gettext_lazy("The change request from %(firm)s was not accepted"),
+    Act.SUSPENDED: gettext_lazy("The membership of %(firm)s has been suspended"),
+    Act.RESUMED: gettext_lazy("The membership of %(firm)s has been reactivated"),
     Act.LEFT: gettext_lazy("%(firm)s has left the cluster"),
-    Act.REINSTATED: gettext_lazy("The membership of %(firm)s was restored"),
+    Act.REINSTATED: gettext_lazy("The membership of %(firm)s has been restored"),
 }
 
 
@@ -75,7 +75,7 @@ def tell_of_joining(review: FirmReview, firm: Firm, *, joined: list[Representati
     people = recipients_of(firm, Topic.MEMBERSHIP)
     for person, newcomer in [(one, user) for one in people for user in ([one.user] if one.user in new else new)]:
         with translation.override(firm.language):
-            words = _("You act for %(firm)s now") if person.user in new else _("One more person acts for %(firm)s")
+            words = _("You now represent %(firm)s") if person.user in new else _("%(firm)s has a new representative")
             context = {
                 "person": person.name,
                 "firm": firm,
@@ -112,7 +112,7 @@ def send_invitation(invitation: RepresentativeInvitation, token: str) -> Message
                 "url": absolute("members:desk_join", token),
                 "until": format_day(localdate(invitation.expires_at)),
             },
-            subject=_("Invitation: act for %(firm)s in the cluster") % {"firm": firm},
+            subject=_("Invitation to represent %(firm)s in the cluster") % {"firm": firm},
             key=f"firm-invitation/{invitation.pk}",
             secret_until=invitation.expires_at,
             kind=kinds.INVITATION,
@@ -136,7 +136,7 @@ def ask_to_confirm(firm: Firm, user: User, occasion: str, *, is_over: bool) -> M
             "is_over": is_over,
             "link": absolute("members:confirm", confirmation_token(firm, user)),
         }
-        subject, key = _("Is the profile of %(firm)s still right?"), confirmation_key(firm, user, occasion)
+        subject, key = _("Is the profile of %(firm)s still correct?"), confirmation_key(firm, user, occasion)
         return send_letter(
             user.get_username(),
             "members/email/confirmation",

@@ -119,7 +119,7 @@ def write(firm, return_round, reader, key):
             "link": absolute("members:firm_return", firm.tracking_code, return_round.year.year),
             "register_url": "" if reader.user else absolute("members:register_start"),
         }
-        subject = _("The yearly return of %(firm)s") % {"firm": firm.name[:120]}
+        subject = _("Annual survey for %(firm)s") % {"firm": firm.name[:120]}
         send_letter(
             reader.address,
             "members/email/return",
@@ -138,9 +138,12 @@ def tell_of_change(return_round, *, version):
     audience = audience_of(unanswered(return_round), Topic.SURVEY)
     by_address = {(firm.pk, address): (firm, one) for firm, one in audience for address in one.addresses}
     if return_round.is_open:
-        kind, words = kinds.SURVEY_REMINDER, gettext_lazy("The annual survey of %(firm)s is now due on %(day)s")
+        kind, words = kinds.SURVEY_REMINDER, gettext_lazy("The annual survey for %(firm)s is now due on %(day)s")
     else:
-        kind, words = kinds.SURVEY_CLOSED, gettext_lazy("The annual survey closed early; %(firm)s need not answer it")
+        kind, words = (
+            kinds.SURVEY_CLOSED,
+            gettext_lazy("The annual survey closed early; %(firm)s does not need to respond"),
+        )
 
     def make(person, key):
         firm, reader = by_address.get((person.facts.get("firm"), person.address), (None, None))

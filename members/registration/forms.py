@@ -15,8 +15,8 @@ from persian.jalali import today, year_of
 from persian.text import normalise
 
 # The words of persian.identifiers, said by the browser before the page is sent.
-NOT_AN_ENTITY = _("This is not a national ID of a company: it has 11 digits and the last one checks the others.")
-NOT_A_POSTAL_CODE = _("A postal code has 10 digits, none of the first five a 0 or a 2.")
+NOT_AN_ENTITY = _("This is not a valid company national ID. It must have 11 digits, and the last is a check digit.")
+NOT_A_POSTAL_CODE = _("A postal code has 10 digits, with no 0 or 2 in the first five.")
 OLDEST = 1300  # the year in which the first registers of companies begin
 
 
@@ -48,7 +48,7 @@ class NumberField(forms.CharField):
         super().validate(value)
         if len(value) > self.longest:
             raise ValidationError(
-                _("Write at most %(limit)s characters.") % {"limit": localised(self.longest)}, code="max_length"
+                _("Enter no more than %(limit)s characters.") % {"limit": localised(self.longest)}, code="max_length"
             )
 
 
@@ -87,23 +87,23 @@ class WhoForm(StepForm):
     legal_kind = forms.ChoiceField(label=_("Your firm is a"), choices=Firm.LegalKind.choices, widget=forms.RadioSelect)
     national_id = NumberField(
         longest=11,
-        label=_("National ID of the company"),
-        help_text=_("Eleven digits; it stands in the registration notice."),
+        label=_("Company national ID"),
+        help_text=_("The 11-digit number on the registration notice."),
         required=False,
         validators=[check_entity_id],
         widget=number_box(**{"data-check": "entity", "data-words": NOT_AN_ENTITY}),
     )
     licence_number = NumberField(
         longest=20,
-        label=_("Number of the guild licence"),
-        help_text=_("As it stands on the licence."),
+        label=_("Business licence number"),
+        help_text=_("As shown on the licence."),
         required=False,
         widget=number_box(inputmode="text"),
     )
     guild = NormalisedCharField(label=_("Guild union"), max_length=120, required=False, widget=box())
     name = NormalisedCharField(
         label=_("Name of the firm"),
-        help_text=_("As it is registered, or as it stands on the licence."),
+        help_text=_("As registered, or as shown on the licence."),
         max_length=160,
         widget=box(autocomplete="organization"),
     )
@@ -112,7 +112,7 @@ class WhoForm(StepForm):
     )
     founded = JalaliYearField(
         label=_("Founded in year"),
-        help_text=_("With four digits, such as 1395."),
+        help_text=_("Four digits, such as 1395."),
         required=False,
         min_value=OLDEST,
         widget=number_box(),
@@ -121,7 +121,7 @@ class WhoForm(StepForm):
     def clean_founded(self):
         year = self.cleaned_data["founded"]
         if year and year > year_of(today()):
-            raise ValidationError(_("This year has not come yet."))
+            raise ValidationError(_("This year is in the future."))
         return year
 
     def clean(self):
@@ -131,8 +131,8 @@ class WhoForm(StepForm):
             if kind and kind != of_kind:
                 self.errors.pop(name, None)
                 self.cleaned_data[name] = ""
-        self.require(kind, "company", "national_id", _("Enter the national ID of the company: 11 digits."))
-        self.require(kind, "guild", "licence_number", _("Enter the number of the guild licence."))
+        self.require(kind, "company", "national_id", _("Enter the company’s 11-digit national ID."))
+        self.require(kind, "guild", "licence_number", _("Enter the business licence number."))
 
     def require(self, kind, of_kind, name, words):
         if kind == of_kind and name not in self.errors and not self.cleaned_data.get(name):
@@ -143,15 +143,15 @@ class WhatForm(StepForm):
     templates = {"capabilities": "members/register_branches.html"}
 
     sections = SectionsField(
-        label=_("Sections of the cluster"),
-        help_text=_("All in which you work."),
+        label=_("Cluster sectors"),
+        help_text=_("Choose all that you work in."),
         queryset=Section.objects.none(),
         to_field_name="order",
         widget=forms.CheckboxSelectMultiple,
     )
     capabilities = forms.ModelMultipleChoiceField(
-        label=_("What you can do"),
-        help_text=_("Buyers search by these. Open a group, or search."),
+        label=_("Your capabilities"),
+        help_text=_("Buyers use these to find firms. Open a group or search."),
         queryset=Capability.objects.none(),
         to_field_name="key",
         required=False,
@@ -159,13 +159,13 @@ class WhatForm(StepForm):
     )
     about = NormalisedCharField(
         label=_("What your firm does"),
-        help_text=_("In a few sentences: what you make, for whom."),
+        help_text=_("In a few sentences, describe what you make and for whom."),
         max_length=1500,
         required=False,
         widget=text_box(),
     )
     about_en = NormalisedCharField(
-        label=_("The same in English"), max_length=1500, required=False, widget=text_box(dir="ltr", lang="en", rows=3)
+        label=_("English version"), max_length=1500, required=False, widget=text_box(dir="ltr", lang="en", rows=3)
     )
     website = WebsiteField(label=_("Website"), max_length=200, required=False, widget=box())
 
@@ -177,7 +177,7 @@ class WhatForm(StepForm):
 
 
 class PlaceForm(StepForm):
-    size = forms.ChoiceField(label=_("How many people work there"), choices=Firm.Size.choices, widget=forms.RadioSelect)
+    size = forms.ChoiceField(label=_("Number of employees"), choices=Firm.Size.choices, widget=forms.RadioSelect)
     city = NormalisedCharField(label=_("City"), max_length=60, widget=box(autocomplete="address-level2"))
     postal_code = NumberField(
         longest=10,
@@ -198,7 +198,7 @@ class PlaceForm(StepForm):
 class ContactsForm(StepForm):
     contact_person = NormalisedCharField(
         label=_("Your full name"),
-        help_text=_("You act for the firm in the portal; colleagues can be invited later."),
+        help_text=_("You will represent the firm in the portal. You can invite colleagues later."),
         max_length=120,
         widget=box(autocomplete="name"),
     )
@@ -206,15 +206,15 @@ class ContactsForm(StepForm):
         label=_("Your position"), max_length=80, required=False, widget=box(autocomplete="organization-title")
     )
     contact_phone = PhoneField(
-        label=_("Telephone"),
+        label=_("Phone"),
         max_length=30,
         required=False,
         widget=number_box(inputmode="tel", autocomplete="tel"),
     )
-    contact_email = EmailField(label=_("E-mail address"), max_length=254, required=False, widget=box())
+    contact_email = EmailField(label=_("Email address"), max_length=254, required=False, widget=box())
     wants_requests = forms.TypedChoiceField(
-        label=_("Shall we write to you when a buyer asks for what you can do?"),
-        choices=[("yes", _("Yes: one message for each request, with a link that ends them")), ("no", _("No"))],
+        label=_("Would you like to be notified when a buyer’s request matches your capabilities?"),
+        choices=[("yes", _("Yes, one message per request, with an unsubscribe link")), ("no", _("No"))],
         coerce=lambda said: said == "yes",
         empty_value=None,
         initial="yes",
@@ -226,27 +226,27 @@ class ContactsForm(StepForm):
         """Somebody must be reachable; an address that is wrong has its own error."""
         names = ("contact_phone", "contact_email")
         if not any(name in self.errors or self.cleaned_data.get(name) for name in names):
-            self.add_error("contact_phone", _("Write a telephone number or an e-mail address."))
+            self.add_error("contact_phone", _("Enter a phone number or an email address."))
 
 
 class PublicForm(StepForm):
     """One choice lists the firm with all that can be public; what stays hidden is an exception to it."""
 
     listing = forms.ChoiceField(
-        label=_("Does your firm stand in the public directory?"),
-        help_text=_("Buyers search there. Your own contacts, address and documents are never public."),
+        label=_("List your firm in the public directory?"),
+        help_text=_("Buyers search the directory. Your own contact details, address and documents are never public."),
         choices=[
-            ("all", _("Yes, with everything that you see below")),
-            ("none", _("No: nobody finds the firm")),
+            ("all", _("Yes, with all the details below")),
+            ("none", _("No, keep the firm hidden")),
         ],
         initial="all",
         widget=forms.RadioSelect,
     )
     hidden = forms.MultipleChoiceField(
         label=_("Except"),
-        help_text=_("What you tick here is not shown."),
+        help_text=_("Anything you tick here will be hidden."),
         choices=[
-            ("shows_sections", _("sections")),
+            ("shows_sections", _("sectors")),
             ("shows_capabilities", _("capabilities")),
             ("shows_about", _("what the firm does")),
             ("shows_website", _("website")),
@@ -258,7 +258,10 @@ class PublicForm(StepForm):
     )
     public_phone = PhoneField(
         label=_("Telephone for customers"),
-        help_text=_("Only if everybody may call it: what you write here is public. Without it people write to you."),
+        help_text=_(
+            "This number will be public, so enter it only if anyone may call it. Otherwise, people can message you "
+            "through the portal."
+        ),
         max_length=30,
         required=False,
         widget=number_box(inputmode="tel", autocomplete="off"),
@@ -275,7 +278,7 @@ class PublicForm(StepForm):
 class DocumentForm(forms.Form):
     use_required_attribute = False
 
-    kind = forms.ChoiceField(label=_("Kind of document"), choices=FirmDocument.Kind.choices, widget=forms.RadioSelect)
+    kind = forms.ChoiceField(label=_("Document type"), choices=FirmDocument.Kind.choices, widget=forms.RadioSelect)
 
 
 class MessageForm(StepForm):
@@ -283,7 +286,7 @@ class MessageForm(StepForm):
 
     message = NormalisedCharField(
         label=_("Your answer"),
-        help_text=_("What you changed or sent, in a few words."),
+        help_text=_("Briefly describe what you changed or sent."),
         max_length=2000,
         required=False,
         widget=text_box(),
@@ -296,7 +299,7 @@ class TrackForm(forms.Form):
 
     code = forms.CharField(
         label=_("Tracking code"),
-        help_text=_("In capital or small letters, with or without dashes."),
+        help_text=_("Upper or lower case, with or without dashes."),
         max_length=40,
         widget=box(dir="ltr", autocomplete="off", autocapitalize="characters", spellcheck="false"),
     )

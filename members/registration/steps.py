@@ -35,11 +35,11 @@ class Step:
 STEPS = [
     Step("who", gettext_lazy("Who you are"), gettext_lazy("Firm"), WhoForm),
     Step("what", gettext_lazy("What you do"), gettext_lazy("Work"), WhatForm),
-    Step("place", gettext_lazy("Size and place"), gettext_lazy("Place"), PlaceForm),
+    Step("place", gettext_lazy("Size and location"), gettext_lazy("Location"), PlaceForm),
     Step("contacts", gettext_lazy("Contacts"), gettext_lazy("Contacts"), ContactsForm),
     Step("documents", gettext_lazy("Documents"), gettext_lazy("Documents")),
-    Step("public", gettext_lazy("What everybody sees"), gettext_lazy("Public"), PublicForm),
-    Step("check", gettext_lazy("Check and send"), gettext_lazy("Sending"), MessageForm),
+    Step("public", gettext_lazy("Public profile"), gettext_lazy("Public"), PublicForm),
+    Step("check", gettext_lazy("Review and submit"), gettext_lazy("Submission"), MessageForm),
 ]
 BY_KEY = {step.key: step for step in STEPS}
 TYPED = [step for step in STEPS if step.form and step.key != "check"]

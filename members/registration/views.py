@@ -85,7 +85,9 @@ def showing_unsaved_text(view):
     def respond(request, token, step):
         response = view(request, token, step)
         if request.method == "POST" and step in {one.key for one in TYPED} and hasattr(response, "is_already_sent"):
-            return closed_form(request, _("This was sent already."), back=response.url, form=bound(BY_KEY[step], {}))
+            return closed_form(
+                request, _("This has already been submitted."), back=response.url, form=bound(BY_KEY[step], {})
+            )
         return response
 
     return respond

@@ -33,7 +33,7 @@ def change_representative(request: Any, pk: int, act: str) -> HttpResponse:
     if act == "remove" and not row.is_current:
         return closed_form(request, _("This person no longer represents the firm."), back=back, form=form)
     if act == "restore" and not Representative.objects.restorable().filter(pk=pk).exists():
-        reason = _("This removal cannot be undone: the person is back, or their account is closed.")
+        reason = _("This removal cannot be undone because the person has already rejoined or their account is closed.")
         return closed_form(request, reason, back=back, form=form)
     if form.is_valid():
         with refusal_in(form, at_fields=True):

@@ -12,18 +12,18 @@ from persian.forms import NormalisedCharField
 
 APPROVE, ASK, REJECT, JOIN, PASS_ON = "approve", "ask", "reject", "join", "pass_on"
 VERDICTS = {
-    PASS_ON: _("Checked, ready to be accepted"),
+    PASS_ON: _("Checked, ready for approval"),
     APPROVE: pgettext_lazy("verdict on a firm", "Approve"),
-    ASK: pgettext_lazy("verdict on a firm", "Ask for more"),
+    ASK: pgettext_lazy("verdict on a firm", "Request more information"),
     REJECT: pgettext_lazy("verdict on a firm", "Reject"),
     JOIN: pgettext_lazy("verdict on a firm", "Same firm"),
 }
-FOUND = [(RIGHT, _("right")), ("wrong", _("wrong")), ("unreadable", _("unreadable"))]
-OTHER = [(OTHER_FIRM, _("another firm")), (SAME_FIRM, _("the same firm"))]
+FOUND = [(RIGHT, _("correct")), ("wrong", _("incorrect")), ("unreadable", _("unreadable"))]
+OTHER = [(OTHER_FIRM, _("a different firm")), (SAME_FIRM, _("the same firm"))]
 LABELS = {
     "identifier": _("Identifier"),
     "name": _("Registered name"),
-    "place": _("Place and address"),
+    "place": _("Location and address"),
     "sections": _("Field of work"),
     "size": _("Size"),
     "representative": _("Representative"),
@@ -56,20 +56,18 @@ class ReviewForm(forms.Form):
         queryset=ReviewReason.objects.none(),
         to_field_name="key",
         required=False,
-        label=_("Ready reasons"),
+        label=_("Standard reasons"),
         widget=forms.CheckboxSelectMultiple,
     )
     message = NormalisedCharField(
-        label=_("The message that the firm gets"), max_length=2000, required=False,
+        label=_("Message to the firm"), max_length=2000, required=False,
         help_text=_(
-            "Greeting, subject and the link to the firm's desk are added. Left empty, the message is made of the "
-            "ticked reasons."
+            "A greeting, subject and link to “My firm” are added automatically. If left empty, the message is built "
+            "from the ticked reasons."
         ),
         widget=forms.Textarea({"rows": 7, "class": "tall"}),
     )  # fmt: skip
-    note = NormalisedCharField(
-        label=_("Note for reviewers (the firm does not see it)"), max_length=2000, required=False
-    )
+    note = NormalisedCharField(label=_("Note for reviewers (not shown to the firm)"), max_length=2000, required=False)
     seen = RowVersionField()
 
     def __init__(self, *args, firm, look_alikes, last=None, may_decide=False, **kwargs):
@@ -122,15 +120,15 @@ class ReviewForm(forms.Form):
         if len(same) == 1:
             data["other"] = same[0]
         else:
-            self.add_error("verdict", _("Mark one look-alike, and only one, as «the same firm»."))
+            self.add_error("verdict", _("Mark exactly one possible duplicate as “the same firm”."))
 
 
 class ChangeForm(forms.Form):
     hides_optional = True
 
     message = NormalisedCharField(
-        label=_("What the firm is told"),
-        help_text=_("Needed for a refusal. The public page changes as soon as you accept."),
+        label=_("Explanation for the firm"),
+        help_text=_("Required if you reject the change. If you accept it, the public page is updated immediately."),
         max_length=2000,
         required=False,
         widget=forms.Textarea({"rows": 4, "class": "tall"}),
@@ -139,5 +137,5 @@ class ChangeForm(forms.Form):
 
 class StandingForm(forms.Form):
     reason = NormalisedCharField(
-        label=_("Reason (the firm reads it)"), max_length=2000, widget=forms.Textarea({"rows": 4, "class": "tall"})
+        label=_("Reason (shown to the firm)"), max_length=2000, widget=forms.Textarea({"rows": 4, "class": "tall"})
     )

@@ -74,7 +74,7 @@ def likeness(firm, other):
     same = [
         (_("the same national ID"), firm.national_id and firm.national_id == other.national_id),
         (_("the same licence number"), firm.licence_number and firm.licence_number == other.licence_number),
-        (_("the name is equal but for its spelling"), firm.match_key == other.match_key),
+        (_("the same name, spelt differently"), firm.match_key == other.match_key),
     ]
     return [words for words, is_so in same if is_so]
 

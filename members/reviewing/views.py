@@ -7,7 +7,7 @@ from django.db.models import Q
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext_lazy
 from django.views.decorators.http import require_safe
 
 from core.admin.pages import for_who_may
@@ -22,7 +22,7 @@ from members.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, ChangeF
 from members.services import changes, joining, leaving, review
 from members.services.duplicates import possible_duplicates
 
-TITLE = gettext_lazy("Review firms")
+TITLE = pgettext_lazy("members", "Applications")
 QUEUE = "admin:members_review_queue"
 DECIDE = "members.approve_firm"
 ON_A_PAGE = 15
@@ -35,27 +35,27 @@ ACTS = {
     JOIN: joining.join_same_firm,
 }
 DONE = {
-    APPROVE: gettext_lazy("%(firm)s is a member now."),
-    ASK: gettext_lazy("%(firm)s was asked for more."),
-    PASS_ON: gettext_lazy("%(firm)s was passed on: staff need only accept it."),
-    REJECT: gettext_lazy("The application of %(firm)s was rejected."),
-    JOIN: gettext_lazy("Who sent this application acts for the firm that was there."),
+    APPROVE: gettext_lazy("%(firm)s is now a member."),
+    ASK: gettext_lazy("%(firm)s was asked for more information."),
+    PASS_ON: gettext_lazy("%(firm)s was marked as checked and now only needs staff approval."),
+    REJECT: gettext_lazy("The application from %(firm)s was rejected."),
+    JOIN: gettext_lazy("The applicant now represents the existing firm."),
 }
 STANDING = {
-    "suspend": (review.suspend_firm, gettext_lazy("Suspend the firm"), gettext_lazy("The firm is suspended.")),
+    "suspend": (review.suspend_firm, gettext_lazy("Suspend the firm"), gettext_lazy("The firm was suspended.")),
     "resume": (
         review.resume_firm,
-        gettext_lazy("Make the firm active again"),
-        gettext_lazy("The firm is active again."),
+        gettext_lazy("Reactivate the firm"),
+        gettext_lazy("The firm was reactivated."),
     ),
     "leave": (
         leaving.leave_cluster,
-        gettext_lazy("Let the firm leave"),
+        gettext_lazy("End the firm’s membership"),
         gettext_lazy("The firm has left the cluster."),
     ),
     "reinstate": (
         leaving.reinstate_firm,
-        gettext_lazy("Restore the membership"),
+        gettext_lazy("Restore membership"),
         gettext_lazy("The membership was restored."),
     ),
 }
@@ -177,7 +177,7 @@ def change_review(request, pk):
         change.refresh_from_db()
     context = frame(
         request,
-        title=_("Change that a member asks for"),
+        title=_("Member’s change request"),
         change=change,
         firm=change.firm,
         rows=diff_rows(change),
@@ -194,10 +194,10 @@ def decide_change(request, change, form):
     try:
         if request.POST.get("act") == "accept":
             changes.accept_change(change=change, by=by, message=message)
-            messages.success(request, _("The change was accepted; the public page shows it."))
+            messages.success(request, _("The change was accepted and now appears on the public page."))
         else:
             changes.refuse_change(change=change, by=by, message=message)
-            messages.success(request, _("The change was refused."))
+            messages.success(request, _("The change was rejected."))
     except ValidationError as refusal:
         form.add_error(None, flat(form, refusal))
         return False

@@ -19,9 +19,9 @@ def send_answer(*, firm, by, message, documents=()):
     """
     firm = lock_firm(firm)
     if firm.state != Firm.State.MORE_INFORMATION:
-        raise ValidationError(_("Nothing is asked of this firm now."), code="wrong_state")
+        raise ValidationError(_("No information is currently requested from this firm."), code="wrong_state")
     if not message.strip() and not documents:
-        raise ValidationError(_("Write an answer or add a document."), code="empty")
+        raise ValidationError(_("Write a reply or add a document."), code="empty")
     for kind, file in documents:
         keep_document(firm, kind=kind, file=file, by=by)
     return move_firm(firm, state=Firm.State.APPLIED, act=FirmReview.Act.ANSWERED, by=by, message=message)
@@ -32,7 +32,7 @@ def apply_again(*, firm, by, message=""):
     """A rejected firm begins its next application, at the end of the queue. Gives the review row. ValidationError."""
     firm = lock_firm(firm)
     if firm.state != Firm.State.REJECTED:
-        raise ValidationError(_("Only a rejected firm applies again."), code="wrong_state")
+        raise ValidationError(_("Only a rejected firm can reapply."), code="wrong_state")
     firm.round += 1
     firm.applied_at = timezone.now()
     return move_firm(firm, state=Firm.State.APPLIED, act=FirmReview.Act.APPLIED_AGAIN, by=by, message=message)

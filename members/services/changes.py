@@ -33,16 +33,16 @@ def ask_change(*, firm, by, values, reason=""):
     firm = lock_firm(firm)
     if firm.state != Firm.State.ACTIVE:
         raise ValidationError(
-            _("The firm is «%(state)s»: a change can be asked for while it is active.")
+            _("The firm’s status is “%(state)s”. Only active firms can request changes.")
             % {"state": firm.get_state_display()},
             code="wrong_state",
         )
     before = {name: value_of(firm, name) for name in Firm.REVIEWED_FIELDS if name in values}
     after = {name: values[name] for name in before if values[name] != before[name]}
     if not after:
-        raise ValidationError(_("Nothing differs from what was accepted."), code="same")
+        raise ValidationError(_("These details are the same as the approved ones."), code="same")
     if firm.changes.filter(state=State.PENDING).exists():
-        raise ValidationError(_("A change of this firm waits for review already."), code="open")
+        raise ValidationError(_("A change request from this firm is already awaiting review."), code="open")
     change = FirmChange(
         firm=firm, before={name: before[name] for name in after}, after=after, reason=reason, asked_by=by
     )
@@ -65,7 +65,7 @@ def refuse_change(*, change, by, message):
     firm = lock_firm(change.firm)
     refuse_own(firm, by)
     if not message.strip():
-        raise ValidationError({"message": _("Write what the firm is to read.")}, code="letter")
+        raise ValidationError({"message": _("Enter a message for the firm.")}, code="letter")
     decide(change, by=by, state=State.REFUSED, message=message)
     return tell(firm, FirmReview.Act.CHANGE_REFUSED, by=by, message=message)
 
@@ -78,7 +78,8 @@ def accept_change(*, change, by, message=""):
     change = decide(change, by=by, state=State.ACCEPTED, message=message)
     if any(value_of(firm, name) != value for name, value in change.before.items()):
         raise ValidationError(
-            _("The firm has changed since this was asked. Refuse the change and have it asked again."), code="stale"
+            _("The firm’s details have changed since this request was made. Reject it and ask for a new request."),
+            code="stale",
         )
     try:
         with transaction.atomic():
@@ -101,7 +102,7 @@ def decide(change, *, by, state, message=""):
 
 
 def decided_words(change):
-    return _("Already decided by %(who)s: %(state)s. Nothing of yours was recorded or sent.") % {
+    return _("Already decided by %(who)s: %(state)s. Your decision was not saved or sent.") % {
         "who": change.decided_by or _("the portal"),
         "state": change.get_state_display(),
     }

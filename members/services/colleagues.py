@@ -34,7 +34,7 @@ def remove_representative(*, representative: Representative, by: User, reason: s
     if row is None:
         raise ValidationError(_("This person no longer represents the firm."), code="gone")
     if not by.has_perm(STAFF_PERMISSION) and (row.user == by or not represents(by, firm)):
-        raise ValidationError(_("Only a colleague or the secretariat can remove somebody."), code="not_allowed")
+        raise ValidationError(_("Only a colleague or the secretariat can remove someone."), code="not_allowed")
     _require(reason)
     row.left_at, row.removed_by, row.removal_reason = timezone.now(), by, reason
     row.save(update_fields=["left_at", "removed_by", "removal_reason"])
@@ -50,7 +50,9 @@ def restore_representative(*, representative: Representative, by: User, reason: 
     refuse_own(firm, by)
     removed = firm.representatives.restorable().select_related("user").filter(pk=representative.pk).first()
     if removed is None:
-        raise ValidationError(_("This removal cannot be undone: the person is back, or their account is closed."))
+        raise ValidationError(
+            _("This removal cannot be undone because the person has already rejoined or their account is closed.")
+        )
     _require(reason)
     row = firm.representatives.create(user=removed.user, position=removed.position, muted_topics=removed.muted_topics)
     give_role(user=row.user, role=FIRM_REPRESENTATIVE, by=by)
@@ -74,4 +76,4 @@ def choose_recipients(*, firm: Firm, muted: Mapping[int, Collection[str]], by: U
 
 def _require(reason: str) -> None:
     if not reason.strip():
-        raise ValidationError({"reason": _("Give the reason; the firm reads it.")}, code="reason")
+        raise ValidationError({"reason": _("Enter a reason. The firm will see it.")}, code="reason")

@@ -20,7 +20,7 @@ def confirm_firm(*, firm, by):
     """
     firm = lock_firm(firm)
     if firm.state != Firm.State.ACTIVE:
-        raise ValidationError(_("Only the profile of an active firm can be confirmed."), code="wrong_state")
+        raise ValidationError(_("Only an active firm’s profile can be confirmed."), code="wrong_state")
     old, firm.confirmed_until = firm.confirmed_until, today() + CONFIRMED_FOR
     if old == firm.confirmed_until:
         return firm

@@ -17,7 +17,9 @@ def add_document(*, firm, kind, file, by):
     """Add a stored file to the firm's papers. Raises ValidationError."""
     firm = lock_firm(firm)
     if firm.state == Firm.State.LEFT:
-        raise ValidationError(_("The firm has left the cluster; its papers stay as they are."), code="wrong_state")
+        raise ValidationError(
+            _("The firm has left the cluster, so its documents cannot be changed."), code="wrong_state"
+        )
     return keep_document(firm, kind=kind, file=file, by=by)
 
 
@@ -25,7 +27,7 @@ def keep_document(firm, *, kind, file, by):
     """One more paper of a locked firm, up to a limit that no honest firm meets."""
     if FirmDocument.objects.filter(firm=firm, removed_at=None).count() >= MOST_DOCUMENTS:
         raise ValidationError(
-            _("A firm keeps at most %(limit)s documents. Take back those that are no longer needed.")
+            _("A firm can have at most %(limit)s documents. Withdraw any that are no longer needed.")
             % {"limit": localised(MOST_DOCUMENTS)},
             code="too_many",
         )
@@ -41,8 +43,9 @@ def take_back_document(*, document, by):
     firm = lock_firm(document.firm)
     if firm.state in (Firm.State.APPLIED, Firm.State.LEFT):
         raise ValidationError(
-            _("The firm is «%(state)s»: its documents stay as they are.") % {"state": firm.get_state_display()},
+            _("The firm’s status is “%(state)s”, so its documents cannot be changed.")
+            % {"state": firm.get_state_display()},
             code="wrong_state",
         )
     if not FirmDocument.objects.filter(pk=document.pk, removed_at=None).update(removed_at=timezone.now()):
-        raise ValidationError(_("The document was taken back already."), code="gone")
+        raise ValidationError(_("The document has already been withdrawn."), code="gone")

@@ -39,7 +39,7 @@ class StepChanged(ValidationError):  # noqa: N818  (an event between two tabs)
 
     def __init__(self, stored=None):
         self.stored = stored or {}
-        super().__init__(_("This was changed in another tab or on another device meanwhile."), code="changed")
+        super().__init__(_("This form has since been changed in another tab or on another device."), code="changed")
 
 
 @transaction.atomic
@@ -69,7 +69,7 @@ def send_code(*, draft):
             "cluster": Cluster.objects.first(),
         }
         key = f"registration-code/{draft.pk}/{draft.code_sent_at.timestamp()}"
-        shared = {"subject": _("Registration of your firm: link and code"), "about": draft, "at_once": True}
+        shared = {"subject": _("Your firm’s registration: link and code"), "about": draft, "at_once": True}
         send_letter(
             draft.contact,
             "members/email/registration",
@@ -144,7 +144,7 @@ def add_draft_document(*, draft, kind, upload):
     fresh = hold_draft(draft)
     if fresh.documents.count() >= MOST_DOCUMENTS:
         raise ValidationError(
-            _("At most %(limit)s documents can be sent. Remove one first.") % {"limit": localised(MOST_DOCUMENTS)},
+            _("You can submit at most %(limit)s documents. Remove one first.") % {"limit": localised(MOST_DOCUMENTS)},
             code="too_many",
         )
     document = FirmDocument.objects.create(draft=fresh, kind=kind, file=store_file(upload, by=None))

@@ -35,7 +35,9 @@ def write_to_firm(*, firm: Firm, name: str, contact: str, text: str) -> Enquiry:
     """
     ways = [(address, one) for one in recipients_of(firm, Topic.ENQUIRIES) for address in one.addresses]
     if not ways and not firm.is_sample:
-        raise ValidationError(_("This firm cannot be reached through the portal now. Ask the secretariat."))
+        raise ValidationError(
+            _("This firm cannot be reached through the portal at the moment. Please contact the secretariat.")
+        )
     enquiry = Enquiry.objects.create(firm=firm, name=name, contact=contact, text=text, is_sample=firm.is_sample)
     for place, (address, one) in enumerate(ways):
         tell(enquiry, address, one.language, key=f"enquiry/{enquiry.pk}/{place}", is_copy=False, owner=one.user)
@@ -50,7 +52,7 @@ def note_answered(enquiry: Enquiry) -> None:
 
 def tell(enquiry: Enquiry, address: str, language: str, *, key: str, is_copy: bool, owner: User | None = None) -> Any:
     with translation.override(language):
-        words = _("Your message to %(firm)s") if is_copy else _("A message to %(firm)s")
+        words = _("Your message to %(firm)s") if is_copy else _("New message for %(firm)s")
         context = {
             "enquiry": enquiry,
             "is_copy": is_copy,
@@ -84,9 +86,9 @@ def reply_to_enquiry(*, enquiry: Enquiry, text: str, by: User) -> EnquiryReply:
     if same := enquiry.replies.filter(text=text).first():
         return same
     if not may_reply(enquiry):
-        raise ValidationError(_("No further reply can be sent through the portal. Contact the writer directly."))
+        raise ValidationError(_("No more replies can be sent through the portal. Contact the sender directly."))
     if "@" not in enquiry.contact and len(text) > LONGEST_SMS_REPLY:
-        words = _("This reply goes by SMS, so it can have at most %(limit)s characters.")
+        words = _("This reply will be sent by SMS, so it is limited to %(limit)s characters.")
         raise ValidationError({"text": words % {"limit": localised(LONGEST_SMS_REPLY)}})
     reply = enquiry.replies.create(text=text, by=by)
     note_answered(enquiry)

@@ -28,7 +28,7 @@ def order_export(*, kind, query, ending, by):
     Raises ValidationError at once for a list that is not there for this person.
     """
     if len(query) > LONGEST_QUERY:
-        raise ValidationError(_("The filters are too long. Choose fewer of them."), code="refused")
+        raise ValidationError(_("Too many filters are selected. Choose fewer."), code="refused")
     sheet = open_list(kind, by, query)
     order = {"kind": kind, "query": query, "ending": ending, "by": by}
     job, is_new = ordered(ExportJob.objects.filter(**order), **order, title=sheet.title[:LONGEST_TITLE])

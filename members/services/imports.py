@@ -56,7 +56,7 @@ def begin_import(*, upload, by):
 def ask_again(*, job):
     """The person wants to match the columns by hand, though the file could be read or had mistakes."""
     if not (job.findings or {}).get("heads"):
-        raise ValidationError(_("The columns of this file are no longer known. Send it again."), code="wrong_state")
+        raise ValidationError(_("This file’s columns are no longer stored. Upload it again."), code="wrong_state")
     move_job(job, State.MATCHING, ended_at=None)
 
 
@@ -89,7 +89,7 @@ def move_job(job, state, **values):
     """Of two at once one moves it."""
     allowed = [old for old, after in ImportJob.TRANSITIONS.items() if state in after]
     if not ImportJob.objects.filter(pk=job.pk, state__in=allowed).update(state=state, **values):
-        raise ValidationError(_("This import has moved on since you opened its page."), code="wrong_state")
+        raise ValidationError(_("The status of this import has changed since you opened the page."), code="wrong_state")
     job.refresh_from_db()
 
 
@@ -99,7 +99,7 @@ def run_waiting():
 
 
 def problem():
-    return _("The import failed for a reason of the portal's own; nothing was written.")
+    return _("The import failed because of an internal error. Nothing was imported.")
 
 
 def run(job):
@@ -229,14 +229,14 @@ def approve_batch(keys, by):
     refused = {*touched, *own}
     for firm in firms:
         if firm.pk in refused:
-            raise ValidationError(_("«%(firm)s» needs its own review.") % {"firm": firm}, code="reviewed")
+            raise ValidationError(_("“%(firm)s” must be reviewed separately.") % {"firm": firm}, code="reviewed")
         firm.active_since = firm.active_since or day  # the file may say that it was a member before the portal
         firm.confirmed_until = day + CONFIRMED_FOR
         try:
             with transaction.atomic():
                 move_firm(firm, state=Firm.State.ACTIVE, act=FirmReview.Act.APPROVED, by=by)
         except IntegrityError as error:
-            text = _("Another active firm has the national ID of «%(firm)s».") % {"firm": firm}
+            text = _("Another active firm has the same national ID as “%(firm)s”.") % {"firm": firm}
             raise ValidationError(text, code="same_identifier") from error
     publish_firms(firms)
     return len(firms)

@@ -28,7 +28,9 @@ def join_same_firm(
     refuse_own(other, by)
     same = standing_duplicates(firm).filter(pk=other.pk).first()
     if same is None:
-        raise ValidationError(_("«%(firm)s» is not the same firm any more: look again.") % {"firm": other}, code="gone")
+        raise ValidationError(
+            _("“%(firm)s” no longer matches this application. Please check again.") % {"firm": other}, code="gone"
+        )
     before = list(same.representatives.current().select_related("user"))
     joined = move_people(firm, same, known={row.user_id for row in before}, by=by)
     review = move_firm(

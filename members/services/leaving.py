@@ -30,7 +30,9 @@ def reinstate_firm(*, firm, by, reason):
     firm = lock_firm(firm)
     refuse_own(firm, by)
     if firm.state != Firm.State.LEFT:
-        raise ValidationError(_("The firm is «%(state)s».") % {"state": firm.get_state_display()}, code="wrong_state")
+        raise ValidationError(
+            _("The firm’s status is “%(state)s”.") % {"state": firm.get_state_display()}, code="wrong_state"
+        )
     require_reason(reason)
     refuse_registered_again(firm)
     last = firm.reviews.filter(act__in=[FirmReview.Act.SUSPENDED, FirmReview.Act.RESUMED]).last()

@@ -80,23 +80,23 @@ def invite_representative(*, firm, contact, by):
     firm = lock_firm(firm)
     if firm.state in CLOSED:
         raise ValidationError(
-            _("The firm is «%(state)s»: nobody can be invited.") % {"state": firm.get_state_display()}
+            _("The firm’s status is “%(state)s”, so no one can be invited.") % {"state": firm.get_state_display()}
         )
     contact = canonical_address(contact)
     refuse_unreachable(contact)
     waiting = open_invitations(firm)
     if waiting.filter(contact=contact).exists():
-        raise ValidationError(_("This address is invited already."), code="invited")
+        raise ValidationError(_("An invitation has already been sent to this address."), code="invited")
     if waiting.count() >= MOST_OPEN:
         raise ValidationError(
-            _("%(limit)s invitations are open already. Withdraw one first.") % {"limit": localised(MOST_OPEN)},
+            _("There are already %(limit)s pending invitations. Withdraw one first.") % {"limit": localised(MOST_OPEN)},
             code="too_many",
         )
     if firm.invitations.filter(invited_at__gt=timezone.now() - dt.timedelta(days=1)).count() >= MOST_A_DAY:
-        raise ValidationError(_("Enough invitations for today. Go on tomorrow."), code="too_many")
+        raise ValidationError(_("You have reached today’s invitation limit. Try again tomorrow."), code="too_many")
     user = get_user_model().objects.find(contact)
     if user and firm.representatives.current().filter(user=user).exists():
-        raise ValidationError(_("This person acts for the firm already."), code="acts")
+        raise ValidationError(_("This person already represents the firm."), code="acts")
     invitation = RepresentativeInvitation.objects.create(
         firm=firm, contact=contact, invited_by=by, expires_at=timezone.now() + OPEN_FOR
     )
@@ -115,7 +115,7 @@ def claim_invitation(invitation):
     """Use the link up; of two who press at once one wins. Raises ValidationError."""
     fresh = open_invitations(invitation.firm).filter(pk=invitation.pk)
     if not fresh.update(used_at=timezone.now()):
-        raise ValidationError(_("This invitation was used, or its time is over. Ask for a new one."), code="closed")
+        raise ValidationError(_("This invitation has been used or has expired. Ask for a new one."), code="closed")
 
 
 @transaction.atomic
@@ -124,7 +124,7 @@ def accept_invitation(*, invitation, user, position=""):
     firm = lock_firm(invitation.firm)
     claim_invitation(invitation)
     if firm.representatives.current().filter(user=user).exists():
-        raise ValidationError(_("You act for this firm already."), code="acts")
+        raise ValidationError(_("You already represent this firm."), code="acts")
     row = represent(firm, user, position=position)
     record_change(firm, by=user, old="invited", new="representative joined")
     return row
@@ -152,11 +152,11 @@ def stop_representing(*, firm, user):
     people = firm.representatives.current()
     if firm.state not in CLOSED and not people.exclude(user=user).exists():
         raise ValidationError(
-            _("You are the last one who acts for the firm. Invite somebody first, or let the firm leave the cluster."),
+            _("You are the firm’s only representative. Invite someone else first, or end the firm’s membership."),
             code="last",
         )
     if not people.filter(user=user).update(left_at=timezone.now()):
-        raise ValidationError(_("You do not act for this firm."), code="gone")
+        raise ValidationError(_("You do not represent this firm."), code="gone")
     record_change(firm, by=user, old="representative", new="representative left")
 
 

@@ -17,8 +17,8 @@ CLOSED = (Firm.State.APPLIED, Firm.State.LEFT)
 UNREVIEWED = (Firm.State.DRAFT, Firm.State.MORE_INFORMATION, Firm.State.REJECTED)
 # What is agreed to by one press, in the words that the book keeps.
 SWITCHES = {
-    "is_listed": gettext_lazy("The firm stands in the public directory"),
-    "shows_capabilities": gettext_lazy("The public sees what the firm can do"),
+    "is_listed": gettext_lazy("The firm is listed in the public directory"),
+    "shows_capabilities": gettext_lazy("The firm’s capabilities are public"),
 }
 
 
@@ -40,7 +40,7 @@ def switch(*, firm, name, is_on, by):
     """One of ``SWITCHES``, on or off. Raises ValidationError."""
     if name == "is_listed" and is_on:
         return list_firm(firm=firm, by=by)
-    words = SWITCHES[name] if is_on else _("No longer: %(consent)s") % {"consent": SWITCHES[name]}
+    words = SWITCHES[name] if is_on else _("Consent withdrawn: %(consent)s") % {"consent": SWITCHES[name]}
     return agree(firm, [name], by=by, why=str(words), is_on=is_on)
 
 
@@ -49,7 +49,7 @@ def agree(firm, consents, *, by, why, is_on=True):
     """Write the consents of an active member, its directory entry, and the words it agreed to in the book."""
     firm = lock_firm(firm)
     if firm.state != Firm.State.ACTIVE:
-        text = _("The firm is «%(state)s»: only active members stand in the directory.")
+        text = _("The firm’s status is “%(state)s”. Only active members can be listed in the directory.")
         raise ValidationError(text % {"state": firm.get_state_display()}, code="not_active")
     for name in consents:
         setattr(firm, name, is_on)

@@ -76,7 +76,8 @@ def apply(draft, values, *, message, act, only_from):
     require_representative(firm, by)
     if firm.state != only_from:
         raise ValidationError(
-            _("The application is «%(state)s» now: nothing can be sent.") % {"state": firm.get_state_display()},
+            _("The application’s status is now “%(state)s”, so nothing can be submitted.")
+            % {"state": firm.get_state_display()},
             code="wrong_state",
         )
     write_firm(firm, values)
@@ -100,7 +101,8 @@ def reopen_application(*, firm, by, payload):
     require_representative(firm, by)
     if firm.state not in (State.MORE_INFORMATION, State.REJECTED):
         raise ValidationError(
-            _("The application is «%(state)s» now: nothing can be sent.") % {"state": firm.get_state_display()},
+            _("The application’s status is now “%(state)s”, so nothing can be submitted.")
+            % {"state": firm.get_state_display()},
             code="wrong_state",
         )
     contact = by.email or by.mobile
@@ -112,7 +114,7 @@ def reopen_application(*, firm, by, payload):
 
 def require_representative(firm, user):
     if not represents(user, firm):
-        raise ValidationError(_("You do not act for this firm."), code="not_representative")
+        raise ValidationError(_("You do not represent this firm."), code="not_representative")
 
 
 def send_tracking_code(firm, contact):
@@ -124,7 +126,7 @@ def send_tracking_code(firm, contact):
             "sign_in_url": absolute("accounts:login"),
             "cluster": Cluster.objects.first(),
         }
-        subject = _("Your application has arrived; tracking code %(code)s") % {"code": firm.tracking_code}
+        subject = _("Application received: tracking code %(code)s") % {"code": firm.tracking_code}
         key = f"registration/{firm.pk}/{firm.round}"
         send_letter(
             contact,

@@ -26,7 +26,10 @@ class ReturnChangedError(ValidationError):
 
     def __init__(self, theirs):
         super().__init__(
-            _("A colleague has filed this return while you were writing. See both, and send again what is right."),
+            _(
+                "A colleague submitted a response while you were filling in the survey. Compare the two, then submit "
+                "the correct figures."
+            ),
             code="changed",
         )
         self.theirs = theirs
@@ -48,16 +51,16 @@ def lock_with_next(return_round):
 def require_member(firm, year):
     """Raises ValidationError unless the firm is active and was a member before the year ended."""
     if firm.state != Firm.State.ACTIVE:
-        raise ValidationError(_("Only active firms file a return."), code="not_active")
+        raise ValidationError(_("Only active firms can respond to the survey."), code="not_active")
     if firm.active_since > year.end:
-        text = _("The firm is a member since %(day)s: the return of %(year)s is asked of who was a member then.")
+        text = _("The firm joined on %(day)s. The %(year)s survey is only for firms that were members that year.")
         facts = {"day": format_day(firm.active_since), "year": localised(year.year)}
         raise ValidationError(text % facts, code="not_member")
 
 
 def require_open(return_round):
     if not return_round.is_open:
-        raise ValidationError(_("The returns of this year are closed; nothing was written."), code="closed")
+        raise ValidationError(_("The survey for this year is closed. Nothing was saved."), code="closed")
 
 
 @transaction.atomic

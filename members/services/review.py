@@ -25,8 +25,8 @@ class AlreadyDecided(ValidationError):  # noqa: N818  (what happened, not a faul
 
     def _words(self):
         if self.review is None:
-            return _("The firm has changed since you opened this page. Nothing was sent.")
-        return _("Already decided by %(who)s on %(when)s: %(act)s. Nothing of yours was recorded or sent.") % {
+            return _("The firm’s details have changed since you opened this page. Nothing was sent.")
+        return _("Already decided by %(who)s on %(when)s: %(act)s. Your decision was not saved or sent.") % {
             "who": self.review.by or _("the portal"),
             "when": format_moment(self.review.at),
             "act": self.review.get_act_display(),
@@ -48,7 +48,9 @@ def hold_for_review(firm, *, by, seen):
 def refuse_own(firm, by):
     """Nobody reviews a firm for which they act or ever acted. Raises ValidationError."""
     if firm.representatives.filter(user=by).exists():
-        raise ValidationError(_("You act or acted for this firm: somebody else reviews it."), code="own")
+        raise ValidationError(
+            _("You are or were a representative of this firm, so someone else must review it."), code="own"
+        )
 
 
 def refuse_second_judgement(firm, by):
@@ -56,7 +58,7 @@ def refuse_second_judgement(firm, by):
     before = FirmReview.objects.filter(firm=firm, round=firm.round - 1, act=Act.REJECTED, by=by)
     if before.exists():
         raise ValidationError(
-            _("You rejected this firm's application before: somebody else decides on this one."), code="second"
+            _("You rejected this firm’s previous application, so someone else must decide on this one."), code="second"
         )
 
 
@@ -64,11 +66,11 @@ def require_everything_checked(firm, checklist):
     """Every check right, every look-alike that stands another firm. Raises ValidationError."""
     checks, others = found(checklist, "check"), found(checklist, "look_alike")
     if any(checks.get(check) != RIGHT for check in CHECKS):
-        raise ValidationError(_("A firm is approved when every check is «right»."), code="unchecked")
+        raise ValidationError(_("A firm can be approved only when every check is marked “correct”."), code="unchecked")
     for other in standing_duplicates(firm):
         if others.get(other.tracking_code) != OTHER_FIRM:
             raise ValidationError(
-                _("Say of «%(firm)s» that it is another firm, or decide «Same firm».") % {"firm": other},
+                _("Mark “%(firm)s” as a different firm, or choose the decision “Same firm”.") % {"firm": other},
                 code="look_alike",
             )
 
@@ -143,7 +145,7 @@ def same_identifier():
 
 def require_letter(message):
     if not message.strip():
-        raise ValidationError({"message": _("Write what the firm is to read.")}, code="letter")
+        raise ValidationError({"message": _("Enter a message for the firm.")}, code="letter")
 
 
 def told(review):
@@ -172,7 +174,9 @@ def standing(firm, by, *, state, act, reason, only_from=None):
     firm = lock_firm(firm)
     refuse_own(firm, by)
     if only_from and firm.state != only_from:
-        raise ValidationError(_("The firm is «%(state)s».") % {"state": firm.get_state_display()}, code="wrong_state")
+        raise ValidationError(
+            _("The firm’s status is “%(state)s”.") % {"state": firm.get_state_display()}, code="wrong_state"
+        )
     require_reason(reason)
     review = move_firm(firm, state=state, act=act, by=by, message=reason)
     publish_firm(firm)
@@ -181,4 +185,4 @@ def standing(firm, by, *, state, act, reason, only_from=None):
 
 def require_reason(reason):
     if not reason.strip():
-        raise ValidationError({"reason": _("Give the reason; the firm reads it.")}, code="reason")
+        raise ValidationError({"reason": _("Enter a reason. The firm will see it.")}, code="reason")

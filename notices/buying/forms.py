@@ -21,7 +21,9 @@ class AmountField(FigureField):
 
     widget = FigureInput
     largest = 10**9 - 1
-    default_error_messages = {"invalid": gettext_lazy("Write a number above zero, with at most two decimals.")}
+    default_error_messages = {
+        "invalid": gettext_lazy("Enter a number greater than zero, with up to two decimal places.")
+    }
 
     def clean(self, value: Any) -> Any:
         amount = super().clean(value)
@@ -35,25 +37,29 @@ class CallForm(forms.ModelForm):
 
     use_required_attribute = False
 
-    asker = forms.ChoiceField(label=gettext_lazy("Who asks whom"))
-    amount = AmountField(label=gettext_lazy("How much your firm needs"), required=False)
+    asker = forms.ChoiceField(label=gettext_lazy("Sender and recipients"))
+    amount = AmountField(label=gettext_lazy("Quantity your firm needs"), required=False)
     unit = NormalisedCharField(
-        label=gettext_lazy("Counted in"), help_text=gettext_lazy("Such as: licences, devices, litres."), max_length=40
+        label=gettext_lazy("Unit of measure"),
+        help_text=gettext_lazy("For example, licences, devices or litres."),
+        max_length=40,
     )
     last_day = JalaliDateField(
-        label=gettext_lazy("Last day"),
-        help_text=gettext_lazy("Until then members say how much they need; afterwards you read who they are."),
+        label=gettext_lazy("Deadline"),
+        help_text=gettext_lazy(
+            "Members can say how much they need until this date. After it, you can see who they are."
+        ),
     )
     helper = laid_out(
         "asker",
-        Group("title", "text", title=gettext_lazy("What the members read")),
-        Group("unit", "amount", "last_day", title=gettext_lazy("Amount and time")),
+        Group("title", "text", title=gettext_lazy("Message to members")),
+        Group("unit", "amount", "last_day", title=gettext_lazy("Quantity and timing")),
     )
 
     class Meta:
         model = Notice
         fields = ["title", "text", "unit", "last_day"]
-        labels = {"title": gettext_lazy("What is needed"), "text": gettext_lazy("Make, quality, when it is needed")}
+        labels = {"title": gettext_lazy("Requirements"), "text": gettext_lazy("Brand, quality and when it is needed")}
         widgets = {"text": forms.Textarea({"rows": 4})}
 
     def __init__(self, *args: Any, buyers: list[Sender], **kwargs: Any) -> None:
@@ -75,7 +81,7 @@ class CallForm(forms.ModelForm):
             row = self.instance
             row.from_firm, row.from_network, row.to_network = buyer.from_firm, buyer.from_network, buyer.to_network
             if buyer.from_firm and not data.get("amount") and "amount" not in self.errors:
-                self.add_error("amount", _("Write how much your own firm needs."))
+                self.add_error("amount", _("Enter the quantity your own firm needs."))
         return data
 
 
@@ -84,11 +90,11 @@ class AmountForm(forms.Form):
 
     use_required_attribute = False
 
-    amount = AmountField(label=gettext_lazy("How much your firm needs"))
+    amount = AmountField(label=gettext_lazy("Quantity your firm needs"))
 
     def __init__(self, *args: Any, unit: str, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["amount"].help_text = _("Counted in: %(unit)s") % {"unit": unit}
+        self.fields["amount"].help_text = _("Unit: %(unit)s") % {"unit": unit}
 
     def clean(self) -> dict[str, Any]:
         return {"is_coming": True, "people": 0} | self.cleaned_data
@@ -99,11 +105,15 @@ class BoughtForm(forms.Form):
 
     bought = NormalisedCharField(
         label=gettext_lazy("What was bought"),
-        help_text=gettext_lazy("Who takes part reads it: from whom, how much, how it is shared out."),
+        help_text=gettext_lazy(
+            "Participants will see this. Include the supplier, the quantity and how it will be shared out."
+        ),
         max_length=300,
         widget=forms.Textarea({"rows": 2}),
     )
     bought_on = JalaliDateField(label=gettext_lazy("Bought on"), initial=today)
     price = RialField(
-        label=gettext_lazy("Price of one in rials"), help_text=gettext_lazy("If you want to tell it."), required=False
+        label=gettext_lazy("Unit price in rials"),
+        help_text=gettext_lazy("Only if you want to share it."),
+        required=False,
     )

@@ -70,13 +70,13 @@ def note_and_tell(
     if (found.bought, found.bought_on, found.price) == (bought, bought_on, price):
         return found, Outcome()
     if found.bought_on or found.is_cancelled:
-        raise ValidationError(_("What came of it is noted already. Open the page again to read it."), code="done")
+        raise ValidationError(_("The outcome has already been recorded. Reload the page to see it."), code="done")
     if not is_over(found):
-        raise ValidationError(_("Members can still answer: the purchase is noted after the last day."), code="early")
+        raise ValidationError(_("Members can still reply. Record the purchase after the deadline."), code="early")
     last_day: Any = found.last_day
     if not last_day <= bought_on <= today():
         raise ValidationError(
-            {"bought_on": _("It was bought after the last day for answers, and not later than today.")}
+            {"bought_on": _("The purchase date must be after the deadline for replies and no later than today.")}
         )
     found.replies.exclude(pk__in=counted_replies(found).values("pk")).update(is_left_out=True)
     found.bought, found.bought_on, found.price, found.changed_at = bought, bought_on, price, timezone.now()

@@ -38,7 +38,9 @@ def buying_new(request: HttpRequest) -> HttpResponse:
     """One page, one press: the worker writes to the members."""
     buyers = buyers_of(request.user)
     if not buyers:
-        raise PermissionDenied(_("Members of a network buy together. Ask the secretariat which one fits your firm."))
+        raise PermissionDenied(
+            _("Joint purchases are for members of a network. Ask the secretariat which network suits your firm.")
+        )
     asked = request.GET.get("firm", "")
     initial = next((buyer.key for buyer in buyers if buyer.from_firm and buyer.from_firm.tracking_code == asked), None)
     form = CallForm(posted(request), buyers=buyers, initial={"asker": initial} if initial else None)
@@ -68,7 +70,7 @@ def buying(request: HttpRequest, pk: int) -> HttpResponse:
     cancel = CancelForm(data if "why" in request.POST else None) if is_open else None
     for form, act, words in (
         (bought, note_and_tell, _("The purchase was recorded.")),
-        (cancel, services.cancel_and_tell, _("It was called off.")),
+        (cancel, services.cancel_and_tell, _("This has been cancelled.")),
     ):
         if form and form.is_bound and form.is_valid():
             with refusal_in(form, at_fields=True):
@@ -90,8 +92,8 @@ def buying(request: HttpRequest, pk: int) -> HttpResponse:
 
 def why_not_saved(notice: Notice) -> str:
     if notice.bought_on:
-        return _("What came of it is noted already. Open the page again to read it.")
-    return closed_because(notice) or _("Members can still answer: the purchase is noted after the last day.")
+        return _("The outcome has already been recorded. Reload the page to see it.")
+    return closed_because(notice) or _("Members can still reply. Record the purchase after the deadline.")
 
 
 def show(request: HttpRequest, name: str, *, status: int = 200, **context: Any) -> HttpResponse:
@@ -105,8 +107,8 @@ def purchases_to_note(firms: list[Firm], _user: Any) -> list[Ask]:
         Ask(
             title=str(notice),
             url=reverse("notices:buying", args=[notice.pk]),
-            button=_("See who buys with you"),
-            facts=[_("The members of your network have answered.")],
+            button=_("See who is buying with you"),
+            facts=[_("The members of your network have replied.")],
             since=notice.last_day,
             place=notice.from_firm.tracking_code if notice.from_firm else "",
             is_sample=notice.is_sample,

@@ -37,9 +37,9 @@ class NoticeCorrectionForm(VersionedModelForm):
     helper = laid_out(
         Group(
             "title", "text", "website", "last_day", English("title_en", "text_en", "place_en"),
-            title=gettext_lazy("What members read"),
+            title=gettext_lazy("Message to members"),
         ),
-        Group("held_on", "starts_at", "ends_at", "place", title=gettext_lazy("A gathering")),
+        Group("held_on", "starts_at", "ends_at", "place", title=gettext_lazy("Gathering")),
     )  # fmt: skip
 
     class Meta(NoticeForm.Meta):
@@ -49,11 +49,11 @@ class NoticeCorrectionForm(VersionedModelForm):
 class CallCorrectionForm(VersionedModelForm):
     use_required_attribute = False
 
-    amount = AmountField(label=gettext_lazy("How much your firm needs"))
+    amount = AmountField(label=gettext_lazy("Quantity your firm needs"))
     unit, last_day = (CallForm.base_fields[name] for name in ("unit", "last_day"))
     helper = laid_out(
-        Group("title", "text", title=gettext_lazy("What the members read")),
-        Group("unit", "amount", "last_day", title=gettext_lazy("Amount and time")),
+        Group("title", "text", title=gettext_lazy("Message to members")),
+        Group("unit", "amount", "last_day", title=gettext_lazy("Quantity and timing")),
     )
 
     class Meta(CallForm.Meta):
@@ -68,7 +68,7 @@ class CallCorrectionForm(VersionedModelForm):
         if has_amounts(self.instance):
             self.fields["unit"].disabled = True
             self.fields["unit"].help_text = _(
-                "Other firms have already answered in this unit, so it cannot be changed."
+                "Other firms have already replied using this unit, so it cannot be changed."
             )
 
 
@@ -82,7 +82,7 @@ def notice_correct(request: HttpRequest, pk: int) -> HttpResponse:
     form_class: type[forms.ModelForm] = CallCorrectionForm if notice.unit else NoticeCorrectionForm
     form = form_class(request.POST if is_post else None, instance=notice)
     if not is_open:
-        reason = _("This notice is over or was cancelled, so it can no longer be corrected.")
+        reason = _("This notice has expired or been cancelled, so it can no longer be corrected.")
         if is_post:
             return closed_form(request, reason, back=back, form=form)
         messages.info(request, reason)

@@ -24,25 +24,29 @@ class NoticeForm(forms.ModelForm):
 
     use_required_attribute = False
 
-    sender = forms.ChoiceField(label=gettext_lazy("In whose name"))
-    audience = forms.ChoiceField(label=gettext_lazy("To whom"))
-    held_on = JalaliDateField(label=gettext_lazy("Day of the gathering"), required=False)
+    sender = forms.ChoiceField(label=gettext_lazy("On behalf of"))
+    audience = forms.ChoiceField(label=gettext_lazy("Recipients"))
+    held_on = JalaliDateField(label=gettext_lazy("Date of the gathering"), required=False)
     starts_at = LocalTimeField(label=gettext_lazy("From"), required=False)
     ends_at = LocalTimeField(label=gettext_lazy("To"), required=False)
     last_day = JalaliDateField(
-        label=gettext_lazy("Last day"),
-        help_text=gettext_lazy("For answers to a gathering, or of what is offered, such as a loan or a room."),
+        label=gettext_lazy("Deadline"),
+        help_text=gettext_lazy(
+            "The deadline for replying to an invitation, or for taking up an offer such as a loan or a room."
+        ),
         required=False,
     )
     helper = laid_out(
         Group(
             "sender", "audience", "title", "text", "website", "last_day", English("title_en", "text_en", "place_en"),
-            title=gettext_lazy("What members read"),
+            title=gettext_lazy("Message to members"),
         ),
         Group(
             "held_on", "starts_at", "ends_at", "place",
-            title=gettext_lazy("A gathering"),
-            hint=gettext_lazy("With a day, firms answer by one press whether they come. Leave it empty for a letter."),
+            title=gettext_lazy("Gathering"),
+            hint=gettext_lazy(
+                "If you enter a date, firms can say with one click whether they will attend. Leave empty for an "
+                "ordinary message."),
         ),
     )  # fmt: skip
 
@@ -84,7 +88,7 @@ def circles() -> list[Any]:
     for name, title, rows in (
         ("section", _("Sections"), Section.objects.all()),
         ("to_network", _("Networks"), Network.objects.in_force(today())),
-        ("capability", _("Firms that can do"), Capability.objects.all()),
+        ("capability", _("Firms with the capability"), Capability.objects.all()),
     ):
         choices = [(f"{name}-{row.pk}", str(row)) for row in rows]
         found += [(title, choices)] if choices else []
@@ -97,7 +101,7 @@ class DoorForm(forms.Form):
     use_required_attribute = False
 
     others = forms.IntegerField(
-        label=gettext_lazy("Others, whose firm had not answered"), min_value=0, max_value=MOST_OTHERS, required=False
+        label=gettext_lazy("Others, from firms that did not reply"), min_value=0, max_value=MOST_OTHERS, required=False
     )
 
     def __init__(self, *args: Any, replies: list[NoticeReply], others: int, **kwargs: Any) -> None:
@@ -131,8 +135,8 @@ def said_of(reply: NoticeReply) -> str:
 
 class CancelForm(forms.Form):
     why = NormalisedCharField(
-        label=gettext_lazy("Why it is called off"),
-        help_text=gettext_lazy("Every firm that was told of it gets this reason."),
+        label=gettext_lazy("Reason for cancelling"),
+        help_text=gettext_lazy("This reason will be sent to every firm that was notified."),
         max_length=500,
         widget=forms.Textarea({"rows": 3}),
     )

@@ -37,10 +37,10 @@ def report_new(request: Any, notice: Notice) -> None:
     """After a notice was saved. The background job queues its messages."""
     reach = reach_context(request.user, notice)
     if reach["count"]:
-        text = ngettext("It is being sent to %(count)s firm.", "It is being sent to %(count)s firms.", reach["count"])
+        text = ngettext("Sending to %(count)s firm.", "Sending to %(count)s firms.", reach["count"])
         messages.success(request, text % {"count": localised(reach["count"])})
     else:
-        messages.warning(request, _("No firm gets a message. Members find it on their firm's page."))
+        messages.warning(request, _("No messages will be sent. Members can see it in “My firm”."))
     if reach["unreachable"]:
         messages.warning(request, reach["unreachable"])
 

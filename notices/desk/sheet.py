@@ -33,7 +33,7 @@ def sheet_data(notice: Notice) -> dict[str, object]:
         "title": _("Signature list: %(course)s") % {"course": notice},
         "course": str(notice),
         "cluster": str(Cluster.objects.first() or ""),
-        "facts": [[_("Invited by"), notice.sender], [_("Place"), notice.shown_place]],
+        "facts": [[_("Invited by"), notice.sender], [_("Location"), notice.shown_place]],
         "sample": _("Sample") if notice.is_sample else "",
         "sessions": [{"day": format_day(day), "time": "–".join(hours)}],
         "people": [

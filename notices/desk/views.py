@@ -48,7 +48,7 @@ def for_senders(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse
         request.senders = senders_of(request.user)
         if not request.senders and not request.user.has_perm(READ):
             raise PermissionDenied(
-                _("Members are written to by the secretariat, and by who acts for an institution or a network.")
+                _("Only the secretariat and representatives of an institution or network can message members.")
             )
         return view(request, *args, **kwargs)
 
@@ -109,12 +109,16 @@ def notice_detail(request: Any, pk: int) -> HttpResponse:
     may_cancel = services.is_to_come(notice) and not notice.is_cancelled
     form = CancelForm(request.POST or None) if may_cancel else None
     if request.method == "POST" and form is None:
-        reason = _("It was called off.") if notice.is_cancelled else _("Only what is still to come can be called off.")
+        reason = (
+            _("This has been cancelled.")
+            if notice.is_cancelled
+            else _("Only something that has not yet taken place can be cancelled.")
+        )
         return closed_form(request, reason, back=request.path, form=CancelForm())
     if form and request.method == "POST" and form.is_valid():
         with refusal_in(form, at_fields=True):
             _notice, outcome = services.cancel_and_tell(notice=notice, by=request.user, **form.cleaned_data)
-            messages.success(request, _("The gathering was called off"))
+            messages.success(request, _("The gathering was cancelled"))
             report(request, notice, outcome)
             return redirect("notices:notice", notice.pk)
     replies, may_correct = counted_replies(notice).select_related("firm"), is_current(notice)
@@ -141,7 +145,7 @@ def notice_door(request: Any, pk: int) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         with refusal_in(form):
             count = services.note_who_came(notice=notice, came=form.came(), others=form.cleaned_data["others"] or 0)
-            text = ngettext("%(count)s person was there.", "%(count)s people were there.", count)
+            text = ngettext("%(count)s person attended.", "%(count)s people attended.", count)
             messages.success(request, text % {"count": localised(count)})
             return redirect("notices:notice", notice.pk)
     return show(request, "door", status=REFUSED if form.errors else 200, notice=notice, form=form)
@@ -170,10 +174,10 @@ def show(request: HttpRequest, name: str, *, status: int = 200, **context: Any) 
 
 def desks(user: Any) -> list[Desk]:
     """The page of the office. No query of rows."""
-    return [Desk(_("Write to members"), reverse("notices:list"))] if user.has_perm(SEND) else []
+    return [Desk(_("New message"), reverse("notices:list"))] if user.has_perm(SEND) else []
 
 
 def own_pages(user: Any) -> list[Desk]:
     """The same page for who speaks for an institution or a network. At most two queries."""
     institutions, networks = own_senders(user)
-    return [Desk(_("Write to members"), reverse("notices:list"))] if institutions.exists() or networks.exists() else []
+    return [Desk(_("New message"), reverse("notices:list"))] if institutions.exists() or networks.exists() else []

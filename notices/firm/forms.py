@@ -13,21 +13,21 @@ class ReplyForm(forms.Form):
     use_required_attribute = False
 
     is_coming = forms.TypedChoiceField(
-        label=gettext_lazy("Does somebody of your firm come?"),
+        label=gettext_lazy("Will anyone from your firm attend?"),
         choices=[("yes", pgettext_lazy("to an invitation", "Yes")), ("no", pgettext_lazy("to an invitation", "No"))],
         coerce=lambda word: word == "yes",
         widget=forms.RadioSelect,
     )
     people = forms.IntegerField(
-        label=gettext_lazy("How many people"),
+        label=gettext_lazy("Number of people"),
         min_value=1,
         max_value=MOST_PEOPLE,
         required=False,
         widget=forms.TextInput({"inputmode": "numeric", "autocomplete": "off"}),
     )
     names = NormalisedCharField(
-        label=gettext_lazy("Who comes"),
-        help_text=gettext_lazy("Their names stand on the list at the door."),
+        label=gettext_lazy("Who will attend"),
+        help_text=gettext_lazy("Their names will appear on the attendance list."),
         max_length=200,
         required=False,
     )

@@ -37,7 +37,7 @@ def read(request: HttpRequest, link: OpenedLink) -> HttpResponse:
         if closed:
             return closed_form(request, closed, back=request.path, form=form)
         if save_reply(request, link, form, reply):
-            messages.success(request, _("Thank you, your answer is noted."))
+            messages.success(request, _("Thank you. Your reply has been recorded."))
             return redirect("notices:read", link.token)
     context = {"notice": notice, "firm": firm, "reply": reply, "form": None if closed else form, "token": link.token}
     context |= {"room": "members", "stop_token": stop_token(firm), "seen": version_of(reply), "closed": closed}
@@ -51,7 +51,7 @@ def save_reply(request: HttpRequest, link: OpenedLink, form: ReplyForm | AmountF
     if not declines and not form.is_valid():
         return False
     if reply and reply.by != link.user and request.POST.get("seen") != version_of(reply):
-        text = _("A colleague has answered for your firm in the meantime. Send your answer again to replace theirs.")
+        text = _("A colleague has since replied for your firm. Send your reply again to replace theirs.")
         form.add_error(None, text)
         return False
     with refusal_in(form):

@@ -98,4 +98,4 @@ def news_letter(follower: Follower, parts: Sequence[Part], cluster: Cluster | No
 def subject_of(first: str, others: int) -> str:
     if not others:
         return first
-    return _("%(first)s, and %(count)s more") % {"first": first, "count": number(others)}
+    return _("%(first)s and %(count)s more") % {"first": first, "count": number(others)}

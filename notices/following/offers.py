@@ -41,7 +41,7 @@ def new_needs(since: Moment, until: Moment) -> list[Need]:
 
 
 def news_of_need(need: Any) -> News:
-    until = _("Answers by %(deadline)s") % {"deadline": format_moment(need.deadline)}
+    until = _("Bids due %(deadline)s") % {"deadline": format_moment(need.deadline)}
     url = absolute("market:need_detail", need.number)
     return News(need.opened_at, str(need), joined(need.buyer, until), url, told_as=f"need/{need.pk}/")
 
@@ -62,9 +62,9 @@ def news_of_needs(keys: Collection[str], since: Moment, until: Moment) -> Mappin
 
 def names_of_needs(keys: Collection[str]) -> Mapping[str, Named]:
     page = reverse("market:need_list")
-    found = {"": Named(_("Buyers' requests"), page)} if "" in keys else {}
+    found = {"": Named(_("Buyer requests"), page)} if "" in keys else {}
     for row in Capability.objects.filter(key__in=set(keys) - {""}):
-        title = _("Buyers' requests: %(capability)s") % {"capability": in_language(row.name, row.name_en)}
+        title = _("Buyer requests: %(capability)s") % {"capability": in_language(row.name, row.name_en)}
         found[row.key] = Named(title, f"{page}?capability={row.key}")
     return found
 
@@ -94,7 +94,7 @@ def new_courses(since: Moment, until: Moment) -> list[Course]:
 def news_of_course(course: Any) -> list[News]:
     begins = _("from %(day)s") % {"day": format_day(course.starts_on)}
     text = joined(course.provider, course.city and city_name(course.city), begins)
-    title = _("The course does not take place: %(course)s") if course.is_cancelled else _("Changed: %(course)s")
+    title = _("Course cancelled: %(course)s") if course.is_cancelled else _("Changed: %(course)s")
     return with_revision(
         course,
         News(course.opened_at, str(course), text, absolute("trainings:course_detail", course.slug)),
@@ -117,7 +117,7 @@ def news_of_vacancy(vacancy: Vacancy) -> list[News]:
     until = _("Apply by %(day)s") % {"day": format_day(vacancy.last_day)}
     text = joined(vacancy.poster, city_name(vacancy.city), until)
     url = absolute("trainings:job_detail", vacancy.number)
-    revision = _("Changed: %(title)s") if vacancy.is_offered else _("No longer offered: %(title)s")
+    revision = _("Changed: %(title)s") if vacancy.is_offered else _("No longer available: %(title)s")
     return with_revision(
         vacancy,
         News(vacancy.posted_at, title, text, url, told_as=f"vacancy/{vacancy.pk}/"),

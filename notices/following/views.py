@@ -37,8 +37,8 @@ class FollowForm(forms.Form):
     use_required_attribute = False
 
     contact = ContactField(
-        help_text=gettext_lazy("A six-digit code is sent there first. Such as 09123456789."),
-        mail_help=gettext_lazy("A six-digit code is sent there first."),
+        help_text=gettext_lazy("For example, 09123456789. We will send a six-digit code to it first."),
+        mail_help=gettext_lazy("We will send a six-digit code to it first."),
     )
 
 
@@ -73,7 +73,7 @@ def go_on(request: HttpRequest, address: str, topic: str) -> HttpResponse:
     """The address is proved: it follows, and sees so on its own page."""
     follower = services.follow(contact=address, topic=topic)
     request.session[PROVED] = follower.contact
-    messages.success(request, _("You follow this now."))
+    messages.success(request, _("You are now following this."))
     return redirect("notices:follow_mine", mine_token(follower))
 
 
@@ -153,10 +153,10 @@ def change(request: HttpRequest, follower: Follower) -> HttpResponse:
     if topic := request.POST.get("add"):
         named(topic)
         services.follow(contact=follower.contact, topic=topic)
-        messages.success(request, _("You follow this now."))
+        messages.success(request, _("You are now following this."))
     elif topic := request.POST.get("end"):
         services.unfollow(pk=follower.pk, topic=topic)
-        messages.success(request, _("You are told no more of this."))
+        messages.success(request, _("You will no longer get updates about this."))
     elif "end_all" in request.POST:
         services.unfollow(pk=follower.pk)
     return redirect(request.path)

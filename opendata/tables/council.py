@@ -30,9 +30,9 @@ from opendata.table import NOBODY, Part, Stored, Table
 
 YEAR_PART = Part("year", YEAR, 1403, gettext_noop("The Jalali year."))
 YEAR_FIELD = whole("year", gettext_noop("The Jalali year."), 1403)
-OF_YEAR = gettext_noop("Only of this programme year.")
+OF_YEAR = gettext_noop("Only records from this programme year.")
 SOURCE = code(
-    "source", gettext_noop("The number of the published source that reports it, if one does."), "32075", optional=True
+    "source", gettext_noop("The number of the published source that reports it, if any."), "32075", optional=True
 )
 
 
@@ -40,20 +40,25 @@ SOURCE = code(
 YEARS = Table(
     name="years",
     title=gettext_noop("Programme years"),
-    about=gettext_noop("The Jalali years of the cluster's programme, from planning to their close."),
+    about=gettext_noop("The Jalali years of the cluster’s programme, from planning to closure."),
     key=(YEAR_PART,),
     fields=(
         YEAR_FIELD,
-        whole("ordinal", gettext_noop("Which year of the programme it is."), 3),
-        *day("start", gettext_noop("Its first day."), "2024-03-20"),
-        *day("end", gettext_noop("Its last day."), "2025-03-20"),
-        word("state", gettext_noop("How far the year is."), ProgramYear.State),
-        *day("approved_on", gettext_noop("The day on which its plans were approved."), optional=True),
-        whole("reported_plan_count", gettext_noop("How many plans a published source reports."), 9, optional=True),
+        whole("ordinal", gettext_noop("The year’s number within the programme."), 3),
+        *day("start", gettext_noop("The start date."), "2024-03-20"),
+        *day("end", gettext_noop("The end date."), "2025-03-20"),
+        word("state", gettext_noop("The status of the year."), ProgramYear.State),
+        *day("approved_on", gettext_noop("The date the year’s plans were approved."), optional=True),
+        whole(
+            "reported_plan_count",
+            gettext_noop("The number of plans according to a published source."),
+            9,
+            optional=True,
+        ),
         SAMPLE,
         page_link("/progress/1403/", "reports:year_detail", "year"),
     ),
-    filters=(one_of("state", ProgramYear.State, gettext_noop("Only years in this state.")),),
+    filters=(one_of("state", ProgramYear.State, gettext_noop("Only years with this status.")),),
     source=Stored(lambda: ProgramYear.objects.visible_to(NOBODY), find=lambda year: Q(year=year), order="year"),
     page="reports:progress_index",
 )
@@ -63,12 +68,12 @@ YEARS = Table(
 SECTIONS = Table(
     name="sections",
     title=gettext_noop("Sections"),
-    about=gettext_noop("The linked fields of the cluster; other tables name them by their number."),
-    key=(Part("order", ORDINAL, 1, gettext_noop("The number of the section.")),),
+    about=gettext_noop("The cluster’s interconnected sectors. Other tables refer to them by number."),
+    key=(Part("order", ORDINAL, 1, gettext_noop("The sector number.")),),
     fields=(
-        whole("order", gettext_noop("The number of the section."), 1),
-        *in_two_languages("name", gettext_noop("Its name."), "نرم‌افزار", "Software"),
-        *in_two_languages("market", gettext_noop("The market that it opens."), "", ""),
+        whole("order", gettext_noop("The sector number."), 1),
+        *in_two_languages("name", gettext_noop("The name."), "نرم‌افزار", "Software"),
+        *in_two_languages("market", gettext_noop("The market it opens up."), "", ""),
         SAMPLE,
     ),
     source=Stored(Section.objects.all, find=lambda order: Q(order=order), order="order"),
@@ -80,18 +85,18 @@ SECTIONS = Table(
 INSTITUTIONS = Table(
     name="institutions",
     title=gettext_noop("Institutions"),
-    about=gettext_noop("Public bodies, universities and unions that lead, join, pay or teach."),
-    key=(Part("key", SLUG, "fanni-herfei", gettext_noop("The key of the institution.")),),
+    about=gettext_noop("Public bodies, universities and unions that lead, partner, fund or provide training."),
+    key=(Part("key", SLUG, "fanni-herfei", gettext_noop("The institution’s key.")),),
     fields=(
-        code("key", gettext_noop("The key of the institution."), "fanni-herfei"),
-        *in_two_languages("name", gettext_noop("Its name."), "آموزش فنی و حرفه‌ای", "Vocational training"),
-        word("kind", gettext_noop("What kind of body it is."), Institution.Kind),
-        flag("is_support_institution", gettext_noop("Whether it is a support institution of the programme.")),
-        text("website", gettext_noop("Its own website; empty where none is known."), "https://example.org/"),
+        code("key", gettext_noop("The institution’s key."), "fanni-herfei"),
+        *in_two_languages("name", gettext_noop("The name."), "آموزش فنی و حرفه‌ای", "Vocational training"),
+        word("kind", gettext_noop("The type of institution."), Institution.Kind),
+        flag("is_support_institution", gettext_noop("Whether it is one of the programme’s support institutions.")),
+        text("website", gettext_noop("The website; empty if unknown."), "https://example.org/"),
         SAMPLE,
         page_link("/council/institutions/fanni-herfei/", "council:institution_detail", "key"),
     ),
-    filters=(one_of("kind", Institution.Kind, gettext_noop("Only bodies of this kind.")),),
+    filters=(one_of("kind", Institution.Kind, gettext_noop("Only institutions of this type.")),),
     source=Stored(
         lambda: Institution.objects.visible_to(NOBODY),
         find=lambda key: Q(key=key),
@@ -126,21 +131,21 @@ def find_meeting(key):
 
 MEETINGS = Table(
     name="meetings",
-    title=gettext_noop("Meetings of the steering council"),
-    about=gettext_noop("Meetings that were called or held; the minutes stand on their pages once they are published."),
+    title=gettext_noop("Steering council meetings"),
+    about=gettext_noop("Meetings that have been called or held. Minutes appear on each meeting’s page once published."),
     key=(Part("key", MEETING_KEY, "1403-02", gettext_noop("Year and number of the meeting.")),),
     fields=(
         code("key", gettext_noop("Year and number of the meeting."), "1403-02"),
         YEAR_FIELD,
-        whole("number", gettext_noop("Its number in the year."), 2),
-        *day("held_on", gettext_noop("The day of the meeting.")),
-        Column("starts_at", Kind.TIME, gettext_noop("When it begins, in Tehran."), "10:00", optional=True),
-        *in_two_languages("place", gettext_noop("Where it is held."), "شرکت شهرک‌های صنعتی", ""),
+        whole("number", gettext_noop("The number within the year."), 2),
+        *day("held_on", gettext_noop("The date of the meeting.")),
+        Column("starts_at", Kind.TIME, gettext_noop("The start time (Tehran time)."), "10:00", optional=True),
+        *in_two_languages("place", gettext_noop("The venue."), "شرکت شهرک‌های صنعتی", ""),
         whole("call", gettext_noop("1 at the first call, 2 at the second."), 1),
-        word("state", gettext_noop("How far the meeting is."), PUBLIC_MEETING),
+        word("state", gettext_noop("The status of the meeting."), PUBLIC_MEETING),
         code(
             "minutes_sha256",
-            gettext_noop("The SHA-256 of the published minutes; null before they are published."),
+            gettext_noop("The SHA-256 checksum of the published minutes; null until they are published."),
             "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
             optional=True,
         ),
@@ -150,7 +155,7 @@ MEETINGS = Table(
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, "year__year"),
-        one_of("state", PUBLIC_MEETING, gettext_noop("Only meetings in this state.")),
+        one_of("state", PUBLIC_MEETING, gettext_noop("Only meetings with this status.")),
     ),
     source=Stored(
         lambda: Meeting.objects.visible_to(NOBODY),
@@ -206,43 +211,53 @@ COUNTED = {"optional": True, "rule": "quorum"}
 DECISIONS = Table(
     name="decisions",
     title=gettext_noop("Decisions"),
-    about=gettext_noop("Adopted decisions of the steering council in the order of their numbers."),
-    key=(Part("slug", DECISION_SLUG, "1403-02-04", gettext_noop("The number as it stands in addresses.")),),
+    about=gettext_noop("Decisions adopted by the steering council, in number order."),
+    key=(Part("slug", DECISION_SLUG, "1403-02-04", gettext_noop("The number as used in URLs.")),),
     fields=(
         code("number", gettext_noop("The number: year, meeting, decision."), "1403/02-04"),
-        code("slug", gettext_noop("The number as it stands in addresses."), "1403-02-04"),
+        code("slug", gettext_noop("The number as used in URLs."), "1403-02-04"),
         YEAR_FIELD,
-        code("meeting", gettext_noop("The meeting that adopted it; 1403-00 for a decision by mail."), "1403-02"),
-        flag("is_by_mail", gettext_noop("Whether the members decided by mail, between meetings.")),
-        *day("adopted_on", gettext_noop("The day on which it was adopted.")),
-        text("text", gettext_noop("What was decided."), "نُه برنامه عمل تصویب شد.", **CLOSED),
+        code(
+            "meeting", gettext_noop("The meeting that adopted it; 1403-00 for a decision by correspondence."), "1403-02"
+        ),
+        flag("is_by_mail", gettext_noop("Whether the decision was made by correspondence, between meetings.")),
+        *day("adopted_on", gettext_noop("The date it was adopted.")),
+        text("text", gettext_noop("The text of the decision."), "نُه برنامه عمل تصویب شد.", **CLOSED),
         text(
             "text_en",
-            gettext_noop("The same in English; empty where it was not written in English."),
+            gettext_noop("The English version; empty if there is none."),
             "Nine action plans were approved.",
             **CLOSED,
         ),
         whole(
-            "votes_for", gettext_noop("Votes for it; null by consensus or where votes were not reported."), 7, **CLOSED
+            "votes_for",
+            gettext_noop("Votes in favour; null if adopted by consensus or if votes were not reported."),
+            7,
+            **CLOSED,
         ),
-        whole("votes_against", gettext_noop("Votes against it."), 1, **CLOSED),
+        whole("votes_against", gettext_noop("Votes against."), 1, **CLOSED),
         whole("votes_abstain", gettext_noop("Abstentions."), 0, **CLOSED),
         flag("by_consensus", gettext_noop("Whether it was adopted by consensus, without a vote."), **CLOSED),
         word(
             "chair_vote",
-            gettext_noop("How the chair voted where the votes were equal and that decided; else null."),
+            gettext_noop("The chair’s casting vote, if it decided a tie; otherwise null."),
             Decision.ChairVote,
             **CLOSED,
         ),
         whole(
-            "electors", gettext_noop("How many had a vote; null where a source reports the decision."), 11, **COUNTED
+            "electors",
+            gettext_noop(
+                "The number of members entitled to vote; null if the decision is taken from a published source."
+            ),
+            11,
+            **COUNTED,
         ),
-        whole("present", gettext_noop("How many of them were present."), 9, **COUNTED),
-        whole("needed", gettext_noop("How many had to be present."), 8, **COUNTED),
-        flag("is_confidential", gettext_noop("Whether its words are kept back today.")),
-        *day("confidential_until", gettext_noop("The last day on which its words are kept back."), optional=True),
-        code("supersedes", gettext_noop("The decision whose place it takes."), "1402/05-01", optional=True),
-        code("superseded_by", gettext_noop("The decision that took its place."), "1403/04-02", optional=True),
+        whole("present", gettext_noop("The number of those members present."), 9, **COUNTED),
+        whole("needed", gettext_noop("The number required for a quorum."), 8, **COUNTED),
+        flag("is_confidential", gettext_noop("Whether the text is currently withheld.")),
+        *day("confidential_until", gettext_noop("The last date on which the text is withheld."), optional=True),
+        code("supersedes", gettext_noop("The decision that this one supersedes."), "1402/05-01", optional=True),
+        code("superseded_by", gettext_noop("The decision that superseded this one."), "1403/04-02", optional=True),
         SOURCE,
         SAMPLE,
         page_link("/council/decisions/1403-02-04/", "council:decision_detail", "slug"),
@@ -252,12 +267,12 @@ DECISIONS = Table(
         Filter(
             "meeting",
             MEETING_KEY,
-            gettext_noop("Only those of this meeting."),
+            gettext_noop("Only records from this meeting."),
             "1403-02",
             lambda key: Q(**{YEAR_OF: int(key[:4]), MEETING_OF: int(key[5:])}),
         ),
-        Filter("adopted_from", DAY, gettext_noop("Adopted on this day or later."), "2024-03-20", "adopted_on__gte"),
-        Filter("adopted_to", DAY, gettext_noop("Adopted on this day or earlier."), "2025-03-20", "adopted_on__lte"),
+        Filter("adopted_from", DAY, gettext_noop("Adopted on or after this date."), "2024-03-20", "adopted_on__gte"),
+        Filter("adopted_to", DAY, gettext_noop("Adopted on or before this date."), "2025-03-20", "adopted_on__lte"),
     ),
     source=Stored(
         lambda: Decision.objects.visible_to(NOBODY).adopted(),

@@ -93,24 +93,29 @@ def progress_of(year, row):
 
 PROGRESS = Table(
     name="progress",
-    title=gettext_noop("Progress of years and plans"),
+    title=gettext_noop("Progress by year and plan"),
     about=gettext_noop(
-        "Planned, reported and verified progress at the end of a day, worked out from the baselines and the reports. "
-        "Figures are of today, or of the last day of a year that is over, unless another day is asked for."
+        "Planned, reported and verified progress at the end of a given day, calculated from the approved versions and "
+        "progress reports. Unless another date is requested, figures are as of today, or the last day of a past year."
     ),
     fields=(
         code("key", gettext_noop("The year, or year and plan."), "1403/3"),
         YEAR_FIELD,
-        whole("plan", gettext_noop("The number of the plan; null: the whole year."), 3, optional=True),
-        *day("as_of", gettext_noop("The day that the figures are about."), "2024-09-21"),
-        share("weight", gettext_noop("Its share in the year, in percent."), "12.50", optional=True, rule="baseline"),
-        share("planned", gettext_noop("Planned by that day, in percent; null before the year is approved."), "48.20",
+        whole("plan", gettext_noop("The plan number; null for the whole year."), 3, optional=True),
+        *day("as_of", gettext_noop("The date the figures refer to."), "2024-09-21"),
+        share("weight", gettext_noop("The share of the year’s total, as a percentage."), "12.50", optional=True,
+            rule="baseline"),
+        share("planned",
+            gettext_noop("Progress planned by that date, as a percentage; null until the year is approved."), "48.20",
               optional=True, rule="baseline"),
-        share("reported", gettext_noop("Reported by the facilitator, in percent; null before the first report."),
+        share("reported",
+            gettext_noop("Progress reported by the facilitator, as a percentage; null until the first report."),
               "45.00", **TWO),
-        share("verified", gettext_noop("Verified by the supervisor, in percent; null before the first one."), "41.75",
+        share("verified",
+            gettext_noop("Progress verified by the supervisor, as a percentage; null until the first verification."),
+                "41.75",
               **TWO),
-        word("status", gettext_noop("How the plan stands; null for a whole year."), list(Status),
+        word("status", gettext_noop("The status of the plan; null for a whole year."), list(Status),
              words=[STATUS_WORDS[one] for one in Status], optional=True),
         SAMPLE,
         page_link("/progress/1403/plans/3/"),
@@ -119,7 +124,8 @@ PROGRESS = Table(
         Filter("year", YEAR, OF_YEAR, 1403),
         Filter(
             "as_of", DAY,
-            gettext_noop("Figures of this day; years in which it does not lie, and days to come, are left out."),
+            gettext_noop(
+                "Figures as of this date. Future dates, and years that do not include this date, are left out."),
             "2024-09-21",
         ),
     ),
@@ -163,24 +169,25 @@ def cell(year, table, group, sums):
 
 FIRM_RETURNS = Table(
     name="firm-returns",
-    title=gettext_noop("Sums of the firms' returns"),
+    title=gettext_noop("Annual survey totals"),
     about=gettext_noop(
-        "What the firms reported of a year, as sums: in all, by size, by section; never crossed. A firm counts in each "
-        "of its sections."
+        "Totals of the figures firms reported for a year: overall, by size and by sector, never cross-tabulated. A "
+        "firm is counted in each of its sectors."
     ),
     fields=(
         code("key", gettext_noop("Year, table and group."), "1403/size/small"),
         YEAR_FIELD,
-        word("table", gettext_noop("Which of the tables the row belongs to."), ("total", "size", "section")),
-        code("group", gettext_noop("The size, or the number of the section; empty in the total."), "small"),
-        whole("firms", gettext_noop("How many firms filed a return."), 12, **HIDDEN),
+        word("table", gettext_noop("The table the row belongs to."), ("total", "size", "section")),
+        code("group", gettext_noop("The size or sector number; empty for the total."), "small"),
+        whole("firms", gettext_noop("The number of firms that responded to the survey."), 12, **HIDDEN),
         whole("staff", gettext_noop("People employed."), 340, **HIDDEN),
-        whole("women", gettext_noop("Women among them."), 120, **HIDDEN),
-        whole("graduates", gettext_noop("Graduates among them."), 200, **HIDDEN),
-        rials("exports", gettext_noop("Exports, in rials; in the total only."), 1250000000, **HIDDEN),
-        rials("local_sales", gettext_noop("Sales to buyers of the province, in rials; in the total only."), 98000000000,
+        whole("women", gettext_noop("How many of them are women."), 120, **HIDDEN),
+        whole("graduates", gettext_noop("The number of employees who are graduates."), 200, **HIDDEN),
+        rials("exports", gettext_noop("Exports, in rials; given only for the total."), 1250000000, **HIDDEN),
+        rials("local_sales", gettext_noop("Sales to buyers in the province, in rials; given only for the total."),
+            98000000000,
               **HIDDEN),
-        flag("is_hidden", gettext_noop("Whether the row is hidden to protect single firms."), rule="suppressed"),
+        flag("is_hidden", gettext_noop("Whether the row is hidden to protect individual firms."), rule="suppressed"),
         SAMPLE,
         page_link("/progress/1403/firms/"),
     ),
@@ -234,22 +241,23 @@ def purchase(table, row, whole_amount):
 PURCHASE_TABLES = ("total", *CASE_TABLES)
 PROCUREMENT = Table(
     name="procurement",
-    title=gettext_noop("Purchases that left the province"),
+    title=gettext_noop("Outside purchases"),
     about=gettext_noop(
-        "The newest published figures of purchases that were reported and counted, as sums; never of a single firm or "
-        "buyer. Where winners were from is told of all, the rest of those that an outside winner got."
+        "The latest published totals for purchases that were reported and counted, never for an individual firm or "
+        "buyer. The breakdown by winner’s location covers all purchases. The other tables cover only those won by "
+        "outside suppliers."
     ),
     fields=(
         code("key", gettext_noop("Table and group."), "winners/other_province"),
-        word("table", gettext_noop("Which of the tables the row belongs to."), PURCHASE_TABLES),
-        code("group", gettext_noop("What the row of the table is about."), "other_province"),
-        *in_two_languages("name", gettext_noop("Its name, where it has one beside its key."), "", ""),
-        whole("cases", gettext_noop("How many purchases."), 24, **HIDDEN),
-        rials("amount", gettext_noop("Their value as decided on the day, in rials."), 86000000000, **HIDDEN),
-        share("share", gettext_noop("Its share in the value, in percent."), "38.20", **HIDDEN),
-        flag("is_hidden", gettext_noop("Whether the row is hidden to protect single firms."), rule="suppressed"),
-        whole("publication", gettext_noop("Which publication the figures are of."), 3, rule="batches"),
-        *day("published_on", gettext_noop("The day on which they were published."), "2024-12-21"),
+        word("table", gettext_noop("The table the row belongs to."), PURCHASE_TABLES),
+        code("group", gettext_noop("What this row of the table covers."), "other_province"),
+        *in_two_languages("name", gettext_noop("The name, if there is one in addition to the key."), "", ""),
+        whole("cases", gettext_noop("The number of purchases."), 24, **HIDDEN),
+        rials("amount", gettext_noop("Their value on the date of the decision, in rials."), 86000000000, **HIDDEN),
+        share("share", gettext_noop("The share of the total value, as a percentage."), "38.20", **HIDDEN),
+        flag("is_hidden", gettext_noop("Whether the row is hidden to protect individual firms."), rule="suppressed"),
+        whole("publication", gettext_noop("The publication number of the figures."), 3, rule="batches"),
+        *day("published_on", gettext_noop("The date they were published."), "2024-12-21"),
         SAMPLE,
         page_link("/market/cases/"),
     ),
@@ -271,29 +279,29 @@ HASH = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
 FROZEN = {"rule": "frozen"}
 EDITIONS = Table(
     name="editions",
-    title=gettext_noop("Frozen editions"),
-    about=gettext_noop("Editions of a year that the council published. Each can be checked by its SHA-256."),
-    key=(YEAR_PART, Part("number", ORDINAL, 1, gettext_noop("The number of the edition in its year."))),
+    title=gettext_noop("Final annual reports"),
+    about=gettext_noop("Annual reports published by the council. Each can be verified with its SHA-256 checksum."),
+    key=(YEAR_PART, Part("number", ORDINAL, 1, gettext_noop("The report’s version number within its year."))),
     fields=(
         YEAR_FIELD,
-        whole("number", gettext_noop("The number of the edition in its year."), 1),
-        word("state", gettext_noop("Whether a later edition took its place."), EDITION_STATES),
-        *day("as_of", gettext_noop("The day that the figures are about."), "2025-03-20"),
-        text("erratum", gettext_noop("What it corrects and why; empty in a first edition."), ""),
-        text("erratum_en", gettext_noop("The same in English; empty where it was not written in English."), ""),
-        code("sha256", gettext_noop("The SHA-256 of its document."), HASH, **FROZEN),
-        code("previous", gettext_noop("The SHA-256 of the edition before it in its chain."), HASH, **FROZEN),
-        whole("place", gettext_noop("Its place in the chain; sample editions form a chain of their own."), 1),
-        code("seal", gettext_noop("The latest seal of the book of changes when it was frozen."), HASH, **FROZEN),
+        whole("number", gettext_noop("The report’s version number within its year."), 1),
+        word("state", gettext_noop("Whether a later version has superseded it."), EDITION_STATES),
+        *day("as_of", gettext_noop("The date the figures refer to."), "2025-03-20"),
+        text("erratum", gettext_noop("What this version corrects and why; empty for the first version."), ""),
+        text("erratum_en", gettext_noop("The English version; empty if there is none."), ""),
+        code("sha256", gettext_noop("The SHA-256 checksum of the report’s document."), HASH, **FROZEN),
+        code("previous", gettext_noop("The SHA-256 checksum of the previous report in the chain."), HASH, **FROZEN),
+        whole("place", gettext_noop("The position in the chain. Sample reports form a separate chain."), 1),
+        code("seal", gettext_noop("The latest audit checksum when the report was finalised."), HASH, **FROZEN),
         code("decision", gettext_noop("The decision that published it."), "1404/01-02"),
-        *day("frozen_on", gettext_noop("The day on which it was frozen."), "2025-04-20"),
-        *day("published_on", gettext_noop("The day on which it was published."), "2025-05-04"),
+        *day("frozen_on", gettext_noop("The date it was finalised."), "2025-04-20"),
+        *day("published_on", gettext_noop("The date it was published."), "2025-05-04"),
         page_link("/progress/1403/editions/1/", "editions:edition_detail", "year", "number"),
         SAMPLE,
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, "year__year"),
-        one_of("state", EDITION_STATES, gettext_noop("Only editions in this state.")),
+        one_of("state", EDITION_STATES, gettext_noop("Only annual reports with this status.")),
     ),
     source=Stored(
         lambda: YearEdition.objects.visible_to(NOBODY),

@@ -40,7 +40,7 @@ from opendata.table import NOBODY, Part, Stored, Table
 from opendata.tables.council import OF_YEAR, YEAR_FIELD, YEAR_PART
 from persian.jalali import today
 
-PLAN_PART = Part("number", ORDINAL, 3, gettext_noop("The number of the plan in its year."))
+PLAN_PART = Part("number", ORDINAL, 3, gettext_noop("The plan’s number within its year."))
 BASELINE = {"rule": "baseline"}
 WAITING = "waiting"
 VERDICT_WORDS = (*(verdict.label for verdict in Verification.Verdict), gettext_lazy("not yet verified"))
@@ -84,33 +84,39 @@ PLAN_STATES = [value for value in ActionPlan.State if value not in (ActionPlan.S
 PLANS = Table(
     name="plans",
     title=gettext_noop("Action plans"),
-    about=gettext_noop("Plans that the steering council approved; how far they are stands in the table of progress."),
+    about=gettext_noop("Plans approved by the steering council. Their progress is in the progress table."),
     key=(YEAR_PART, PLAN_PART),
     fields=(
-        code("key", gettext_noop("Year and number of the plan."), "1403/3"),
+        code("key", gettext_noop("The plan’s year and number."), "1403/3"),
         YEAR_FIELD,
-        whole("number", gettext_noop("The number of the plan in its year."), 3),
-        *in_two_languages("title", gettext_noop("Its title."), "بازار مشترک", "A common market"),
-        *in_two_languages("objective", gettext_noop("What it is to reach."), "", ""),
-        word("pillar", gettext_noop("Which pillar of the programme it belongs to."), ActionPlan.Pillar),
-        share("weight", gettext_noop("Its share in the year, in percent."), "12.50", optional=True, **BASELINE),
-        whole("baseline", gettext_noop("The version of the baseline in force."), 1, optional=True, **BASELINE),
-        codes("sections", gettext_noop("The numbers of the sections that it serves."), "1", "2"),
-        code("lead", gettext_noop("The key of the institution that leads it."), "fanni-herfei", optional=True),
-        codes("partners", gettext_noop("The keys of the institutions that join in."), "daneshgah"),
-        word("state", gettext_noop("How far the plan is."), PLAN_STATES, rule="decided"),
+        whole("number", gettext_noop("The plan’s number within its year."), 3),
+        *in_two_languages("title", gettext_noop("The title."), "بازار مشترک", "A common market"),
+        *in_two_languages("objective", gettext_noop("The objective."), "", ""),
+        word("pillar", gettext_noop("The programme pillar it belongs to."), ActionPlan.Pillar),
+        share(
+            "weight",
+            gettext_noop("The share of the year’s total, as a percentage."),
+            "12.50",
+            optional=True,
+            **BASELINE,
+        ),
+        whole("baseline", gettext_noop("The number of the current approved version."), 1, optional=True, **BASELINE),
+        codes("sections", gettext_noop("The numbers of the sectors it serves."), "1", "2"),
+        code("lead", gettext_noop("The key of the lead institution."), "fanni-herfei", optional=True),
+        codes("partners", gettext_noop("The keys of the partner institutions."), "daneshgah"),
+        word("state", gettext_noop("The status of the plan."), PLAN_STATES, rule="decided"),
         code("approved_by", gettext_noop("The decision that approved it."), "1403/02-04", rule="decided"),
-        *day("approved_on", gettext_noop("The day of that decision.")),
-        code("stopped_by", gettext_noop("The decision that stopped it, if one did."), "1403/05-01", optional=True),
-        *day("stopped_on", gettext_noop("The day from which it is stopped."), optional=True),
+        *day("approved_on", gettext_noop("The date of that decision.")),
+        code("stopped_by", gettext_noop("The decision that stopped it, if any."), "1403/05-01", optional=True),
+        *day("stopped_on", gettext_noop("The date the stop takes effect."), optional=True),
         SAMPLE,
         page_link("/progress/1403/plans/3/", "reports:plan_detail", "year", "number"),
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, "year__year"),
-        one_of("state", PLAN_STATES, gettext_noop("Only plans in this state."), "state_today"),
-        one_of("pillar", ActionPlan.Pillar, gettext_noop("Only plans of this pillar.")),
-        Filter("lead", SLUG, gettext_noop("Only plans that this institution leads."), "fanni-herfei", "lead__key"),
+        one_of("state", PLAN_STATES, gettext_noop("Only plans with this status."), "state_today"),
+        one_of("pillar", ActionPlan.Pillar, gettext_noop("Only plans under this pillar.")),
+        Filter("lead", SLUG, gettext_noop("Only plans led by this institution."), "fanni-herfei", "lead__key"),
     ),
     source=Stored(
         plans,
@@ -156,8 +162,8 @@ def activity_rows(rows):
         }
 
 
-PLAN_OF = Part("plan", ORDINAL, 3, gettext_noop("The number of the plan in its year."))
-OF_PLAN = gettext_noop("Only of this plan: year and number.")
+PLAN_OF = Part("plan", ORDINAL, 3, gettext_noop("The plan’s number within its year."))
+OF_PLAN = gettext_noop("Only for this plan: year and number.")
 
 
 def plan_is(prefix):
@@ -174,24 +180,24 @@ def plan_is(prefix):
 ACTIVITIES = Table(
     name="activities",
     title=gettext_noop("Activities"),
-    about=gettext_noop("The work that the plans consist of, as it was approved."),
-    key=(YEAR_PART, PLAN_OF, Part("number", ORDINAL, 2, gettext_noop("The number of the activity in its plan."))),
+    about=gettext_noop("The activities that make up the plans, as approved."),
+    key=(YEAR_PART, PLAN_OF, Part("number", ORDINAL, 2, gettext_noop("The activity’s number within its plan."))),
     fields=(
         code("key", gettext_noop("Year, plan and activity."), "1403/3/2"),
         YEAR_FIELD,
-        whole("plan", gettext_noop("The number of the plan in its year."), 3),
-        whole("number", gettext_noop("The number of the activity in its plan."), 2),
-        *in_two_languages("title", gettext_noop("Its title."), "برپایی کارگاه", "Holding a workshop"),
-        share("weight", gettext_noop("Its share in the plan, in percent."), "20.00", **BASELINE),
-        *day("start", gettext_noop("Its first day."), "2024-05-21", **BASELINE),
-        *day("finish", gettext_noop("Its last day."), "2024-09-21", **BASELINE),
+        whole("plan", gettext_noop("The plan’s number within its year."), 3),
+        whole("number", gettext_noop("The activity’s number within its plan."), 2),
+        *in_two_languages("title", gettext_noop("The title."), "برپایی کارگاه", "Holding a workshop"),
+        share("weight", gettext_noop("Its share of the plan, as a percentage."), "20.00", **BASELINE),
+        *day("start", gettext_noop("The start date."), "2024-05-21", **BASELINE),
+        *day("finish", gettext_noop("The end date."), "2024-09-21", **BASELINE),
         word(
             "profile",
-            gettext_noop("How it is planned to grow: day by day, or all at once on its last day."),
+            gettext_noop("How progress is planned: day by day, or all at once on the end date."),
             Activity.Profile,
         ),
-        whole("baseline", gettext_noop("The version of the baseline in force."), 1, **BASELINE),
-        code("decision", gettext_noop("The decision behind that baseline."), "1403/02-04"),
+        whole("baseline", gettext_noop("The number of the current approved version."), 1, **BASELINE),
+        code("decision", gettext_noop("The decision behind that approved version."), "1403/02-04"),
         SAMPLE,
         page_link("/progress/1403/plans/3/", "reports:plan_detail", "year", "plan"),
     ),
@@ -278,37 +284,40 @@ ENTRIES = Table(
     name="entries",
     title=gettext_noop("Progress reports"),
     about=gettext_noop(
-        "What was reported of an activity for one day, and what the technical supervisor said of it. Never edited: a "
-        "correction is a new report."
+        "Progress reported for an activity on a given date, with the technical supervisor’s review. Reports are never "
+        "edited: a correction is a new report."
     ),
     key=(
         YEAR_PART,
         PLAN_OF,
-        Part("activity", ORDINAL, 2, gettext_noop("The number of the activity in its plan.")),
-        Part("as_of", DAY, "2024-09-21", gettext_noop("The day that the figure is about.")),
-        Part("ordinal", ORDINAL, 1, gettext_noop("Which report of that day it is.")),
+        Part("activity", ORDINAL, 2, gettext_noop("The activity’s number within its plan.")),
+        Part("as_of", DAY, "2024-09-21", gettext_noop("The date the figure refers to.")),
+        Part("ordinal", ORDINAL, 1, gettext_noop("The report’s sequence number on that date.")),
     ),
     fields=(
-        code("key", gettext_noop("Activity, day and which report of that day."), "1403/3/2@2024-09-21#1"),
+        code("key", gettext_noop("Activity, date and the report’s sequence number on that date."),
+            "1403/3/2@2024-09-21#1"),
         YEAR_FIELD,
-        whole("plan", gettext_noop("The number of the plan in its year."), 3),
-        whole("activity", gettext_noop("The number of the activity in its plan."), 2),
-        *day("as_of", gettext_noop("The day that the figure is about."), "2024-09-21"),
-        whole("ordinal", gettext_noop("Which report of that day it is."), 1),
-        share("percent", gettext_noop("What the facilitator reports, in percent of the activity."), "60.00",
+        whole("plan", gettext_noop("The plan’s number within its year."), 3),
+        whole("activity", gettext_noop("The activity’s number within its plan."), 2),
+        *day("as_of", gettext_noop("The date the figure refers to."), "2024-09-21"),
+        whole("ordinal", gettext_noop("The report’s sequence number on that date."), 1),
+        share("percent", gettext_noop("Progress reported by the facilitator, as a percentage of the activity."),
+            "60.00",
               rule="two_values"),
         text("narrative", gettext_noop("What was done."), "کارگاه برگزار شد."),
-        text("fall_reason", gettext_noop("Why progress went down, where it did."), ""),
-        *in_two_languages("obstacle", gettext_noop("What stood in the way."), "", ""),
-        *in_two_languages("corrective_action", gettext_noop("What is done about it."), "", ""),
-        *day("recorded_on", gettext_noop("The day on which it was recorded."), "2024-09-22"),
-        word("verdict", gettext_noop("What the technical supervisor said last of it."),
+        text("fall_reason", gettext_noop("The reason progress decreased, if it did."), ""),
+        *in_two_languages("obstacle", gettext_noop("The obstacle."), "", ""),
+        *in_two_languages("corrective_action", gettext_noop("The corrective action."), "", ""),
+        *day("recorded_on", gettext_noop("The date it was recorded."), "2024-09-22"),
+        word("verdict", gettext_noop("The technical supervisor’s latest verification result."),
              (*Verification.Verdict, WAITING), VERDICT_WORDS, rule="two_values"),
-        share("verified_percent", gettext_noop("What the technical supervisor verified, in percent."), "55.00",
+        share("verified_percent", gettext_noop("Progress verified by the technical supervisor, as a percentage."),
+            "55.00",
               **VALUES),
-        *day("judged_on", gettext_noop("The day on which the supervisor said so."), "2024-10-02", optional=True),
-        text("reason", gettext_noop("Why the report was returned, or a remark."), ""),
-        codes("evidence", gettext_noop("The SHA-256 of each file of evidence, public or not."),
+        *day("judged_on", gettext_noop("The date of the supervisor’s review."), "2024-10-02", optional=True),
+        text("reason", gettext_noop("The reason the report was returned, or a comment."), ""),
+        codes("evidence", gettext_noop("The SHA-256 checksum of each evidence file, public or not."),
               "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"),
         SAMPLE,
         page_link("/progress/1403/plans/3/", "reports:plan_detail", "year", "plan"),
@@ -316,12 +325,12 @@ ENTRIES = Table(
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, "activity__plan__year__year"),
         Filter("plan", PLAN_KEY, OF_PLAN, "1403/3", plan_is("activity__")),
-        Filter("activity", ACTIVITY_KEY, gettext_noop("Only of this activity: year, plan and number."), "1403/3/2",
+        Filter("activity", ACTIVITY_KEY, gettext_noop("Only for this activity: year, plan and number."), "1403/3/2",
                activity_is),
-        one_of("verdict", (*Verification.Verdict, WAITING), gettext_noop("Only reports with this verdict."),
+        one_of("verdict", (*Verification.Verdict, WAITING), gettext_noop("Only reports with this verification result."),
                verdict_is),
-        Filter("as_of_from", DAY, gettext_noop("About this day or later."), "2024-03-20", "as_of__gte"),
-        Filter("as_of_to", DAY, gettext_noop("About this day or earlier."), "2025-03-20", "as_of__lte"),
+        Filter("as_of_from", DAY, gettext_noop("Dated on or after this date."), "2024-03-20", "as_of__gte"),
+        Filter("as_of_to", DAY, gettext_noop("Dated on or before this date."), "2025-03-20", "as_of__lte"),
     ),
     source=Stored(
         entries, find=find_entry, at=ENTRY_OF | {"is_sample": "activity__plan__is_sample"}, more=entry_rows,

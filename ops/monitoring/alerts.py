@@ -85,7 +85,7 @@ def digest(*parts: object) -> str:
 def words(worse: list[Reading], better: list[Reading], since: dict[str, float]) -> tuple[str, str]:
     """Subject and text, in the language that is active."""
     names = pgettext("between the items of a list", ", ").join(str(one.title) for one in worse or better)
-    subject = _("The portal needs attention: %(names)s") if worse else _("The portal works again: %(names)s")
+    subject = _("The portal needs attention: %(names)s") if worse else _("The portal is working again: %(names)s")
     context: dict[str, Any] = {
         "worse": [(one, moment(since[one.name])) for one in worse],
         "better": [(one, moment(since[one.name])) for one in better],

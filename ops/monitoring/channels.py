@@ -15,12 +15,10 @@ MAIL, SMS = Message.Channel.MAIL.value, Message.Channel.SMS.value
 TITLES = {MAIL: _("Email delivery"), SMS: _("SMS delivery")}
 ADVICE = {
     MAIL: _(
-        "The list of messages shows what the mail server answered. Check EMAIL_URL and DEFAULT_FROM_EMAIL, and the "
-        "SPF and DKIM records of the sender's domain."
+        "The outbox shows the mail server’s response. Check EMAIL_URL, DEFAULT_FROM_EMAIL, and the SPF and DKIM "
+        "records of the sender’s domain."
     ),
-    SMS: _(
-        "The list of messages shows what the provider answered. Check the account's credit, SMS_KEY and SMS_SENDER."
-    ),
+    SMS: _("The outbox shows the provider’s response. Check the account’s credit, SMS_KEY and SMS_SENDER."),
 }
 
 
@@ -37,9 +35,11 @@ def reading_of(channel: str) -> Reading:
         if not is_wrong or health.since is None:
             return gettext("No repeated failures.")
         if health.is_paused:
-            text = gettext("Nothing has been accepted since %(moment)s. Messages are kept and tried again.")
+            text = gettext(
+                "No messages have been accepted since %(moment)s. They stay in the queue and will be retried."
+            )
         else:
-            text = gettext("All recent messages have failed, since %(moment)s.")
+            text = gettext("All messages since %(moment)s have failed.")
         return text % {"moment": format_moment(health.since)}
 
     return Reading(

@@ -16,7 +16,7 @@ MAY_LOOK = "post.view_setaside"  # who reads what the clock could not do
 
 def desks(user: Any) -> list[Desk]:
     """No query."""
-    return [Desk(_("Is everything running?"), reverse("admin:watch"))] if user.has_perm(MAY_LOOK) else []
+    return [Desk(_("System status"), reverse("admin:watch"))] if user.has_perm(MAY_LOOK) else []
 
 
 def waiting_items(user: Any) -> list[WaitingItem]:
@@ -28,7 +28,7 @@ def waiting_items(user: Any) -> list[WaitingItem]:
     hint = " · ".join(f"{reading.title}: {reading.say()}" for reading in wrong) or _(
         "Mail server, backup, disks, error pages."
     )
-    title, url = _("Faults of the machine"), reverse("admin:watch")
+    title, url = _("System problems"), reverse("admin:watch")
     return [WaitingItem(len(wrong), title, url, hint, urgent=True, is_task=False, kind=Kind.LATE)]
 
 

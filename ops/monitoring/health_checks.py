@@ -84,8 +84,9 @@ def maintained() -> Reading:
         say,
         is_wrong=bool(since) and time.time() - since > HOUR / 2,
         advice=_(
-            "Visitors read that the portal is away. Call the upgrade or the restore that began then once more; this "
-            "command does an upgrade. If there was neither, delete the file maintenance.json among the uploads."
+            "Visitors are being told that the portal is unavailable. Rerun the upgrade or restore that was started at "
+            "that time; this command runs an upgrade. If neither was started, delete maintenance.json from the "
+            "uploads folder."
         ),
         command=UPGRADE,
         figures={"maintenance": int(bool(since))},
@@ -98,9 +99,9 @@ def database(fault: DatabaseError | None) -> Reading:
         return Reading(
             "database",
             _("Database"),
-            lambda: gettext("It is of an earlier release than the portal's files."),
+            lambda: gettext("It is from an older release than the portal’s files."),
             is_wrong=True,
-            advice=_("The upgrade was begun and is not over. Go on with it."),
+            advice=_("An upgrade was started but not finished. Resume it."),
             command=UPGRADE,
             figures={"database_up": 1},
             patience=HOUR / 2,
@@ -109,16 +110,17 @@ def database(fault: DatabaseError | None) -> Reading:
     return Reading(
         "database",
         _("Database"),
-        lambda: gettext("It does not answer.") if fault else gettext("It answers."),
+        lambda: gettext("Not responding.") if fault else gettext("Responding."),
         is_wrong=fault is not None,
         advice=_(
-            "No server takes writes. Public pages go on from the standby. Start the first server again; if it stays "
-            "away, make sure that it is off, and let the standby take its place by this command there."
+            "No database server is accepting writes. Public pages are being served from the standby. Restart the "
+            "primary server. If it does not come back, make sure it is switched off, then run this command on the "
+            "standby to promote it."
         )
         if has_several()
         else _(
-            "Visitors read that the portal is away. Look whether the database server runs and its disk has room, "
-            "and start it again. The portal finds it by itself."
+            "Visitors are being told that the portal is unavailable. Check that the database server is running and "
+            "has free disk space, then restart it. The portal will reconnect automatically."
         ),
         command=PROMOTE if has_several() else "systemctl status postgresql" if is_here else "",
         figures={"database_up": int(fault is None)},
@@ -132,17 +134,17 @@ def worker() -> Reading:
 
     def say() -> str:
         if sign is None:
-            return gettext("Never seen.")
-        return gettext("Last sign of life: %(moment)s.") % {"moment": format_moment(sign.at)}
+            return gettext("No activity yet.")
+        return gettext("Last active: %(moment)s.") % {"moment": format_moment(sign.at)}
 
     return Reading(
         "worker",
-        _("Worker"),
+        _("Background worker"),
         say,
         is_wrong=sign is None or sign.is_silent,
         advice=_(
-            "Codes, messages and reminders are not being sent. Start the worker again; its last lines in the "
-            "log say why it stood still."
+            "Codes, messages and reminders are not being sent. Restart the background worker; its last log entries "
+            "show why it stopped."
         ),
         command="systemctl restart cluster-portal-worker; journalctl --unit=cluster-portal-worker --lines=50",
         figures={"worker_last_sign_timestamp_seconds": sign.at.timestamp() if sign else 0},
@@ -161,14 +163,16 @@ def messages() -> Reading:
 
     def say() -> str:
         counts = {"waiting": localised(waits.messages), "lost": localised(lost)}
-        return gettext("%(waiting)s waiting · %(lost)s did not arrive") % counts
+        return gettext("%(waiting)s queued · %(lost)s not delivered") % counts
 
     return Reading(
         "messages",
         _("Messages"),
         say,
         is_wrong=waits.due_since is not None and now - waits.due_since > LETTER_WAITS,
-        advice=_("Messages that should have left still wait. Each says in the list what the mail server answered."),
+        advice=_(
+            "Some messages are overdue and still queued. The outbox shows the mail server’s response for each one."
+        ),
         figures={"messages_waiting": waits.messages, "messages_not_arrived": lost},
         url=format_lazy("{}?state__exact={}", reverse_lazy("admin:post_message_changelist"), Message.State.WAITING),
         patience=10 * MINUTE,  # after a night without power all of them are late
@@ -183,8 +187,8 @@ def codes() -> Reading:
 
     def say() -> str:
         if since is None:
-            return gettext("None waits.")
-        return gettext("The oldest waits since %(moment)s.") % {"moment": format_moment(since)}
+            return gettext("No codes are queued.")
+        return gettext("The oldest has been queued since %(moment)s.") % {"moment": format_moment(since)}
 
     return Reading(
         "codes",
@@ -192,8 +196,8 @@ def codes() -> Reading:
         say,
         is_wrong=waited > CODE_WAITS,
         advice=_(
-            "People cannot sign in. Look in the list of messages at what the mail server or the SMS gateway answers: "
-            "often a password in EMAIL_URL that is no longer valid."
+            "People cannot sign in. Check the outbox for the response from the mail server or SMS gateway. A common "
+            "cause is a password in EMAIL_URL that is no longer valid."
         ),
         figures={"oldest_code_seconds": waited.total_seconds()},
         url=format_lazy("{}?state__exact={}", reverse_lazy("admin:post_message_changelist"), Message.State.WAITING),
@@ -208,14 +212,14 @@ def tasks() -> Reading:
 
     def say() -> str:
         counts = {"aside": localised(aside["rows"]), "failed": localised(failed)}
-        return gettext("%(aside)s set aside · %(failed)s failed today") % counts
+        return gettext("%(aside)s on hold · %(failed)s failed today") % counts
 
     return Reading(
         "tasks",
         _("Tasks"),
         say,
         is_wrong=aside["again"] > 0,
-        advice=_("The portal could not do something by itself, and tries again. The list says what; the log says why."),
+        advice=_("A background job failed and will be retried. The list shows which one, and the log shows why."),
         command="journalctl --unit=cluster-portal-worker --since=today",
         figures={"tasks_set_aside": aside["rows"], "tasks_failed_today": failed},
         url=reverse_lazy("admin:post_setaside_changelist"),
@@ -229,8 +233,8 @@ def mail_server() -> Reading:
 
     def say() -> str:
         if not met:
-            return gettext("Nobody has looked yet.")
-        text = gettext("It did not answer at %(moment)s.") if met["fault"] else gettext("It answered at %(moment)s.")
+            return gettext("No checks have run yet.")
+        text = gettext("Did not respond at %(moment)s.") if met["fault"] else gettext("Responded at %(moment)s.")
         return text % {"moment": moment_of(met["at"])}
 
     return Reading(
@@ -240,8 +244,8 @@ def mail_server() -> Reading:
         is_wrong=bool(met.get("fault")),
         is_known=bool(met),
         advice=_(
-            "Codes and messages wait until it answers; nothing is lost. Look whether the server in EMAIL_URL runs "
-            "and can be reached from the portal's machine."
+            "Codes and messages are queued until it responds, so nothing is lost. Check that the server in EMAIL_URL "
+            "is running and can be reached from the portal’s machine."
         ),
         figures={"mail_server_up": int(not met["fault"])} if met else {},
         patience=TWICE,
@@ -258,7 +262,7 @@ def backup() -> Reading:
 
     def say() -> str:
         if last is None:
-            return gettext("There is none.")
+            return gettext("There is no backup.")
         sizes = {"moment": format_moment(last.time), "size": file_size(last.size)}
         return gettext("%(moment)s, %(size)s") % sizes
 
@@ -269,8 +273,8 @@ def backup() -> Reading:
         is_wrong=is_old if last else not settings.DEMO,
         is_known=last is not None,
         advice=_(
-            "What is lost now is lost for good. Make one now and read what it says; then look why none is made every "
-            "night."
+            "Any data lost now cannot be recovered. Make a backup now and read the output, then find out why the "
+            "nightly backup is not running."
         ),
         command="systemctl start cluster-portal-backup; journalctl --unit=cluster-portal-backup",
         figures={"backup_timestamp_seconds": last.time.timestamp() if last else 0},
@@ -283,7 +287,10 @@ def errors() -> Reading:
     return pages(
         request_metrics.ERRORS,
         _("Errors today"),
-        _("Visitors meet error pages. The log names the cause. If it began with a new release, go back to the last."),
+        _(
+            "Visitors are seeing error pages. The log shows the cause. If this started with a new release, roll back "
+            "to the previous one."
+        ),
         "journalctl --unit=cluster-portal-web --since=today",
     )
 
@@ -292,7 +299,7 @@ def slow_pages() -> Reading:
     return pages(
         request_metrics.SLOW_PAGES,
         _("Slow pages today"),
-        _("Visitors wait. Look at what else keeps the machine busy, and at the pages that are named."),
+        _("Pages are loading slowly for visitors. Check what else is using the machine, and review the pages listed."),
     )
 
 
@@ -316,15 +323,17 @@ def watcher() -> Reading:
     at = LOOKS.read().get("looked_at", 0)
 
     def say() -> str:
-        return gettext("Last checked: %(moment)s.") % {"moment": moment_of(at)} if at else gettext("Never seen.")
+        return gettext("Last checked: %(moment)s.") % {"moment": moment_of(at)} if at else gettext("No activity yet.")
 
     return Reading(
         "watcher",
-        _("Watcher"),
+        _("Monitor"),
         say,
         is_wrong=time.time() - at > WATCHER_SILENT and not (settings.PLAIN_HTTP and not at),
         is_known=bool(at),
-        advice=_("Nobody is told when something breaks. Have the watcher started again: it looks every minute."),
+        advice=_(
+            "No one will be alerted if something breaks. Restart the monitor, which runs its checks every minute."
+        ),
         command="systemctl enable --now cluster-portal-watch.timer",
         figures={"watcher_last_look_timestamp_seconds": at},
         patience=TWICE,  # when the machine starts, the worker may be the first

@@ -30,9 +30,11 @@ def web_server() -> list[Reading]:
         Reading(
             "web_server",
             _("Web server"),
-            lambda: gettext("It does not answer.") if met["fault"] else gettext("It answers."),
+            lambda: gettext("Not responding.") if met["fault"] else gettext("Responding."),
             is_wrong=bool(met["fault"]),
-            advice=_("Nobody can open the portal. Start the web server again; if it does not start, it says why."),
+            advice=_(
+                "No one can open the portal. Restart the web server; if it fails to start, it will show the reason."
+            ),
             command="nginx -t && systemctl restart nginx",
             figures={"web_server_up": int(not met["fault"])},
             patience=TWICE,
@@ -44,12 +46,12 @@ def web_server() -> list[Reading]:
         *found,
         Reading(
             "certificate",
-            _("Certificate of the website"),
+            _("Website certificate"),
             lambda: gettext("Valid until %(moment)s.") % {"moment": moment_of(ends)},
             is_wrong=ends - time.time() < CERTIFICATE_LEFT.total_seconds(),
             advice=_(
-                "After that browsers let nobody in. Get a new one now and read what the command says: often port 80 "
-                "is no longer open. Where it was bought, buy the next."
+                "After that, browsers will block the site. Renew the certificate now and read the command’s output; a "
+                "common cause is that port 80 is no longer open. If you bought the certificate, buy a new one."
             ),
             command="certbot renew" if IS_INSTALLED else f"{settings.BASE_DIR}/deploy/certificate.sh",
             figures={"certificate_end_timestamp_seconds": ends},
@@ -63,20 +65,22 @@ def site() -> Reading:
 
     def say() -> str:
         if met is None:
-            return gettext("Not checked. If the web server runs on another machine, name it in WATCH_FRONT.")
+            return gettext("Not checked. If the web server runs on another machine, set its name in WATCH_FRONT.")
         if met["status"] == HTTPStatus.OK:
-            return gettext("A page opened at %(moment)s.") % {"moment": moment_of(met["at"])}
+            return gettext("A page loaded at %(moment)s.") % {"moment": moment_of(met["at"])}
         text = gettext("Error %(status)s at %(moment)s.") if met["status"] else gettext("No response at %(moment)s.")
         return text % {"status": localised(met["status"]), "moment": moment_of(met["at"])}
 
     is_up = met is not None and met["status"] == HTTPStatus.OK
     return Reading(
         "site",
-        _("Pages, as a visitor sees them"),
+        _("Pages as visitors see them"),
         say,
         is_wrong=met is not None and not is_up,
         is_known=met is not None,
-        advice=_("Visitors get only cached pages and cannot send anything. Restart the web process and read its log."),
+        advice=_(
+            "Visitors only see cached pages and cannot submit anything. Restart the web process and check its log."
+        ),
         command="systemctl restart cluster-portal-web; journalctl --unit=cluster-portal-web --lines=50",
         figures={"site_up": int(is_up)} if met else {},
         patience=TWICE,
@@ -87,11 +91,11 @@ def site() -> Reading:
 def disks() -> list[Reading]:
     """Of the uploads, and of the database where that lies on this machine."""
     uploads, rows = existing(Path(settings.MEDIA_ROOT)), database_folder()
-    found = [disk("uploads", _("Disk of the uploads"), uploads)]
+    found = [disk("uploads", _("Uploads disk"), uploads)]
     if rows is not None:
         is_same = rows.stat().st_dev == uploads.stat().st_dev
         because = frozenset({"disk_uploads"} if is_same else ())
-        found.append(disk("database", _("Disk of the database"), rows, because))
+        found.append(disk("database", _("Database disk"), rows, because))
     return found
 
 
@@ -108,7 +112,7 @@ def disk(name: str, title: Words, folder: Path, because: frozenset[str] = frozen
         title,
         say,
         is_wrong=room.free < min(room.total * TENTH, ENOUGH),
-        advice=_("Soon nothing can be saved. Delete old backups and logs from this disk, or have it enlarged."),
+        advice=_("Saving will soon fail. Delete old backups and logs from this disk, or increase its size."),
         command=f"journalctl --vacuum-size=200M; ls -lh {settings.BACKUP_ROOT}",
         figures={f'disk_free_bytes{{disk="{name}"}}': room.free, f'disk_size_bytes{{disk="{name}"}}': room.total},
         because=because,

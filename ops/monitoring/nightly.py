@@ -12,7 +12,7 @@ from ops.upgrade.steps import checks
 
 
 def nightly_results() -> list[Reading]:
-    advice = _("Stored data no longer matches its checksums. This command says which, and checks again.")
+    advice = _("Stored data no longer matches its checksums. This command checks again and lists what is affected.")
     readings = [
         recorded(name, format_lazy(_("Nightly check {name}"), name=name), advice, f"{COMMAND} nightly --checks-only")
         for name in checks()
@@ -23,7 +23,7 @@ def nightly_results() -> list[Reading]:
         "The newest backup is on this machine only. Check that the folder in BACKUP_COPY is mounted and has free "
         "space, then make a backup."
     )
-    return [recorded(COPY, _("Second copy of the backup"), advice, f"{COMMAND} backup"), *readings]
+    return [recorded(COPY, _("Second backup copy"), advice, f"{COMMAND} backup"), *readings]
 
 
 def recorded(name: str, title: Words, advice: Words, command: str) -> Reading:
@@ -31,7 +31,7 @@ def recorded(name: str, title: Words, advice: Words, command: str) -> Reading:
 
     def say() -> str:
         if result is None:
-            return gettext("It has not run yet.")
+            return gettext("Not run yet.")
         text = gettext("Failed at %(moment)s.") if result.problem else gettext("Succeeded at %(moment)s.")
         return text % {"moment": moment_of(result.at)}
 

@@ -23,18 +23,18 @@ def bucket() -> list[Reading]:
         return []
 
     def say() -> str:
-        text = gettext("It did not answer at %(moment)s.") if met["fault"] else gettext("It answered at %(moment)s.")
+        text = gettext("Did not respond at %(moment)s.") if met["fault"] else gettext("Responded at %(moment)s.")
         return text % {"moment": moment_of(met["at"])}
 
     return [
         Reading(
             "bucket",
-            _("Storage of the uploads"),
+            _("Upload storage"),
             say,
             is_wrong=bool(met["fault"]),
             advice=_(
-                "Files can neither be sent nor opened; all else goes on. Look whether the storage in MEDIA_STORAGE_URL "
-                "can be reached from this machine, and whether its keys are still valid."
+                "Files cannot be uploaded or opened; everything else still works. Check that the storage in "
+                "MEDIA_STORAGE_URL can be reached from this machine and that its keys are still valid."
             ),
             figures={"bucket_up": int(not met["fault"])},
             patience=TWICE,
@@ -53,15 +53,15 @@ def standby() -> list[Reading]:
     return [
         Reading(
             "standby",
-            _("Standby of the database"),
-            lambda: gettext("None follows.") if is_alone else gettext("It follows."),
+            _("Standby database"),
+            lambda: gettext("No standby is replicating.") if is_alone else gettext("Replicating."),
             is_wrong=is_alone,
             advice=_(
-                "Nothing can be saved, because each write waits for it: start it again. If it stays away, this command "
-                "lets the portal write without it."
+                "Nothing can be saved because every write waits for the standby. Restart it. If it does not come "
+                "back, this command lets the portal write without it."
             )
             if waits
-            else _("What is written now stands on one machine only. Start the standby again."),
+            else _("New data is being stored on only one machine. Restart the standby."),
             command=LOOSEN if waits else "",
             figures={"standby_up": int(not is_alone)},
             patience=TWICE,

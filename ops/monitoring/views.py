@@ -30,7 +30,7 @@ def watch(request: HttpRequest) -> HttpResponse:
         raise PermissionDenied
     readings = read_all()
     context = admin.site.each_context(request) | {
-        "title": _("Is everything running?"),
+        "title": _("System status"),
         "wrong": [reading for reading in readings if reading.is_wrong],
         "well": [reading for reading in readings if reading.is_known and not reading.is_wrong],
         "unknown": [reading for reading in readings if not reading.is_known and not reading.is_wrong],

@@ -47,7 +47,7 @@ def try_database(url: str) -> Found:
 
 def try_sqlite(path: Path) -> Found:
     if sqlite3.sqlite_version_info < (Sqlite.features_class.minimum_database_version or ()):
-        raise Problem(_("This SQLite is too old: %(version)s.") % {"version": sqlite3.sqlite_version})
+        raise Problem(_("This version of SQLite is too old: %(version)s.") % {"version": sqlite3.sqlite_version})
     was_there = path.exists()
     try:
         with closing(sqlite3.connect(path, timeout=ANSWER_WITHIN, isolation_level=None)) as connection:
@@ -56,7 +56,7 @@ def try_sqlite(path: Path) -> Found:
             connection.execute("ROLLBACK")
             found = what_is_there(lambda query: connection.execute(query).fetchone())
     except sqlite3.Error as error:
-        words = _("%(file)s cannot be written: %(error)s")
+        words = _("Cannot write to %(file)s: %(error)s")
         raise Problem(words % {"file": path, "error": error}) from None
     if not was_there:
         path.unlink(missing_ok=True)
@@ -84,12 +84,12 @@ def tried(connection: psycopg.Connection[Any], config: dict[str, Any]) -> Found:
         raise Problem(words % {"version": localised(version), "least": localised(least)})
     encoding = connection.execute("SHOW server_encoding").fetchone()
     if encoding != ("UTF8",):
-        words = _("The database «%(name)s» does not keep UTF8. Make it anew: %(command)s")
+        words = _("The database “%(name)s” does not use UTF8. Recreate it: %(command)s")
         raise Problem(words % {"name": config["NAME"], "command": creation(config)})
     try:
         connection.execute(TRIAL)
     except psycopg.Error:
-        words = _("The user may not make tables there. As the server's administrator: %(command)s")
+        words = _("This user is not allowed to create tables there. As the server’s administrator, run: %(command)s")
         command = f'ALTER DATABASE "{config["NAME"]}" OWNER TO "{connection.info.user}"'
         raise Problem(words % {"command": f"psql --command='{command}'"}) from None
     finally:
@@ -116,23 +116,26 @@ def what_is_there(ask: Callable[[str], Any]) -> tuple[int, str]:
 def why_not_connected(said: str, config: dict[str, Any]) -> str:
     """libpq gives no codes here, only words; those of another language are shown as they are."""
     reasons = {
-        "password authentication failed": _("The server does not take this user name or password."),
-        "no password supplied": _("The server asks for a password."),
+        "password authentication failed": _("The server rejected this username or password."),
+        "no password supplied": _("The server requires a password."),
         "Peer authentication failed": _(
-            "Through its socket the server takes only the system's user of the same name. Name the server localhost."
+            "Over its socket, the server only accepts the system user with the same name. Enter localhost as the "
+            "server name."
         ),
-        "no pg_hba.conf entry": _("The server does not let this machine in: add a line for it to pg_hba.conf."),
-        "Connection refused": _("Nobody answers there: is PostgreSQL running, and is the port right?"),
-        "No such file or directory": _("There is no socket in this folder: is PostgreSQL running?"),
-        "timeout": _("The server did not answer in time: a wrong name, or a firewall between."),
-        "could not translate host name": _("There is no server of this name."),
-        "failed to resolve host": _("There is no server of this name."),
+        "no pg_hba.conf entry": _(
+            "The server does not allow connections from this machine. Add a line for it to pg_hba.conf."
+        ),
+        "Connection refused": _("No response. Is PostgreSQL running, and is the port correct?"),
+        "No such file or directory": _("There is no socket in this folder. Is PostgreSQL running?"),
+        "timeout": _("The connection timed out. The server name may be wrong, or a firewall may be blocking it."),
+        "could not translate host name": _("No server was found with this name."),
+        "failed to resolve host": _("No server was found with this name."),
     }
     if "database" in said and "does not exist" in said:
-        words = _("There is no database «%(name)s». As the server's administrator: %(command)s")
+        words = _("There is no database “%(name)s”. As the server’s administrator, run: %(command)s")
         return words % {"name": config["NAME"], "command": creation(config)}
     if "role" in said and "does not exist" in said:
-        words = _("The server knows no user «%(name)s». As its administrator: %(command)s")
+        words = _("The server has no user “%(name)s”. As the server’s administrator, run: %(command)s")
         return words % {"name": config["USER"], "command": f"createuser --pwprompt {config['USER']}"}
     reason = next((words for sign, words in reasons.items() if sign in said), _("PostgreSQL cannot be used."))
     return f"{reason} ({' '.join(said.split())})"

@@ -34,7 +34,7 @@ def finish_elsewhere(file: Path, written: set[str], *, administrator: dict[str, 
 
 def finish(told: dict[str, Any], say: Callable[[str], Any]) -> None:
     """Each part may be done again. Raises CommandError."""
-    say(_("The database is made ready; this takes a minute."))
+    say(_("Preparing the database. This takes a minute."))
     try:
         with override(settings.LANGUAGE_CODE):  # what it stores must not depend on the operator's language
             upgrade(lambda _line: None)
@@ -45,7 +45,7 @@ def finish(told: dict[str, Any], say: Callable[[str], Any]) -> None:
         say(f"  ✓ {_('The administrator can sign in.')}")
     if told["cluster"]:
         call_command("load_cluster", told["cluster"], verbosity=0)
-        say(f"  ✓ {_('The cluster is loaded.')}")
+        say(f"  ✓ {_('The cluster has been loaded.')}")
 
 
 @transaction.atomic

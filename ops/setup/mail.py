@@ -46,15 +46,15 @@ def send_test_letter(server: MailServer, *, sender: str, to: str, site: str) -> 
         use_ssl=server.security == "tls",
         timeout=settings.SEND_TIMEOUT,
     )
-    body = _("The portal %(site)s sends its messages in this way. Nothing is to be done.") % {"site": site}
-    letter = EmailMessage(_("Test message of the cluster portal"), body, sender, [to], connection=line)
+    body = _("This is how the portal %(site)s sends email. You do not need to do anything.") % {"site": site}
+    letter = EmailMessage(_("Test email from the cluster portal"), body, sender, [to], connection=line)
     try:
         letter.send()
     except (OSError, ValueError) as error:  # smtplib's errors are of the former
         raise Problem(f"{why_not_sent(error, server, sender=sender, to=to)} ({said_by(error)})") from None
     finally:
         hang_up(line)
-    return _("The mail server took a message to %(address)s. Look whether it arrives.") % {"address": to}
+    return _("The mail server accepted a message for %(address)s. Check that it arrives.") % {"address": to}
 
 
 def said_by(error: Exception) -> str:
@@ -69,7 +69,7 @@ def said_by(error: Exception) -> str:
 def why_not_sent(error: Exception, server: MailServer, *, sender: str, to: str) -> str:
     """The first reason that fits: the line before the login, the login before sender and receiver."""
     reasons = [*of_the_line(error, server), *of_the_server(error, server, sender=sender, to=to)]
-    return next((words for fits, words in reasons if fits), _("The mail server did not take the message."))
+    return next((words for fits, words in reasons if fits), _("The mail server rejected the message."))
 
 
 def of_the_line(error: Exception, server: MailServer) -> list[tuple[bool, str]]:
@@ -78,30 +78,36 @@ def of_the_line(error: Exception, server: MailServer) -> list[tuple[bool, str]]:
     is_tls = server.security == "tls"
     name = {"name": server.host, "port": server.port}
     return [
-        (isinstance(error, socket.gaierror), _("There is no server %(name)s: check its name.") % name),
+        (isinstance(error, socket.gaierror), _("The server %(name)s was not found. Check the name.") % name),
         (
             isinstance(error, ConnectionRefusedError),
-            _("Nobody answers on port %(port)s: check the port, usual are 587 and 465.") % name,
+            _("No response on port %(port)s. Check the port; it is usually 587 or 465.") % name,
         ),
         (
             isinstance(error, ssl.SSLCertVerificationError),
-            _("The server's certificate is not valid for %(name)s: use the name that your provider gives.") % name,
+            _("The server’s certificate is not valid for %(name)s. Use the server name given by your provider.") % name,
         ),
         (
             isinstance(error, ssl.SSLError),
-            _("This port does not begin with TLS: choose STARTTLS, or port 465.")
+            _("This port does not use TLS from the start. Choose STARTTLS, or use port 465.")
             if is_tls
-            else _("The server and the portal found no common encryption."),
+            else _("The server and the portal could not agree on an encryption method."),
         ),
         (
             isinstance(error, smtplib.SMTPNotSupportedError) and server.security == "starttls",
-            _("This port knows no STARTTLS: choose TLS with port 465, or another port."),
+            _("This port does not support STARTTLS. Choose TLS on port 465, or use another port."),
         ),
         (
             is_silent and not is_tls,
-            _("The server said nothing. Does this port begin with TLS, as 465 does? Else a firewall may be between."),
+            _(
+                "The server did not respond. Does this port use TLS from the start, as 465 does? If not, a firewall "
+                "may be blocking the connection."
+            ),
         ),
-        (is_silent, _("The server said nothing: check the port, or ask whether a firewall is between.")),
+        (
+            is_silent,
+            _("The server did not respond. Check the port, or ask whether a firewall is blocking the connection."),
+        ),
     ]
 
 
@@ -111,22 +117,26 @@ def of_the_server(error: Exception, server: MailServer, *, sender: str, to: str)
         not server.user and "authent" in said_by(error).lower()
     )
     return [
-        (is_enough(error), _("The server takes no more messages for now. Try again later.")),
-        (wants_login, _("The server wants encryption, or a user name and password, before it takes messages.")),
+        (is_enough(error), _("The server is not accepting more messages right now. Try again later.")),
+        (wants_login, _("The server requires encryption, or a username and password, before it accepts messages.")),
         (
             isinstance(error, smtplib.SMTPAuthenticationError),
-            _("The server does not take this user name or password. Some providers want a password for programs."),
+            _("The server rejected this username or password. Some providers require an app password."),
         ),
         (
             isinstance(error, smtplib.SMTPNotSupportedError),
-            _("The server takes no password in this way: leave the user name empty, or change the encryption."),
+            _(
+                "The server does not accept passwords over this connection. Leave the username blank or change the "
+                "encryption."
+            ),
         ),
         (
             isinstance(error, smtplib.SMTPSenderRefused),
-            _("The server sends no messages from %(address)s: take an address of this mailbox.") % {"address": sender},
+            _("The server will not send from %(address)s. Use an address that belongs to this mailbox.")
+            % {"address": sender},
         ),
         (
             isinstance(error, smtplib.SMTPRecipientsRefused),
-            _("The server takes no message to %(address)s: check that address.") % {"address": to},
+            _("The server will not accept messages for %(address)s. Check the address.") % {"address": to},
         ),
     ]

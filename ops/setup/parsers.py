@@ -34,7 +34,7 @@ def read_site(text: str) -> str:
         name = ""
     if not HOST.fullmatch(name) and not is_ip_address(name):
         raise ValueError(
-            _("Write the name of the site, such as portal.example.ir, or localhost for this machine only.")
+            _("Enter the site’s domain name, such as portal.example.ir, or localhost for this machine only.")
         )
     return name
 
@@ -52,14 +52,14 @@ def read_server(text: str) -> str:
     typed = re.sub(r"\s", "", plain(text))
     name = re.sub(r"^[a-z+]+://", "", typed, flags=re.IGNORECASE).rstrip("/") or typed
     if not re.fullmatch(r"/[\w./-]+|[\w.-]+(:\d{1,5})?", name, re.ASCII):
-        raise ValueError(_("Write the name of the server, such as mail.example.ir."))
+        raise ValueError(_("Enter the server name, such as mail.example.ir."))
     return name if name.startswith("/") else name.lower()
 
 
 def read_port(text: str) -> str:
     typed = plain(text)
     if not re.fullmatch(r"\d{1,5}", typed, re.ASCII) or not 0 < int(typed) <= HIGHEST_PORT:
-        raise ValueError(_("Write the port as a number, such as %(example)s.") % {"example": "587"})
+        raise ValueError(_("Enter the port as a number, such as %(example)s.") % {"example": "587"})
     return str(int(typed))
 
 
@@ -70,14 +70,14 @@ def read_database(text: str) -> str:
         return typed
     kind = {"1": "sqlite", "2": "postgresql", "sqlite": "sqlite", "postgres": "postgresql", "postgresql": "postgresql"}
     if plain(typed).lower() not in kind:
-        raise ValueError(_("Write 1 for SQLite or 2 for PostgreSQL."))
+        raise ValueError(_("Enter 1 for SQLite or 2 for PostgreSQL."))
     return kind[plain(typed).lower()]
 
 
 def read_text(text: str) -> str:
     clean = normalise(text, one_line=True)
     if not clean:
-        raise ValueError(_("Write something here."))
+        raise ValueError(_("Enter a value."))
     return clean
 
 
@@ -100,7 +100,7 @@ def read_sender(text: str) -> str:
 def read_address(text: str) -> str:
     address = in_one_sentence(read_email, text)
     if not address:
-        raise ValueError(_("Write an e-mail address such as info@example.ir."))
+        raise ValueError(_("Enter an email address, such as info@example.ir."))
     return address
 
 
@@ -138,7 +138,7 @@ def read_gateway(text: str) -> str:
     try:
         import_string(name)
     except (ImportError, ValueError):
-        words = _("There is no such class. Write the module and the class of your gateway, such as %(example)s.")
+        words = _("Class not found. Enter your gateway’s module and class, such as %(example)s.")
         raise ValueError(words % {"example": "our_sms.Gateway"}) from None
     return name
 
@@ -146,5 +146,5 @@ def read_gateway(text: str) -> str:
 def read_file(text: str) -> str:
     path = Path(text.strip().strip("'\"")).expanduser()
     if not path.is_file():
-        raise ValueError(_("There is no file %(file)s.") % {"file": path})
+        raise ValueError(_("The file %(file)s does not exist.") % {"file": path})
     return str(path.resolve())

@@ -104,9 +104,9 @@ class Talk:
             try:
                 value = understood(question, typed)
                 if question is QUESTIONS["admin_password"] and not check_password(
-                    getpass_or_line(_("Once more")), value
+                    getpass_or_line(_("Enter it again")), value
                 ):
-                    raise ValueError(_("The two are not the same. Type it again."))
+                    raise ValueError(_("The two entries do not match. Try again."))
             except ValueError as error:
                 self.say(f"  {error}")
             else:
@@ -134,15 +134,15 @@ class Talk:
                 self.say(f"  ✗ {problem}")
                 if not self.is_asking:
                     raise Stop(
-                        _("Nothing was changed. Your answers are kept for the next time."), NOT_WORKING
+                        _("Nothing was changed. Your answers have been saved for next time."), NOT_WORKING
                     ) from None
             else:
                 return
-            ways = [_("try again"), _("change the answers"), skip or _("stop; your answers are kept")]
+            ways = [_("try again"), _("change your answers"), skip or _("stop and save your answers")]
             self.say("  " + "   ".join(f"{localised(number)}) {words}" for number, words in enumerate(ways, 1)))
-            way = plain(input(f"{_('What now?')} [{localised(2)}]: ")) or "2"
+            way = plain(input(f"{_('What would you like to do?')} [{localised(2)}]: ")) or "2"
             if way == "3" and not skip:
-                raise Stop(_("Nothing was changed. Your answers are kept for the next time."), NOT_WORKING)
+                raise Stop(_("Nothing was changed. Your answers have been saved for next time."), NOT_WORKING)
             if way == "3":
                 return
             if way != "1":
@@ -161,10 +161,10 @@ def understood(question: Question, typed: str) -> str:
         if number.isdecimal() and 0 < int(number) <= len(keys):
             return keys[int(number) - 1]
         if question.read is read_key:
-            raise ValueError(_("Choose one of these: %(keys)s.") % {"keys": ", ".join(keys)})
+            raise ValueError(_("Choose one of: %(keys)s.") % {"keys": ", ".join(keys)})
     value = question.read(typed)
     if not value and not question.may_be_empty:
-        raise ValueError(_("Write something here."))
+        raise ValueError(_("Enter a value."))
     return value
 
 

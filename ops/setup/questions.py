@@ -22,36 +22,36 @@ class Question:
 
 QUESTIONS = {
     "existing": Question(
-        _("There are settings already"),
+        _("Settings already exist"),
         choices={
-            "keep": _("leave them, and go on with what is missing"),
-            "change": _("go through them; a copy is kept"),
+            "keep": _("keep them and continue with what is missing"),
+            "change": _("review them; a copy will be saved"),
             "stop": _("stop here"),
         },
     ),
     "site": Question(
-        _("Name of the site, such as portal.example.ir; localhost for this machine only"), parsers.read_site
+        _("Site domain name, such as portal.example.ir, or localhost for this machine only"), parsers.read_site
     ),
     "database": Question(
         _("Database"),
         parsers.read_database,
         choices={
             "sqlite": _("SQLite: one file, nothing to install; enough for most clusters"),
-            "postgresql": _("PostgreSQL: for many people at once, or when you have a server"),
+            "postgresql": _("PostgreSQL: for many simultaneous users, or if you already have a server"),
         },
     ),
-    "database_host": Question(_("PostgreSQL: name of the server, or folder of its socket"), parsers.read_server),
+    "database_host": Question(_("PostgreSQL: server name or socket folder"), parsers.read_server),
     "database_port": Question(_("PostgreSQL: port"), parsers.read_port),
-    "database_name": Question(_("PostgreSQL: name of the database"), parsers.read_text),
+    "database_name": Question(_("PostgreSQL: database name"), parsers.read_text),
     "database_user": Question(_("PostgreSQL: user"), parsers.read_text),
     "database_password": Question(
         _("PostgreSQL: password"), parsers.read_secret, variable="DATABASE_PASSWORD", may_be_empty=True
     ),
     "mail": Question(
-        _("How are e-mails sent?"),
+        _("How should emails be sent?"),
         choices={
-            "server": _("through a mail server: people sign in and are told by messages"),
-            "none": _("not yet: messages are only shown where the portal runs"),
+            "server": _("through a mail server: people sign in and get notifications by email"),
+            "none": _("not yet: emails are only displayed where the portal is running"),
         },
     ),
     "mail_server": Question(_("Mail server, such as mail.example.ir"), parsers.read_server),
@@ -59,36 +59,36 @@ QUESTIONS = {
     "mail_security": Question(
         _("Mail server: encryption"),
         choices={
-            "starttls": _("STARTTLS, usual on port 587"),
-            "tls": _("TLS from the first word, usual on port 465"),
-            "none": _("none, only for a server on this machine or in its network"),
+            "starttls": _("STARTTLS, usually on port 587"),
+            "tls": _("TLS from the start, usually on port 465"),
+            "none": _("none (only for a server on this machine or its network)"),
         },
     ),
-    "mail_user": Question(_("Mail server: user name"), may_be_empty=True),
+    "mail_user": Question(_("Mail server: username"), may_be_empty=True),
     "mail_password": Question(
         _("Mail server: password"), parsers.read_secret, variable="MAIL_PASSWORD", may_be_empty=True
     ),
-    "mail_from": Question(_("Sender's address"), parsers.read_sender),
-    "test_mail_to": Question(_("A test message goes to"), parsers.read_address),
+    "mail_from": Question(_("Sender’s email address"), parsers.read_sender),
+    "test_mail_to": Question(_("Address for a test email"), parsers.read_address),
     "sms": Question(
-        _("How are SMS sent?"),
+        _("How should SMS messages be sent?"),
         choices={
             "none": _("not yet: people use e-mail addresses"),
             "kavenegar": _("Kavenegar"),
             "melipayamak": _("Melipayamak"),
-            "own": _("a class of your own"),
+            "own": _("your own class"),
         },
     ),
-    "sms_gateway": Question(_("SMS: the class"), parsers.read_gateway),
-    "sms_user": Question(_("SMS: name of the account")),
-    "sms_key": Question(_("SMS: key of the web service"), variable="SMS_KEY"),
-    "sms_sender": Question(_("SMS: line that they come from"), may_be_empty=True),
-    "sms_code_template": Question(_("SMS: approved template of one-time codes, its name or number")),
-    "test_sms_to": Question(_("A test SMS goes to the mobile number"), parsers.read_number),
+    "sms_gateway": Question(_("SMS: gateway class"), parsers.read_gateway),
+    "sms_user": Question(_("SMS: account name")),
+    "sms_key": Question(_("SMS: API key"), variable="SMS_KEY"),
+    "sms_sender": Question(_("SMS: sender number"), may_be_empty=True),
+    "sms_code_template": Question(_("SMS: name or number of the approved template for one-time codes")),
+    "test_sms_to": Question(_("Mobile number for a test SMS"), parsers.read_number),
     "admin_name": Question(_("First administrator: full name"), parsers.read_text),
-    "admin": Question(_("First administrator: e-mail address or mobile number"), parsers.read_person),
+    "admin": Question(_("First administrator: email address or mobile number"), parsers.read_person),
     "admin_password": Question(
-        _("First administrator: password (empty: one is made up)"),
+        _("First administrator: password (leave blank to generate one)"),
         parsers.read_password,
         variable="ADMIN_PASSWORD",
         may_be_empty=True,
@@ -96,14 +96,14 @@ QUESTIONS = {
     "cluster": Question(
         _("Your cluster"),
         choices={
-            "empty": _("begin with its name; all else is entered in the desk"),
-            "template": _("write a file with remarks, which you fill in and load"),
-            "file": _("load a file that is filled in"),
+            "empty": _("start with its name and enter the rest in the admin"),
+            "template": _("create a commented template to fill in and load"),
+            "file": _("load a completed file"),
             "later": _("later"),
         },
     ),
-    "cluster_name": Question(_("Name of the cluster"), parsers.read_text),
-    "cluster_province": Question(_("Its province or region"), parsers.read_text),
-    "cluster_file": Question(_("File of the cluster"), parsers.read_file),
+    "cluster_name": Question(_("Cluster name"), parsers.read_text),
+    "cluster_province": Question(_("The cluster’s province or region"), parsers.read_text),
+    "cluster_file": Question(_("Cluster file"), parsers.read_file),
 }
 SECRETS = {question.variable: name for name, question in QUESTIONS.items() if question.variable}

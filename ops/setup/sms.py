@@ -21,17 +21,22 @@ def send_test_sms(values: dict[str, str], *, to: str, site: str = "") -> str:
 
     A refused link is reported but does not stop the setup: people can sign in while the provider approves the line.
     """
-    code = _("Test message of the cluster portal. Code: %(code)s") % {"code": CODE}
-    link = _("Test message of the cluster portal, with a link: %(url)s") % {"url": f"{site or settings.SITE_URL}/"}
+    code = _("Test message from the cluster portal. Code: %(code)s") % {"code": CODE}
+    link = _("Test message from the cluster portal, with a link: %(url)s") % {"url": f"{site or settings.SITE_URL}/"}
     with settings_for_now(values):
         send(to, code, kind="code", variables={"code": CODE})
         try:
             send(to, link, kind="", variables={})
         except Problem as problem:
-            taken = _("The provider took an SMS to %(number)s. Look whether it arrives.") % {"number": to}
-            refused = _("It refused a text with a link, so invitations and reminders will wait: %(reason)s")
+            taken = _("The provider accepted an SMS for %(number)s. Check that it arrives.") % {"number": to}
+            refused = _(
+                "The provider rejected a message containing a link, so invitations and reminders will stay queued: "
+                "%(reason)s"
+            )
             return f"{taken}\n  ✗ {refused % {'reason': problem}}"
-    return _("The provider took a code and a text with a link for %(number)s. Check that both arrive.") % {"number": to}
+    return _("The provider accepted a code and a message with a link for %(number)s. Check that both arrive.") % {
+        "number": to
+    }
 
 
 def send(to: str, body: str, *, kind: str, variables: dict[str, str]) -> None:

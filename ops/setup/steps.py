@@ -35,7 +35,7 @@ def ask_database(talk: Talk) -> tuple[Settings, Found]:
     def attempt() -> str:
         url = database_url(talk)
         tried[:] = [(url, try_database(url))]
-        return _("%(version)s works: a table could be made there.") % {"version": tried[0][1].version}
+        return _("%(version)s is working: a test table was created successfully.") % {"version": tried[0][1].version}
 
     parts = [f"database{part}" for part in ("", "_host", "_port", "_name", "_user", "_password")]
     talk.until_it_works(attempt, parts)
@@ -72,7 +72,7 @@ def ask_mail(talk: Talk, site: Settings) -> Settings:
         return mail.send_test_letter(server, sender=sender, to=talk.ask("test_mail_to", address), site=site["SITE_URL"])
 
     parts = ["mail_server", "mail_port", "mail_security", "mail_user", "mail_password", "mail_from", "test_mail_to"]
-    talk.until_it_works(attempt, parts, skip=_("go on with these answers, untried"))
+    talk.until_it_works(attempt, parts, skip=_("continue with these answers without testing"))
     return values
 
 
@@ -101,7 +101,7 @@ def ask_sms(talk: Talk, site: Settings) -> Settings:
         return sms.send_test_sms(values, to=talk.ask("test_sms_to"), site=site["SITE_URL"])
 
     parts = ["sms_gateway", "sms_user", "sms_key", "sms_sender", "sms_code_template", "test_sms_to"]
-    talk.until_it_works(attempt, parts, skip=_("go on with these answers, untried"))
+    talk.until_it_works(attempt, parts, skip=_("continue with these answers without testing"))
     return values
 
 
@@ -111,7 +111,7 @@ def ask_administrator(talk: Talk) -> dict[str, str]:
     password = talk.ask("admin_password")
     if not password:
         made = secrets.token_urlsafe(12)
-        talk.say(f"  {_('Password of the administrator, shown this once: %(password)s') % {'password': made}}")
+        talk.say(f"  {_('Administrator password (shown only once): %(password)s') % {'password': made}}")
         password = read_password(made)
         talk.draft.keep("admin_password", password)
     return {"name": name, "address": address, "password": password}

@@ -23,7 +23,7 @@ def go_through(given: dict[str, str], *, is_asking: bool, say: Say) -> None:
     """Raises Stop with the exit status."""
     path = bootstrap.place[0] if bootstrap.place else settings_path()
     if path.exists() and not path.is_file():
-        raise Stop(_("%(file)s is no file that settings can be written into.") % {"file": path}, WRONG_ANSWER)
+        raise Stop(_("Settings cannot be written to %(file)s.") % {"file": path}, WRONG_ANSWER)
     text = read_text(path)
     known = values_in(text) | bootstrap.given  # as the portal reads them
     draft = Draft(path.with_name(f"{path.name}.answers"))
@@ -32,7 +32,7 @@ def go_through(given: dict[str, str], *, is_asking: bool, say: Say) -> None:
     try:
         take_steps(talk, path, text, known)
     except (EOFError, KeyboardInterrupt):
-        words = _("Your answers are kept: call the command again, and they are offered.")
+        words = _("Your answers have been saved and will be suggested when you run the command again.")
         raise Stop(f"\n{words}", INTERRUPTED) from None
     draft.throw_away()
 
@@ -48,10 +48,10 @@ def take_steps(talk: Talk, path: Path, text: str, known: dict[str, str]) -> None
         write_down(talk.say, path, values)
     while not finish_elsewhere(path, set(values), administrator=administrator, cluster=to_load):
         words = _(
-            "The settings are written, the rest is not done. Correct what stands above, and press Enter to try again"
+            "The settings were saved, but setup did not finish. Fix the problem above and press Enter to try again"
         )
         if not talk.is_asking:
-            raise Stop(_("The settings are written, the rest is not done. Call the command again."), NOT_FINISHED)
+            raise Stop(_("The settings were saved, but setup did not finish. Run the command again."), NOT_FINISHED)
         input(f"{words}: ")
     for line in what_next(known | values, administrator, to_fill_in):
         talk.say(line)
@@ -66,7 +66,7 @@ def wants_change(talk: Talk, path: Path, text: str) -> bool:
         talk.say(f"  {line}")
     talk.earlier.pop("existing", None)
     if not talk.is_asking and "existing" not in talk.given:
-        words = _("%(file)s is there already. Say --existing keep or --existing change.")
+        words = _("%(file)s already exists. Use --existing keep or --existing change.")
         raise Stop(words % {"file": path}, WRONG_ANSWER)
     answer = talk.ask("existing", "keep" if "SITE_URL" in values_in(text) else "change")
     if answer == "stop":
@@ -87,11 +87,14 @@ def try_what_is_there(known: dict[str, str]) -> Found:
 def write_down(say: Say, path: Path, values: dict[str, str]) -> None:
     copy = settings_file.write(path, values)
     say("")
-    say(_("The settings stand in %(file)s, which only you can read.") % {"file": path})
+    say(_("The settings are in %(file)s, which only you can read.") % {"file": path})
     if copy:
-        say(_("What stood there before: %(file)s") % {"file": copy})
+        say(_("Previous settings: %(file)s") % {"file": copy})
     if names := bootstrap.overruled(values):
-        words = _("The environment has other values, which win over the file: %(names)s. Take them out there.")
+        words = _(
+            "These environment variables have different values and override the file: %(names)s. Remove them from the "
+            "environment."
+        )
         say(words % {"names": ", ".join(names)})
 
 
@@ -101,14 +104,19 @@ def what_next(values: dict[str, str], administrator: dict[str, str] | None, to_f
     who = administrator["address"] if administrator else _("administrator")
     sign_in = _("2. Sign in at %(address)s as %(person)s.")
     if site.startswith("https://"):
-        sign_in = _("2. Sign in at %(address)s as %(person)s, and set up the second factor that staff need.")
-    last = _("3. Enter the council, its seats and its rule there; the help of the desk says how.")
+        sign_in = _(
+            "2. Sign in at %(address)s as %(person)s and set up two-factor authentication, which is required for staff."
+        )
+    last = _("3. Add the council, its seats and its voting rule there. The admin help explains how.")
     if to_fill_in:
-        words = _("3. Fill in %(file)s, and load it: %(command)s")
+        words = _("3. Fill in %(file)s and load it: %(command)s")
         last = words % {"file": to_fill_in, "command": f"{COMMAND} load_cluster {quote(to_fill_in)}"}
     return [
         "",
-        _("1. Start the portal: %(serve)s   and in a second window what sends its messages: %(worker)s")
+        _(
+            "1. Start the portal: %(serve)s   Then, in a second window, start the background worker that sends "
+            "messages: %(worker)s"
+        )
         % {"serve": serving(site), "worker": f"{COMMAND} worker"},
         sign_in % {"address": f"{site}/admin/", "person": who},
         last,

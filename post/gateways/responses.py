@@ -7,8 +7,9 @@ one-time code did not leave, in their language, and nothing that a provider repe
 import re
 from collections.abc import Mapping
 
-from django.utils.translation import gettext
 from django.utils.translation import gettext_noop as _
+
+from post.stored_texts import display_text
 
 
 class Later(Exception):  # noqa: N818  (an answer, as ``post.channels.Refused``)
@@ -70,4 +71,4 @@ def in_words_of_the_reader(error: str) -> str:
     """An error as the outbox keeps it, translated where it is one of ours."""
     sentence = own_sentence(error)
     found = SAID.fullmatch(error)
-    return gettext(sentence) + (found[2] or "") if sentence and found else error
+    return display_text(sentence) + (found[2] or "") if sentence and found else error

@@ -55,7 +55,7 @@ def ordered(jobs, *, by, **values):
 
 def problem():
     """What a person reads of work that stopped without a refusal."""
-    return _("The portal stopped for a reason of its own. Look at the free space, and press the button again.")
+    return _("The portal stopped because of an internal error. Check the free disk space, then click the button again.")
 
 
 def free():

@@ -49,7 +49,7 @@ def require_sample_only() -> None:
     real = [model.objects.filter(is_sample=False) for model in (Firm, Course, ActionPlan)]
     found = next((rows.first() for rows in [own, *real] if rows.exists()), None)
     if found is not None:
-        text = _("This database holds more than the sample: %(kind)s «%(name)s». Take an empty one.")
+        text = _("This database contains more than sample data: %(kind)s “%(name)s”. Use an empty database.")
         raise ValidationError(text % {"kind": found._meta.verbose_name, "name": found})
     if not Firm.objects.filter(is_sample=True).exists():
-        raise ValidationError(_("There is no sample yet: load it first, with load_cluster FILE --sample."))
+        raise ValidationError(_("There is no sample data yet. Load it first with load_cluster FILE --sample."))

@@ -50,7 +50,7 @@ def activity(axis: charts.Axis, row: ActivityFigures, reports: list[Block], day:
         "number": words.digits(facts.number),
         "name": words.name(facts.title, facts.title_en),
         "dates": dates,
-        "label": _("%(dates)s; %(verified)s percent verified") % {"dates": sentence(dates), "verified": verified},
+        "label": _("%(dates)s; %(verified)s%% verified") % {"dates": sentence(dates), "verified": verified},
         "status": late_status(row, day),
         "is_over": is_over(row, day),
         "reports": reports,

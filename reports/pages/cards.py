@@ -70,7 +70,7 @@ def stopped_line(row, words):
         return _("Stopped by the council.")
     number = row.plan.stopped_by.number
     return format_html(
-        _('Stopped on {day} by <a href="{url}">decision {number}</a>; the values stay as of that day'),
+        _('Stopped on {day} by <a href="{url}">decision {number}</a>; figures are fixed at that date'),
         day=words.short_day(row.plan.stopped_on),
         url=decision_url(number),
         number=words.code(number),

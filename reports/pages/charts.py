@@ -102,7 +102,7 @@ def grid(axis, words):
         {
             "y": geometry(height_of(value)),
             "text_y": geometry(height_of(value) - 5),
-            "word": words.figure(value) if value < 100 else _("%(value)s percent") % {"value": words.figure(value)},
+            "word": words.figure(value) if value < 100 else _("%(value)s%%") % {"value": words.figure(value)},
             "x": geometry(axis.at(0)),
             "anchor": "end" if axis.is_rtl else "start",
         }

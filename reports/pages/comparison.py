@@ -1,6 +1,7 @@
 """The years side by side in words: one table, one small curve for each year, and what cannot be compared. No query."""
 
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from actionplans.arithmetic import Status
 from persian.jalali import month_ends, today
@@ -47,7 +48,7 @@ def groups(rows, words):
     percent, figure = words.percent, words.figure
     return [
         {
-            "title": _("Progress at the year's end, in percent"),
+            "title": _("Progress at year end (percentage)"),
             "lines": [
                 line(_("Planned"), [percent(row.planned) for row in rows]),
                 line(_("Reported"), [percent(row.reported) for row in rows]),
@@ -56,28 +57,28 @@ def groups(rows, words):
         },
         {"title": _("Action plans"), "lines": plan_lines(rows, words)},
         {
-            "title": _("Council, trainings and firms"),
+            "title": _("Council, courses and firms"),
             "lines": [
                 line(_("Decisions adopted"), [known(row.decisions, figure) for row in rows]),
-                line(_("Courses that ended"), [known(row.courses, figure) for row in rows]),
+                line(pgettext("reports", "Completed courses"), [known(row.courses, figure) for row in rows]),
                 line(_("People trained"), [known(row.trained, figure) for row in rows]),
-                line(_("Firms that filed a return"), [known(row.firms, figure) for row in rows]),
+                line(_("Firms that answered the annual survey"), [known(row.firms, figure) for row in rows]),
                 line(_("Jobs in these firms"), [known(row.staff, figure) for row in rows]),
             ],
         },
         {
             "title": _("Money"),
             "lines": [
-                line(_("Approved by decisions"), [known(row.approved, money) for row in rows]),
+                line(_("Approved by council decisions"), [known(row.approved, money) for row in rows]),
                 line(paid_words(rows), [known(row.paid, money) for row in rows]),
             ],
         },
         {
-            "title": _("Gaps and transfer"),
+            "title": _("Market gaps and handover"),
             "lines": [
-                line(_("Gaps that plans of the year address"), [known(row.gaps, figure) for row in rows]),
-                line(_("Gaps closed with evidence in the year"), [known(row.gaps_closed, figure) for row in rows]),
-                line(_("Readiness for the transfer, in percent"), [percent(row.readiness) for row in rows]),
+                line(_("Gaps addressed by the year’s plans"), [known(row.gaps, figure) for row in rows]),
+                line(_("Gaps closed with evidence during the year"), [known(row.gaps_closed, figure) for row in rows]),
+                line(_("Handover readiness (percentage)"), [percent(row.readiness) for row in rows]),
             ],
         },
     ]
@@ -85,7 +86,7 @@ def groups(rows, words):
 
 def paid_words(rows):
     """What an edition holds was paid up to the edition's day, not up to today; the notes say which years those are."""
-    return _("Paid") if any(row.edition for row in rows) else _("Paid up to today")
+    return _("Paid") if any(row.edition for row in rows) else _("Paid to date")
 
 
 def with_years(found, rows, words):
@@ -136,16 +137,16 @@ def panel(row, words):
         "planned": charts.line(axis, [(point.day, point.planned) for point in row.series]),
         "verified": charts.line(axis, [(point.day, point.verified) for point in seen]),
         "area": charts.area(axis, seen),
-        "text": _("verified %(verified)s of planned %(planned)s percent") % values,
+        "text": _("%(verified)s%% verified, %(planned)s%% planned") % values,
     }
 
 
 def no_curve(row):
     if row.year.reported_plan_count and not row.statuses:
-        return _("A source reports that plans were approved; their progress is not recorded.")
+        return _("A source reports that plans were approved, but their progress is not recorded.")
     if row.plans:
-        return _("The year is not approved yet: its plans have no common figure.")
-    return _("No action plan of this year is public yet.")
+        return _("The year has not been approved yet, so there is no overall figure for its plans.")
+    return _("No action plans have been published for this year yet.")
 
 
 def chart_text(rows, words):
@@ -176,30 +177,32 @@ def notes(rows, words):
     for row in rows:
         name = words.digits(row.year.year)
         if not row.series:
-            text = _("%(year)s: %(why)s So it has no percent here.")
+            text = _("%(year)s: %(why)s No percentage is shown for it here.")
             found.append(text % {"year": name, "why": no_curve(row)})
         elif row.year.start <= now <= row.year.end:
-            text = _("%(year)s is not over: its figures are of %(day)s and cannot be set beside those of whole years.")
+            text = _(
+                "%(year)s is still in progress. Its figures are as of %(day)s and cannot be compared with full years."
+            )
             found.append(text % {"year": name, "day": words.day(row.day)})
         if row.edition:
             text = _(
-                "%(year)s: the figures, also those of money, are those of %(edition)s up to %(day)s, which does not "
+                "%(year)s: all figures, including financial ones, come from %(edition)s as of %(day)s and will not "
                 "change."
             )
             found.append(text % {"year": name, "edition": row.edition, "day": words.day(row.day)})
     if any(row.firms is None for row in rows):
-        found.append(_("Firms and jobs: “—” stands where no returns were filed, or so few that no sum is shown."))
-    found.append(_("“—” means that nothing is recorded in the portal, which need not mean that nothing happened."))
+        found.append(_("Firms and jobs: “—” means there were no survey responses, or too few to show a total."))
+    found.append(_("“—” means nothing is recorded in the portal. It does not necessarily mean that nothing happened."))
     found.append(
         _(
-            "Each year has plans of its own: a percent says how much of that year's work was done, not how much work "
-            "that was."
+            "Each year has its own plans. The percentage shows how much of that year’s work was done, not how large "
+            "the workload was."
         )
     )
     found.append(
         _(
-            "Money is in rials of its day, without regard to prices; payments after a year's end count for the year of "
-            "their plan."
+            "Amounts are in rials and are not adjusted for inflation. Payments made after a year ends count towards "
+            "the year of their plan."
         )
     )
     return found

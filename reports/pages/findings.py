@@ -54,7 +54,7 @@ def closed_event(finding, words):
         "icon": "s-done",
     }
     if finding.is_in_doubt:
-        event |= {"kind": _("Closed, and its report returned since"), "icon": "s-ret", "tone": "bad"}
+        event |= {"kind": _("Closed, but its report was later returned"), "icon": "s-ret", "tone": "bad"}
     return event
 
 

@@ -59,12 +59,12 @@ def year_firms(year, years, words):
 
 def state_of(return_round, words):
     if return_round.closed_on:
-        return _("The returns were closed on %(day)s.") % {"day": words.day(return_round.closed_on)}
-    return _("The survey is still open. The sums are updated when at least five more firms have answered.")
+        return _("The annual survey closed on %(day)s.") % {"day": words.day(return_round.closed_on)}
+    return _("The survey is still open. Totals are updated once at least five more firms have responded.")
 
 
 def too_few(words):
-    text = _("Sums are published within a day once at least %(least)s firms have answered.")
+    text = _("Totals are published within a day once at least %(least)s firms have responded.")
     return text % {"least": words.count(LEAST_TOTAL)}
 
 
@@ -104,7 +104,7 @@ def changes(total, before, growth, words):
 def growth_words(difference, words):
     """«83 more than the year before, in the same firms»."""
     if not difference:
-        return _("as many as the year before, in the same firms")
+        return _("unchanged from the year before, in the same firms")
     if difference > 0:
         text = _("%(count)s more than the year before, in the same firms")
     else:
@@ -120,7 +120,7 @@ def firms_words(amount, words):
 def change(difference, words):
     """«2 more than the year before»."""
     if not difference:
-        return _("as many as the year before")
+        return _("unchanged from the year before")
     text = _("%(count)s more than the year before") if difference > 0 else _("%(count)s fewer than the year before")
     return text % {"count": words.figure(abs(difference))}
 
@@ -129,7 +129,7 @@ def share(part, whole, words):
     """«38.2 percent»; nothing where nobody works."""
     if not whole:
         return ""
-    return _("%(share)s percent") % {"share": words.percent(100 * part / whole)}
+    return _("%(share)s%%") % {"share": words.percent(100 * part / whole)}
 
 
 def sizes(found):
@@ -189,7 +189,7 @@ def asked(rows, return_round, words):
     if not has_sums(rows.year):
         return ""
     count = rows.asked if return_round.is_open else return_round.asked
-    return "" if count is None else _("of %(count)s firms that were asked") % {"count": words.figure(count)}
+    return "" if count is None else _("of %(count)s firms surveyed") % {"count": words.figure(count)}
 
 
 def totals_row(year, words):
@@ -208,5 +208,7 @@ def totals_row(year, words):
 
 def nothing_yet(return_round, words):
     if return_round is None:
-        return _("The returns of this year are not collected yet. The facilitator opens them after the year's end.")
-    return _("No firm has filed its return yet. Returns are due on %(day)s.") % {"day": words.day(return_round.due_on)}
+        return _("This year’s annual survey has not started yet. The facilitator opens it after the year ends.")
+    return _("No firms have answered the survey yet. The deadline is %(day)s.") % {
+        "day": words.day(return_round.due_on)
+    }

@@ -94,7 +94,9 @@ def reported(year, words):
     amount = year.reported_plan_count
     if not amount:
         return ""
-    text = ngettext("%(count)s action plan, as reported", "%(count)s action plans, as reported", amount)
+    text = ngettext(
+        "%(count)s action plan, according to the source", "%(count)s action plans, according to the source", amount
+    )
     return sentence(text % {"count": words.count(amount)})
 
 

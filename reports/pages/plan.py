@@ -98,7 +98,7 @@ def facts(rows, words):
             "meeting_url": meeting_url(plan.year.year, meeting),
         }
     if figures:
-        found["baseline"] = _("version %(version)s, in force from %(day)s") % {
+        found["baseline"] = _("version %(version)s, effective from %(day)s") % {
             "version": words.figure(figures.baseline.version),
             "day": words.day(figures.baseline.in_force_on),
         }
@@ -112,11 +112,11 @@ def figures(rows, addresses, people, words):
     return {
         "asked": as_of_form(rows.plan.year, rows.day, words),
         "curve": parted_curve(rows, words),
-        "curve_title": _("Progress curve of plan %(number)s up to %(day)s")
+        "curve_title": _("Progress chart for plan %(number)s up to %(day)s")
         % {"number": words.digits(rows.plan.number), "day": words.short_day(rows.day)},
         "curve_text": _(
-            "Planned %(planned)s, reported %(reported)s, verified %(verified)s percent. "
-            "All numbers stand in the table below the chart."
+            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the table "
+            "below the chart."
         )
         % words.percents(made),
         "status": status_key(made.status),
@@ -146,7 +146,7 @@ def verifier(rows, people, addresses, words):
         return _("The technical supervisor has not verified anything yet.")
     newest = max(verdicts, key=lambda verdict: verdict.pk)
     return format_html(
-        _('Verified by <a href="{url}">{who}</a>, up to {day}'),
+        _('Verified by <a href="{url}">{who}</a> up to {day}'),
         url=addresses.progress("#method"),
         who=people.who(newest.by_id, newest.at),
         day=words.day(rows.day),
@@ -157,7 +157,9 @@ def entries_note(rows, words):
     """How many reports there are, how many are shown, and that none was ever rewritten."""
     shown, total = len(rows.entries), rows.entry_count
     if shown < total:
-        text = _("%(shown)s of %(total)s reports: the newest, and those that count on the day of the page.")
+        text = _(
+            "Showing %(shown)s of %(total)s reports: the latest, and those that count towards this page’s figures."
+        )
         return text % {"shown": words.figure(shown), "total": words.figure(total)}
     text = ngettext("%(count)s report.", "%(count)s reports.", total) % {"count": words.count(total)}
     return sentence(text)

@@ -55,7 +55,7 @@ def figures(rows: SectionRows, words: Words) -> list[dict[str, Any]]:
         (rows.courses.count, lambda count: ngettext("course", "courses", count), "trainings:course_list"),
         (
             rows.findings.count,
-            lambda count: ngettext("finding on its market", "findings on its market", count),
+            lambda count: ngettext("market finding", "market findings", count),
             "market:finding_list",
         ),
     ]
@@ -67,7 +67,7 @@ def figures(rows: SectionRows, words: Words) -> list[dict[str, Any]]:
     ]
     if rows.plans.count:
         year = rows.plans.rows[0].year
-        title = ngettext("plan of the year %(year)s", "plans of the year %(year)s", rows.plans.count)
+        title = ngettext("plan for %(year)s", "plans for %(year)s", rows.plans.count)
         url = f"{Addresses(year, None).path}plans/?{urlencode(order)}"
         year_words = {"year": words.digits(year.year)}
         found.append(fact("", words.figure(rows.plans.count), title % year_words, "", url, sample=False))
@@ -79,7 +79,7 @@ def employed(rows: SectionRows, words: Words) -> list[dict[str, Any]]:
     for year in reversed(rows.years):
         if sums := shown_sums(year, rows.section.pk):
             title = _("people employed in %(filed)s") % {"filed": firms_words(sums.firms, words)}
-            note = _("as the firms reported for %(year)s") % {"year": words.digits(year.year)}
+            note = _("as reported by firms for %(year)s") % {"year": words.digits(year.year)}
             sample = bool(tables_of(year).has_sample)
             return [fact("", words.figure(sums.staff), title, note, Addresses(year, None).firms(), sample=sample)]
     return []

@@ -57,7 +57,7 @@ def origin(rows, words):
 def statement_event(statement, rows, words):
     meeting = next((item.meeting for item in rows.agenda if item.meeting.source_id == statement.source_id), None)
     return {
-        "kind": _("Statement"),
+        "kind": _("Quotation"),
         "date": statement.source.published_on,
         "rank": 0,
         "title": words.persian(statement.text),
@@ -108,7 +108,12 @@ def decision_events(rows, words):
                 "rank": 5,
                 "title": decision_title(title or _("Stopped by decision {number}: {text}"), plan.stopped_by, words),
                 "url": decision_url(plan.stopped_by.number),
-                "lines": [_("The reported and verified values stay as of that day; weight and planned curve remain.")],
+                "lines": [
+                    _(
+                        "Reported and verified progress are fixed at that date. The weight and planned progress are "
+                        "unchanged."
+                    )
+                ],
                 "icon": "s-stop",
                 "tone": "warn",
             }
@@ -122,7 +127,7 @@ def decision_title(pattern, decision, words):
 
 def minutes_link(year, meeting, words):
     if meeting.is_between:
-        return format_html('<a href="{}">{}</a>', meeting_url(year, meeting), _("Decided by mail"))
+        return format_html('<a href="{}">{}</a>', meeting_url(year, meeting), _("Decided by correspondence"))
     return format_html(
         _('<a href="{url}">Minutes of meeting {number}</a>'),
         url=meeting_url(year, meeting),
@@ -145,10 +150,12 @@ def baseline_events(rows, words):
         now = (facts[baseline.version], targets[baseline.pk])
         events.append(
             {
-                "kind": _("Baseline, version %(version)s") % {"version": words.figure(baseline.version)},
+                "kind": _("Approved version %(version)s") % {"version": words.figure(baseline.version)},
                 "date": baseline.in_force_on,
                 "rank": 2,
-                "title": frozen_line(*now, words) if before is None else _("The council changed the baseline."),
+                "title": frozen_line(*now, words)
+                if before is None
+                else _("The council approved a new version of the plan."),
                 "lines": [
                     *(baseline_changes(before, now, words) if before else []),
                     decision_line(baseline.decision, words),
@@ -187,7 +194,7 @@ def returned_event(entry, verdict, words):
         "date": timezone.localdate(verdict.at),
         "rank": 3,
         "title": format_html(
-            _("{activity}: {percent} percent was reported and not accepted."),
+            _("{activity}: {percent} percent was reported but not accepted."),
             activity=words.name(entry.activity.title, entry.activity.title_en),
             percent=words.percent(entry.percent),
         ),
@@ -238,7 +245,7 @@ def overdue_events(rows, words):
             "date": row.facts.finish,
             "rank": 6,
             "title": format_html(
-                _("{activity} was not verified as complete by its last day."),
+                _("{activity} was not verified as complete by its deadline."),
                 activity=words.name(row.facts.title, row.facts.title_en),
             ),
             "icon": "s-late",

@@ -39,7 +39,9 @@ def judged(amount, words):
     if not amount:
         return ""
     text = ngettext(
-        "%(count)s report of this plan was judged at it.", "%(count)s reports of this plan were judged at it.", amount
+        "%(count)s report for this plan was reviewed during the visit.",
+        "%(count)s reports for this plan were reviewed during the visit.",
+        amount,
     )
     return sentence(text % {"count": words.count(amount)})
 
@@ -66,5 +68,5 @@ def visit_link(visit, words):
     if visit is None:
         return ""
     return format_html(
-        _('<a href="#visit-{pk}">at the visit of {day}</a>'), pk=visit.pk, day=words.day(visit.visited_on)
+        _('<a href="#visit-{pk}">during the visit on {day}</a>'), pk=visit.pk, day=words.day(visit.visited_on)
     )

@@ -17,7 +17,7 @@ STATUS_WORDS = {
     Status.DONE: gettext_lazy("Completed"),
     Status.ON_TRACK: gettext_lazy("On track"),
     Status.AT_RISK: gettext_lazy("At risk"),
-    Status.BEHIND: gettext_lazy("Behind plan"),
+    Status.BEHIND: gettext_lazy("Behind schedule"),
     Status.NOT_STARTED: gettext_lazy("Not started"),
     Status.STOPPED: gettext_lazy("Stopped"),
 }
@@ -161,11 +161,11 @@ class Words:
         """How far the verified figure is from the plan, in words; what is behind by less than is shown says so."""
         apart = points_between(verified, planned)
         if not apart:
-            return _("as planned") if (verified or 0) >= planned else _("slightly behind the plan")
+            return _("as planned") if (verified or 0) >= planned else _("slightly behind schedule")
         shown = number(abs(apart), 1, self.language)
         if apart < 0:
-            return _("%(points)s points behind the plan") % {"points": shown}
-        return _("%(points)s points ahead of the plan") % {"points": shown}
+            return _("%(points)s points behind schedule") % {"points": shown}
+        return _("%(points)s points ahead of schedule") % {"points": shown}
 
     def plans_by_status(self, counts):
         """«one is completed, three are on track and one is stopped» from pairs (status, how many)."""
@@ -176,13 +176,13 @@ def plans_with(status, amount):
     """The phrase of one status; ``%(count)s`` is still to be filled in."""
     match status:
         case Status.DONE:
-            return ngettext("%(count)s is completed", "%(count)s are completed", amount)
+            return ngettext("%(count)s is complete", "%(count)s are complete", amount)
         case Status.ON_TRACK:
             return ngettext("%(count)s is on track", "%(count)s are on track", amount)
         case Status.AT_RISK:
             return ngettext("%(count)s is at risk", "%(count)s are at risk", amount)
         case Status.BEHIND:
-            return ngettext("%(count)s is behind plan", "%(count)s are behind plan", amount)
+            return ngettext("%(count)s is behind schedule", "%(count)s are behind schedule", amount)
         case Status.STOPPED:
             return ngettext("%(count)s is stopped", "%(count)s are stopped", amount)
         case _other:

@@ -2,7 +2,7 @@
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import ngettext, pgettext
 
 from actionplans.arithmetic import Status
 from reports.pages.addresses import Addresses, decision_url, meeting_number, meeting_url, open_graph, source_url
@@ -60,11 +60,11 @@ def summary(rows, words):
     """One sentence of progress and one of the plans, made from the figures."""
     figures = rows.progress.figures
     text = _(
-        "By %(day)s, %(verified)s percent of the year's work was verified by the technical supervisor; "
-        "the plan called for %(planned)s percent."
+        "By %(day)s, the technical supervisor had verified %(verified)s%% of the year’s work, against a planned "
+        "%(planned)s%%."
     )
     if not figures.has_verification:
-        text = _("By %(day)s, nothing had been verified yet; the plan called for %(planned)s percent.")
+        text = _("Nothing had been verified by %(day)s. Planned progress was %(planned)s%%.")
     progress = text % {
         "day": words.day(rows.day),
         "verified": words.percent(figures.verified),
@@ -90,12 +90,12 @@ def plans_title(amount, words):
 def known_note(progress, words):
     """The page tells what is known today about its day; what became known after that day is counted."""
     later = progress.later.either
-    text = _("Figures for %(day)s, as known today.") % {"day": words.day(progress.day)}
+    text = _("Figures as of %(day)s, based on current records.") % {"day": words.day(progress.day)}
     if not later:
         return text
     more = ngettext(
-        "%(count)s report that counts here was recorded or verified after that day.",
-        "%(count)s reports that count here were recorded or verified after that day.",
+        "%(count)s report counted here was recorded or verified after that date.",
+        "%(count)s reports counted here were recorded or verified after that date.",
         later,
     )
     return f"{text} {sentence(more % {'count': words.count(later)})}"
@@ -148,19 +148,19 @@ def neighbours(rows, words):
 
 def downloads(rows, addresses, words):
     files = []
-    detail = _("for a spreadsheet; figures for %(day)s")
+    detail = _("spreadsheet; figures as of %(day)s")
     if rows.progress.figures.plans:
         files += files_of_day(rows.year, rows.day, words)
         day, url = words.day(rows.day), addresses.csv()
         title = _("Progress of plans and activities")
         files.append({"format": "CSV", "title": title, "detail": detail % {"day": day}, "url": url})
     if has_sums(rows.year):
-        title = _("People and sales of the firms, as sums")
-        detail_now = _("for a spreadsheet; returns as known today")
+        title = _("Firms’ total employment and sales")
+        detail_now = _("spreadsheet; survey responses to date")
         files.append({"format": "CSV", "title": title, "detail": detail_now, "url": addresses.firms_csv()})
     if rows.money:
         day, url = words.day(rows.money_day), addresses.money_csv()
-        title = _("Funding commitments and what was paid")
+        title = pgettext("reports", "Pledges and payments")
         files.append({"format": "CSV", "title": title, "detail": detail % {"day": day}, "url": url})
     return files
 
@@ -180,7 +180,7 @@ def nothing_yet(rows, words):
             "reported": True,
         }
     return {
-        "title": _("No action plan of this year is public yet."),
+        "title": _("No action plans have been published for this year yet."),
         "text": _("Plans appear here as soon as the steering council approves them."),
         "reported": False,
     }

@@ -145,7 +145,9 @@ def money_at_a_glance(rows: YearRows, addresses: Addresses, words: Words) -> Blo
     total = Sums.of(rows.money)
     groups = [(giver, Sums.of(lines)) for giver, lines in grouped(rows.money, lambda line: line.funding.institution)]
     anchor = f"#money-{rows.year.year}" if rows.money_is_of_today else ""
-    text = ngettext("What %(count)s institution gave", "What %(count)s institutions gave", len(groups))
+    text = ngettext(
+        "Contributions from %(count)s institution", "Contributions from %(count)s institutions", len(groups)
+    )
     return {
         "sample": any(line.funding.plan.is_sample for line in rows.money),
         "day": words.day(rows.money_day),
@@ -192,21 +194,21 @@ def training_facts(trainings: Block | None) -> Iterator[Block]:
         return
     if trainings["has_courses"]:
         said = _("in %(courses)s courses; %(certified)s valid certificates") % trainings["sums"]
-        title = _("people were trained")
+        title = _("people trained")
         yield fact("trainings", trainings["sums"]["trained"], title, said, trainings["url"], sample=trainings["sample"])
     else:
-        title, note = _("people were trained"), _("No course that ended in this year is recorded here.")
+        title, note = _("people trained"), _("No completed courses are recorded for this year.")
         yield fact("trainings", "—", title, note, trainings["url"], sample=trainings["sample"])
 
 
 def remedied_facts(remedied: Block) -> list[Block]:
     facts, gaps, handover = [], remedied["gaps"], remedied["handover"]
     if gaps:
-        note = _("of %(count)s that plans of the year address") % {"count": gaps["addressed"]}
-        title, sample = _("gaps of the market closed"), remedied["sample"]
+        note = _("of %(count)s addressed by the year’s plans") % {"count": gaps["addressed"]}
+        title, sample = _("market gaps closed"), remedied["sample"]
         facts.append(fact("remedied", gaps["closed"], title, note, gaps["url"], sample=sample))
     if handover:
-        note = _("%(met)s of %(all)s must-haves are met") % {"met": handover["met"], "all": handover["must_haves"]}
-        title, anchor = _("percent ready for the transfer"), "" if gaps else "remedied"
+        note = _("%(met)s of %(all)s required criteria met") % {"met": handover["met"], "all": handover["must_haves"]}
+        title, anchor = _("percent ready for handover"), "" if gaps else "remedied"
         facts.append(fact(anchor, handover["share"], title, note, handover["url"], sample=remedied["sample"]))
     return facts

@@ -56,11 +56,11 @@ def roll_up(rows: YearRows, in_force: list[Any], addresses: Addresses, words: Wo
     return {
         "tally": tally(progress, good, len(in_force), words),
         "curve": charts.curve(rows.year, rows.day, progress.series, progress.facts.month_ends, words),
-        "curve_title": _("Progress curve of %(year)s up to %(day)s")
+        "curve_title": _("Progress curve for %(year)s up to %(day)s")
         % {"year": words.digits(rows.year.year), "day": words.short_day(rows.day)},
         "curve_text": _(
-            "Planned %(planned)s, reported %(reported)s, verified %(verified)s percent. "
-            "All numbers stand in the table below the chart."
+            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the table "
+            "below the chart."
         )
         % {kind: words.percent(total) for kind, total in totals.items()},
         "made": sums.sum_table(sums.plan_parts(progress, words, addresses.plan), totals, words),
@@ -85,7 +85,7 @@ def gantt(in_force: list[Any], rows: YearRows, words: Words) -> dict[str, Any] |
     lines = []
     for row in in_force:
         bars, first, last = charts.plan_bars(axis, row.figures, rows.day)
-        text = _("From %(first)s to %(last)s; %(verified)s percent verified")
+        text = _("From %(first)s to %(last)s; %(verified)s%% verified")
         if not row.figures.has_verification:
             text = _("From %(first)s to %(last)s; nothing verified yet")
         label = text % {

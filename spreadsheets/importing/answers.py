@@ -29,7 +29,9 @@ def take_answers(
         changed_to = {key: name for key, name in changed.items() if name is not None and name in ("", *columns)}
         names = [name for _head, name in chosen]
         if any(name and names.count(name) > 1 and columns[name].join is None for name in changed_to.values()):
-            raise ValidationError(_("Two columns cannot be the same. Choose «not needed» for one of them."))
+            raise ValidationError(
+                _("Two columns cannot be used for the same field. Choose “not needed” for one of them.")
+            )
         answers.heads.setdefault(kind, {}).update(changed_to)
     typed = {name.removeprefix(VALUE): str(said[name]).strip() for name in said if name.startswith(VALUE)}
     answers.values = {name: text for name, text in (answers.values | typed).items() if text}

@@ -88,7 +88,7 @@ def write_column(page: Any, place: int, column: BlankColumn, choices: Any) -> No
     rule = None
     if column.choices or column.of:
         rule = DataValidation(type="list", formula1=choices(), allow_blank=True, errorStyle="warning")
-        rule.error = _("This is none of the offered values. The portal will ask what it means.")
+        rule.error = _("This is not one of the listed values. The portal will ask you what it means.")
         rule.showErrorMessage = True
     elif column.hint:
         rule = DataValidation(allow_blank=True)

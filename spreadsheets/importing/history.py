@@ -19,8 +19,8 @@ PAGE_SIZE = 10
 
 class UndoForm(forms.Form):
     reason = forms.CharField(
-        label=gettext_lazy("Why is it undone?"),
-        help_text=gettext_lazy("It is recorded in the audit log and may be shown to the people concerned."),
+        label=gettext_lazy("Reason for undoing"),
+        help_text=gettext_lazy("This is recorded in the audit log and may be shown to the people concerned."),
         max_length=500,
         widget=forms.Textarea({"rows": 3}),
     )

@@ -55,10 +55,10 @@ def is_included(sheet: Sheet, answers: Answers, checked: Checked) -> bool:
     key = question_key("sheet", sheet.name)
     answer = answers.values.get(key)
     if answer == OMIT:
-        checked.skipped.add(_("You chose to leave it out."), sheet.name)
+        checked.skipped.add(_("You chose to skip it."), sheet.name)
     elif answer != INCLUDE:
-        title = _("The sheet “%(name)s” has other columns than the main one. Is it part of the list?")
-        choices = ((INCLUDE, _("Import it")), (OMIT, _("Leave it out")))
+        title = _("The sheet “%(name)s” has different columns from the main sheet. Should it be imported?")
+        choices = ((INCLUDE, _("Import it")), (OMIT, _("Skip it")))
         checked.ask(Missing(key, title % {"name": sheet.name}, choices, _(", ").join(filter(None, sheet.table.heads))))
     return answer == INCLUDE
 
@@ -66,22 +66,26 @@ def is_included(sheet: Sheet, answers: Answers, checked: Checked) -> bool:
 def account_for_columns(sheet: Sheet, checked: Checked) -> None:
     table, placement = sheet.table, sheet.table.placement
     for head in table.doubled:
-        checked.refuse(sheet.name, table.head_row, head, [_("This column stands twice.")])
+        checked.refuse(sheet.name, table.head_row, head, [_("This column appears twice.")])
     for key, (field, places) in placement.rivals.items():
-        title = _("Several columns could be “%(field)s”. Which one is?") % {"field": table.columns.title(field)}
+        title = _("Several columns could be “%(field)s”. Which is the right one?") % {
+            "field": table.columns.title(field)
+        }
         labels = [f"{table.heads[at]}: {_(', ').join(table.samples(at))}" for at in places]
         checked.ask(Missing(key, title, tuple((str(index), label) for index, label in enumerate(labels))))
     for place, (head, name) in enumerate(zip(table.heads, table.names, strict=True)):
         if place in placement.outranked:
-            text = _("Column “%(head)s”: “%(other)s” is read in its place.")
+            text = _("Column “%(head)s”: “%(other)s” is used instead.")
             checked.skipped.add(text % {"head": head, "other": table.heads[placement.outranked[place]]}, sheet.name)
         elif name is None:
             findings = checked.warnings if factors_in(head) else checked.skipped  # amounts are seldom a side note
-            findings.add(_("Column “%(head)s”: the portal has no field for it.") % {"head": head}, sheet.name)
+            findings.add(_("Column “%(head)s” does not match any field in the portal.") % {"head": head}, sheet.name)
         elif name == PASSED and head:
             checked.skipped.add(_("Column “%(head)s”: not needed.") % {"head": head}, sheet.name)
         elif name != PASSED and place in table.hidden_columns:
-            checked.warnings.add(_("The column “%(head)s” is hidden, and is imported.") % {"head": head}, sheet.name)
+            checked.warnings.add(
+                _("The column “%(head)s” is hidden but will be imported.") % {"head": head}, sheet.name
+            )
     for name, places in placement.joined.items():
         if table.columns.columns[name].join == FIRST:
             name_second_values(sheet, name, places, checked)
@@ -90,7 +94,7 @@ def account_for_columns(sheet: Sheet, checked: Checked) -> None:
 def name_second_values(sheet: Sheet, name: str, places: list[int], checked: Checked) -> None:
     """A field that holds one value, such as a telephone number, where a row has several."""
     table = sheet.table
-    text = _("“%(field)s” holds one value, so that of “%(head)s” is not stored.")
+    text = _("“%(field)s” can hold only one value, so the value in “%(head)s” will not be saved.")
     texts = {at: text % {"field": table.columns.title(name), "head": table.heads[at]} for at in places}
     for number, cells in table.rows:
         filled = [at for at in places if at < len(cells) and not (says_nothing(cells[at]) or is_nothing(cells[at]))]
@@ -109,10 +113,10 @@ def leave_out_hidden(sheet: Sheet, answers: Answers, checked: Checked) -> None:
         checked.skipped.add(_("Hidden or filtered out in the file."), sheet.name, *hidden)
         table.rows = [row for row in table.rows if row[0] not in hidden]
     elif answer == INCLUDE:
-        checked.warnings.add(_("Hidden or filtered out in the file, and imported all the same."), sheet.name, *hidden)
+        checked.warnings.add(_("Hidden or filtered out in the file, but will still be imported."), sheet.name, *hidden)
     else:
         choices = ((OMIT, _("Import only the visible rows")), (INCLUDE, _("Import the hidden rows too")))
-        title = _("Some rows are hidden or filtered out. Are they part of the list?")
+        title = _("Some rows are hidden or filtered out. Should they be imported?")
         checked.ask(Missing(key, title, choices, place_of(sheet.name, hidden)))
 
 
@@ -121,18 +125,20 @@ def account_for_rows(sheet: Sheet, checked: Checked) -> None:
     for number, why in table.passed:
         checked.skipped.add(why, sheet.name, number)
     for number, _text in table.titles:
-        checked.skipped.add(_("A title or a remark."), sheet.name, number)
+        checked.skipped.add(_("A title or note."), sheet.name, number)
     for number, text in table.bands:
-        checked.skipped.add(_("“%(text)s” is a heading between the rows.") % {"text": text[:80]}, sheet.name, number)
+        checked.skipped.add(_("“%(text)s” is a subheading between rows.") % {"text": text[:80]}, sheet.name, number)
     for number, cells in table.rows:
         if not table.is_read(cells):
-            checked.skipped.add(_("It has values only in columns that are not read."), sheet.name, number)
+            checked.skipped.add(_("It only has values in columns that are not imported."), sheet.name, number)
     if table.other_heads:
-        text = _("Another table starts here, and is not imported. Put it on a sheet of its own.")
+        text = _("Another table starts here and will not be imported. Move it to its own sheet.")
         checked.warnings.add(text, sheet.name, *table.other_heads)
     if table.stray:
-        checked.warnings.add(_("A cell has no heading above it, and is not imported."), sheet.name, *table.stray)
-    text = _("The row has more cells than headings. Put quotation marks around a value with a comma, or use xlsx.")
+        checked.warnings.add(_("A cell has no column heading and will not be imported."), sheet.name, *table.stray)
+    text = _(
+        "The row has more cells than headings. Put quotation marks around values that contain a comma, or use xlsx."
+    )
     for number in table.overlong:
         checked.refuse(sheet.name, number, "", [text])
 

@@ -99,7 +99,7 @@ class Amount:
 def amount_of(cell: Any) -> Amount:
     text = PRICE_END.sub("", plain(cell_text(cell)))
     if FOREIGN.search(text):
-        raise ValidationError(_("Amounts in a foreign currency cannot be imported. Write them in rials."))
+        raise ValidationError(_("Amounts in a foreign currency cannot be imported. Enter them in rials."))
     if not isinstance(cell, str):
         value, unit = quantity_of(cell)
         if value is None or unit == PERCENT:
@@ -178,7 +178,7 @@ class AmountColumn:
 
     def rials(self, line: Line, cell: Any, unit: str) -> int | None:
         if self.is_foreign or FOREIGN.search(unit):
-            raise ValidationError(_("Amounts in a foreign currency cannot be imported. Write them in rials."))
+            raise ValidationError(_("Amounts in a foreign currency cannot be imported. Enter them in rials."))
         is_grouped = isinstance(cell, str) and self.factor in (1, 10) and not unit and THOUSANDS.fullmatch(plain(cell))
         amount = amount_of(plain(cell).replace(".", "") if is_grouped else cell)
         factor = amount.factor or self.factor_of(cell, unit)
@@ -191,7 +191,7 @@ class AmountColumn:
             raise ValidationError(_("This amount is too large. Check its unit."))
         self.amounts[line.row] = whole = int(exact.to_integral_value(ROUND_HALF_UP))
         if abs(exact - whole) > Decimal("0.001"):
-            line.warn(_("The amount has a fraction of a rial and is rounded. Check its unit."))
+            line.warn(_("The amount includes a fraction of a rial and will be rounded. Check its unit."))
         return whole
 
     def factor_of(self, cell: Any, unit: str) -> int | None:
@@ -201,7 +201,7 @@ class AmountColumn:
         stored_in = factors_in(unit) | (shown if format_unit(cell) else set())
         differs = bool(stored_in and self.stated and not self.answer and not stored_in <= self.stated)
         if len(stored_in) > 1 or UNCLEAR in own or differs:
-            raise ValidationError(_("The row's unit is unclear, or is not the one that the heading or title names."))
+            raise ValidationError(_("The row’s unit is unclear or differs from the one in the heading or title."))
         if len(own) == 1:
             return next(iter(own))
         return self.answer if format_unit(cell) else self.factor
@@ -222,7 +222,7 @@ class AmountColumn:
                 (str(factor), example % {"unit": unit, "number": number(first), "amount": rial(first * factor)})
                 for factor, unit in UNITS.items()
             )
-            title = _("In which unit are the amounts under “%(head)s”?") % {"head": self.head}
+            title = _("What unit are the amounts under “%(head)s” in?") % {"head": self.head}
             self.checked.ask(Missing(self.key, title, choices, place))
         for factor in sorted(self.used):
             text = _("Amounts under “%(head)s” are read as %(unit)s: 1 is %(amount)s.")
@@ -236,7 +236,7 @@ class AmountColumn:
         for row, cells in self.sheet.table.totals if len(self.used) == 1 else ():
             total, above = self.total_in(cells), sums[bisect_left(rows, row)]
             if total is not None and above - total not in earlier and total != sums[-1]:
-                text = _("The file's total is %(total)s, but the rows that were read above it sum to %(sum)s.")
+                text = _("The file’s total is %(total)s, but the rows read above it add up to %(sum)s.")
                 self.checked.warnings.add(text % {"total": rial(total), "sum": rial(above)}, self.sheet.name, row)
             earlier.add(above)
 

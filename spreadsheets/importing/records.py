@@ -85,7 +85,7 @@ def check_records(factory: Factory, sheets: list[Sheet], answers: Answers) -> Ch
             line.refuse_all(refusal)
     records = [record for _line, record in rows]
     checked.content = (reader, records)
-    checked.figures = [(_("New"), localised(len(rows))), (_("Passed over"), localised(passed))]
+    checked.figures = [(_("New"), localised(len(rows))), (_("Skipped"), localised(passed))]
     if checked.is_good and records:
         checked.heads, checked.rows = list(reader.heads), list(map(reader.shown, records))
         checked.figures += reader.totals(records)
@@ -94,5 +94,5 @@ def check_records(factory: Factory, sheets: list[Sheet], answers: Answers) -> Ch
 
 def write_records(checked: Checked) -> Written:
     reader, records = checked.content
-    text = ngettext("%(count)s row was written.", "%(count)s rows were written.", len(records))
+    text = ngettext("%(count)s row was imported.", "%(count)s rows were imported.", len(records))
     return Written(text % {"count": localised(len(records))}, list(map(reader.write, records)))

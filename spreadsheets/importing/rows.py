@@ -12,6 +12,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from persian.text import normalise
+from spreadsheets.export.labels import export_label
 from spreadsheets.importing.spec import LEFT_OUT, Answers, Checked, Unknown
 from spreadsheets.importing.values import PERCENT, day_of, quantity_of, split_names
 from spreadsheets.reading.cells import cell_text, is_merged, says_nothing, unmerged
@@ -97,7 +98,7 @@ class Line:
         """With six decimals, so that the shares of a formula can be rounded together."""
         value, unit = self.quantity(name, is_percent=True)
         if value is not None and (unit not in ("", PERCENT) or abs(value) >= 10**6):
-            self.refuse(name, _("Write a percent, such as 25."))
+            self.refuse(name, _("Enter a percentage, such as 25."))
             return None
         return None if value is None else round(value, 6)
 
@@ -141,6 +142,7 @@ def words_of(choices: Iterable[tuple[str, Any]]) -> Choices:
     for key, label in choices:
         for language in ("fa", "en"):
             with translation.override(language):
-                found |= {head_key(text): key for text in (str(label), *EXPLAINED.split(str(label))[:1])}
+                for said in (str(label), export_label(label)):
+                    found |= {head_key(text): key for text in (said, *EXPLAINED.split(said)[:1])}
         found[head_key(key)] = key
     return found

@@ -13,7 +13,7 @@ from spreadsheets.reading.columns import Column
 from spreadsheets.reading.sheets import Kind, Sheet
 
 MOST_PROBLEMS = 200
-LEFT_OUT = _("leave it out")
+LEFT_OUT = _("skip it")
 
 
 @dataclass

@@ -71,7 +71,7 @@ def obstacles_to(undo: Undo, batch: ImportBatch, user: Any) -> list[str]:
     if batch.undone_at:
         return [_("This import has already been undone.")]
     if not undo.is_allowed(user):
-        return [_("You may import, but undoing this import needs a permission that you do not have.")]
+        return [_("You can import, but you do not have the permission needed to undo this import.")]
     own = set(batch.row_ids)
     later = ImportBatch.objects.filter(kind=batch.kind, pk__gt=batch.pk, undone_at=None).exclude(changed={})
     text = _("The import of “%(name)s” on %(moment)s changed these rows again. Undo that one first.")
@@ -92,7 +92,7 @@ def undo_import(*, undo: Undo, batch: ImportBatch, by: Any, reason: str) -> Impo
     """All rows or none. Raises ValidationError without a reason, or with what rests on the rows."""
     reason = normalise(reason)
     if not reason:
-        raise ValidationError(_("Say why the import is undone."))
+        raise ValidationError(_("Give a reason for undoing the import."))
     batch = ImportBatch.objects.select_for_update().get(pk=batch.pk)
     undo.lock(batch)
     if obstacles := obstacles_to(undo, batch, by):

@@ -54,7 +54,7 @@ def time_of(found: re.Match[str]) -> dt.time:
     if (hour, minute) == (24, 0):
         return dt.time(23, 59)
     if hour > 23 or minute > 59:
-        raise ValueError(_("Write the time as hour and minute, such as 14:30."))
+        raise ValueError(_("Enter the time in hours and minutes, such as 14:30."))
     return dt.time(hour, minute)
 
 
@@ -79,9 +79,9 @@ def quantity_of(cell: Any, *, is_percent: bool = False) -> tuple[Decimal | None,
     if ONE_POINT.fullmatch(found["number"]) and unit != PERCENT and not is_percent:
         raise unclear(found["number"])
     if DECIMAL_COMMA.fullmatch(found["number"]):
-        raise ValidationError(_("Write decimals with a point, such as 62.5, and not with a comma."), code="invalid")
+        raise ValidationError(_("Use a decimal point, as in 62.5, not a comma."), code="invalid")
     if unit and unit != PERCENT and not re.fullmatch(r"[^\W\d][\w ()/.]*|[﷼$€£]", unit):
-        raise ValidationError(_("Enter a number with at most two decimals."), code="invalid")
+        raise ValidationError(_("Enter a number with up to two decimal places."), code="invalid")
     return read_number(found["number"], places=20), unit
 
 

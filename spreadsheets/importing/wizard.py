@@ -66,7 +66,7 @@ def import_steps(
     if request.method == "POST" and "list" in request.POST:
         sent = reopened(request, importer)
         if sent is None:
-            messages.error(request, _("This preview is no longer valid. Send the file again."))
+            messages.error(request, _("This preview is no longer valid. Upload the file again."))
         else:
             act = request.POST.get("act", "")
             is_matching = act == "match" or (act == "answer" and not is_answered(request, importer, sent))
@@ -98,7 +98,7 @@ def opened(upload: Any, importer: Importer) -> Sent:
     answers = without_references(answers, importer)
     sheets = read_sheets(content, importer.kinds, answers.heads)
     if sum(len(sheet.table.rows) for sheet in sheets) > importer.most:
-        text = _("At most %(rows)s rows in one file. Send it in parts.") % {"rows": localised(importer.most)}
+        text = _("A file can have at most %(rows)s rows. Upload it in parts.") % {"rows": localised(importer.most)}
         raise ValidationError({"file": text})
     return Sent(sheets, answers, uuid.uuid4().hex, upload.name)
 

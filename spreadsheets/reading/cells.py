@@ -11,14 +11,16 @@ from django.utils.translation import gettext_lazy as _
 
 from spreadsheets.export.spreadsheets import unescaped
 
-ERROR = _("The cell holds an error of the spreadsheet (%(value)s). Correct its formula, or write the value itself.")
-UNCOMPUTED = _("The cell holds a formula without a result. Open the file in a spreadsheet program and save it once.")
-MERGED = _("The cell is merged with the one above or beside it. Part the cells and write the value in each row.")
+ERROR = _("The cell contains a spreadsheet error (%(value)s). Correct the formula or enter the value directly.")
+UNCOMPUTED = _("The cell contains a formula with no result. Open the file in a spreadsheet program and save it again.")
+MERGED = _("The cell is merged with the one above or beside it. Unmerge the cells and enter the value in each row.")
 SHORTENED = _(
-    "The spreadsheet shortened this number to %(value)s. Format the column as text and write the number once more."
+    "The spreadsheet program shortened this number to %(value)s. Format the column as text and enter the number again."
 )
-LOST = _("The letters of this text were lost when the file was saved. Save it as an Excel file (xlsx) and send that.")
-LOST_DAY = _("The spreadsheet lost this day. Format the column as text and write the day once more.")
+LOST = _(
+    "The characters in this text were lost when the file was saved. Save it as an Excel file (xlsx) and upload that."
+)
+LOST_DAY = _("The spreadsheet program lost this date. Format the column as text and enter the date again.")
 REASONS = (ERROR, UNCOMPUTED, MERGED, SHORTENED, LOST, LOST_DAY)
 
 ERRORS = re.compile(r"#(?:N/A|REF!|VALUE!|DIV/0!|NAME\?|NULL!|NUM!|SPILL!|CALC!)|Err:\d{3}", re.IGNORECASE)

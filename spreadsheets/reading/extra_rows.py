@@ -67,14 +67,14 @@ class RowSorter:
             return self.EMPTY, ""
         labels = [search_key(word) for word in words if HINT.search(word)]
         if labels and self.is_total(cells, filled, words):
-            return self.TOTAL, _("A total or subtotal.")
+            return self.TOTAL, _("This row is a total or subtotal.")
         is_labelled = bool(labels) and bool(SIGNATURE.fullmatch(search_key(words[0])))
         is_below_labels = self.signed.issuperset(places) and not NOT_A_NAME.search(" ".join(words))
         self.signed = set(places) if is_labelled else set()
         if (is_labelled or is_below_labels) and len(words) == len(filled):
             return self.OTHER, _("Signatures.")
         if (len(filled) > 1 and filled == self.head_cells) or is_heads(cells, self.heads):
-            return self.OTHER, _("The headings are repeated.")
+            return self.OTHER, _("Repeated headings.")
         if len(filled) == len(words) == 1:
             is_remark = REMARK.fullmatch(search_key(words[0]))
             if is_remark or places[0] in self.numbering or self.spans_columns(cells, places[0]):
@@ -119,9 +119,9 @@ def why_under_heads(cells: Iterable[Any]) -> str:
     """Why the row right under the heads belongs to them; '' for one that does not."""
     texts = [plain(cell_text(cell)) for cell in cells if not (is_nothing(cell) or isinstance(cell, Fault))]
     if texts and all(UNIT.fullmatch(text) or IN_BRACKETS.fullmatch(text) for text in texts):
-        return _("The units of the columns.")
+        return _("Column units.")
     if len(texts) > 2 and texts == [str(number) for number in range(1, len(texts) + 1)]:
-        return _("The numbers of the columns.")
+        return _("Column numbers.")
     return ""
 
 

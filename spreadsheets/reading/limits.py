@@ -47,7 +47,7 @@ def refuse_hostile(content: bytes, name: str) -> None:
     """Raises ValidationError, in the reader's words, when the file is too large or is not what it says."""
     if len(content) > MAX_BYTES:
         megabytes = localised(MAX_BYTES // (1024 * 1024))
-        raise refused(_("The file is larger than %(limit)s MB. Send it in parts.") % {"limit": megabytes})
+        raise refused(_("The file is larger than %(limit)s MB. Upload it in parts.") % {"limit": megabytes})
     if not name.lower().endswith(ENDINGS):
         raise no_list()
     if content.startswith(b"PK"):
@@ -59,7 +59,7 @@ def refuse_hostile(content: bytes, name: str) -> None:
 
 
 def no_list() -> ValidationError:
-    return refused(_("Send a spreadsheet: an Excel file (xlsx, xls), an OpenDocument one (ods), or CSV."))
+    return refused(_("Upload a spreadsheet in Excel (xlsx, xls), OpenDocument (ods) or CSV format."))
 
 
 def refused(text: str) -> ValidationError:
@@ -67,16 +67,16 @@ def refused(text: str) -> ValidationError:
 
 
 def damaged() -> ValidationError:
-    return refused(_("The file is damaged. Save it again and send it."))
+    return refused(_("The file is damaged. Save it again and upload the new copy."))
 
 
 def locked() -> ValidationError:
-    return refused(_("The file is locked by a password. Save it without one and send it again."))
+    return refused(_("The file is password-protected. Save it without a password and upload it again."))
 
 
 def too_many_rows() -> ValidationError:
     words = {"rows": localised(MAX_ROWS), "columns": localised(MAX_COLUMNS)}
-    return refused(_("A file may have at most %(rows)s rows and %(columns)s columns. Send it in parts.") % words)
+    return refused(_("A file can have at most %(rows)s rows and %(columns)s columns. Upload it in parts.") % words)
 
 
 def refuse_far_cells(content: bytes) -> None:
@@ -88,7 +88,7 @@ def refuse_far_cells(content: bytes) -> None:
     if corners and all(is_beyond(*corner) for corner in corners.values()):
         raise too_many_rows()
     if sum((bottom + 1) * (right + 1) for bottom, right in corners.values()) > MAX_OLD_CELLS:
-        raise refused(_("The sheets of this file are too large together. Save it as xlsx and send that."))
+        raise refused(_("The combined size of the sheets in this file is too large. Save it as xlsx and upload that."))
 
 
 def is_beyond(row: int, column: int) -> bool:
@@ -153,12 +153,12 @@ def refuse_archive(content: bytes) -> None:
     unzipped = sum(part.file_size for part in parts)
     largest = max((part.file_size for part in parts), default=0)
     if len(parts) > MAX_PARTS:
-        raise refused(_("The file has too many sheets or pictures. Copy the list into a new file and send that."))
+        raise refused(_("The file has too many sheets or images. Copy the table into a new file and upload that."))
     if largest > MAX_PART or unzipped > min(MAX_UNZIPPED, MAX_RATIO * len(content)):
-        raise refused(_("The file unpacks to far more than it should. Save it again and send it."))
+        raise refused(_("The file is too large when uncompressed. Save it again and upload the new copy."))
     names = {part.filename for part in parts}
     if any("vbaProject" in name for name in names):
-        raise refused(_("The file holds macros. Save it as an Excel file without them (xlsx) and send that."))
+        raise refused(_("The file contains macros. Save it as an Excel file without macros (xlsx) and upload that."))
     if "encrypted-package" in names:
         raise locked()
     if not names & {"xl/workbook.xml", "content.xml"}:
@@ -205,7 +205,9 @@ def refuse_part(archive: zipfile.ZipFile, name: str) -> None:
             raise too_many_rows()
         strings += chunk.count(b"<si") if name == "xl/sharedStrings.xml" else 0
         if strings > MAX_STRINGS:
-            raise refused(_("The file holds too many different texts. Copy the list into a new file and send that."))
+            raise refused(
+                _("The file contains too many different text values. Copy the table into a new file and upload that.")
+            )
 
 
 def is_oversized(archive: zipfile.ZipFile, name: str) -> bool:

@@ -126,7 +126,7 @@ def book_sheets(book: Book, known: list[tuple[Kind, Columns]]) -> list[Sheet]:
     sheets, refusal, taken = [], nothing(), chosen(found)
     for one in found:
         if one.name not in taken:
-            unread.append((one.name, _("Its headings are not those of this list.")))
+            unread.append((one.name, _("Its headings do not match this import.")))
             continue
         try:
             sheets.append(Sheet(one.kind.name, one.name, table_of(book.grid(one.name), one.columns), taken[one.name]))

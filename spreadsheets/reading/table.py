@@ -148,9 +148,11 @@ def faults_told() -> Iterator[None]:
     try:
         yield
     except csv.Error as error:
-        text = _("A quotation mark in this text does not close. Save it as an Excel file (xlsx) and send that.")
+        text = _("A closing quotation mark is missing in this file. Save it as an Excel file (xlsx) and upload that.")
         if "field limit" in str(error):
-            text = _("A cell is far too long, or a quotation mark does not close. Save the file as xlsx and send that.")
+            text = _(
+                "A cell is too long, or a closing quotation mark is missing. Save the file as xlsx and upload that."
+            )
         raise ValidationError(text, code="refused") from error
     except ValidationError:
         raise
@@ -188,7 +190,7 @@ def table_of(grid: Grid, columns: Columns) -> Table:
     table.place(columns, columns.arranged(heads, columns.candidates(heads)))
     sort_rows(table, grid, last + 1)
     if not table.rows:
-        raise ValidationError(_("No row stands below the names of the columns."), code="empty")
+        raise ValidationError(_("There are no rows below the column headings."), code="empty")
     if len(table.rows) > MAX_ROWS:
         raise too_many_rows()
     table.overlong = overlong_rows(table, rows) if grid.is_text else []
@@ -232,5 +234,5 @@ def overlong_rows(table: Table, rows: list[list[Any]]) -> list[int]:
 
 
 def nothing() -> ValidationError:
-    text = _("The file holds no list. A row must name the columns, the rows below it hold the values.")
+    text = _("No table was found in the file. It needs a row of column headings with the data below.")
     return ValidationError(text, code="empty")

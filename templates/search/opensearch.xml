@@ -1,7 +1,7 @@
 {% load i18n static %}{% get_current_language as LANGUAGE_CODE %}<?xml version="1.0" encoding="UTF-8"?>
 <OpenSearchDescription xmlns="http://a9.com/-/spec/opensearch/1.1/">
 <ShortName>{% translate "Cluster search" %}</ShortName>
-<Description>{% translate "Plans, decisions, firms, courses and findings of the cluster" %}</Description>
+<Description>{% translate "The cluster’s plans, decisions, firms, courses and findings" %}</Description>
 <Language>{{ LANGUAGE_CODE }}</Language>
 <InputEncoding>UTF-8</InputEncoding>
 <OutputEncoding>UTF-8</OutputEncoding>

@@ -116,37 +116,37 @@ ACTS = {
     "announce": Act(
         ANNOUNCE,
         State.OPEN,
-        gettext_lazy("Announce the course"),
+        gettext_lazy("Announce course"),
         gettext_lazy("Announce"),
-        gettext_lazy("The course is public now."),
+        gettext_lazy("The course is now public."),
     ),
     "begin": Act(
         ANNOUNCE,
         State.RUNNING,
-        gettext_lazy("Begin the course"),
-        gettext_lazy("Begin"),
-        gettext_lazy("The course runs."),
+        gettext_lazy("Start course"),
+        gettext_lazy("Start"),
+        gettext_lazy("The course has started."),
     ),
     "end": Act(
         ANNOUNCE,
         State.CLOSED,
-        gettext_lazy("End the course with its results"),
+        gettext_lazy("End course and record results"),
         gettext_lazy("End with these results"),
-        gettext_lazy("The course has ended; everybody has their result."),
+        gettext_lazy("The course has ended and everyone’s result has been recorded."),
     ),
     "cancel": Act(
         ANNOUNCE,
         State.CANCELLED,
-        gettext_lazy("Cancel the course"),
-        gettext_lazy("Cancel the course for good"),
-        gettext_lazy("The course is cancelled."),
+        gettext_lazy("Cancel course"),
+        gettext_lazy("Cancel course permanently"),
+        gettext_lazy("The course has been cancelled."),
     ),
     "copy": Act(
         "trainings.add_course",
         None,
-        gettext_lazy("Copy the course"),
-        gettext_lazy("Make the copy"),
-        gettext_lazy("This is the copy, a draft: set its registration and its days."),
+        gettext_lazy("Copy course"),
+        gettext_lazy("Create copy"),
+        gettext_lazy("This copy is a draft. Set its enrolment period and session dates."),
     ),
 }
 
@@ -199,7 +199,7 @@ def take(request, course, act, form):
     if act == "copy":
         return copy(request, course)
     if course.state == ACTS[act].becomes:
-        messages.info(request, _("This was done already."))
+        messages.info(request, _("This has already been done."))
         return to_desk(course)
     with refusal_in(form):
         outcome = run(act, course, request.user, form.cleaned_data["why"])
@@ -273,5 +273,5 @@ def add_days(request, course, form):
         warn_of_holidays(request, [row.day for row in made])
         remind_to_tell(request, course)
     else:
-        messages.info(request, _("The course has these sessions already."))
+        messages.info(request, _("The course already has these sessions."))
     return True

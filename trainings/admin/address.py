@@ -21,8 +21,8 @@ class CorrectForm(forms.Form):
     use_required_attribute = False
 
     contact = AddressField(
-        label=gettext_lazy("The right e-mail address or mobile number"),
-        help_text=gettext_lazy("It takes the place of the earlier one of its kind."),
+        label=gettext_lazy("Correct email address or mobile number"),
+        help_text=gettext_lazy("This replaces the existing email address or mobile number, whichever you enter."),
         widget=forms.TextInput({"dir": "ltr", "autocomplete": "off"}),
     )
 
@@ -39,11 +39,13 @@ def learner_address(request: HttpRequest, pk: int) -> HttpResponse:
         except ValidationError as refusal:
             form.add_error("contact", refusal.messages)
         else:
-            messages.success(request, _("The address was corrected. Both addresses are told."))
+            messages.success(
+                request, _("The contact details were corrected. Both the old and new addresses will be notified.")
+            )
             return redirect("admin:trainings_learner_change", learner.pk)
     context = admin.site.each_context(request) | {
         "opts": Learner._meta,
-        "title": _("Correct the address"),
+        "title": _("Correct contact details"),
         "learner": learner,
         "form": form,
     }

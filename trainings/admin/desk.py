@@ -41,7 +41,7 @@ def course_desk(request, pk):
         course = get_object_or_404(courses, pk=pk)
     context = admin.site.each_context(request) | {
         "opts": Course._meta,
-        "title": _("Desk of the course"),
+        "title": _("Manage course"),
         "course": course,
         "groups": groups_of(course),
         "sessions": (sessions := list(attendance.with_recorded(course.sessions))),
@@ -73,7 +73,7 @@ def take(request, course, act, enrolling, seats):
             return []
         return None
     if act not in MOVES:
-        return [_("Choose what is to be done.")]
+        return [_("Choose an action.")]
     row = get_object_or_404(
         course.enrolments.select_related("learner"), pk=sent_number(request.POST.get("enrolment", ""))
     )
@@ -90,7 +90,7 @@ def tell(request, course):
     if outcome.queued or outcome.unreachable:
         outcome.report(request)
     else:
-        messages.info(request, _("Everybody knows it as it is."))
+        messages.info(request, _("Everyone already has the current details."))
 
 
 def enrol(request, course, form):
@@ -101,12 +101,12 @@ def enrol(request, course, form):
     made = enrol_person(course=course, door=Enrolment.Door.STAFF, by=request.user, **who)
     learner = made.learner
     if made.state == Enrolment.State.CONFIRMED:
-        text = _("%(person)s has a place.")
+        text = _("%(person)s is enrolled.")
     else:
-        text = _("The course is full: %(person)s is on the wait list.")
+        text = _("The course is full, so %(person)s is on the waiting list.")
     messages.success(request, text % {"person": learner.full_name})
     if search_key(learner.full_name) != search_key(data["full_name"]):
-        text = _("This address belongs to %(person)s, who is known by this name; the name that you typed was not kept.")
+        text = _("These contact details are already registered to %(person)s, so the name you entered was not saved.")
         messages.warning(request, text % {"person": learner.full_name})
 
 
@@ -121,7 +121,7 @@ def move(request, enrolment, act):
     person = {"person": enrolment.learner.full_name}
     if act == "withdraw":
         places.withdraw(enrolment=enrolment, by=request.user, why=request.POST.get("why", "")[:300])
-        messages.success(request, _("The enrolment of %(person)s was withdrawn.") % person)
+        messages.success(request, _("%(person)s’s enrolment was withdrawn.") % person)
     else:
         places.promote(enrolment=enrolment, by=request.user, adds_place=act == "add_place")
-        messages.success(request, _("%(person)s has a place.") % person)
+        messages.success(request, _("%(person)s is enrolled.") % person)

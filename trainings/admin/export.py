@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from members.exchange.lists import ENDINGS, Sheet
 from members.exchange.sending import send_list
 from persian.jalali import format_day, format_moment
+from spreadsheets.export.labels import export_label
 from trainings.importing.columns import HEADS
 from trainings.importing.exported import DOOR, EMAIL, FIRM, MOBILE, NUMBER, PEOPLE, STATE, WHEN
 from trainings.models import Course
@@ -29,7 +30,7 @@ def open_people(user, query):
     """Everybody who is or was in the course, in the order of their numbers; ``query``: its key. Two queries."""
     course = Course.objects.visible_to(user).filter(pk=query).first()
     if course is None:
-        raise ValidationError(_("This course is not there any more."), code="refused")
+        raise ValidationError(_("This course no longer exists."), code="refused")
     days = list(course.sessions.all())
     heads = [NUMBER, HEADS["full_name"], EMAIL, MOBILE, FIRM, HEADS["firm"], STATE, DOOR, WHEN]
     return Sheet(
@@ -51,6 +52,7 @@ def texts(rows, days):
         code = row.firm.tracking_code if row.firm else ""
         yield [
             str(row.number), row.learner.full_name, row.learner.email or "", row.learner.mobile or "",
-            row.firm.name if row.firm else "", code, str(row.state_at(now).label), row.get_door_display(),
-            format_moment(row.enrolled_at), *(marks.get(day.pk, "") for day in days),
+            row.firm.name if row.firm else "", code, export_label(row.state_at(now).label),
+            export_label(row.get_door_display()), format_moment(row.enrolled_at),
+            *(marks.get(day.pk, "") for day in days),
         ]  # fmt: skip

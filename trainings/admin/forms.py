@@ -60,9 +60,11 @@ class SessionFormSet(BaseInlineFormSet):
         days = [form.cleaned_data["day"] for form in self.kept_forms() if form.cleaned_data.get("day")]
         course = self.instance
         if not days and course.pk and course.state != Course.State.DRAFT:
-            raise ValidationError(gettext("An announced course has days: give it another one, or cancel the course."))
+            raise ValidationError(
+                gettext("An announced course needs at least one session. Add another, or cancel the course.")
+            )
         if days and course.closes_on and course.closes_on >= min(days):
-            text = gettext("Registration is open until %(last)s, but the course would begin on %(first)s.")
+            text = gettext("Enrolment is open until %(last)s, but the course would start on %(first)s.")
             raise ValidationError(text % {"last": format_day(course.closes_on), "first": format_day(min(days))})
 
     def kept_forms(self):
@@ -77,12 +79,12 @@ class SeriesForm(forms.Form):
         widget=forms.CheckboxSelectMultiple,
     )
     first_on = JalaliDateField(label=_("From day"))
-    count = WholeNumberField(label=_("How many sessions"), min_value=1, max_value=MOST)
+    count = WholeNumberField(label=_("Number of sessions"), min_value=1, max_value=MOST)
     starts_at = LocalTimeField(label=_("From"))
     ends_at = LocalTimeField(label=_("To"))
     skips_holidays = forms.BooleanField(
-        label=_("Pass over official holidays"),
-        help_text=_("The series then ends later. Holidays of the lunar calendar are estimated and may move by a day."),
+        label=_("Skip public holidays"),
+        help_text=_("The series will then end later. Lunar calendar holidays are estimated and may move by a day."),
         required=False,
         initial=True,
     )
@@ -90,7 +92,7 @@ class SeriesForm(forms.Form):
     def clean(self):
         data = super().clean()
         if data.get("starts_at") and data.get("ends_at") and data["ends_at"] <= data["starts_at"]:
-            self.add_error("ends_at", gettext("A session ends after it begins."))
+            self.add_error("ends_at", gettext("A session must end after it starts."))
         return data
 
 
@@ -98,7 +100,7 @@ class WhyForm(forms.Form):
     hides_optional = True
 
     why = NormalisedCharField(
-        label=_("Why the course is cancelled"),
+        label=_("Reason for cancelling"),
         max_length=500,
         required=False,  # the service says what is missing
         widget=forms.Textarea({"rows": 3}),
@@ -116,10 +118,10 @@ class FirmField(forms.CharField):
         known = firms.filter(Q(tracking_code=to_latin(text).upper()) | Q(match_key=key))[:MOST_NAMED]
         found = list(known or firms.filter(match_key__contains=key)[:MOST_NAMED])
         if not found:
-            raise ValidationError(gettext("No active firm of this name or tracking code was found."), code="invalid")
+            raise ValidationError(gettext("No active firm was found with this name or tracking code."), code="invalid")
         if len(found) > 1:
             names = gettext(", ").join(f"{firm.name} ({firm.tracking_code})" for firm in found)
-            text = gettext("Several firms are called so: %(names)s. Write the tracking code.")
+            text = gettext("Several firms match this name: %(names)s. Enter the tracking code.")
             raise ValidationError(text % {"names": names}, code="several")
         return found[0]
 
@@ -133,7 +135,7 @@ class EnrolForm(forms.Form):
         label=_("Full name"), max_length=120, widget=forms.TextInput({"autocomplete": "off"})
     )
     contact = forms.CharField(
-        label=_("E-mail or mobile number"),
+        label=_("Email or mobile number"),
         max_length=254,
         required=False,
         widget=forms.TextInput({"dir": "ltr", "autocomplete": "off"}),
@@ -148,7 +150,7 @@ class EnrolForm(forms.Form):
     def clean(self):
         data = super().clean()
         if not self.errors and not data.get("contact") and not data.get("firm"):
-            self.add_error("contact", gettext("Give an e-mail address, a mobile number, or the firm."))
+            self.add_error("contact", gettext("Enter an email address, a mobile number or the firm."))
         return data
 
 

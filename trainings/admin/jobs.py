@@ -34,8 +34,8 @@ class VacancyAdmin(SeenAdmin, ReadOnlyAdmin):  # type: ignore[misc]  # its bases
         page = reverse("trainings:job_desk", args=[vacancy.number])
         return format_html('<a href="{}"><bdi>{}</bdi></a>', page, vacancy)
 
-    @admin.display(description=_("Who offers it"))
+    @admin.display(description=_("Offered by"))
     def shown_poster(self, vacancy: Vacancy) -> SafeString:
         return format_html("<bdi>{}</bdi>", vacancy.poster)
 
-    shown_day = column(_("last day to apply"), "last_day", format_day)
+    shown_day = column(_("application deadline"), "last_day", format_day)

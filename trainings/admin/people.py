@@ -36,7 +36,7 @@ class SeenAdmin(CouncilAdmin):
 class LearnerEnrolments(ReadOnlyInline):
     model = Enrolment
     fields = readonly_fields = ["shown_course", "shown_number", "shown_state", "shown_at"]
-    verbose_name_plural = gettext_lazy("courses of this person")
+    verbose_name_plural = gettext_lazy("this person’s courses")
 
     def get_queryset(self, request):
         return super().get_queryset(request).select_related("course", "learner")
@@ -48,7 +48,7 @@ class LearnerEnrolments(ReadOnlyInline):
 
     shown_number = column(gettext_lazy("queue number"), "number", localised, order=None)
 
-    @admin.display(description=gettext_lazy("state"))
+    @admin.display(description=gettext_lazy("status"))
     def shown_state(self, row):
         return row.state_at(timezone.now()).label
 
@@ -81,7 +81,7 @@ class EnrolmentAdmin(SeenAdmin, ReadOnlyAdmin):
 
     shown_name = column(gettext_lazy("full name"), "learner__full_name", isolated, order="learner__sort_text")
 
-    @admin.display(description=gettext_lazy("state"), ordering="state")
+    @admin.display(description=gettext_lazy("status"), ordering="state")
     def shown_state(self, row):
         """An offer whose time is over has lapsed, whether or not the clock has come by."""
         return row.state_at(timezone.now()).label
@@ -120,7 +120,9 @@ def learner_erase(request, pk):
     form = PseudonymiseForm(request.POST if request.method == "POST" else None, person=learner)
     if request.method == "POST" and form.is_valid():
         erase_learner(learner=learner, by=request.user)
-        messages.success(request, _("The person's data was removed; their courses stay under a number."))
+        messages.success(
+            request, _("The person’s data was removed. Their course records are kept under an anonymous number.")
+        )
         return redirect("admin:trainings_learner_changelist")
     context = admin.site.each_context(request) | {
         "opts": Learner._meta,

@@ -18,12 +18,12 @@ def remind_to_tell(request: HttpRequest, course: Course) -> None:
     people = sum(one.people for one in untold_of(course, list(course.sessions.all())))
     if people:
         text = ngettext(
-            "%(count)s person was told other days, another place or fee.",
-            "%(count)s people were told other days, another place or fee.",
+            "%(count)s person has not been notified of changes to the dates, venue or fee.",
+            "%(count)s people have not been notified of changes to the dates, venue or fee.",
             people,
         )
         desk = reverse("admin:trainings_course_desk", args=[course.pk])
         minutes = localised(GRACE.seconds // 60)
-        later = _("They will be told automatically in %(minutes)s minutes.") % {"minutes": minutes}
+        later = _("They will be notified automatically in %(minutes)s minutes.") % {"minutes": minutes}
         words = f"{text % {'count': localised(people)}} {later}"
-        messages.warning(request, format_html('{} <a href="{}">{}</a>', words, desk, _("See it and tell them")))
+        messages.warning(request, format_html('{} <a href="{}">{}</a>', words, desk, _("Review and notify them")))

@@ -81,10 +81,12 @@ def feedback(request, link):
     """Five grades, or what came of it; who answered already is thanked and asked nothing more."""
     enrolment, kind = link.subject
     if not may_answer(enrolment, kind):
-        return closed_form(request, _("This course asks you nothing."), form=FORMS[kind](), status=404)
+        return closed_form(
+            request, _("There are no questions for you about this course."), form=FORMS[kind](), status=404
+        )
     if first := CourseFeedback.objects.filter(enrolment=enrolment, kind=kind).first():
         if normalise(request.POST.get("comment", "")) not in ("", first.comment):
-            return closed_form(request, _("Your answer was received already. Thank you."), form=FORMS[kind]())
+            return closed_form(request, _("We have already received your response. Thank you."), form=FORMS[kind]())
         context = {"room": "trainings", "course": enrolment.course, "is_new": "new" in request.GET}
         if enrolment.state == Enrolment.State.COMPLETED and not enrolment.learner.wants_jobs:
             context["jobs_url"] = reverse("trainings:jobs_start", args=[learner_token(enrolment.learner)])

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from council.documents.addresses import absolute, host
 from council.documents.canonical import digest
@@ -99,9 +100,9 @@ def fact_rows(words):
         (_("Name"), words["person"]),
         (_("Course"), words["course"]),
         (_("Kind"), words["kind"]),
-        (_("Length"), words["hours"]),
+        (_("Duration"), words["hours"]),
         (_("Held by"), words["provider"]),
-        (_("Held"), words["held"]),
+        (pgettext("trainings", "Dates"), words["held"]),
         (_("Attendance"), words["attended"]),
         (_("Cluster"), words["cluster"]),
         (_("Issued on"), words["issued_on"]),

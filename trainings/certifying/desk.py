@@ -9,7 +9,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from core.admin.admin import column
 from core.admin.pages import REFUSED, for_who_may
@@ -28,8 +28,8 @@ ON_A_PAGE = 100
 
 class RevokeForm(forms.Form):
     why = forms.CharField(
-        label=gettext_lazy("Why"),
-        help_text=gettext_lazy("Whoever checks the code will read this. Name no person."),
+        label=pgettext_lazy("handover", "Reason"),
+        help_text=gettext_lazy("Anyone who checks the code will see this. Do not include names."),
         max_length=500,
         widget=forms.Textarea({"rows": 3}),
     )
@@ -92,7 +92,7 @@ def certificate_revoke(request, pk):
         except ValidationError as refusal:
             form.add_error("why", refusal.messages)
         else:
-            messages.success(request, _("The certificate is revoked. Its page tells whoever checks it."))
+            messages.success(request, _("The certificate has been revoked. Anyone who checks it will see this."))
             return redirect("admin:trainings_course_certificates", certificate.enrolment.course_id)
     check = check_code(certificate.code)
     facts = fact_rows(certificate_words(check.payload)) if check.payload else []
@@ -121,7 +121,7 @@ class CertificateAdmin(ReadOnlyAdmin, CouncilAdmin, admin.ModelAdmin):
 
     course = column(gettext_lazy("course"), "enrolment__course", order="enrolment__course__title")
 
-    @admin.display(description=gettext_lazy("page of the check"))
+    @admin.display(description=gettext_lazy("check page"))
     def page(self, certificate):
         address = reverse("trainings:certificate_check", args=[certificate.code])
         return format_html('<a href="{}">{}</a>', address, gettext_lazy("Open"))
@@ -135,7 +135,7 @@ class CertificateJobAdmin(ReadOnlyAdmin):
     list_select_related = ["course", "by"]
     list_filter = ["state"]
 
-    @admin.display(description=gettext_lazy("how far"))
+    @admin.display(description=gettext_lazy("progress"))
     def far(self, job):
         return issued_words(job)
 

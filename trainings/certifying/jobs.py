@@ -31,7 +31,7 @@ def begin_issue(*, course, by):
     """
     course = lock_course(course)
     if course.state != Course.State.CLOSED:
-        text = _("The course is «%(state)s»: certificates are issued once it has ended.")
+        text = _("The course status is “%(state)s”. Certificates are issued once it has ended.")
         raise ValidationError(text % {"state": course.get_state_display()}, code="course")
     return ordered(course.certificate_jobs, by=by, total=completed(course).count())[0]
 
@@ -46,7 +46,10 @@ def run_waiting():
 
 
 def problem():
-    return _("The portal stopped for a reason of its own. What was issued is valid; press the button again.")
+    return _(
+        "The portal stopped because of an internal error. Certificates already issued are valid. Click the button "
+        "again."
+    )
 
 
 def run(job):

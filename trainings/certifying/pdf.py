@@ -4,7 +4,7 @@ import datetime as dt
 import io
 from pathlib import Path
 
-from django.utils.translation import get_language
+from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
 
 from documents.typesetting import FONTS, as_input
@@ -50,17 +50,17 @@ def labels():
         "says": _("This certifies that"),
         "completed": _("has completed the course"),
         "kind": _("Kind"),
-        "hours": _("Length"),
+        "hours": _("Duration"),
         "provider": _("Held by"),
-        "held": _("Held"),
+        "held": pgettext("trainings", "Dates"),
         "attended": _("Attendance"),
         "issued_on": _("Issued on"),
         "code": _("Code"),
-        "check": _("Check this certificate: scan the picture or type the code at"),
-        "qr": _("QR code of the page that checks this certificate"),
-        "hash": _("Fingerprint (SHA-256)"),
+        "check": _("To check this certificate, scan the QR code or enter the code at"),
+        "qr": _("QR code for checking this certificate"),
+        "hash": _("Checksum (SHA-256)"),
         "host": _("Issued by the portal"),
-        "sample_note": _("Sample: certifies nothing."),
+        "sample_note": _("Sample: not a valid certificate."),
     }
 
 

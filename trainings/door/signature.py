@@ -44,16 +44,16 @@ def labels():
         "number": _("No."),
         "name": _("Name"),
         "firm": _("Firm"),
-        "teacher": _("Signature of the teacher"),
+        "teacher": _("Teacher’s signature"),
         "page": _("Page"),
-        "empty": _("Nobody has a place yet."),
+        "empty": _("No one is enrolled yet."),
     }
 
 
 def facts_of(session):
     course = session.course
     yield _("Held by"), str(course.provider)
-    yield _("Place"), session.place or course.shown_place
+    yield _("Location"), session.place or course.shown_place
     yield _("Teacher"), session.teacher or course.teacher
 
 

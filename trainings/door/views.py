@@ -133,7 +133,7 @@ def take_form(request, session):
         record_attendance(session=session, marks=marks, by=request.user)
     except ValidationError as refusal:
         return " ".join(refusal.messages)
-    messages.success(request, _("The list was saved."))
+    messages.success(request, _("Attendance saved."))
     return None
 
 

@@ -35,13 +35,13 @@ class EnrolForm(forms.Form):
 
     full_name = NormalisedCharField(
         label=_("Full name"),
-        help_text=_("As it is to stand on the certificate."),
+        help_text=_("As it should appear on the certificate."),
         max_length=120,
         widget=forms.TextInput({"autocomplete": "name"}),
     )
     contact = ContactField(
-        help_text=_("A six-digit code is sent there, later what concerns your place. Such as 09123456789."),
-        mail_help=_("A six-digit code is sent there, later what concerns your place."),
+        help_text=_("We will send a six-digit code here, then updates about your enrolment. Example: 09123456789."),
+        mail_help=_("We will send a six-digit code here, then updates about your enrolment."),
     )
     firm = forms.ModelChoiceField(
         label=_("For"),
@@ -70,8 +70,8 @@ class ContactForm(forms.Form):
     use_required_attribute = False
 
     contact = ContactField(
-        help_text=_("The one with which you enrolled. Such as 09123456789."),
-        mail_help=_("The one with which you enrolled."),
+        help_text=_("The one you enrolled with. Example: 09123456789."),
+        mail_help=_("The one you enrolled with."),
     )
 
 

@@ -14,7 +14,7 @@ class PersonForm(forms.Form):
 
     full_name = NormalisedCharField(label=_("Full name"), max_length=120)
     contact = NormalisedCharField(
-        label=_("E-mail or mobile number"),
+        label=_("Email or mobile number"),
         max_length=254,
         required=False,
         widget=forms.TextInput({"dir": "ltr"}),

@@ -137,7 +137,7 @@ def firm_course(request, firm, slug):
         if enrol_rows(request, firm, course, rows):
             return redirect("trainings:firm_course", firm.tracking_code, course.slug)
         if not course.is_open_on(today()):
-            return closed_form(request, _("Registration for this course is not open."), back=request.path)
+            return closed_form(request, _("This course is not open for enrolment."), back=request.path)
     return show(
         request,
         firm,
@@ -169,7 +169,7 @@ def enrol_rows(request, firm, course, rows):
         if form.is_valid() and enrol_row(request, firm, course, form):
             rows[place] = forms.rows()[place]
     if not filled:
-        messages.error(request, _("Write the name of at least one person."))
+        messages.error(request, _("Enter at least one name."))
     return bool(filled) and not any(rows[place].is_bound for place in filled)
 
 
@@ -179,7 +179,7 @@ def enrol_row(request, firm, course, form):
     try:
         if form.cleaned_data["contact"]:
             invite_row(request, firm, course, form)
-            done = _("%(person)s: a message is on its way. The place is given when it is confirmed there.")
+            done = _("%(person)s has been sent a message and will get the place after confirming.")
         else:
             facts["state"] = enrol_once(request, firm, course, form).label
             done = _("%(person)s: %(state)s.")
@@ -221,20 +221,20 @@ def key_of(request, firm, course, form):
 def words(refusal, full_name):
     """Why not; of a person who is there already only the name that the firm has typed itself."""
     if getattr(refusal, "code", "") == "twice":
-        return _("%(person)s is in this course already.") % {"person": full_name}
+        return _("%(person)s is already on this course.") % {"person": full_name}
     return refusal.messages
 
 
 @require_POST
 @active_firm
 def firm_withdraw(request, firm, slug, number):
-    return act(request, firm, slug, number, withdraw, _("%(person)s's place was given back."))
+    return act(request, firm, slug, number, withdraw, _("%(person)s was withdrawn from the course."))
 
 
 @require_POST
 @active_firm
 def firm_accept(request, firm, slug, number):
-    return act(request, firm, slug, number, accept_offer, _("%(person)s has the place."))
+    return act(request, firm, slug, number, accept_offer, _("%(person)s’s place is confirmed."))
 
 
 @require_POST
@@ -244,7 +244,7 @@ def firm_take_back(request, firm, slug, pk):
     course = get_object_or_404(Course.objects.visible_to(request.user), slug=slug)
     asked = get_object_or_404(invited(course, firm), pk=pk)
     withdraw_invitation(request=asked)
-    messages.success(request, _("%(person)s is not asked any more.") % {"person": asked.full_name})
+    messages.success(request, _("The invitation to %(person)s was withdrawn.") % {"person": asked.full_name})
     return redirect("trainings:firm_course", firm.tracking_code, slug)
 
 
@@ -259,7 +259,7 @@ def act(request, firm, slug, number, service, done):
         messages.error(request, " ".join(refusal.messages))
     else:
         if service is withdraw and enrolment.state == Enrolment.State.WAITING:
-            done = _("%(person)s is not on the wait list any more.")
+            done = _("%(person)s is no longer on the waiting list.")
         messages.success(request, done % {"person": enrolment.learner})
     return redirect("trainings:firm_course", firm.tracking_code, slug)
 

@@ -7,6 +7,7 @@ from django.utils import translation
 from django.utils.translation import gettext_lazy
 
 from persian.text import search_key
+from spreadsheets.export.labels import export_label
 from trainings.models import Enrolment
 from trainings.models.learner import REMOVED
 
@@ -22,7 +23,7 @@ def in_both_languages(text):
     found = set()
     for language in ("fa", "en"):
         with translation.override(language):
-            found.add(search_key(str(text)))
+            found |= {search_key(str(text)), search_key(export_label(text))}
     return found
 
 

@@ -14,7 +14,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import ngettext, pgettext
 from django.views.decorators.http import require_safe
 
 from accounts.models import canonical_address
@@ -84,11 +84,19 @@ def check(course: Course, sheets: list[Sheet], answers: Answers) -> Checked:
     look_ahead(people, course)
     compare_names(people)
     checked.content = [{"full_name": one.full_name, "contact": one.contact, "firm": one.firm} for one in people]
-    words = {"place": _("gets a place"), "wait": _("goes on the wait list"), "already": _("is in the course already")}
-    titles = {"place": _("Get a place"), "wait": _("Go on the wait list"), "already": _("Are in the course already")}
+    words = {
+        "place": _("will be enrolled"),
+        "wait": _("will join the waiting list"),
+        "already": _("already on the course"),
+    }
+    titles = {
+        "place": _("Will be enrolled"),
+        "wait": _("Will join the waiting list"),
+        "already": _("Already on the course"),
+    }
     counts = {name: sum(one.outcome == name for one in people) for name in titles}
     checked.figures = [(titles[name], localised(count)) for name, count in counts.items()]
-    checked.heads = [_("Full name"), _("E-mail or mobile number"), _("Firm"), _("What happens")]
+    checked.heads = [_("Full name"), _("Email or mobile number"), _("Firm"), pgettext("trainings", "Outcome")]
     checked.rows = [[one.full_name, contact(one.contact), str(one.firm or ""), words[one.outcome]] for one in people]
     return checked
 
@@ -106,7 +114,7 @@ def read_person(line: Line) -> Person:
     """A firm that was said for the whole list sends those alone who have no address."""
     full_name = line.text("full_name")
     if not full_name or len(full_name) > LONGEST_NAME:
-        text = _("Write the name, with at most %(limit)s characters.")
+        text = _("Enter a name of up to %(limit)s characters.")
         line.refuse("full_name", text % {"limit": localised(LONGEST_NAME)})
     columns = [name for name in ("contact", "email", "mobile") if line.has(name)]
     code = line.text("firm_code") if line.has("firm_code") or not columns else ""
@@ -122,7 +130,10 @@ def address_of(line: Line, columns: list[str]) -> str:
         except ValidationError as refusal:
             errors.append((name, refusal))
             continue
-        text = _("A person is enrolled with one address, so that of “%(head)s” is not stored.")
+        text = _(
+            "Each person is enrolled with one email address or mobile number, so the value in “%(head)s” will not be "
+            "saved."
+        )
         for other in columns:
             if other != name:
                 line.skip(text % {"head": line.head(other)})
@@ -157,8 +168,8 @@ def ask_for_firm(people: list[Person], checked: Checked, answers: Answers) -> No
     people = [one for one in people if not one.line.bad]
     if people and not checked.problems and "firm_code" not in answers.values:
         text = ngettext(
-            "%(count)s person has neither an address nor a firm (row %(rows)s). Which firm sends this person?",
-            "%(count)s people have neither an address nor a firm (rows %(rows)s). Which firm sends them all?",
+            "%(count)s person has no contact details or firm (row %(rows)s). Which firm is sending them?",
+            "%(count)s people have no contact details or firm (rows %(rows)s). Which firm is sending them all?",
             len(people),
         )
         rows = _(", ").join(localised(one.line.row) for one in people[:MOST_NAMED])
@@ -166,7 +177,7 @@ def ask_for_firm(people: list[Person], checked: Checked, answers: Answers) -> No
         checked.missing = [Missing("firm_code", HEADS["firm"], hint=hint)]
         return
     for one in people:
-        one.line.refuse("contact", _("Give an e-mail address, a mobile number, or the firm that sends the person."))
+        one.line.refuse("contact", _("Enter an email address, a mobile number or the firm sending this person."))
 
 
 def refuse_twins(people: list[Person]) -> None:
@@ -175,7 +186,7 @@ def refuse_twins(people: list[Person]) -> None:
         if one.line.bad or not (one.contact or one.firm):
             continue
         if one.key in seen:
-            text = _("The same person stands in row %(row)s too.") % {"row": localised(seen[one.key])}
+            text = _("The same person also appears in row %(row)s.") % {"row": localised(seen[one.key])}
             one.line.refuse("contact" if one.contact else "full_name", text)
         seen.setdefault(one.key, one.line.row)
 
@@ -203,7 +214,7 @@ def compare_names(people: list[Person]) -> None:
     names, free = dict(Learner.objects.filter(pk__in=ids).values_list("pk", "full_name")), renamable(ids)
     for one in people:
         if one.learner and one.learner not in free and search_key(names[one.learner]) != search_key(one.full_name):
-            one.line.warn(_("The address belongs to somebody who is known under another name, which stays."))
+            one.line.warn(_("These contact details are registered under a different name, which will be kept."))
 
 
 def known_learners(people: list[Person]) -> dict[Any, int]:
@@ -221,7 +232,7 @@ def write(course: Course, by: Any, checked: Checked) -> Written:
     rows, already = enrol_many(course=course, people=checked.content, door=Enrolment.Door.IMPORT, by=by)
     placed = sum(row.state == Enrolment.State.CONFIRMED for row in rows)
     facts = {"placed": placed, "waiting": len(rows) - placed, "already": already}
-    text = _("%(placed)s have a place, %(waiting)s are on the wait list, %(already)s were in the course already.")
+    text = _("Enrolled: %(placed)s. On the waiting list: %(waiting)s. Already on the course: %(already)s.")
     return Written(text % {name: localised(count) for name, count in facts.items()}, rows)
 
 

@@ -15,7 +15,9 @@ from trainings.services.places import lock_course, withdraw
 
 class UndoEnrolments(Undo):
     kind = "people"
-    effect = gettext_lazy("Each enrolment is withdrawn, and the people are told. Free places go to the wait list.")
+    effect = gettext_lazy(
+        "Each enrolment will be withdrawn and the people notified. The freed places go to the waiting list."
+    )
 
     def __init__(self, course: Course) -> None:
         super().__init__(str(course.pk))
@@ -29,9 +31,9 @@ class UndoEnrolments(Undo):
 
     def obstacles(self, batch: ImportBatch) -> Iterator[str]:
         if self.course.state not in (Course.State.OPEN, Course.State.RUNNING):
-            yield _("The course is “%(state)s”.") % {"state": self.course.get_state_display()}
+            yield _("The course status is “%(state)s”.") % {"state": self.course.get_state_display()}
         for row in self.rows(batch).filter(state__in=Enrolment.ENDED_WITH_RESULT).select_related("learner"):
-            yield _("“%(row)s” has a result in the course.") % {"row": row.learner}
+            yield _("“%(row)s” already has a result for this course.") % {"row": row.learner}
         yield from dependents(Enrolment, list(self.rows(batch).values_list("pk", flat=True)), own=[EnrolmentRequest])
 
     def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:

@@ -35,7 +35,7 @@ def job_apply(request: HttpRequest, number: int) -> HttpResponse:
     if not vacancy.is_offered:
         if not is_post:
             raise Http404
-        reason = _("This is not offered any more: nothing was sent.")
+        reason = _("This vacancy has closed, so nothing was sent.")
         return closed_form(request, reason, back=reverse("trainings:job_list"), form=ApplyForm())
     draft = draft_of(request, vacancy)
     if not is_post:
@@ -63,7 +63,7 @@ def draft_is_open(request: HttpRequest, draft: Application) -> bool:
 def with_file_held(request: HttpRequest, vacancy: Vacancy, form: ApplyForm) -> ApplyForm:
     """A browser does not show a chosen file again, so it is stored while the other fields are corrected."""
     if not throttle.may(request, "upload"):
-        form.add_error("upload", _("Nothing is kept of the file while something else is wrong: choose it again."))
+        form.add_error("upload", _("The file was not saved because the form has other errors. Choose it again."))
         return form
     try:
         draft = hold_file(vacancy=vacancy, upload=form.cleaned_data["upload"])

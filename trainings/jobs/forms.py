@@ -25,19 +25,19 @@ from trainings.services.vacancies import check_last_day
 class VacancyForm(VersionedModelForm):
     """One page, short enough for a telephone. ``posters``: pairs of key and name, where there are several."""
 
-    poster = forms.ChoiceField(label=gettext_lazy("Who offers it"))
+    poster = forms.ChoiceField(label=gettext_lazy("Offered by"))
     kind = forms.ChoiceField(label=gettext_lazy("Kind"), choices=Vacancy.Kind.choices, widget=forms.RadioSelect)
     last_day = JalaliDateField(
-        label=gettext_lazy("last day to apply"),
-        help_text=gettext_lazy("After it nobody can apply; you can prolong it."),
+        label=gettext_lazy("application deadline"),
+        help_text=gettext_lazy("Applications close after this date. You can extend it."),
     )
-    places = WholeNumberField(label=gettext_lazy("how many are wanted"), min_value=1, max_value=MOST_PLACES)
+    places = WholeNumberField(label=gettext_lazy("number of positions"), min_value=1, max_value=MOST_PLACES)
     helper = laid_out(
         Group(
             "poster", "kind", "title", "capability", "city", "last_day", "places", "text",
             English("title_en", "text_en"),
-            title=gettext_lazy("The job or internship"),
-            hint=gettext_lazy("Everybody reads this, with your name as who offers it. Contacts are never shown."),
+            title=gettext_lazy("Job or internship"),
+            hint=gettext_lazy("This is public and shows your name as the employer. Contact details are never shown."),
         ),
     )  # fmt: skip
 
@@ -46,8 +46,8 @@ class VacancyForm(VersionedModelForm):
         fields = ["kind", "title", "title_en", "capability", "city", "last_day", "places", "text", "text_en"]
         labels = {"capability": gettext_lazy("field of work")}
         help_texts = {
-            "title": gettext_lazy("Such as: web designer, intern in network support."),
-            "text": gettext_lazy("What is to be done, the hours, what you pay. A few lines are enough."),
+            "title": gettext_lazy("For example: web designer, network support intern."),
+            "text": gettext_lazy("Describe the work, hours and pay. A few lines are enough."),
         }
         widgets = {
             "city": forms.TextInput({"autocomplete": "address-level2"}),
@@ -94,15 +94,15 @@ class ApplyForm(forms.Form):
         label=gettext_lazy("Full name"), max_length=120, widget=forms.TextInput({"autocomplete": "name"})
     )
     contact = AddressField(
-        help_text=gettext_lazy("A six-digit code is sent there. Only who offers this reads the address."),
-        mail_help=gettext_lazy("A six-digit code is sent there. Only who offers this reads the address."),
+        help_text=gettext_lazy("We will send a six-digit code here. Only the employer can see these contact details."),
+        mail_help=gettext_lazy("We will send a six-digit code here. Only the employer can see these contact details."),
         widget=forms.TextInput(
             {"dir": "ltr", "autocomplete": "email", "autocapitalize": "none", "spellcheck": "false"}
         ),
     )
     text = NormalisedCharField(
         label=gettext_lazy("A few lines about you"),
-        help_text=gettext_lazy("What you can do, what you have learnt, from when you have time."),
+        help_text=gettext_lazy("Your skills, what you have learnt and when you can start."),
         max_length=3000,
         widget=forms.Textarea({"rows": 6}),
     )
@@ -113,7 +113,7 @@ class ApplyForm(forms.Form):
     )
     drops_file = forms.BooleanField(required=False)
     shows_courses = forms.BooleanField(
-        label=gettext_lazy("They may see which courses of the cluster I completed"), required=False
+        label=gettext_lazy("Let the employer see which cluster courses I have completed"), required=False
     )
     key = forms.UUIDField(widget=forms.HiddenInput, required=False)
 
@@ -122,7 +122,7 @@ class ApplyForm(forms.Form):
         self.initial.setdefault("key", uuid.uuid4())
         self.draft = draft
         if draft and draft.file:
-            text = _("Attached: %(name)s. It is sent unless you choose another file.")
+            text = _("Attached: %(name)s. It will be sent unless you choose another file.")
             self.fields["upload"].help_text = text % {"name": format_html("<bdi>{}</bdi>", draft.file.name)}
             self.fields["drops_file"].label = _("Remove the attached file")
         else:
@@ -141,7 +141,7 @@ class ReplyForm(forms.Form):
 
     text = NormalisedCharField(
         label=gettext_lazy("Your reply"),
-        help_text=gettext_lazy("The applicant gets it by email or SMS, with your name and address."),
+        help_text=gettext_lazy("The applicant will receive this by email or SMS, with your name and contact details."),
         max_length=1000,
         widget=forms.Textarea({"rows": 3}),
     )
@@ -151,20 +151,20 @@ class OutcomeForm(forms.Form):
     """``graduates``: pairs of an application's key and its words, of those whose courses the portal knows."""
 
     taken_on = WholeNumberField(
-        label=gettext_lazy("How many people did you take on?"),
-        help_text=gettext_lazy("0 if nobody."),
+        label=gettext_lazy("How many people did you hire?"),
+        help_text=gettext_lazy("Enter 0 if you did not hire anyone."),
         min_value=0,
         max_value=MOST_PLACES,
     )
     people = forms.MultipleChoiceField(
-        label=gettext_lazy("Was one of these among them?"),
-        help_text=gettext_lazy("They applied here and completed a course of the cluster."),
+        label=gettext_lazy("Did you hire any of these people?"),
+        help_text=gettext_lazy("These people applied here and completed a cluster course."),
         required=False,
         widget=forms.CheckboxSelectMultiple,
     )
     from_course = WholeNumberField(
-        label=gettext_lazy("How many of them had taken a course of the cluster?"),
-        help_text=gettext_lazy("As far as you know, those ticked above included. Nobody's name is published."),
+        label=gettext_lazy("How many of them had taken a cluster course?"),
+        help_text=gettext_lazy("As far as you know, including anyone ticked above. No names are published."),
         required=False,
         min_value=0,
         max_value=MOST_PLACES,

@@ -75,7 +75,10 @@ def for_posters(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse
         user = request.user
         own = Firm.objects.of(user).exists() or InstitutionAgent.objects.institutions_of(user).exists()
         if not own and not user.has_perm(CHANGE):
-            text = _("Jobs are offered by member firms and by who acts for an institution. The secretariat names them.")
+            text = _(
+                "Only member firms and representatives of institutions can post vacancies. The secretariat designates "
+                "them."
+            )
             raise PermissionDenied(text)
         return view(request, *args, **kwargs)
 
@@ -110,7 +113,7 @@ def job_new(request: HttpRequest) -> HttpResponse:
     """``?as=`` names who offers it; the form is filled in as far as the portal knows."""
     posters = posters_of(request.user)
     if not posters:
-        raise PermissionDenied(_("Only active member firms and institutions offer jobs here."))
+        raise PermissionDenied(_("Only active member firms and institutions can post vacancies here."))
     asked = request.POST.get("poster") or request.GET.get("as")
     chosen = next((one for one in posters if one.key == asked), posters[0])
     firm = chosen.who if isinstance(chosen.who, Firm) else None
@@ -124,7 +127,13 @@ def job_new(request: HttpRequest) -> HttpResponse:
     vacancy, is_new = post_once(request, form)
     if not is_new:  # the page was sent before: what differs is a change of what it made
         return job_edit(request, vacancy.number)
-    messages.success(request, _("It stands on the page of jobs now. Who applies is told to you by e-mail and SMS."))
+    messages.success(
+        request,
+        _(
+            "The vacancy is now on the Jobs and internships page. We will notify you of each application by email and "
+            "SMS."
+        ),
+    )
     return redirect("trainings:job_desk", vacancy.number)
 
 
@@ -147,7 +156,7 @@ def job_edit(request: HttpRequest, number: int) -> HttpResponse:
     """Who lost a race by a hair is asked again with the other's values beside theirs."""
     vacancy = own_vacancy(request, number)
     if vacancy.state != Vacancy.State.OPEN:
-        reason = _("This was closed already. Post it anew if somebody is wanted again.")
+        reason = _("This vacancy is already closed. Post a new one if you are hiring again.")
         if request.method == "POST":
             form = VacancyForm(posters=[], firm=vacancy.firm)
             return closed_form(request, reason, back=reverse("trainings:job_desk", args=[number]), form=form)
@@ -239,7 +248,7 @@ def applications_to(vacancy: Vacancy, user: Any) -> list[Application]:
 def job_prolong(request: HttpRequest, number: int) -> HttpResponse:
     with refusal_told(request):
         _vacancy, outcome = services.prolong_and_tell(vacancy=own_vacancy(request, number), by=request.user)
-        messages.success(request, _("It is offered thirty days longer."))
+        messages.success(request, _("The vacancy has been extended by 30 days."))
         report(request, outcome)
     return redirect("trainings:job_desk", number)
 
@@ -257,7 +266,7 @@ def job_close(request: HttpRequest, number: int) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         with refusal_in(form, at_fields=True):
             _vacancy, outcome = services.close_and_tell(vacancy=vacancy, by=request.user, **form.cleaned_data)
-            messages.success(request, _("Thank you. It is closed, and the figures are counted."))
+            messages.success(request, _("Thank you. The vacancy is closed and your figures have been recorded."))
             report(request, outcome)
             return redirect("trainings:job_desk", number)
     return show(request, "close", status=REFUSED if form.is_bound else 200, vacancy=vacancy, form=form)

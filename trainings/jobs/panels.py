@@ -34,7 +34,7 @@ def firm_panel(firm: Firm, user: Any) -> dict[str, Any] | None:
 def own_pages(user: Any) -> list[Desk]:
     """For who acts for an institution. One query."""
     if InstitutionAgent.objects.institutions_of(user).exists():
-        return [Desk(_("Student projects and jobs of your institution"), reverse("trainings:job_desk_list"))]
+        return [Desk(_("Your institution’s student projects and jobs"), reverse("trainings:job_desk_list"))]
     return []
 
 
@@ -46,9 +46,9 @@ def outcomes_owed(user: Any) -> list[Part]:
 
 def outcome_of(vacancy: Vacancy, place: str = "") -> Ask:
     return Ask(
-        title=_("Was somebody taken on? %(title)s") % {"title": vacancy},
+        title=_("Did you hire anyone? %(title)s") % {"title": vacancy},
         url=reverse("trainings:job_close", args=[vacancy.number]),
-        button=_("Close it"),
+        button=_("Close vacancy"),
         since=vacancy.last_day,
         place=place,
         is_sample=vacancy.is_sample,
@@ -67,7 +67,7 @@ def firm_parts(firms: list[Firm], user: Any) -> list[Part]:
         else:
             parts.append(outcome_of(vacancy, place))
     for place, offers in rows.items():
-        links = [Desk(_("Offer a job or an internship"), f"{reverse('trainings:job_new')}?as={place}")]
+        links = [Desk(_("Post a job or internship"), f"{reverse('trainings:job_new')}?as={place}")]
         parts.append(Panel(title=_("Jobs and internships"), rows=offers[:IN_THE_PANEL], links=links, place=place))
     return parts
 
@@ -77,7 +77,7 @@ def offer_of(vacancy: Any) -> Offer:
     return Offer(
         title=str(vacancy),
         url=reverse("trainings:job_desk", args=[vacancy.number]),
-        button=_("See it"),
+        button=_("View"),
         facts=[applied % {"shown": number(vacancy.count)}],
         is_sample=vacancy.is_sample,
     )

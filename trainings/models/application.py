@@ -52,7 +52,7 @@ class Application(ContactProof):
     language = models.CharField(max_length=2, default="fa")
     created_at = models.DateTimeField(default=timezone.now, editable=False, db_index=True)
     sent_at = models.DateTimeField(_("sent at"), null=True, blank=True, editable=False)
-    is_taken_on = models.BooleanField(_("was taken on"), default=False, editable=False)
+    is_taken_on = models.BooleanField(_("hired"), default=False, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
     objects = ApplicationQuerySet.as_manager()

@@ -15,15 +15,15 @@ class SessionAttendance(models.Model):
 
     session = required_link(CourseSession, _("session"), related_name="attendances")
     enrolment = required_link(Enrolment, _("enrolment"), related_name="attendances")
-    is_present = models.BooleanField(_("was there"))
+    is_present = models.BooleanField(_("attended"))
     recorded_by = user_link(null=True)
     recorded_at = models.DateTimeField(_("recorded at"), default=timezone.now)
 
     class Meta:
-        verbose_name = _("attendance of a session")
-        verbose_name_plural = _("attendance of sessions")
+        verbose_name = _("attendance record")
+        verbose_name_plural = _("attendance records")
         ordering = ["session", "enrolment"]
-        permissions = [("record_attendance", _("Can record who attended a session"))]
+        permissions = [("record_attendance", _("Can record session attendance"))]
         constraints = [once(["session", "enrolment"], "sessionattendance_once_a_session")]
 
     def __str__(self):

@@ -31,12 +31,12 @@ class Certificate(models.Model):
 
     enrolment = required_link(Enrolment, _("enrolment"), related_name="certificates")
     code = models.CharField(_("code"), max_length=30, unique=True, editable=False)
-    payload = models.JSONField(_("what is printed"), editable=False)
+    payload = models.JSONField(_("printed details"), editable=False)
     sha256 = models.CharField(_("SHA-256"), max_length=64, editable=False)
     issued_at = models.DateTimeField(_("issued at"), default=timezone.now, editable=False)
     issued_by = user_link(_("issued by"), null=True)
     revoked_at = models.DateTimeField(_("revoked at"), null=True, blank=True, editable=False)
-    revoked_because = NormalisedTextField(_("why it was revoked"), max_length=500, blank=True, editable=False)
+    revoked_because = NormalisedTextField(_("reason for revoking"), max_length=500, blank=True, editable=False)
     revoked_by = user_link(_("revoked by"), null=True, blank=True, editable=False)
 
     objects = CertificateQuerySet.as_manager()
@@ -70,14 +70,14 @@ class CertificateJob(OrderedWork):
     """Certificates of a whole course; ``file`` is the bundle of PDFs, kept for a while."""
 
     class State(models.TextChoices):
-        WAITING = "waiting", _("waits for the worker")
-        RUNNING = "running", _("is being issued")
+        WAITING = "waiting", _("queued")
+        RUNNING = "running", _("being issued")
         DONE = "done", _("issued")
         FAILED = "failed", _("stopped")
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     course = part_of(Course, _("course"), related_name="certificate_jobs")
-    state = models.CharField(_("state"), max_length=7, choices=State.choices, default=State.WAITING, editable=False)
+    state = models.CharField(_("status"), max_length=7, choices=State.choices, default=State.WAITING, editable=False)
     issued = models.PositiveIntegerField(_("newly issued"), default=0, editable=False)
     file = optional_link(StoredFile, _("file"), on_delete=models.SET_NULL, related_name="+")
 

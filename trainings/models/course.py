@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 from simple_history.models import HistoricalRecords
 
 from actionplans.models import ActionPlan
@@ -69,7 +70,7 @@ class Course(models.Model):
     """What is taught, where, when, for whom. ``taken``: places confirmed or offered, kept under the lock of the row."""
 
     class Kind(models.TextChoices):
-        SKILL = "skill", _("skill-oriented")
+        SKILL = "skill", _("skills-based")
         ICT = "ict", _("information and communication technology")
         OTHER = "other", _("other")
 
@@ -81,13 +82,13 @@ class Course(models.Model):
     class State(models.TextChoices):
         DRAFT = "draft", _("draft")
         OPEN = "open", _("announced")
-        RUNNING = "running", _("running")
+        RUNNING = "running", _("in progress")
         CLOSED = "closed", _("ended")
         CANCELLED = "cancelled", _("cancelled")
 
     class Eligibility(models.TextChoices):
         ANYONE = "anyone", _("anyone")
-        MEMBERS = "members", _("people of member firms")
+        MEMBERS = "members", _("staff of member firms")
 
     TRANSITIONS = {
         State.DRAFT: {State.OPEN},
@@ -100,60 +101,63 @@ class Course(models.Model):
     title = NormalisedCharField(_("title"), max_length=160)
     title_en = NormalisedCharField(_("title in English"), max_length=160, blank=True)
     slug = models.SlugField(_("address"), max_length=80, unique=True, editable=False)
-    kind = models.CharField(_("kind"), max_length=5, choices=Kind.choices)
+    kind = models.CharField(_("type"), max_length=5, choices=Kind.choices)
     level = models.CharField(_("level"), max_length=12, choices=Level.choices, default=Level.BASIC)
     provider = required_link(Institution, _("held by"), related_name="courses")
-    plan = optional_link(ActionPlan, _("action plan that it serves"), related_name="courses")
-    sections = models.ManyToManyField(Section, blank=True, related_name="courses", verbose_name=_("sections"))
+    plan = optional_link(ActionPlan, _("related action plan"), related_name="courses")
+    sections = models.ManyToManyField(Section, blank=True, related_name="courses", verbose_name=_("sectors"))
     teacher = NormalisedCharField(_("teacher"), max_length=120, blank=True)
-    summary = NormalisedTextField(_("what one learns"), max_length=600)
-    summary_en = NormalisedTextField(_("what one learns, in English"), max_length=600, blank=True)
-    syllabus = NormalisedTextField(_("syllabus, a subject a line"), max_length=4000, blank=True)
+    summary = NormalisedTextField(_("what you will learn"), max_length=600)
+    summary_en = NormalisedTextField(_("what you will learn, in English"), max_length=600, blank=True)
+    syllabus = NormalisedTextField(_("syllabus (one topic per line)"), max_length=4000, blank=True)
     syllabus_en = NormalisedTextField(_("syllabus in English"), max_length=4000, blank=True)
     capabilities = models.ManyToManyField(
         Capability,
         related_name="courses",
         blank=True,
-        verbose_name=_("what one can do afterwards"),
-        help_text=_("By these, people who complete the course are told of jobs; without any, all jobs fit."),
+        verbose_name=_("capabilities gained"),
+        help_text=_("Used to match job alerts to people who complete the course. If left blank, all jobs match."),
     )
     hours = models.PositiveSmallIntegerField(_("hours"), validators=[MinValueValidator(1), MaxValueValidator(1000)])
-    fee = models.PositiveBigIntegerField(_("fee in rials; 0 is free"), default=0)
+    fee = models.PositiveBigIntegerField(_("fee in rials (0 if free)"), default=0)
     payment = NormalisedTextField(
-        _("how the fee is paid"),
+        _("payment instructions"),
         max_length=500,
         blank=True,
-        help_text=_("Stands in the message to those who have a place: an account, a page, or where and until when."),
+        help_text=_(
+            "Included in the message to enrolled learners: an account number, a payment page, or where and by when to "
+            "pay."
+        ),
     )
     city = NormalisedCharField(_("city"), max_length=60, blank=True)
-    place = NormalisedCharField(_("place"), max_length=200, blank=True)
-    place_en = NormalisedCharField(_("place in English"), max_length=200, blank=True, db_default="")
-    online_link = WebsiteField(_("address of the online class (for those enrolled only)"), blank=True)
+    place = NormalisedCharField(_("location"), max_length=200, blank=True)
+    place_en = NormalisedCharField(_("location in English"), max_length=200, blank=True, db_default="")
+    online_link = WebsiteField(_("online class link (enrolled learners only)"), blank=True)
 
     seats = models.PositiveIntegerField(_("places"), validators=[MinValueValidator(1), MaxValueValidator(MOST_SEATS)])
     taken = models.PositiveIntegerField(_("places taken"), default=0, editable=False)
     last_number = models.PositiveIntegerField(default=0, editable=False)
-    opens_on = models.DateField(_("registration from day"))
-    closes_on = models.DateField(_("registration to day"))
+    opens_on = models.DateField(_("enrolment opens on"))
+    closes_on = models.DateField(_("enrolment closes on"))
     eligibility = models.CharField(
-        _("who may enrol"), max_length=7, choices=Eligibility.choices, default=Eligibility.ANYONE
+        _("who can enrol"), max_length=7, choices=Eligibility.choices, default=Eligibility.ANYONE
     )
     firm_quota = models.PositiveIntegerField(
-        _("most places for one firm"), null=True, blank=True, validators=[MinValueValidator(1)]
+        _("maximum places per firm"), null=True, blank=True, validators=[MinValueValidator(1)]
     )
     offer_hours = models.PositiveSmallIntegerField(
-        _("hours in which an offered place is taken up"),
+        _("hours to accept an offered place"),
         default=48,
         validators=[MinValueValidator(1), MaxValueValidator(336)],
     )
     attendance_share = models.PositiveSmallIntegerField(
-        _("percent of the sessions that one must attend"),
+        _("minimum attendance (percentage of sessions)"),
         default=75,
         validators=[MinValueValidator(1), MaxValueValidator(100)],
     )
 
     state = models.CharField(
-        _("state"), max_length=9, choices=State.choices, default=State.DRAFT, editable=False, db_index=True
+        _("status"), max_length=9, choices=State.choices, default=State.DRAFT, editable=False, db_index=True
     )
     starts_on = models.DateField(_("first day"), null=True, blank=True, editable=False, db_index=True)
     ends_on = models.DateField(_("last day"), null=True, blank=True, editable=False)
@@ -161,7 +165,9 @@ class Course(models.Model):
     opened_at = models.DateTimeField(_("announced at"), null=True, blank=True, editable=False)
     # When its days, place or fee last changed after it was announced, or when it was cancelled.
     revised_at = models.DateTimeField(null=True, blank=True, editable=False)
-    cancelled_because = NormalisedTextField(_("why it was cancelled"), max_length=500, blank=True, editable=False)
+    cancelled_because = NormalisedTextField(
+        pgettext_lazy("trainings", "reason for cancelling"), max_length=500, blank=True, editable=False
+    )
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
     created_at = models.DateTimeField(_("created at"), default=timezone.now, editable=False)
@@ -178,8 +184,8 @@ class Course(models.Model):
         verbose_name_plural = _("courses")
         ordering = ["-starts_on", "sort_text", "pk"]
         permissions = [
-            ("announce_course", _("Can announce, begin, end and cancel courses")),
-            ("export_course", _("Can export lists of learners")),
+            ("announce_course", _("Can announce, start, end and cancel courses")),
+            ("export_course", _("Can export learner lists")),
         ]
         indexes = [
             models.Index(fields=["state", "ends_on"], name="course_ended_on"),
@@ -190,7 +196,7 @@ class Course(models.Model):
             always(
                 Q(closes_on__gte=F("opens_on")),
                 "course_window_in_order",
-                _("Registration ends on or after the day it begins."),
+                _("Enrolment must close on or after the date it opens."),
             ),
             always(Q(state="draft") | Q(starts_on__isnull=False, ends_on__isnull=False), "course_announced_with_days"),
             always(~Q(state="cancelled") | ~Q(cancelled_because=""), "course_cancelled_with_reason"),
@@ -233,15 +239,15 @@ class Course(models.Model):
         """Registration is over before the first day, and a course is somewhere."""
         errors = {}
         if self.opens_on and self.closes_on and self.closes_on < self.opens_on:
-            errors["closes_on"] = _("Registration ends on or after the day it begins.")
+            errors["closes_on"] = _("Enrolment must close on or after the date it opens.")
         elif self.closes_on and self.starts_on and self.closes_on >= self.starts_on:
-            errors["closes_on"] = _("Registration ends before the first day of the course.")
+            errors["closes_on"] = _("Enrolment must close before the first day of the course.")
         if not self.place and not self.online_link:
-            errors["place"] = _("Say where the course is held, or give the address of the online class.")
+            errors["place"] = _("Enter a venue or a link to the online class.")
         if self.pk and self.seats is not None and self.seats < self.taken:
-            errors["seats"] = _("More places are taken already. Withdraw enrolments first.")
+            errors["seats"] = _("More places than this are already taken. Withdraw some enrolments first.")
         if self.firm_quota and self.seats and self.firm_quota > self.seats:
-            errors["firm_quota"] = _("One firm cannot have more places than there are.")
+            errors["firm_quota"] = _("The limit per firm cannot exceed the total number of places.")
         if errors:
             raise ValidationError(errors)
 
@@ -250,12 +256,12 @@ class CourseSession(models.Model):
     """One day of a course; place and teacher are the course's own where nothing else is said."""
 
     course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="sessions", verbose_name=_("course"))
-    day = models.DateField(_("day"))
+    day = models.DateField(_("date"))
     starts_at = models.TimeField(_("from"))
     ends_at = models.TimeField(_("to"))
     subject = NormalisedCharField(_("topic"), max_length=160, blank=True)
-    place = NormalisedCharField(_("place, if another"), max_length=200, blank=True)
-    teacher = NormalisedCharField(_("teacher, if another"), max_length=120, blank=True)
+    place = NormalisedCharField(_("venue, if different"), max_length=200, blank=True)
+    teacher = NormalisedCharField(_("teacher, if different"), max_length=120, blank=True)
 
     class Meta:
         verbose_name = _("session")
@@ -263,12 +269,14 @@ class CourseSession(models.Model):
         ordering = ["day", "starts_at", "pk"]
         constraints = [
             always(
-                Q(ends_at__gt=F("starts_at")), "coursesession_ends_after_start", _("A session ends after it begins.")
+                Q(ends_at__gt=F("starts_at")),
+                "coursesession_ends_after_start",
+                _("A session must end after it starts."),
             ),
             once(
                 ["course", "day", "starts_at"],
                 "coursesession_once_at_a_time",
-                _("The course has a session at this time already."),
+                _("The course already has a session at this time."),
             ),
         ]
 
@@ -286,4 +294,4 @@ class CourseSession(models.Model):
 
     def clean(self):
         if self.starts_at and self.ends_at and self.ends_at <= self.starts_at:
-            raise ValidationError({"ends_at": _("A session ends after it begins.")})
+            raise ValidationError({"ends_at": _("A session must end after it starts.")})

@@ -56,20 +56,20 @@ class Enrolment(models.Model):
     """Who is in which course, through which door they came, and what came of it."""
 
     class State(models.TextChoices):
-        CONFIRMED = "confirmed", _("has a place")
-        WAITING = "waiting", _("on the wait list")
+        CONFIRMED = "confirmed", _("enrolled")
+        WAITING = "waiting", _("on the waiting list")
         OFFERED = "offered", _("place offered")
         WITHDRAWN = "withdrawn", _("withdrawn")
-        LAPSED = "lapsed", _("offer not taken up in time")
-        NO_PLACE = "no_place", _("no place became free")
+        LAPSED = "lapsed", _("offer expired")
+        NO_PLACE = "no_place", _("no place became available")
         COMPLETED = "completed", pgettext_lazy("of a person in a course", "completed")
         FAILED = "failed", _("not completed")
-        NO_SHOW = "no_show", _("never came")
+        NO_SHOW = "no_show", _("did not attend")
 
     class Door(models.TextChoices):
         PUBLIC = "public", _("public form")
-        FIRM = "firm", _("firm's desk")
-        STAFF = "staff", _("desk")
+        FIRM = "firm", _("My firm")
+        STAFF = "staff", _("admin")
         IMPORT = "import", _("import")
 
     TRANSITIONS = {
@@ -92,12 +92,12 @@ class Enrolment(models.Model):
     learner = models.ForeignKey(Learner, on_delete=models.PROTECT, related_name="enrolments", verbose_name=_("learner"))
     firm = optional_link(Firm, _("firm"), related_name="enrolments")
     number = models.PositiveIntegerField(_("queue number"), editable=False)
-    state = models.CharField(_("state"), max_length=9, choices=State.choices, editable=False, db_index=True)
+    state = models.CharField(_("status"), max_length=9, choices=State.choices, editable=False, db_index=True)
     offered_until = models.DateTimeField(_("offered until"), null=True, blank=True, editable=False)
     told = models.ForeignKey(
         CourseTerms, null=True, blank=True, on_delete=models.SET_NULL, related_name="+", editable=False
     )
-    door = models.CharField(_("came by"), max_length=6, choices=Door.choices, editable=False)
+    door = models.CharField(_("enrolled via"), max_length=6, choices=Door.choices, editable=False)
     enrolled_by = user_link(null=True, blank=True, editable=False)
     enrolled_at = models.DateTimeField(_("enrolled at"), default=timezone.now, editable=False)
     ended_at = models.DateTimeField(_("ended at"), null=True, blank=True, editable=False)
@@ -108,13 +108,13 @@ class Enrolment(models.Model):
         verbose_name = _("enrolment")
         verbose_name_plural = _("enrolments")
         ordering = ["course", "number"]
-        permissions = [("enrol_learner", _("Can enrol people and withdraw them"))]
+        permissions = [("enrol_learner", _("Can enrol and withdraw people"))]
         indexes = [models.Index(fields=["course", "state", "learner", "firm"], name="enrolment_counted")]
         constraints = [
             once(
                 ["course", "learner"],
                 "enrolment_once_at_a_time",
-                _("This person is in the course already."),
+                _("This person is already on the course."),
                 condition=~Q(state__in=["withdrawn", "lapsed", "no_place"]),
             ),
             once(["course", "number"], "enrolment_number_once_a_course"),
@@ -168,8 +168,8 @@ class EnrolmentRequest(ContactProof):
     created_at = models.DateTimeField(default=timezone.now, editable=False, db_index=True)
 
     class Meta:
-        verbose_name = _("request for a place")
-        verbose_name_plural = _("requests for places")
+        verbose_name = _("enrolment request")
+        verbose_name_plural = _("enrolment requests")
         ordering = ["-created_at"]
 
     def __str__(self):

@@ -42,13 +42,13 @@ class CourseFeedback(models.Model):
     QUESTIONS = ("content", "teaching", "organisation", "usefulness", "overall")
 
     enrolment = required_link(Enrolment, _("enrolment"), related_name="feedback")
-    kind = models.CharField(_("kind"), max_length=9, choices=Kind.choices)
-    content = models.PositiveSmallIntegerField(_("The content"), null=True, blank=True, **GRADE)
-    teaching = models.PositiveSmallIntegerField(_("The teaching"), null=True, blank=True, **GRADE)
-    organisation = models.PositiveSmallIntegerField(_("Place, time and organisation"), null=True, blank=True, **GRADE)
-    usefulness = models.PositiveSmallIntegerField(_("Useful for my work"), null=True, blank=True, **GRADE)
-    overall = models.PositiveSmallIntegerField(_("The course as a whole"), null=True, blank=True, **GRADE)
-    use = models.CharField(_("What was learnt was"), max_length=9, choices=Use.choices, blank=True)
+    kind = models.CharField(_("type"), max_length=9, choices=Kind.choices)
+    content = models.PositiveSmallIntegerField(_("Content"), null=True, blank=True, **GRADE)
+    teaching = models.PositiveSmallIntegerField(_("Teaching"), null=True, blank=True, **GRADE)
+    organisation = models.PositiveSmallIntegerField(_("Venue, timing and organisation"), null=True, blank=True, **GRADE)
+    usefulness = models.PositiveSmallIntegerField(_("Usefulness for my work"), null=True, blank=True, **GRADE)
+    overall = models.PositiveSmallIntegerField(_("The course overall"), null=True, blank=True, **GRADE)
+    use = models.CharField(_("What you learnt was"), max_length=9, choices=Use.choices, blank=True)
     effect = models.CharField(_("Outcome"), max_length=10, choices=Effect.choices, blank=True)
     comment = NormalisedTextField(_("What could be better?"), max_length=1000, blank=True)
     at = models.DateTimeField(_("answered at"), default=timezone.now, editable=False)
@@ -62,7 +62,9 @@ class CourseFeedback(models.Model):
         ordering = ["-at"]
         constraints = [
             once(
-                ["enrolment", "kind"], "coursefeedback_once_a_kind", _("Your answer was received already. Thank you.")
+                ["enrolment", "kind"],
+                "coursefeedback_once_a_kind",
+                _("We have already received your response. Thank you."),
             ),
             always(
                 models.Q(

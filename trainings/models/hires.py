@@ -20,8 +20,8 @@ class PublishedHires(models.Model):
     from_course = models.SmallIntegerField()
 
     class Meta:
-        verbose_name = _("published hires")
-        verbose_name_plural = _("published hires")
+        verbose_name = _("published hiring figures")
+        verbose_name_plural = _("published hiring figures")
 
     def __str__(self) -> str:
         return f"{self.vacancy_id} · {self.counted_on}"

@@ -47,7 +47,7 @@ class Learner(models.Model):
     """
 
     full_name = NormalisedCharField(_("full name"), max_length=120)
-    email = EmailField(_("e-mail address"), unique=True, null=True, blank=True)
+    email = EmailField(_("email address"), unique=True, null=True, blank=True)
     mobile = MobileField(_("mobile number"), max_length=16, unique=True, null=True, blank=True)
     user = models.OneToOneField(
         settings.AUTH_USER_MODEL,
@@ -59,10 +59,10 @@ class Learner(models.Model):
     )
     added_by_firm = optional_link(Firm, _("sent by firm"), related_name="learners")
     language = models.CharField(
-        _("language of messages"), max_length=2, choices=[("fa", _("Persian")), ("en", _("English"))], default="fa"
+        _("message language"), max_length=2, choices=[("fa", _("Persian")), ("en", _("English"))], default="fa"
     )
     wants_letters = models.BooleanField(_("wants reminders"), default=True)
-    wants_jobs = models.BooleanField(_("wants to be told of jobs"), default=False, db_default=False)
+    wants_jobs = models.BooleanField(_("wants job alerts"), default=False, db_default=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     created_at = models.DateTimeField(_("created at"), default=timezone.now, editable=False)
     sort_text = SortKeyField(source="full_name")
@@ -80,13 +80,13 @@ class Learner(models.Model):
                 | Q(user__isnull=False)
                 | Q(added_by_firm__isnull=False),
                 "learner_can_be_reached",
-                _("Give an e-mail address, a mobile number, or the firm that sends the person."),
+                _("Enter an email address, a mobile number or the firm sending this person."),
             ),
             always(~Q(email="") & ~Q(mobile=""), "learner_address_null_not_empty"),
             once(
                 ["added_by_firm", "full_name"],
                 "learner_once_a_firm_by_name",
-                _("The firm has sent a person of this name without an address already."),
+                _("The firm has already sent someone with this name and no contact details."),
                 condition=Q(email__isnull=True, mobile__isnull=True, user__isnull=True),
             ),
         ]

@@ -15,8 +15,8 @@ class CourseTerms(models.Model):
     made_at = models.DateTimeField(default=timezone.now, editable=False)
 
     class Meta:
-        verbose_name = _("what people were told of a course")
-        verbose_name_plural = _("what people were told of courses")
+        verbose_name = _("course details sent to learners")
+        verbose_name_plural = _("details of courses sent to learners")
         ordering = ["course", "pk"]
 
     def __str__(self) -> str:

@@ -81,24 +81,24 @@ class Vacancy(models.Model):
     firm = optional_link(Firm, _("firm"), related_name="vacancies", editable=False)
     institution = optional_link(Institution, _("institution"), related_name="vacancies", editable=False)
     posted_by = user_link(_("posted by"), editable=False)
-    kind = models.CharField(_("kind"), max_length=10, choices=Kind.choices)
+    kind = models.CharField(_("type"), max_length=10, choices=Kind.choices)
     title = NormalisedCharField(_("title"), max_length=120)
     title_en = NormalisedCharField(_("title in English"), max_length=120, blank=True)
-    capability = required_link(Capability, _("what one has to be able to do"), related_name="vacancies")
+    capability = required_link(Capability, _("required capability"), related_name="vacancies")
     city = NormalisedCharField(_("city"), max_length=60)
     places = models.PositiveSmallIntegerField(
-        _("how many are wanted"), default=1, validators=[MinValueValidator(1), MaxValueValidator(MOST_PLACES)]
+        _("number of positions"), default=1, validators=[MinValueValidator(1), MaxValueValidator(MOST_PLACES)]
     )
-    last_day = models.DateField(_("last day to apply"), db_index=True)
-    text = NormalisedTextField(_("what it is about"), max_length=1500)
-    text_en = NormalisedTextField(_("what it is about, in English"), max_length=1500, blank=True)
+    last_day = models.DateField(_("application deadline"), db_index=True)
+    text = NormalisedTextField(_("short description"), max_length=1500)
+    text_en = NormalisedTextField(_("short description in English"), max_length=1500, blank=True)
 
     state = models.CharField(
-        _("state"), max_length=6, choices=State.choices, default=State.OPEN, editable=False, db_index=True
+        _("status"), max_length=6, choices=State.choices, default=State.OPEN, editable=False, db_index=True
     )
-    taken_on = models.PositiveSmallIntegerField(_("people taken on"), null=True, blank=True, editable=False)
+    taken_on = models.PositiveSmallIntegerField(_("people hired"), null=True, blank=True, editable=False)
     from_course = models.PositiveSmallIntegerField(
-        _("of them from a course of the cluster"), null=True, blank=True, editable=False
+        _("of whom took a cluster course"), null=True, blank=True, editable=False
     )
     closed_on = models.DateField(_("closed on"), null=True, blank=True, editable=False, db_index=True)
     told_up_to = models.PositiveBigIntegerField(default=0, editable=False)

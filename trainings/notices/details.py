@@ -69,14 +69,14 @@ def place_lines(facts: Facts) -> list[str]:
     where = pgettext("between the items of a list", ", ").join(filter(None, [place, city_name(facts["city"])]))
     found = [_("Place: %(place)s") % {"place": where}] if facts["place"] else []
     if facts["link"] is True:
-        return [*found, _("online; the address is sent to those who have a place")]
+        return [*found, _("online; the link is sent to enrolled learners")]
     return [*found, _("Online: %(link)s") % {"link": facts["link"]}] if facts["link"] else found
 
 
 def fee_lines(facts: Facts) -> list[str]:
     if not facts["fee"]:
         return [_("Free of charge")]
-    how = facts["payment"] or _("the organisers tell you how to pay")
+    how = facts["payment"] or _("the organisers will tell you how to pay")
     return [_("Fee: %(fee)s") % {"fee": rial(facts["fee"])}, _("Payment: %(how)s") % {"how": how}]
 
 
@@ -86,10 +86,10 @@ def changes_between(old: Facts, new: Facts) -> list[str]:
     found = []
     for key, row in were.items():
         if key not in are:
-            found.append(_("Does not take place: %(when)s") % {"when": session_words(row)})
+            found.append(_("Cancelled: %(when)s") % {"when": session_words(row)})
         elif are[key] != row:
             words = {"old": session_words(row), "new": session_words(are[key])}
-            found.append(_("Instead of %(old)s: %(new)s") % words)
+            found.append(_("Changed from %(old)s to %(new)s") % words)
     found += [_("New: %(when)s") % {"when": session_words(row)} for key, row in are.items() if key not in were]
     if any(old[name] != new[name] for name in ("place", "city", "link")):
         found += place_lines(new)

@@ -25,7 +25,7 @@ def first_key(request: EnrolmentRequest) -> str:
 
 def invitation(request: EnrolmentRequest, terms: CourseTerms, key: str, old: CourseTerms | None = None) -> Message:
     facts = without_link(terms.facts)
-    subject = _("Changed: %(course)s") if old else _("A place for you in the course: %(course)s")
+    subject = _("Changed: %(course)s") if old else _("Course invitation: %(course)s")
     context = {
         "person": request.full_name,
         "firm": request.firm,
@@ -74,9 +74,7 @@ def tell_invited_of_end(request: EnrolmentRequest) -> Outcome:
             return None
         course = request.course
         subject = (
-            _("The course does not take place: %(course)s")
-            if course.is_cancelled
-            else _("Your invitation was withdrawn: %(course)s")
+            _("Course cancelled: %(course)s") if course.is_cancelled else _("Your invitation was withdrawn: %(course)s")
         )
         context = {"course": course, "firm": request.firm, "cluster": Cluster.objects.first()}
         return letter(

@@ -80,12 +80,12 @@ def learner_letter(vacancy: Vacancy, learner: Learner, cluster: Cluster | None, 
 
 
 def update_subject(vacancy: Vacancy) -> str:
-    return (_("Changed: %(title)s") if vacancy.is_offered else _("No longer offered: %(title)s")) % {"title": vacancy}
+    return (_("Changed: %(title)s") if vacancy.is_offered else _("No longer available: %(title)s")) % {"title": vacancy}
 
 
 def applicant_subject(vacancy: Vacancy, application: Application, *, is_over: bool) -> str:
     if application.is_taken_on:
-        return _("You were taken on: %(title)s") % {"title": vacancy}
+        return _("You have been hired: %(title)s") % {"title": vacancy}
     return _("Applications have closed: %(title)s") % {"title": vacancy} if is_over else update_subject(vacancy)
 
 
@@ -130,7 +130,7 @@ def tell_applicants(vacancy: Vacancy, applications: Iterable[Application], *, is
     return queue(made, unreachable=names if unreachable else [])
 
 
-TO_READ, COPY = gettext_lazy("An application: %(title)s"), gettext_lazy("Your application: %(title)s")
+TO_READ, COPY = gettext_lazy("New application: %(title)s"), gettext_lazy("Your application: %(title)s")
 
 
 def letters_of(application: Application) -> str:
@@ -193,7 +193,7 @@ def send_application_code(application: Any, code: str) -> None:
             application.contact,
             "trainings/email/application_code",
             context,
-            subject=_("Your code for the application: %(title)s") % {"title": vacancy},
+            subject=_("Your application code: %(title)s") % {"title": vacancy},
             key=f"application-code/{application.pk}/{application.code_sent_at.timestamp()}",
             secret_until=application.code_sent_at + CODE_LIVES,
             code=context["code"],
@@ -212,7 +212,7 @@ def ask_outcome(vacancy: Vacancy) -> None:
                 person.address,
                 "trainings/email/vacancy_over",
                 facts_of(vacancy, cluster) | {"count": count, "shown_count": number(count)},
-                subject=_("Was somebody taken on? %(title)s") % {"title": vacancy},
+                subject=_("Did you hire anyone? %(title)s") % {"title": vacancy},
                 key=f"vacancy-over/{vacancy.pk}/{vacancy.last_day}/{person.key}",
                 kind=kinds.OUTCOME,
                 about=vacancy,

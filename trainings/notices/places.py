@@ -26,16 +26,16 @@ from trainings.recipients import told_of_place
 State = Enrolment.State
 CANCELLED, LEFT, OPEN, BEGUN, CHANGED = "cancelled", "left", "open", "begun", "changed"
 SUBJECTS = {
-    State.CONFIRMED: gettext_lazy("You have a place: %(course)s"),
-    State.WAITING: gettext_lazy("You are on the wait list: %(course)s"),
-    State.OFFERED: gettext_lazy("A place is free for you: %(course)s"),
+    State.CONFIRMED: gettext_lazy("Your place is confirmed: %(course)s"),
+    State.WAITING: gettext_lazy("You are on the waiting list: %(course)s"),
+    State.OFFERED: gettext_lazy("A place is available for you: %(course)s"),
     State.LAPSED: gettext_lazy("Your offer of a place has expired: %(course)s"),
-    State.WITHDRAWN: gettext_lazy("Your place was given back: %(course)s"),
-    LEFT: gettext_lazy("You are not on the wait list any more: %(course)s"),
-    OPEN: gettext_lazy("A place is free, first come first served: %(course)s"),
-    BEGUN: gettext_lazy("The course has begun, and no place became free for you: %(course)s"),
+    State.WITHDRAWN: gettext_lazy("Your enrolment was withdrawn: %(course)s"),
+    LEFT: gettext_lazy("You are no longer on the waiting list: %(course)s"),
+    OPEN: gettext_lazy("A place is available, first come, first served: %(course)s"),
+    BEGUN: gettext_lazy("The course has started and no place became available for you: %(course)s"),
     CHANGED: gettext_lazy("Changed: %(course)s"),
-    CANCELLED: gettext_lazy("The course does not take place: %(course)s"),
+    CANCELLED: gettext_lazy("Course cancelled: %(course)s"),
 }
 DETAILED = (State.CONFIRMED, State.OFFERED, State.WAITING, OPEN, CHANGED)  # with days, place and fee
 KEPT = DETAILED  # who is told when something changes
@@ -206,7 +206,7 @@ def send_request_code(request, code):
             "request_code",
             kind=kinds.ENROLMENT_CODE,
             about=request,
-            subject=_("Your code for the course: %(course)s") % {"course": request.course},
+            subject=_("Your enrolment code: %(course)s") % {"course": request.course},
             key=f"enrolment-code/{request.pk}/{request.code_sent_at.timestamp()}",
             secret_until=request.code_sent_at + CODE_LIVES,
             code=written_code(request, code),

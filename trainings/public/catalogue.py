@@ -127,10 +127,10 @@ def lists(asked, counts, sections):
         ],
         "month": [(month, month_words(month)) for month in sorted(counts["month"], reverse=True)],
     }
-    labels = {"kind": _("Kind"), "provider": _("Held by"), "city": _("City"), "month": _("Month of the first day")}
+    labels = {"kind": _("Kind"), "provider": _("Held by"), "city": _("City"), "month": _("Start month")}
     found = [(name, label, options(values[name], name, asked, counts)) for name, label in labels.items()]
     of_sections = [(str(row.order), str(row), str(row.order) == asked.section) for row in sections]
-    return [*found, ("section", _("Section"), of_sections)] if sections else found
+    return [*found, ("section", _("Sector"), of_sections)] if sections else found
 
 
 def rank_of(city, counts):

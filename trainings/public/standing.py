@@ -36,21 +36,21 @@ def standing_of(course, day):
     if course.state == State.CLOSED or course.ends_on < day:
         return Standing("ended", "done", _("Ended"))
     if course.state == State.RUNNING or course.starts_on <= day:
-        return Standing("running", "on_track", _("Running"))
+        return Standing("running", "on_track", _("In progress"))
     return standing_of_registration(course, day)
 
 
 def standing_of_registration(course, day):
     """The same for an announced course before its first day."""
     if day < course.opens_on:
-        text = _("Registration begins on %(day)s")
+        text = _("Enrolment opens on %(day)s")
         return Standing("later", "not_started", text % {"day": format_day(course.opens_on)})
     if day > course.closes_on:
-        return Standing("over", "not_started", _("Registration is over"))
+        return Standing("over", "not_started", _("Enrolment closed"))
     if course.free > 0:
-        text = ngettext("%(count)s place free", "%(count)s places free", course.free)
+        text = ngettext("%(count)s place left", "%(count)s places left", course.free)
         return Standing("free", "on_track", text % {"count": number(course.free)})
-    return Standing("queue", "at_risk", _("Wait list"))
+    return Standing("queue", "at_risk", _("Waiting list"))
 
 
 def stand(courses, day):

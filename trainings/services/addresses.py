@@ -25,21 +25,25 @@ def correct_address(*, learner: Learner, contact: str, by: User) -> Learner:
     lock_places([learner])
     learner = Learner.objects.select_for_update(of=("self",)).get(pk=learner.pk)
     if learner.is_removed:
-        raise ValidationError(_("The data of this person were removed."), code="removed")
+        raise ValidationError(_("This person’s data has been removed."), code="removed")
     [(kind, value)] = canonical(contact).items()
     old = getattr(learner, kind)
     if old == value:
-        raise ValidationError(_("This is the address that the person has."), code="same")
+        raise ValidationError(_("These are already the person’s contact details."), code="same")
     other = Learner.objects.filter(**{kind: value}).first()
     if other:
-        text = _("%(person)s has this address. Withdraw one of the two people, or ask for another address.")
+        text = _(
+            "These contact details belong to %(person)s. Withdraw one of the two people, or ask for different details."
+        )
         raise ValidationError(text % {"person": other.full_name}, code="taken")
     setattr(learner, kind, value)
     try:
         with transaction.atomic():
             learner.save(update_fields=[kind])
     except IntegrityError:  # somebody enrolled with it at this moment
-        raise ValidationError(_("This address was taken a moment ago."), code="taken") from None
+        raise ValidationError(
+            _("These contact details have just been registered to someone else."), code="taken"
+        ) from None
     record_change(learner, by=by, old="address", new="address corrected")
     EnrolmentRequest.objects.filter(enrolment__learner=learner).delete()  # their result pages lead to the courses
     now = timezone.now()

@@ -100,10 +100,12 @@ def send_application(*, application: Application) -> Application:
     if fresh.sent_at:
         return fresh
     if not vacancy.is_offered:
-        raise ValidationError(_("This is not offered any more: nothing was sent."), code="over")
+        raise ValidationError(_("This vacancy has closed, so nothing was sent."), code="over")
     employers = employers_of(vacancy)
     if not employers:
-        raise ValidationError(_("Nobody can be reached there now: nothing was sent. Ask the secretariat."))
+        raise ValidationError(
+            _("The employer cannot be contacted right now, so nothing was sent. Please contact the secretariat.")
+        )
     fresh.addition_to = vacancy.applications.originals().filter(contact=fresh.contact).first()
     fresh.sent_at = timezone.now()
     fresh.save(update_fields=["sent_at", "addition_to"])

@@ -51,10 +51,10 @@ def require_day(session):
     """Attendance is recorded from the session's day until the course has its results."""
     course = session.course
     if course.state not in (Course.State.OPEN, Course.State.RUNNING):
-        text = _("This course is «%(state)s»: attendance cannot be recorded.")
+        text = _("Attendance cannot be recorded because the course status is “%(state)s”.")
         raise ValidationError(text % {"state": course.get_state_display()}, code="state")
     if session.day > today():
-        text = _("This session is on %(day)s: attendance is recorded from that day on.")
+        text = _("This session is on %(day)s. Attendance can be recorded from that date.")
         raise ValidationError(text % {"day": format_day(session.day)}, code="early")
 
 
@@ -62,7 +62,7 @@ def require_places(course, marks):
     """Everybody who is marked has a place in this very course."""
     people = course.enrolments.filter(pk__in=list(marks), state=Enrolment.State.CONFIRMED).count()
     if people != len(marks):
-        text = _("Somebody in this list has no place in the course (any more). Open the list again.")
+        text = _("Someone on this list is not enrolled on the course, or has left it. Reopen the list.")
         raise ValidationError(text, code="place")
 
 

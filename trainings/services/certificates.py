@@ -66,17 +66,17 @@ def refusal_of(enrolment, sessions):
     """The CertificateRefused that this enrolment meets, or None: asked with ``attended`` counted from the lists."""
     course = enrolment.course
     if course.state != Course.State.CLOSED:
-        text = _("The course is «%(state)s»: certificates are issued once it has ended.")
+        text = _("The course status is “%(state)s”. Certificates are issued once it has ended.")
         return CertificateRefused(text % {"state": course.get_state_display()}, code="course")
     if enrolment.learner.is_removed:
-        return CertificateRefused(_("The data of this person were removed."), code="removed")
+        return CertificateRefused(_("This person’s data has been removed."), code="removed")
     enough = result_of(course, enrolment.attended, sessions) == Enrolment.State.COMPLETED
     if enrolment.state in Enrolment.ENDED_WITH_RESULT and not enough:
-        text = _("Was in %(attended)s of %(sessions)s sessions; at least %(share)s percent are needed.")
+        text = _("Attended %(attended)s of %(sessions)s sessions; at least %(share)s%% is required.")
         figures = {"attended": enrolment.attended, "sessions": sessions, "share": course.attendance_share}
         return CertificateRefused(text % {name: localised(value) for name, value in figures.items()}, code="attendance")
     if enrolment.state != Enrolment.State.COMPLETED:
-        text = _("The enrolment is «%(state)s»: only who completed the course gets a certificate.")
+        text = _("The enrolment status is “%(state)s”. Only people who completed the course get a certificate.")
         return CertificateRefused(text % {"state": enrolment.get_state_display()}, code="state")
     return None
 
@@ -147,7 +147,9 @@ def revoke_certificate(*, certificate, by, why):
         return certificate
     reason = normalise(why)
     if not reason:
-        raise ValidationError(_("Say why it is revoked: whoever checks the code will read it."), code="required")
+        raise ValidationError(
+            _("Give a reason for revoking it. Anyone who checks the code will see it."), code="required"
+        )
     certificate.revoked_because, certificate.revoked_at, certificate.revoked_by = reason, timezone.now(), by
     certificate.clean_fields(exclude=["enrolment", "payload", "issued_by", "revoked_by"])
     certificate.save(update_fields=["revoked_because", "revoked_at", "revoked_by"])

@@ -46,7 +46,7 @@ def refresh_days(course):
     """
     days = course.sessions.aggregate(first=Min("day"), last=Max("day"))
     if days["first"] is None and course.state != State.DRAFT:
-        raise ValidationError(_("An announced course keeps at least one session."), code="no_days")
+        raise ValidationError(_("An announced course must have at least one session."), code="no_days")
     course.starts_on, course.ends_on = days["first"], days["last"]
     Course.objects.filter(pk=course.pk).update(
         starts_on=course.starts_on, ends_on=course.ends_on, changed_at=timezone.now()
@@ -66,9 +66,9 @@ def announce_course(*, course, by):
     course = lock_course(course)
     refresh_days(course)
     if course.starts_on is None:
-        raise ValidationError(_("Add the days of the course first."), code="no_days")
+        raise ValidationError(_("Add the course sessions first."), code="no_days")
     if course.ends_on < today():
-        text = _("The last session is on %(day)s, which is over. Give the course other days.")
+        text = _("The last session is on %(day)s, which is in the past. Choose new dates for the course.")
         raise ValidationError(text % {"day": format_day(course.ends_on)}, code="past")
     course.full_clean(exclude=["slug"])
     course.opened_at = timezone.now()
@@ -84,7 +84,7 @@ def start_course(*, course, by=None):
     """
     course = lock_course(course)
     if course.starts_on is None or course.starts_on > today():
-        text = _("The course begins on %(day)s.") % {"day": format_day(course.starts_on)}
+        text = _("The course starts on %(day)s.") % {"day": format_day(course.starts_on)}
         raise ValidationError(text, code="early")
     move_course(course, State.RUNNING, by=by)
     for enrolment in course.enrolments.filter(state=Enrolment.State.OFFERED).select_related("learner", "enrolled_by"):
@@ -155,7 +155,7 @@ def require_complete_lists(course):
     """Every session is over, and everybody who has a place was ticked present or absent in it."""
     if course.ends_on is None or course.ends_on > today():
         raise ValidationError(
-            _("The last session is on %(day)s: the course can be ended from that day on.")
+            _("The last session is on %(day)s. The course can be ended on or after that date.")
             % {"day": format_day(course.ends_on)},
             code="early",
         )
@@ -163,7 +163,7 @@ def require_complete_lists(course):
     recorded = Count("attendances", filter=Q(attendances__enrolment__state=Enrolment.State.CONFIRMED))
     missing = [format_day(row.day) for row in course.sessions.annotate(recorded=recorded) if row.recorded < people]
     if missing:
-        text = _("The list of these sessions is not complete: %(days)s. Record who was there first.")
+        text = _("Attendance is incomplete for these sessions: %(days)s. Record it first.")
         comma = pgettext("between the items of a list", ", ")
         raise ValidationError(text % {"days": comma.join(missing)}, code="lists")
 
@@ -182,7 +182,9 @@ def cancel_and_tell(*, course, by, why):
     course = lock_course(course)
     course.cancelled_because = normalise(why)
     if not course.cancelled_because:
-        raise ValidationError(_("Say why the course is cancelled: those enrolled will read it."), code="required")
+        raise ValidationError(
+            _("Give a reason for cancelling the course. Everyone enrolled will see it."), code="required"
+        )
     move_course(course, State.CANCELLED, by=by, why=course.cancelled_because)
     if course.opened_at:
         Course.objects.filter(pk=course.pk).update(revised_at=course.changed_at)

@@ -26,5 +26,5 @@ def enrol_person(*, course, full_name, contact="", user=None, door, firm=None, b
 def require_name(learner, full_name):
     """Refuse an address that belongs to somebody of another name. For callers whose users may know that name."""
     if search_key(learner.full_name) != search_key(full_name):
-        text = _("This address belongs to somebody of another name. Correct it, or leave it out.")
+        text = _("These contact details belong to someone with a different name. Correct them or leave them blank.")
         raise EnrolmentRefused(text, code="name")

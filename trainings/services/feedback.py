@@ -24,7 +24,7 @@ def receive_feedback(*, enrolment, kind, answers):
     Raises ValidationError for answers that are not whole, or from somebody who was not in the course.
     """
     if not may_answer(enrolment, kind):
-        raise ValidationError(_("This course asks you nothing."), code="state")
+        raise ValidationError(_("There are no questions for you about this course."), code="state")
     made = CourseFeedback(enrolment=enrolment, kind=kind, **answers)
     made.full_clean(validate_unique=False, validate_constraints=False)
     try:

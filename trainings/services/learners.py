@@ -45,7 +45,7 @@ def learner_of(*, full_name, contact="", user=None, firm=None, is_sample=False):
     """
     contact = canonical_address(contact) if contact else ""
     if not (contact or user or firm):
-        text = _("Give an e-mail address, a mobile number, or the firm that sends the person.")
+        text = _("Enter an email address, a mobile number or the firm sending this person.")
         raise ValidationError({"email": text}, code="required")
     who = {"full_name": full_name, "contact": contact, "user": user, "firm": firm}
     found = find_learner_row(**who)

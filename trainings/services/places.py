@@ -84,7 +84,7 @@ def withdraw(*, enrolment, by=None, why=""):
         Course.State.RUNNING,
     ):
         raise EnrolmentRefused(
-            _("This enrolment is «%(state)s» and cannot be withdrawn any more.")
+            _("This enrolment can no longer be withdrawn because its status is “%(state)s”.")
             % {"state": enrolment.get_state_display()},
             code="state",
         )
@@ -127,19 +127,19 @@ def take_free_place(enrolment, by):
 
 def refused_offer(enrolment, now):
     if enrolment.course.state in (Course.State.CANCELLED, Course.State.CLOSED):
-        text = _("This course is «%(state)s»: nobody can be enrolled.")
+        text = _("No one can be enrolled because the course status is “%(state)s”.")
         return EnrolmentRefused(text % {"state": enrolment.course.get_state_display()}, code="past")
     if enrolment.state_at(now) == State.LAPSED:
-        text = _("The time of this offer is over.")
+        text = _("This offer has expired.")
         if enrolment.course.is_open_on(today()):
             text = f"{text} {_('You can enrol again.')}"
         return EnrolmentRefused(text, code="lapsed")
     if enrolment.state == State.WAITING and not is_eligible(enrolment):
         return refused_firm(enrolment.firm)
     if enrolment.state == State.WAITING and is_last_call(enrolment.course, now):
-        text = _("Somebody was quicker: no place is free now. You stay on the wait list.")
+        text = _("Someone else accepted first, so no places are available now. You are still on the waiting list.")
         return EnrolmentRefused(text, code="taken")
-    text = _("There is no open offer: the enrolment is «%(state)s».") % {"state": enrolment.get_state_display()}
+    text = _("There is no open offer. The enrolment status is “%(state)s”.") % {"state": enrolment.get_state_display()}
     return EnrolmentRefused(text, code="state")
 
 
@@ -148,10 +148,10 @@ def change_seats(*, course, seats, by):
     """More places are offered along the wait list at once; fewer are refused below what is taken. EnrolmentRefused."""
     course = lock_course(course)
     if course.state not in (Course.State.DRAFT, Course.State.OPEN, Course.State.RUNNING):
-        text = _("This course is «%(state)s»: its places stay as they are.")
+        text = _("The number of places cannot be changed because the course status is “%(state)s”.")
         raise EnrolmentRefused(text % {"state": course.get_state_display()}, code="state")
     if not 1 <= seats <= MOST_SEATS:
-        text = _("A course has between %(least)s and %(most)s places.")
+        text = _("A course must have between %(least)s and %(most)s places.")
         raise EnrolmentRefused(text % {"least": localised(1), "most": localised(MOST_SEATS)}, code="seats")
     settle_course(course, timezone.now())
     old = course.seats
@@ -160,7 +160,7 @@ def change_seats(*, course, seats, by):
     )
     if not changed:
         raise EnrolmentRefused(
-            _("%(taken)s places are taken: withdraw enrolments before you go below that.")
+            _("%(taken)s places are taken. Withdraw some enrolments before setting a lower number.")
             % {"taken": localised(course.taken)},
             code="seats",
         )
@@ -192,7 +192,10 @@ def promote(*, enrolment, by, adds_place=False):
     if not is_eligible(enrolment):
         raise refused_firm(enrolment.firm)
     if not take_place(course) and not (adds_place and add_place(course, by)):
-        text = _("No place is free: free places are offered along the wait list. Give the course one place more.")
+        text = _(
+            "No places are available, as free places are offered to the waiting list in order. Add a place to the "
+            "course."
+        )
         raise EnrolmentRefused(text, code="full")
     move(enrolment, State.CONFIRMED, by=by, why="out of turn")
     tell(enrolment)
@@ -341,29 +344,31 @@ def require_registration(course, door):
     """Strangers and firms enrol within the window; the desk also before and after it, until the course is over."""
     day = today()
     if course.state in (Course.State.DRAFT, Course.State.CANCELLED, Course.State.CLOSED) or course.ends_on < day:
-        text = _("This course is «%(state)s»: nobody can be enrolled.") % {"state": course.get_state_display()}
+        text = _("No one can be enrolled because the course status is “%(state)s”.") % {
+            "state": course.get_state_display()
+        }
         if course.ends_on and course.ends_on < day and course.state in (Course.State.OPEN, Course.State.RUNNING):
             text = _("This course ended on %(day)s.") % {"day": format_day(course.ends_on)}
         raise EnrolmentRefused(text, code="past")
     if door in DOORS_OF_THE_HOUSE:
         return
     if day < course.opens_on:
-        text = _("Registration begins on %(day)s. Come back then.") % {"day": format_day(course.opens_on)}
+        text = _("Enrolment opens on %(day)s. Please come back then.") % {"day": format_day(course.opens_on)}
         raise EnrolmentRefused(text, code="early")
     if day > course.closes_on or course.state != Course.State.OPEN:
-        text = _("Registration ended on %(day)s. Ask the organisers whether a place is left.")
+        text = _("Enrolment closed on %(day)s. Ask the organisers if any places are left.")
         raise EnrolmentRefused(text % {"day": format_day(course.closes_on)}, code="late")
 
 
 def require_new(course, learner):
     there = course.enrolments.filter(learner=learner).exclude(state__in=Enrolment.OVER).first()
     if there:
-        text = _("%(person)s is in this course already: «%(state)s».")
+        text = _("%(person)s is already on this course, with the status “%(state)s”.")
         raise EnrolmentRefused(text % {"person": learner.full_name, "state": there.get_state_display()}, code="twice")
 
 
 def refused_firm(firm):
-    text = _("%(firm)s is no active member: it cannot send anybody.") % {"firm": firm}
+    text = _("%(firm)s is not an active member and cannot send anyone on a course.") % {"firm": firm}
     return EnrolmentRefused(text, code="firm")
 
 
@@ -374,7 +379,7 @@ def require_firm(course, firm, *, besides=0):
     """
     if firm is None:
         if course.eligibility == Course.Eligibility.MEMBERS:
-            text = _("This course is for people of member firms: your firm enrols you from its own desk.")
+            text = _("This course is for staff of member firms. Your firm can enrol you from its My firm page.")
             raise EnrolmentRefused(text, code="members")
         return
     if firm.state != Firm.State.ACTIVE:
@@ -386,5 +391,5 @@ def require_firm(course, firm, *, besides=0):
 
 
 def refused_quota(course, firm):
-    text = _("%(firm)s has all of its %(quota)s places in this course. Withdraw somebody first.")
+    text = _("%(firm)s has used all %(quota)s of its places on this course. Withdraw someone first.")
     return EnrolmentRefused(text % {"firm": firm, "quota": localised(course.firm_quota)}, code="quota")

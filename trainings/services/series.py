@@ -36,12 +36,12 @@ def add_series(*, course, weekdays, first_on, count, starts_at, ends_at, skips_h
     """
     course = lock_course(course)
     if not course.is_open:
-        raise ValidationError(_("This course is over: its days stay as they are."), code="state")
+        raise ValidationError(_("This course is over, so its dates cannot be changed."), code="state")
     if not weekdays or not 1 <= count <= MOST:
-        text = _("Choose the days of the week, and between 1 and %(most)s sessions.")
+        text = _("Choose the days of the week and between 1 and %(most)s sessions.")
         raise ValidationError(text % {"most": localised(MOST)}, code="count")
     if ends_at <= starts_at:
-        raise ValidationError(_("A session ends after it begins."), code="times")
+        raise ValidationError(_("A session must end after it starts."), code="times")
     there = set(course.sessions.filter(starts_at=starts_at).values_list("day", flat=True))
     wanted = series_days(weekdays=weekdays, first_on=first_on, count=count, skips_holidays=skips_holidays)
     days = [day for day in wanted if day not in there]
@@ -59,6 +59,6 @@ def add_series(*, course, weekdays, first_on, count, starts_at, ends_at, skips_h
 
 def require_window_before(course):
     if course.closes_on >= course.starts_on:
-        text = _("Registration is open until %(last)s, but the course would begin on %(first)s.")
+        text = _("Enrolment is open until %(last)s, but the course would start on %(first)s.")
         days = {"last": format_day(course.closes_on), "first": format_day(course.starts_on)}
         raise ValidationError(text % days, code="window")

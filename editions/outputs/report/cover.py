@@ -27,13 +27,14 @@ def cover(reader):
         "cluster": reader.said(cluster and cluster["name"]),
         "place": reader.text(cluster and cluster["province"]),
         "host": hosted_by(reader, cluster),
-        "heading": _("Yearly report %(year)s") % {"year": titled_year(edition["year"], reader.words.language)},
-        "edition": _("Edition %(number)s") % {"number": digits(edition["number"])},
+        "heading": pgettext("editions", "Annual report %(year)s")
+        % {"year": titled_year(edition["year"], reader.words.language)},
+        "edition": _("Version %(number)s") % {"number": digits(edition["number"])},
         "ordinal": _("Year %(ordinal)s of the programme") % place,
-        "day": _("Figures for %(day)s") % {"day": reader.day(edition["as_of"])},
+        "day": _("Figures as of %(day)s") % {"day": reader.day(edition["as_of"])},
         "sample": _("Sample") if edition["is_sample"] else "",
-        "sample_note": _("This edition holds sample rows and reports no fact.") if edition["is_sample"] else "",
-        "erratum": [_("What this edition corrects"), reader.said(edition["erratum"])] if edition["erratum"] else None,
+        "sample_note": _("This report contains sample data, not real figures.") if edition["is_sample"] else "",
+        "erratum": [_("What this version corrects"), reader.said(edition["erratum"])] if edition["erratum"] else None,
         "summary": summary(reader),
         "tiles": [*tiles(reader)],
     }
@@ -42,7 +43,7 @@ def cover(reader):
 def hosted_by(reader, cluster):
     """Empty where no institution hosts the cluster."""
     host = reader.institution(cluster and cluster["host"])
-    return f"{_('Host of the cluster')}{pgettext('after a name', ': ')}{host}" if host else ""
+    return f"{_('Cluster host')}{pgettext('after a name', ': ')}{host}" if host else ""
 
 
 def summary(reader):
@@ -50,10 +51,10 @@ def summary(reader):
     document, shown = reader.document, reader.words
     progress, plans = document["progress"], document["plans"]
     if progress["verified"] is None or not plans:
-        return _("The document holds no sum over the year: its plans were not approved as a whole.")
+        return _("There is no total for the year because its plans were not approved as a whole.")
     text = _(
-        "By %(day)s, %(verified)s percent of the year's work was verified by the technical supervisor; "
-        "the plan called for %(planned)s percent."
+        "By %(day)s, the technical supervisor had verified %(verified)s%% of the year’s work, against a planned "
+        "%(planned)s%%."
     ) % {
         "day": reader.day(document["edition"]["as_of"]),
         "verified": shown.percent(progress["verified"]),
@@ -86,7 +87,7 @@ def work_tiles(reader):
     of = _("of %(count)s plans") % {"count": shown.figure(len(document["plans"]))}
     yield [_("Plans completed or on track"), *told(document["plans"], shown.figure(good), of)]
     paid = _("of %(amount)s approved") % {"amount": rial_in_words(money["approved"])}
-    yield [_("Money paid"), *told(document["money"]["lines"], rial_in_words(money["paid"]), paid)]
+    yield [_("Amount paid"), *told(document["money"]["lines"], rial_in_words(money["paid"]), paid)]
 
 
 def people_tiles(reader):
@@ -96,7 +97,7 @@ def people_tiles(reader):
     trained = _("in %(count)s courses") % {"count": shown.figure(courses["courses"])}
     yield [_("People trained"), *told(courses["courses"], shown.figure(courses["trained"]), trained)]
     if firms and firms["total"]:
-        text = _("in %(count)s firms that filed a return") % {"count": shown.figure(firms["total"]["firms"])}
+        text = _("in %(count)s firms that answered the survey") % {"count": shown.figure(firms["total"]["firms"])}
         yield [_("People employed"), shown.figure(firms["total"]["staff"]), text]
 
 
@@ -110,12 +111,12 @@ def result_tiles(reader):
     document, shown = reader.document, reader.words
     gaps, handover = document["findings"], document["handover"]
     if gaps["addressed"]:
-        text = _("of %(count)s that plans address") % {"count": shown.figure(gaps["addressed"])}
+        text = _("of %(count)s addressed by plans") % {"count": shown.figure(gaps["addressed"])}
         yield [_("Gaps closed"), shown.figure(gaps["closed"]), text]
     if handover:
         met = {"met": shown.figure(handover["met"]), "all": shown.figure(handover["must_haves"])}
-        text = _("%(met)s of %(all)s must-haves met") % met
-        yield [_("Readiness, in percent"), shown.percent(handover["share"]), text]
+        text = _("%(met)s of %(all)s required criteria met") % met
+        yield [_("Readiness (percent)"), shown.percent(handover["share"]), text]
 
 
 def figures_part(reader):
@@ -126,7 +127,7 @@ def figures_part(reader):
         yield heading(_("Progress curve"))
         yield drawn
         yield table(
-            [_("Day"), _("Planned"), _("Reported"), _("Verified")],
+            [_("Date"), _("Planned"), _("Reported"), _("Verified")],
             [2, 1, 1, 1],
             [
                 [reader.day(row["day"])]
@@ -135,25 +136,25 @@ def figures_part(reader):
             ],
         )
     if calendar:
-        yield heading(_("Calendar of the plans"))
+        yield heading(_("Plan timeline"))
         yield calendar
 
 
 def method(reader):
     """How the figures are made: the sum over the plans, and the rules in words."""
-    yield heading(_("How these figures come about"))
+    yield heading(_("How these figures are calculated"))
     if reader.document["progress"]["verified"] is not None:
-        yield words(_("What each plan adds: its weight times its verified percent, divided by 100."))
+        yield words(_("Each plan’s contribution is its weight multiplied by its verified percentage, divided by 100."))
         yield sum_table(reader)
     for name, text in method_words():
         yield {"kind": "rule", "name": name, "text": text}
-    yield words(_("The status of a plan is the first of these that fits, on figures that are not rounded:"))
+    yield words(_("A plan’s status is the first of these that applies, using unrounded figures:"))
     for status, text in status_rules():
         yield {"kind": "rule", "name": ["s", status.value, str(STATUS_WORDS[status])], "text": text}
     yield words(
         _(
-            "Figures are exact in the document and rounded only where they are printed. “—” means that nothing was "
-            "recorded; it counts as zero."
+            "Figures are exact in the data file and rounded only for display. “—” means nothing was recorded and "
+            "counts as zero."
         )
     )
 
@@ -167,8 +168,8 @@ def sum_table(reader):
         title = [figure(shown.digits(plan["number"])), reader.said(plan["title"])]
         rows.append([*title, figure(made), figure(shown.percent(added))])
     verified = figure(shown.percent(reader.document["progress"]["verified"]))
-    head = ["#", _("Action plan"), _("Weight × verified percent"), _("Adds")]
-    return table(head, [0, 1, 0, 0], rows, ["", _("The year"), "", verified])
+    head = ["#", _("Action plan"), _("Weight × verified percentage"), _("Contribution")]
+    return table(head, [0, 1, 0, 0], rows, ["", _("Year"), "", verified])
 
 
 def method_words():
@@ -176,23 +177,24 @@ def method_words():
         (
             _("Planned"),
             _(
-                "The share of each activity that is planned up to the day of the page, by the baseline that the council"
-                " approved: in equal steps from its first day to its last, or from zero to one hundred on the day of a "
-                "milestone. It is multiplied by the weight of the activity and of the plan, and added up."
+                "The share of each activity due by the date shown, according to the baseline approved by the council. "
+                "It rises evenly from the start date to the end date, or jumps from zero to one hundred on a "
+                "milestone’s date. Each share is multiplied by the activity’s weight and the plan’s weight, and the "
+                "results are added up."
             ),
         ),
         (
             _("Reported"),
             _(
-                "The newest figure about a day up to the day of the page that the facilitator recorded. A report that "
-                "was returned counts nowhere."
+                "The latest figure recorded by the facilitator for any date up to the date shown. Returned reports "
+                "are never counted."
             ),
         ),
         (
             _("Verified"),
             _(
-                "The newest figure that the technical supervisor verified, with the supervisor's own percent. The two "
-                "are never mixed, and nobody verifies their own report."
+                "The latest figure verified by the technical supervisor, using the supervisor’s own percentage. "
+                "Reported and verified figures are never mixed, and no one verifies their own report."
             ),
         ),
     ]
@@ -203,12 +205,12 @@ def status_rules():
         (
             Status.STOPPED,
             _(
-                "the council stopped it by a decision; it keeps its weight and its planned curve, what was reported and"
-                " verified stays as of that day"
+                "the council decided to stop the plan; it keeps its weight and planned curve, and its reported and "
+                "verified figures stay as they were on that date"
             ),
         ),
-        (Status.DONE, _("100 percent is verified")),
-        (Status.NOT_STARTED, _("nothing is planned up to the day, and nothing verified")),
+        (Status.DONE, _("100 percent has been verified")),
+        (Status.NOT_STARTED, _("nothing is planned up to this date and nothing has been verified")),
         (Status.ON_TRACK, _("verified is at least 95 percent of planned, or nothing is planned yet")),
         (Status.AT_RISK, _("verified is at least 80 percent of planned")),
         (Status.BEHIND, _("verified is less than 80 percent of planned")),
@@ -219,17 +221,16 @@ def check_part(reader, sha256, seal):
     """The last page."""
     address = check_address()
     return {
-        "heading": _("How to check this report"),
+        "heading": _("How to verify this report"),
         "text": [
             _(
-                "This report was made from one document when the edition was frozen, and from nothing else. "
-                "The document is published as a file beside it; its SHA-256 is printed below and stands in the "
-                "properties of this file."
+                "This report was generated from a single data file when it was finalised. That file is published "
+                "alongside the report. Its SHA-256 is printed below and stored in this file’s properties."
             ),
             _(
-                "Scan the picture or open the address and give the page this file: it says whether the file is "
-                "genuine, altered or unknown, and of which edition it is. The command below gives the SHA-256 of the "
-                "document."
+                "Scan the code or open the link, then upload this file. The page tells you whether the file is "
+                "genuine, altered or unknown, and which report it belongs to. The command below gives the SHA-256 of "
+                "the data file."
             ),
         ],
         "rows": [
@@ -237,5 +238,5 @@ def check_part(reader, sha256, seal):
         ],
         "address": address,
         "qr": qr_code(address),
-        "qr_alt": _("QR code of the page that checks files of editions"),
+        "qr_alt": _("QR code for the page that verifies annual report files"),
     }

@@ -46,8 +46,8 @@ def curve(reader):
     return {
         "kind": "curve",
         "alt": _(
-            "Planned %(planned)s, reported %(reported)s, verified %(verified)s percent. "
-            "All numbers stand in the table below the chart."
+            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the table "
+            "below the chart."
         )
         % shown,
         "months": months(axis, reader, 3 if reader.words.is_english else None),
@@ -82,10 +82,10 @@ def bars(reader):
     axis = axis_of(reader)
     return {
         "kind": "bars",
-        "alt": _("Calendar of the plans: from when to when, and how much of it is verified, as the tables say it."),
+        "alt": _("Plan timeline: each plan’s start and end dates and verified share, as shown in the tables."),
         "months": months(axis, reader, 3 if reader.words.is_english else None),
         "rows": [bar(axis, plan, reader) for plan in plans],
-        "legend": [_("Planned time"), _("Verified share"), _("Milestone")],
+        "legend": [_("Planned period"), _("Verified share"), _("Milestone")],
     }
 
 

@@ -30,9 +30,9 @@ def nothing(text):
 def behind(reader):
     """Plans with less verified than planned, the farthest behind first, with what was said about them."""
     rows = late_plans(reader.document)
-    yield heading(_("What is behind, why, and what is done about it"))
+    yield heading(_("Delays, causes and corrective action"))
     if not rows:
-        yield nothing(_("No plan is behind."))
+        yield nothing(_("No plans are behind schedule."))
         return
     yield table(
         [_("Action plan"), _("Variance in points"), _("Reason"), _("Corrective action")],
@@ -45,7 +45,7 @@ def behind_row(plan, said, reader):
     stopped = plan["stopped_by"] and _("Stopped by decision %(number)s") % {
         "number": reader.isolated(plan["stopped_by"])
     }
-    source = said.report and _("report of %(day)s") % {"day": reader.day(said.report["as_of"])}
+    source = said.report and _("report dated %(day)s") % {"day": reader.day(said.report["as_of"])}
     return [
         stacked(plan_name(plan, reader), ["s", plan["status"], reader.status(plan["status"])], quiet(stopped or "")),
         figure(reader.words.percent(points_between(plan["verified"], plan["planned"]))),
@@ -62,7 +62,7 @@ def decisions(reader):
     rows = reader.document["decisions"]
     yield heading(_("Decisions of the year"))
     if not rows:
-        yield nothing(_("No decision is recorded."))
+        yield nothing(_("No decisions have been recorded."))
         return
     yield table(
         [_("Decision"), _("Adopted on"), _("Text"), _("Votes")],
@@ -112,9 +112,9 @@ def source_words(row, reader):
 
 def money(reader):
     found = reader.document["money"]
-    yield heading(_("Money, in rials"))
+    yield heading(_("Budget (rials)"))
     if not found["lines"]:
-        yield nothing(_("No money that decisions of the year approved is recorded here."))
+        yield nothing(_("No budget is recorded as approved by this year’s decisions."))
         return
     total = found["total"]
     sums = [figure(reader.words.figure(total[name])) for name in ("pledged", "approved", "paid")]
@@ -123,9 +123,9 @@ def money(reader):
         [_("Plan"), _("Institution and purpose"), _("Pledged"), _("Approved"), _("Paid"), _("Decision")],
         [0, 1, 0, 0, 0, 0],
         [money_row(row, reader) for row in found["lines"]],
-        ["", _("Sum"), *sums, ""],
+        ["", pgettext("editions", "Total"), *sums, ""],
     )
-    yield words(_("Of what was paid, %(cash)s rials in cash and %(in_kind)s rials in kind.") % kinds)
+    yield words(_("Of the amount paid, %(cash)s rials was in cash and %(in_kind)s rials in kind.") % kinds)
 
 
 def money_row(row, reader):
@@ -143,9 +143,9 @@ def money_row(row, reader):
 
 def trainings(reader):
     found = reader.document["trainings"]
-    yield heading(_("Trainings"))
+    yield heading(pgettext("editions", "Courses"))
     if not found["courses"]:
-        yield nothing(_("No course that ended in the year is recorded here."))
+        yield nothing(_("No courses are recorded as ending in this year."))
         return
     yield {
         "kind": "facts",
@@ -153,9 +153,9 @@ def trainings(reader):
     }
     if any(found["grades"].values()):
         yield table(
-            [_("Grade that people gave, of 5"), *(reader.words.digits(grade) for grade in sorted(found["grades"]))],
+            [_("Participant rating (out of 5)"), *(reader.words.digits(grade) for grade in sorted(found["grades"]))],
             [2] + [1] * len(found["grades"]),
-            [[_("Answers"), *(figure(reader.words.figure(found["grades"][key])) for key in sorted(found["grades"]))]],
+            [[_("Responses"), *(figure(reader.words.figure(found["grades"][key])) for key in sorted(found["grades"]))]],
         )
     yield table(
         [_("Course"), _("Ended on"), _("Plan"), _("Trained"), _("Completed"), _("Certificates"), _("Firms")],
@@ -178,15 +178,15 @@ def firms(reader):
     found = reader.document["firms"]
     yield heading(_("Firms and jobs"))
     if found is None:
-        yield nothing(_("No firm has filed a return of this year."))
+        yield nothing(_("No firms have answered this year’s annual survey."))
         return
     if found["closed_on"]:
-        yield words(_("The returns were closed on %(day)s.") % {"day": reader.day(found["closed_on"])})
+        yield words(_("The annual survey closed on %(day)s.") % {"day": reader.day(found["closed_on"])})
     if found["is_sample"]:
         yield words(["k", _("Sample")])
     hidden = quiet(pgettext("figure", "hidden"))
     yield table(
-        [_("Sums"), *firm_sum_titles()],
+        [_("Totals"), *firm_sum_titles()],
         [1, *[0] * len(FIRM_SUMS)],
         [
             [
@@ -196,20 +196,20 @@ def firms(reader):
             for group, name, sums in firm_lines(reader)
         ],
     )
-    yield words(quiet(_("A hidden sum is made of so few firms that it would tell about one of them.")))
+    yield words(quiet(_("A total is hidden when it covers so few firms that it could reveal one firm’s figures.")))
 
 
 def gaps(reader):
     found = reader.document["findings"]
     counts = {"closed": reader.words.figure(found["closed"]), "all": reader.words.figure(found["addressed"])}
-    yield heading(_("Gaps that the year's plans address"))
+    yield heading(_("Gaps addressed by the year’s plans"))
     if not found["gaps"] and not found["closed"]:
-        yield nothing(_("No gap that plans of the year address is recorded here."))
+        yield nothing(_("No gaps are recorded as addressed by this year’s plans."))
         return
     yield words(_("%(closed)s of %(all)s gaps are closed.") % counts)
     if found["gaps"]:
         yield table(
-            [_("Number"), _("Gap"), _("State"), _("Plans"), _("Closed on"), _("By the report")],
+            [_("Number"), _("Gap"), _("Status"), _("Plans"), _("Closed on"), _("Supporting report")],
             [0, 3, 1.6, 0, 1.6, 2.4],
             [gap_row(row, reader) for row in found["gaps"]],
         )
@@ -228,18 +228,18 @@ def gap_row(row, reader):
 
 def handover(reader):
     found = reader.document["handover"]
-    yield heading(_("Readiness for the transfer"))
+    yield heading(_("Handover readiness"))
     if not found:
-        yield nothing(_("Nobody assessed the criteria up to this day."))
+        yield nothing(_("The criteria had not been assessed by this date."))
         return
     figures = {
         "share": reader.words.percent(found["share"]),
         "met": reader.words.figure(found["met"]),
         "all": reader.words.figure(found["must_haves"]),
     }
-    yield words(_("Readiness %(share)s percent; %(met)s of %(all)s must-haves met.") % figures)
+    yield words(_("Readiness %(share)s%%; %(met)s of %(all)s required criteria met.") % figures)
     yield table(
-        [_("Criterion"), _("Weight"), _("Met from"), _("Score"), _("Scored on")],
+        [_("Criterion"), _("Weight"), _("Pass score"), _("Score"), _("Scored on")],
         [4, 0, 0, 0, 1.6],
         [criterion_row(row, reader) for row in found["criteria"]],
     )
@@ -248,9 +248,7 @@ def handover(reader):
 def criterion_row(row, reader):
     threshold = row["threshold"]
     return [
-        stacked(
-            beside(reader.said(row["text"]), reader.sample(row)), quiet(_("must-have") if row["must_have"] else "")
-        ),
+        stacked(beside(reader.said(row["text"]), reader.sample(row)), quiet(_("required") if row["must_have"] else "")),
         figure(reader.words.figure(row["weight"])),
         _("to be set by the council") if threshold is None else figure(reader.words.figure(threshold)),
         figure(reader.words.figure(row["score"])),
@@ -262,9 +260,9 @@ def notes(reader):
     rows = reader.document["notes"]
     if not rows:
         return
-    yield heading(_("Notes of this edition"))
+    yield heading(_("Notes to this report"))
     yield table(
-        [_("About"), _("Reason"), _("Corrective action")],
+        [_("Subject"), _("Reason"), _("Corrective action")],
         [2, 3, 3],
         [
             [
@@ -283,7 +281,7 @@ def corrections(reader):
         return
     yield heading(_("Corrections"))
     yield table(
-        [_("Day"), _("What"), _("Reason")],
+        [_("Date"), pgettext("editions", "Item"), _("Reason")],
         [1, 4, 3],
         [[reader.day(row["on"]), correction_words(row), reader.persian(row["reason"])] for row in rows],
     )

@@ -16,11 +16,11 @@ def plan_table(reader):
     plans, progress = reader.document["plans"], reader.document["progress"]
     yield heading(_("Action plans"))
     if not plans:
-        yield nothing(_("The document holds no plan in force."))
+        yield nothing(_("This report contains no plans in force."))
         return
     foot = None
     if progress["planned"] is not None:
-        foot = ["", _("The year"), "", "", *percents(progress, reader), ""]
+        foot = ["", _("Year"), "", "", *percents(progress, reader), ""]
     yield table(
         ["#", _("Action plan"), _("Weight"), _("Progress"), _("Planned"), _("Reported"), _("Verified"), _("Variance")],
         [0, 1, 0, 0, 0, 0, 0, 0],
@@ -57,7 +57,7 @@ def plan_parts(reader):
             ["#", _("Activity"), _("Weight"), _("From – to"), _("Planned"), _("Reported"), _("Verified")],
             [0, 1, 0, 0, 0, 0, 0],
             [activity_line(row, reader) for row in plan["activities"]],
-            ["", _("The plan"), "", "", *percents(plan, reader)],
+            ["", _("Plan"), "", "", *percents(plan, reader)],
         )
         yield from report_table(plan, reader)
         yield from indicator_table(plan, reader)
@@ -99,11 +99,19 @@ def report_table(plan, reader):
     """The reports by which the activities stand where they stand, each once."""
     named = {row[name]: row for row in plan["activities"] for name in ("reported_entry", "verified_entry") if row[name]}
     if not named:
-        yield nothing(_("Nothing was reported of this plan."))
+        yield nothing(_("No progress was reported for this plan."))
         return
-    yield words(["b", _("Reports that make these figures")])
+    yield words(["b", _("Reports behind these figures")])
     yield table(
-        [_("Report"), _("Figures for"), _("Reported"), _("Recorded by"), _("Verified"), _("Verdict by"), _("Evidence")],
+        [
+            _("Report"),
+            _("Figures for"),
+            _("Reported"),
+            _("Recorded by"),
+            _("Verified"),
+            _("Reviewed by"),
+            _("Evidence"),
+        ],
         [0, 1.2, 0, 2, 0, 2, 0],
         [report_line(reader.reports[key], reader) for key in named if key in reader.reports],
     )

@@ -45,7 +45,7 @@ def money(reader):
     columns = [
         key_column(_("Action plan"), "plan"),
         Column(_("Institution"), lambda row: reader.institution(row["institution"]), width=LONG),
-        Column(_("Kind"), lambda row: reader.label("money", row["kind"])),
+        Column(_("Kind"), lambda row: reader.export_label("money", row["kind"])),
         Column(_("For what"), lambda row: reader.text(row["subject"]), width=LONG),
         Column(_("Pledged, in rials"), "pledged", WHOLE, 20),
         Column(_("Approved, in rials"), "approved", WHOLE, 20),
@@ -71,7 +71,7 @@ def corrections(reader):
 
 def notes(reader):
     columns = [
-        Column(_("About"), lambda row: reader.label("note", row["about"]), width=30),
+        Column(_("About"), lambda row: reader.export_label("note", row["about"]), width=30),
         key_column(of="subject"),
         Column(_("Reason"), "reason", width=LONG),
         Column(_("Corrective action"), "corrective_action", width=LONG),

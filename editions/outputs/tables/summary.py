@@ -57,7 +57,7 @@ def progress_lines(reader):
     yield part, _("Verified percent"), (SHARE, exact(progress["verified"]))
     yield part, _("Action plans"), (WHOLE, len(reader.document["plans"]))
     for status, count in sorted(progress["plans_by_status"].items()):
-        yield part, _("Action plans: %(status)s") % {"status": reader.status(status)}, (WHOLE, count)
+        yield part, _("Action plans: %(status)s") % {"status": reader.export_label("status", status)}, (WHOLE, count)
 
 
 def money_lines(reader):

@@ -35,13 +35,15 @@ def firm_need_partners(request: HttpRequest, firm: Firm, number: int) -> HttpRes
         with refusal_told(request):
             if partner:
                 services.drop_partner(partner=partner, by=request.user)
-            messages.success(request, _("The offer goes on without this partner."))
+            messages.success(request, _("The bid continues without this partner."))
         return back(firm, number)
     form = PartnerForm(request.POST, leader=firm)
     if form.is_valid():
         with refusal_in(form, at_fields=True):
             asked = services.ask_partner(answer=answer, by=request.user, **form.cleaned_data)
-            messages.success(request, _("The firm is asked. Once it confirms, the buyer will see it as your partner."))
+            messages.success(
+                request, _("The firm has been invited. Once it confirms, the buyer will see it as your partner.")
+            )
             if asked.delivery and asked.delivery.unreachable:
                 messages.warning(request, asked.delivery.unreachable_text)
             return back(firm, number)
@@ -75,7 +77,7 @@ def answer_leader(request: HttpRequest, partner: AnswerPartner | None, *, by: An
                 outcome.report(request)
         elif partner:
             services.confirm_partner(partner=partner, seen=request.POST.get("seen", ""), by=by)
-            messages.success(request, _("Your firm stands behind this offer. Until the deadline you can withdraw."))
+            messages.success(request, _("Your firm has joined this bid. You can withdraw until the deadline."))
 
 
 @read_or_write

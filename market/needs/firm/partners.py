@@ -22,13 +22,13 @@ class PartnerForm(forms.Form):
 
     use_required_attribute = False
 
-    firm = forms.ModelChoiceField(label=gettext_lazy("Firm of your network"), queryset=Firm.objects.none())
+    firm = forms.ModelChoiceField(label=gettext_lazy("Firm in your network"), queryset=Firm.objects.none())
     share = PercentField(
-        label=gettext_lazy("Its share in percent"),
-        help_text=gettext_lazy("What is left of 100 is your own firm's."),
+        label=gettext_lazy("Partner’s share (percent)"),
+        help_text=gettext_lazy("Your own firm takes the remainder, up to a total of 100."),
         widget=FigureInput,
     )
-    task = NormalisedCharField(label=gettext_lazy("What it does"), max_length=300)
+    task = NormalisedCharField(label=gettext_lazy("Partner’s part of the work"), max_length=300)
 
     def __init__(self, *args: Any, leader: Firm, **kwargs: Any) -> None:
         super().__init__(*args, **{"auto_id": "id_partner_%s"} | kwargs)

@@ -42,17 +42,18 @@ from persian.forms import NormalisedCharField, RialField
 class AnswerForm(forms.Form):
     """``seen``: the version that the page showed, so that a colleague's change is not overwritten unseen."""
 
-    text = NormalisedCharField(label=gettext_lazy("your offer"), max_length=4000, widget=forms.Textarea({"rows": 7}))
+    text = NormalisedCharField(label=gettext_lazy("your bid"), max_length=4000, widget=forms.Textarea({"rows": 7}))
     price = RialField(
         label=gettext_lazy("price in rials"),
-        help_text=gettext_lazy("With everything that the buyer pays; leave it empty if it is open."),
+        help_text=gettext_lazy("Include everything the buyer will pay. Leave empty if the price is not yet known."),
         required=False,
     )
     upload = forms.FileField(
-        label=gettext_lazy("file"), help_text=gettext_lazy("It is kept under the name “answer”."), required=False,
+        label=gettext_lazy("file"), help_text=gettext_lazy("The file is stored under the name “answer”."),
+            required=False,
         widget=forms.FileInput({"accept": ACCEPTED}),
     )  # fmt: skip
-    drop_file = forms.BooleanField(label=gettext_lazy("take the file away"), required=False)
+    drop_file = forms.BooleanField(label=gettext_lazy("remove the file"), required=False)
     seen = forms.IntegerField(required=False, min_value=0, widget=forms.HiddenInput)
 
     def __init__(self, *args, answer=None, by=None, **kwargs):
@@ -125,7 +126,7 @@ def firm_letters(request, firm):
         return show(request, firm, "letters", wants_letters=wants_letters(firm))
     is_on = request.POST.get("letters") == "on"
     services.set_letters(firm=firm, is_on=is_on, by=request.user)
-    words = _("The firm is written to about requests that match.") if is_on else _("No more messages about requests.")
+    words = _("Your firm will be notified of matching requests.") if is_on else _("Request alerts are turned off.")
     messages.success(request, words)
     return redirect("market:firm_need_letters", firm.tracking_code)
 
@@ -155,9 +156,14 @@ def firm_need_ask(request, firm, number):
         with refusal_in(form):
             asked = ask_question(need=need, firm=firm, by=request.user, text=form.cleaned_data["text"])
             if asked.delivery is None or asked.delivery.reached:
-                messages.success(request, _("The buyer is told. The answer stands here, and you are told of it."))
+                messages.success(
+                    request,
+                    _("Your question was sent to the buyer. The answer will appear here, and you will be notified."),
+                )
             else:
-                messages.warning(request, _("Your question is saved, but nobody at the buyer can be notified."))
+                messages.warning(
+                    request, _("Your question was saved, but none of the buyer’s representatives could be notified.")
+                )
             return redirect(page + "#questions")
     if not (public_needs().get(pk=need.pk).takes_questions and firm.state == Firm.State.ACTIVE):
         return closed_page(request, form, page)
@@ -230,7 +236,7 @@ def file_once(request, firm, need, form):
         if getattr(refusal, "code", None) == "changed":
             show_version(form, own_answer(need, firm))
         return False
-    messages.success(request, _("Your answer is kept. Nobody else reads it before the deadline."))
+    messages.success(request, _("Your bid was saved. No one else can read it before the deadline."))
     return True
 
 
@@ -245,7 +251,7 @@ def firm_need_withdraw(request, firm, number):
     answer = get_object_or_404(NeedAnswer.objects.select_related("need"), firm=firm, need__number=number)
     with refusal_told(request):
         services.withdraw_answer(answer=answer, by=request.user)
-        messages.success(request, _("Your answer was withdrawn. Until the deadline you can send it again."))
+        messages.success(request, _("Your bid was withdrawn. You can resubmit it until the deadline."))
     return redirect("market:firm_need", firm.tracking_code, number)
 
 

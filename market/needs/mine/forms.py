@@ -32,9 +32,9 @@ class DeadlineForm(forms.Form):
     """A moment by the clock of Tehran that is still to come."""
 
     deadline = JalaliDateTimeField(
-        label=gettext_lazy("deadline for answers"),
-        help_text=gettext_lazy("Day and time in Tehran; from then on you can read the answers."),
-        error_messages={"required": gettext_lazy("Write both, day and time.")},
+        label=gettext_lazy("bid deadline"),
+        help_text=gettext_lazy("Date and time (Tehran time). You can read the bids after this."),
+        error_messages={"required": gettext_lazy("Enter both the date and the time.")},
         widget=MomentInput(),
     )
 
@@ -52,26 +52,28 @@ class NeedForm(DeadlineForm, VersionedModelForm):
 
     upload = forms.FileField(
         label=gettext_lazy("attachment (public)"),
-        help_text=gettext_lazy("Such as a specification. Everybody can read it once the request is open."),
+        help_text=gettext_lazy("For example, a specification. Anyone can read it once the request is open."),
         required=False,
         widget=forms.FileInput({"accept": ACCEPTED}),
     )
-    drop_file = forms.BooleanField(label=gettext_lazy("take the attachment away"), required=False)
+    drop_file = forms.BooleanField(label=gettext_lazy("remove the attachment"), required=False)
     questions_until = JalaliDateField(
-        label=gettext_lazy("last day for questions"),
-        help_text=gettext_lazy("Firms ask on the page of the request. Leave it empty to answer until the deadline."),
+        label=gettext_lazy("deadline for questions"),
+        help_text=gettext_lazy(
+            "Firms ask questions on the request’s page. Leave empty to accept questions until the deadline for bids."
+        ),
         required=False,
     )
     helper = laid_out(
         Group(
             "institution", "title", "text", English("title_en", "text_en", "place_en"), "upload", "drop_file",
-            title=gettext_lazy("What is needed"),
+            title=gettext_lazy("Requirements"),
         ),
         Drawn("capabilities", template="portal/branches.html"),
-        Group("sections", title=gettext_lazy("Section of the cluster")),
+        Group("sections", title=gettext_lazy("Cluster sector")),
         Group(
             "deadline", "questions_until", "band", "city", "place", "contact",
-            title=gettext_lazy("Time, amount, delivery"),
+            title=gettext_lazy("Timing, budget and delivery"),
         ),
     )  # fmt: skip
 
@@ -89,12 +91,16 @@ class NeedForm(DeadlineForm, VersionedModelForm):
             "capabilities": forms.CheckboxSelectMultiple,
             "sections": forms.CheckboxSelectMultiple,
         }
-        labels = {"capabilities": gettext_lazy("Capabilities asked for")}
+        labels = {"capabilities": gettext_lazy("Required capabilities")}
         help_texts = {
             "capabilities": gettext_lazy(
-                "By these the firms are found: those that name one of them, a part of it, or the branch that it is in."
+                "Used to find matching firms: those that list one of these capabilities, a subcategory of it or its "
+                "parent category."
             ),
-            "sections": gettext_lazy("On its page the request is shown too. Without a choice the capabilities decide."),
+            "sections": gettext_lazy(
+                "The request also appears on this sector’s page. If left empty, the sector is based on the "
+                "capabilities."
+            ),
         }
 
     def __init__(self, *args, institutions, by, **kwargs):
@@ -133,8 +139,8 @@ class AddendumForm(DeadlineForm):
     use_required_attribute = False
 
     text = NormalisedCharField(
-        label=gettext_lazy("what you add"),
-        help_text=gettext_lazy("It stands on the page with its day, below your first words, which stay."),
+        label=gettext_lazy("addendum text"),
+        help_text=gettext_lazy("Appears with its date below your original text, which does not change."),
         max_length=2000,
         required=False,
         widget=forms.Textarea(LINES),
@@ -146,10 +152,10 @@ class AddendumForm(DeadlineForm):
         self.fields["deadline"].required = False
         if is_tender:
             self.fields["deadline"].label = _("new deadline")
-            self.fields["deadline"].help_text = _("Earlier or later, as Setad has it. Leave it empty if it stays.")
+            self.fields["deadline"].help_text = _("Earlier or later, as shown in Setad. Leave empty if unchanged.")
             return
-        self.fields["deadline"].label = _("later deadline for answers")
-        self.fields["deadline"].help_text = _("Leave it empty if the deadline stays. It never becomes earlier.")
+        self.fields["deadline"].label = _("extended deadline for bids")
+        self.fields["deadline"].help_text = _("Leave empty to keep the current deadline. It cannot be brought forward.")
 
     def clean_deadline(self):
         return super().clean_deadline() if self.cleaned_data["deadline"] else None
@@ -158,7 +164,7 @@ class AddendumForm(DeadlineForm):
 class WhyForm(forms.Form):
     why = NormalisedCharField(
         label=gettext_lazy("reason"),
-        help_text=gettext_lazy("The firms that answered read it; the public does not."),
+        help_text=gettext_lazy("Visible only to the firms that bid, not to the public."),
         max_length=1000,
         widget=forms.Textarea(LINES),
     )
@@ -173,18 +179,18 @@ class OutcomeForm(WhyForm):
         widget=forms.RadioSelect,
     )
     winner = forms.TypedChoiceField(
-        label=gettext_lazy("the answer that won"),
-        help_text=gettext_lazy("When it was bought from a firm of the cluster."),
+        label=gettext_lazy("winning bid"),
+        help_text=gettext_lazy("If bought from a member firm."),
         coerce=int,
         empty_value=None,
         required=False,
         widget=forms.RadioSelect,
     )
     decided_on = JalaliDateField(label=gettext_lazy("decided on"))
-    amount = RialField(label=gettext_lazy("amount of the purchase in rials"), required=False)
+    amount = RialField(label=gettext_lazy("purchase amount in rials"), required=False)
     supplier_place = NormalisedCharField(
-        label=gettext_lazy("where the supplier is from"),
-        help_text=gettext_lazy("Province or city, when it was bought elsewhere."),
+        label=gettext_lazy("supplier’s location"),
+        help_text=gettext_lazy("Province or city, if bought elsewhere."),
         max_length=80,
         required=False,
     )
@@ -205,7 +211,7 @@ class OutcomeForm(WhyForm):
     def clean(self):
         data = super().clean()
         if data.get("outcome") == Outcome.LOCAL and data.get("winner") is None and "winner" not in self.errors:
-            self.add_error("winner", _("Choose which answer won."))
+            self.add_error("winner", _("Choose the winning bid."))
         is_non_member = data.get("outcome") == Outcome.OUTSIDE and data.get("winner") in self.non_members
         if data.get("outcome") != Outcome.LOCAL and not is_non_member and "winner" not in self.errors:
             data["winner"] = None

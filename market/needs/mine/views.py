@@ -59,15 +59,20 @@ def for_buyers(view):
     def guarded(request, *args, **kwargs):
         request.buyers = list(buyers_of(request.user)[:3])
         if not request.buyers and not request.user.has_perm(POST):
-            raise PermissionDenied(_("Requests are posted by who acts for an institution. The secretariat names them."))
+            raise PermissionDenied(
+                _(
+                    "Only approved buyers can post requests. The secretariat appoints each institution’s "
+                    "representatives."
+                )
+            )
         return view(request, *args, **kwargs)
 
     return guarded
 
 
 NO_DRAFT = gettext_lazy(
-    "The request is no draft any more, so its words stay as they are. If it is open, add to it; else write a new "
-    "request. Nothing of this was saved."
+    "Your changes were not saved: this request is no longer a draft, so its text cannot be edited. If it is open, add "
+    "an addendum. Otherwise, create a new request."
 )
 
 
@@ -113,7 +118,7 @@ def known(need):
         "amount": str(need.amount or ""),
         "winner": WINNERS.get(need.outcome, ""),
         "claimed_supply": Supply.YES if offered else Supply.UNKNOWN,
-        "text": _("Request number %(number)s: %(title)s") % facts,
+        "text": _("Request %(number)s: %(title)s") % facts,
     }
 
 
@@ -146,11 +151,11 @@ def filer_of(need, user):
 ON_A_PAGE = 20
 State = Need.State
 DONE = {
-    "open": gettext_lazy("The request is open."),
-    "extend": gettext_lazy("The addendum is published."),
-    "reply": gettext_lazy("Your reply is published."),
+    "open": gettext_lazy("The request is now open."),
+    "extend": gettext_lazy("The addendum was published."),
+    "reply": gettext_lazy("Your reply was published."),
     "withdraw": gettext_lazy("The request was withdrawn."),
-    "outcome": gettext_lazy("The outcome is recorded."),
+    "outcome": gettext_lazy("The outcome was recorded."),
 }
 
 
@@ -173,7 +178,7 @@ def need_new(request):
         if not is_kept:  # the page was sent before with other words: an edit of the draft that it made
             return need_edit(request, need.number)
         warn_of_holidays(request, [need.deadline])
-        messages.success(request, _("The draft is kept. Firms see nothing of it until you open it."))
+        messages.success(request, _("Draft saved. Firms cannot see it until you open the request."))
         return redirect("market:need_desk", need.number)
     return form_page(request, form)
 
@@ -342,7 +347,7 @@ def confirm(request, act, done):
     elif act in ("extend", "withdraw"):
         report_change(request, done)
     elif act == "reply" and done.delivery:
-        told, untold = _("The firm that asked is notified."), _("The firm that asked could not be notified.")
+        told, untold = _("The firm that asked will be notified."), _("The firm that asked could not be notified.")
         messages.info(request, told if done.delivery.reached else untold)
     elif act == "outcome" and (done.delivery.queued or done.delivery.unreachable):
         done.delivery.report(request)
@@ -356,7 +361,7 @@ def need_case(request, number):
     if need.state != State.DECIDED:
         raise Http404
     if has_case(need):
-        reason = _("This request is the case %(case)s already.") % {"case": need.case}
+        reason = _("This request has already been reported as case %(case)s.") % {"case": need.case}
         if request.method == "POST" and not request.POST.get("as_it_is"):
             back = reverse("market:need_desk", args=[need.number])
             return closed_form(request, reason, back=back, form=CaseForm(by=request.user), status=REFUSED)
@@ -375,5 +380,5 @@ def report(request, need, form):
     except ValidationError as refusal:
         take(form, refusal)
         return False
-    messages.success(request, _("The case %(case)s is filed and waits for staff.") % {"case": case})
+    messages.success(request, _("Case %(case)s was submitted and is awaiting staff review.") % {"case": case})
     return True

@@ -152,7 +152,7 @@ NEWEST = 50
 class NeedFeed(ClusterFeed):
     """Two queries."""
 
-    name = gettext_lazy("Buyers' requests")
+    name = gettext_lazy("Buyer requests")
     page, address, key = "market:need_list", "market:need_feed", "needs"
 
     def items(self):
@@ -164,7 +164,7 @@ class NeedFeed(ClusterFeed):
 
     def item_description(self, need):
         """The deadline in words; of a need that is decided what came of it."""
-        until = _("Answers by %(deadline)s") % {"deadline": format_moment(need.deadline)}
+        until = _("Bids due %(deadline)s") % {"deadline": format_moment(need.deadline)}
         text = need.shown_text if need.text != need.title else ""
         return " · ".join(filter(None, [need.buyer, until, need.get_outcome_display() or text]))
 

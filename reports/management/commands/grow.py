@@ -41,4 +41,6 @@ class Command(TranslatedCommand):
         if options["verbosity"]:
             for kind, number in there.items():
                 self.stdout.write(f"  {localised(f'{number:,}'):>12}  {KINDS[kind][0]._meta.verbose_name_plural}")
-            self.stdout.write(_("After %(seconds)s seconds.") % {"seconds": localised(round(monotonic() - started))})
+            self.stdout.write(
+                _("Finished in %(seconds)s seconds.") % {"seconds": localised(round(monotonic() - started))}
+            )

@@ -34,21 +34,21 @@ class Command(TranslatedCommand):
         elif options["file"]:
             self.load(brought_along(Path(options["file"])), options)
         else:
-            raise CommandError(_("Name the file of your cluster, or write one: load_cluster --template FILE"))
+            raise CommandError(_("Specify your cluster’s file, or create one: load_cluster --template FILE"))
 
     def write_template(self, path):
         try:
             write_new(path, template_text())
         except FileExistsError:
             raise CommandError(
-                _("%(file)s is there already and stays as it is. Name another one.") % {"file": path}
+                _("%(file)s already exists and was not changed. Choose another name.") % {"file": path}
             ) from None
         except OSError as error:
             raise CommandError(
-                _("%(file)s cannot be written: %(error)s") % {"file": path, "error": error.strerror}
+                _("Cannot write to %(file)s: %(error)s") % {"file": path, "error": error.strerror}
             ) from None
         command = f"{COMMAND} load_cluster {quote(str(path))}"
-        self.stdout.write(_("Fill in %(file)s, and load it: %(command)s") % {"file": path, "command": command})
+        self.stdout.write(_("Fill in %(file)s and load it: %(command)s") % {"file": path, "command": command})
 
     def load(self, path, options):
         """A second run changes nothing. A password that was made up here is printed in any case: it is kept nowhere."""
@@ -63,16 +63,19 @@ class Command(TranslatedCommand):
         if options["verbosity"]:
             self.report(loaded)
         if loaded.password:
-            self.stdout.write(_("Password of the sample accounts: %(password)s") % {"password": loaded.password})
+            self.stdout.write(_("Password for the sample accounts: %(password)s") % {"password": loaded.password})
 
     def report(self, loaded):
         for kind, count in loaded.made.items():
             self.stdout.write(f"  {localised(count):>6}  {kind}")
         if not loaded.is_new:
-            self.stdout.write(_("The reported facts were loaded before; nothing was changed."))
+            self.stdout.write(_("The facts from the sources are already loaded. Nothing was changed."))
         if loaded.sample == "same":
-            self.stdout.write(_("The sample was loaded before; nothing was changed."))
+            self.stdout.write(_("The sample data is already loaded. Nothing was changed."))
         if loaded.sample == "other":
             self.stdout.write(
-                _("Another edition of the sample is loaded and stays as it is. To change it: remove_sample, then load.")
+                _(
+                    "A different version of the sample data is already loaded and was not changed. To replace it, run "
+                    "remove_sample, then load again."
+                )
             )

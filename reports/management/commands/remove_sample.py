@@ -23,12 +23,12 @@ class Command(TranslatedCommand):
             raise CommandError(_("Nothing was removed.") + "\n" + str(error)) from error
         names = ("plans", "files", "accounts", "emptied")
         text = _(
-            "The sample is removed: %(plans)s plans, %(files)s files, %(accounts)s accounts; %(emptied)s more accounts "
-            "are closed and without a name, because the book of changes names them."
+            "Sample data removed: %(plans)s plans, %(files)s files and %(accounts)s accounts. Another %(emptied)s "
+            "accounts were closed and anonymised because they appear in the audit log."
         )
         self.stdout.write(text % dict(zip(names, map(localised, counts), strict=True)))
 
     def confirm(self):
-        question = _("All sample rows, files and accounts are deleted for good. Type «%(word)s» to go on:")
+        question = _("All sample records, files and accounts will be permanently deleted. Type “%(word)s” to continue:")
         if input(question % {"word": WORD} + " ").strip() != WORD:
             raise CommandError(_("Nothing was removed."))

@@ -1,0 +1,300 @@
+"""Labels, help texts and choices in plain English. No table changes."""
+
+from django.db import migrations
+
+from core.db.labels import AlterLabels
+
+
+class Migration(migrations.Migration):
+    dependencies = [
+        ("council", "0026_moved_items_stay_confidential"),
+    ]
+
+    operations = [
+        AlterLabels(
+            fields={
+                "actionitem.closing_note": {"verbose_name": "result"},
+                "actionitem.report": {"verbose_name": "owner’s report"},
+                "actionitem.state": {"verbose_name": "status"},
+                "actionitem.text": {"verbose_name": "action required"},
+                "agendaitem.kind": {"verbose_name": "type"},
+                "agendaitem.state": {
+                    "choices": [
+                        ("open", "not yet dealt with"),
+                        ("done", "dealt with"),
+                        ("postponed", "deferred to the next meeting"),
+                        ("withdrawn", "removed from the agenda"),
+                    ],
+                    "verbose_name": "status",
+                },
+                "agendaitem.why": {"verbose_name": "reason for deferral or removal"},
+                "agreement.is_file_public": {"verbose_name": "public file"},
+                "agreement.number": {"verbose_name": "agreement number"},
+                "agreement.valid_from": {"verbose_name": "start date"},
+                "agreement.valid_to": {"verbose_name": "end date"},
+                "attendance.arrived_at": {"verbose_name": "arrived at"},
+                "attendance.is_online": {"verbose_name": "attended online"},
+                "ballot.last_day": {"verbose_name": "voting deadline"},
+                "ballotpaper.ballot": {"verbose_name": "vote by correspondence"},
+                "cluster.handover_due_year": {"verbose_name": "handover year"},
+                "cluster.office_address": {"verbose_name": "secretariat address"},
+                "cluster.office_address_en": {"verbose_name": "secretariat address in English"},
+                "cluster.office_email": {"verbose_name": "secretariat email address"},
+                "cluster.office_phone": {"verbose_name": "secretariat phone number"},
+                "cluster.reported_section_count": {"verbose_name": "sectors, as reported"},
+                "comment.remark": {"verbose_name": "added to the minutes as"},
+                "councilrule.chair_casting_vote": {"verbose_name": "the chair has a casting vote"},
+                "councilrule.interested_count": {
+                    "help_text": "A member who has declared an interest in an item can never vote on it.",
+                    "verbose_name": "members who declare an interest count towards the quorum",
+                },
+                "councilrule.majority_denominator": {"verbose_name": "majority: of every"},
+                "councilrule.majority_numerator": {"verbose_name": "majority: more than"},
+                "councilrule.quorum_denominator": {"verbose_name": "quorum: of every"},
+                "councilrule.quorum_numerator": {"verbose_name": "quorum: at least"},
+                "councilrule.second_call_denominator": {"verbose_name": "second-call quorum: of every"},
+                "councilrule.second_call_numerator": {"verbose_name": "second-call quorum: at least"},
+                "councilrule.valid_from": {"verbose_name": "effective from"},
+                "decision.chair_vote": {"verbose_name": "chair’s casting vote"},
+                "decision.reason": {"verbose_name": "reason not adopted"},
+                "decision.snapshot": {"verbose_name": "eligible voters and vote count"},
+                "decision.state": {"verbose_name": "status"},
+                "historicalactionitem.closing_note": {"verbose_name": "result"},
+                "historicalactionitem.report": {"verbose_name": "owner’s report"},
+                "historicalactionitem.state": {"verbose_name": "status"},
+                "historicalactionitem.text": {"verbose_name": "action required"},
+                "historicalagreement.is_file_public": {"verbose_name": "public file"},
+                "historicalagreement.number": {"verbose_name": "agreement number"},
+                "historicalagreement.valid_from": {"verbose_name": "start date"},
+                "historicalagreement.valid_to": {"verbose_name": "end date"},
+                "historicalinstitution.kind": {
+                    "choices": [
+                        ("industrial_towns_company", "industrial parks company"),
+                        ("governorate", "governorate"),
+                        ("vocational_training", "vocational training"),
+                        ("industry_mine_trade", "industry, mining and trade"),
+                        ("university", "university"),
+                        ("university_incubator", "university incubator"),
+                        ("labour_welfare", "labour and welfare"),
+                        ("guild_union", "guild union"),
+                        ("network", "network"),
+                        ("other", "other"),
+                    ],
+                    "verbose_name": "type",
+                },
+                "historicalmeeting.ends_at": {"verbose_name": "planned end time"},
+                "historicalmeeting.held_on": {"verbose_name": "date"},
+                "historicalmeeting.next_on": {"verbose_name": "date of the next meeting"},
+                "historicalmeeting.next_place": {"verbose_name": "location of the next meeting"},
+                "historicalmeeting.place": {"verbose_name": "location"},
+                "historicalmeeting.place_en": {"verbose_name": "location in English"},
+                "historicalmeeting.presider": {"verbose_name": "chaired by"},
+                "historicalmeeting.starts_at": {"verbose_name": "start time"},
+                "historicalmeeting.state": {
+                    "choices": [
+                        ("draft", "draft"),
+                        ("called", "called"),
+                        ("held", "held"),
+                        ("confirmed", "minutes finalised"),
+                        ("published", "published"),
+                        ("cancelled", "cancelled"),
+                    ],
+                    "verbose_name": "status",
+                },
+                "historicalseat.email": {"verbose_name": "email address for invitations (never public)"},
+                "historicalseat.person_en": {"verbose_name": "person’s name in English"},
+                "historicalseat.role": {
+                    "choices": [
+                        ("chair", "chair"),
+                        ("deputy", "deputy for small industries"),
+                        ("secretary", "secretary (cluster development agent)"),
+                        ("support", "support institution"),
+                        ("actor", "cluster stakeholder"),
+                        ("supervisor", "technical supervisor"),
+                        ("observer", "observer"),
+                    ]
+                },
+                "historicalseat.valid_from": {"verbose_name": "start date"},
+                "historicalseat.valid_to": {"verbose_name": "end date"},
+                "institution.kind": {
+                    "choices": [
+                        ("industrial_towns_company", "industrial parks company"),
+                        ("governorate", "governorate"),
+                        ("vocational_training", "vocational training"),
+                        ("industry_mine_trade", "industry, mining and trade"),
+                        ("university", "university"),
+                        ("university_incubator", "university incubator"),
+                        ("labour_welfare", "labour and welfare"),
+                        ("guild_union", "guild union"),
+                        ("network", "network"),
+                        ("other", "other"),
+                    ],
+                    "verbose_name": "type",
+                },
+                "invitation.agenda": {"verbose_name": "agenda as sent"},
+                "invitation.answer": {
+                    "choices": [
+                        ("", "no reply yet"),
+                        ("coming", "will attend"),
+                        ("alternate", "sending an alternate"),
+                        ("apology", "cannot attend"),
+                    ]
+                },
+                "invitation.proposals": {"verbose_name": "proposals as sent"},
+                "mailrule.answers_denominator": {"verbose_name": "responses required: of every"},
+                "mailrule.answers_numerator": {"verbose_name": "responses required: at least"},
+                "mailrule.majority_denominator": {
+                    "help_text": "More than this share must vote in favour. 1 of 1 means everyone.",
+                    "verbose_name": "majority: of every",
+                },
+                "mailrule.majority_numerator": {"verbose_name": "majority: more than"},
+                "mailrule.majority_of": {
+                    "choices": [("all", "of all voting members"), ("cast", "of those voting for or against")],
+                    "verbose_name": "majority basis",
+                },
+                "mailrule.valid_from": {"verbose_name": "effective from"},
+                "meeting.ends_at": {"verbose_name": "planned end time"},
+                "meeting.held_on": {"verbose_name": "date"},
+                "meeting.next_on": {"verbose_name": "date of the next meeting"},
+                "meeting.next_place": {"verbose_name": "location of the next meeting"},
+                "meeting.place": {"verbose_name": "location"},
+                "meeting.place_en": {"verbose_name": "location in English"},
+                "meeting.presider": {"verbose_name": "chaired by"},
+                "meeting.starts_at": {"verbose_name": "start time"},
+                "meeting.state": {
+                    "choices": [
+                        ("draft", "draft"),
+                        ("called", "called"),
+                        ("held", "held"),
+                        ("confirmed", "minutes finalised"),
+                        ("published", "published"),
+                        ("cancelled", "cancelled"),
+                    ],
+                    "verbose_name": "status",
+                },
+                "meetingfile.caption": {"verbose_name": "file description"},
+                "meetingfile.kind": {
+                    "choices": [("paper", "document"), ("scan", "scan of the signed minutes")],
+                    "verbose_name": "type",
+                },
+                "programyear.state": {
+                    "choices": [
+                        ("planning", "in planning"),
+                        ("approved", "approved"),
+                        ("running", "in progress"),
+                        ("closed", "closed"),
+                    ],
+                    "verbose_name": "status",
+                },
+                "seat.email": {"verbose_name": "email address for invitations (never public)"},
+                "seat.person_en": {"verbose_name": "person’s name in English"},
+                "seat.role": {
+                    "choices": [
+                        ("chair", "chair"),
+                        ("deputy", "deputy for small industries"),
+                        ("secretary", "secretary (cluster development agent)"),
+                        ("support", "support institution"),
+                        ("actor", "cluster stakeholder"),
+                        ("supervisor", "technical supervisor"),
+                        ("observer", "observer"),
+                    ]
+                },
+                "seat.valid_from": {"verbose_name": "start date"},
+                "seat.valid_to": {"verbose_name": "end date"},
+                "seatelection.person_en": {"verbose_name": "person’s name in English"},
+                "seatelection.replaced_until": {"verbose_name": "end date"},
+                "seatelection.replaces": {"verbose_name": "takes over the seat of"},
+                "seatelection.role": {
+                    "choices": [
+                        ("chair", "chair"),
+                        ("deputy", "deputy for small industries"),
+                        ("secretary", "secretary (cluster development agent)"),
+                        ("support", "support institution"),
+                        ("actor", "cluster stakeholder"),
+                        ("supervisor", "technical supervisor"),
+                        ("observer", "observer"),
+                    ]
+                },
+                "seatelection.valid_from": {"verbose_name": "start date"},
+                "section.market": {"verbose_name": "market it opens up"},
+                "section.market_en": {"verbose_name": "market in English"},
+                "section.text": {
+                    "help_text": "A few sentences for the sector’s page. Its firms, requests, courses and plans are listed there automatically.",
+                    "verbose_name": "about the sector",
+                },
+                "section.text_en": {"verbose_name": "about the sector, in English"},
+                "sitepage.text": {
+                    "help_text": "Start a line with # for a heading or - for a list item. Leave a blank line between paragraphs."
+                },
+                "source.agency": {"verbose_name": "news agency"},
+                "statement.topic": {
+                    "choices": [
+                        ("ideas", "ideas"),
+                        ("strengths_weaknesses", "strengths and weaknesses"),
+                        ("handover", "handover"),
+                        ("cooperation", "cooperation"),
+                        ("trainings", "courses"),
+                        ("market", "market"),
+                    ]
+                },
+            },
+            options={
+                "actionitem": {"permissions": [("close_actionitem", "Can close and reopen an action item")]},
+                "ballot": {"verbose_name": "vote by correspondence", "verbose_name_plural": "votes by correspondence"},
+                "ballotpaper": {"verbose_name": "voting response", "verbose_name_plural": "voting responses"},
+                "correction": {
+                    "verbose_name": "correction to minutes",
+                    "verbose_name_plural": "corrections to minutes",
+                },
+                "councilrule": {
+                    "verbose_name": "voting rule for meetings",
+                    "verbose_name_plural": "voting rules for meetings",
+                },
+                "decisionwords": {
+                    "verbose_name": "search terms for a decision",
+                    "verbose_name_plural": "decision search terms",
+                },
+                "editordraft": {"verbose_name": "draft minutes", "verbose_name_plural": "drafts of the minutes"},
+                "institutionagent": {
+                    "verbose_name": "institution representative",
+                    "verbose_name_plural": "institution representatives",
+                },
+                "mailrule": {
+                    "verbose_name": "rule for voting by correspondence",
+                    "verbose_name_plural": "rules for voting by correspondence",
+                },
+                "meeting": {
+                    "permissions": [
+                        ("call_meeting", "Can call, hold and cancel a meeting"),
+                        ("publish_meeting", "Can finalise and publish minutes"),
+                    ]
+                },
+                "meetingfile": {"verbose_name": "meeting file", "verbose_name_plural": "meeting files"},
+                "seatelection": {"verbose_name": "appointment", "verbose_name_plural": "appointments"},
+                "section": {"verbose_name": "sector", "verbose_name_plural": "sectors"},
+                "sitepage": {"verbose_name": "site page", "verbose_name_plural": "site pages"},
+                "statement": {"verbose_name": "quotation", "verbose_name_plural": "quotations"},
+                "takenbackminutes": {"verbose_name": "reopened minutes", "verbose_name_plural": "reopened minutes"},
+            },
+            constraints={
+                "actionitem.actionitem_one_owner": "An action item must have one owner: a seat or an institution.",
+                "agreement.agreement_from_before_to": "The agreement’s end date must be on or after its start date.",
+                "attendance.attendance_came_before_left": "The departure time is before the arrival time. Check both.",
+                "attendance.attendance_says_who": "Choose a seat, or enter the person’s name.",
+                "attendance.attendance_seat_once": "This seat is already in the list.",
+                "ballot.ballot_last_day_after_sent": "The deadline must be after the date the proposal is sent.",
+                "cluster.cluster_years_1_to_10": "A cluster programme must last between 1 and 10 years.",
+                "councilrule.councilrule_majority_below_1": "The majority must be a fraction less than 1. More than that share must vote in favour.",
+                "councilrule.councilrule_quorum_up_to_1": "The quorum must be a fraction no greater than 1.",
+                "councilrule.councilrule_second_call_up_to_1": "The second-call quorum must be a fraction no greater than 1.",
+                "institutionagent.institutionagent_once_at_a_time": "This person already represents the institution.",
+                "mailrule.mailrule_answers_up_to_1": "The share required to respond must be a fraction no greater than 1.",
+                "mailrule.mailrule_majority_up_to_1": "The majority must be a fraction no greater than 1.",
+                "meeting.meeting_number_once_a_year": "The year already has a meeting with this number.",
+                "remark.remark_has_one_speaker": "Specify who spoke: an institution, a member or another person. For another person, also enter what they said.",
+                "revocation.revocation_has_reason": "Give a reason for revoking the decision.",
+                "seat.seat_from_before_to": "The seat’s end date must be on or after its start date.",
+                "seat.seat_one_open_chair": "There is already a chair with no end date. End that seat first.",
+            },
+        ),
+    ]
