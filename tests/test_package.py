@@ -143,7 +143,7 @@ def test_the_command_says_in_both_languages_what_comes_next(program, tmp_path):
     said = call(program, folder=tmp_path)
 
     assert (said.returncode, said.stderr) == (0, "")
-    assert "Look at the portal with a sample year:\n    cluster-portal demo" in said.stdout
+    assert "Try the portal with a sample year:\n    cluster-portal demo" in said.stdout
     assert "دیدن درگاه با یک سال نمونه:\n    cluster-portal demo" in said.stdout
     assert list(tmp_path.iterdir()) == []
 
@@ -152,11 +152,11 @@ def test_what_cannot_be_is_refused_in_one_sentence(program, tmp_path):
     inside = next(program.parent.parent.glob(f"lib/*/site-packages/{NAME}"))
     missing = tmp_path / "missing"
     faults = {
-        ("--folder", "missing", "demo"): f"There is no folder {missing}: make it first, or name another.",
+        ("--folder", "missing", "demo"): f"The folder {missing} does not exist. Create it first, or specify another.",
         ("--folder", inside, "demo"): f"{inside} belongs to the program: call this in a folder of your own, or name "
         "one by --folder.",
         ("demo", "--port", "x"): "PORT must be a number between 1 and 65535, not 'x'.",
-        ("migrate",): f"There are no settings in {tmp_path} yet. This command asks for them: cluster-portal setup",
+        ("migrate",): f"There are no settings in {tmp_path} yet. To set them up, run: cluster-portal setup",
     }
 
     for words, sentence in faults.items():

@@ -22,7 +22,10 @@ def queue(monkeypatch):
 
     def items(user):
         news = WaitingItem(5, "Next meeting", "/admin/meeting/", is_task=False)
-        return [WaitingItem(queue["length"], "Firms to review", "/admin/review/", "the oldest since Monday"), news]
+        return [
+            WaitingItem(queue["length"], "Applications to review", "/admin/review/", "the oldest since Monday"),
+            news,
+        ]
 
     monkeypatch.setattr(waiting, "_providers", [(1, items)])
     return queue
@@ -50,7 +53,7 @@ def test_the_letter_names_what_waits_and_leads_to_it(facilitator, queue):
     letters_of(facilitator, FIRST, queue, 3)
 
     body = Message.objects.get(to=facilitator.email).body
-    assert "Firms to review: ۳\nthe oldest since Monday\nhttps://portal.example/admin/review/" in body
+    assert "Applications to review: ۳\nthe oldest since Monday\nhttps://portal.example/admin/review/" in body
     assert "https://portal.example/admin/\n" in body
     assert "Next meeting" not in body
 

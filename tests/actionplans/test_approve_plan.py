@@ -81,7 +81,7 @@ def test_activity_weights_that_miss_100_are_refused_with_their_sum(facilitator, 
 
     messages = refusal(services.propose_plans, decision=decision, plans=[plan], by=facilitator)
 
-    assert messages == [f"The activity weights of 1. آزمون sum to {shown}; they must sum to 100."]
+    assert messages == [f"The activity weights for 1. آزمون add up to {shown}. They must add up to 100."]
     assert PlanProposal.objects.count() == 0
 
 
@@ -95,7 +95,7 @@ def test_weights_changed_after_the_proposal_are_checked_again_at_adoption(facili
 
     messages = refusal(services.approve_plan, proposal=proposal, by=facilitator)
 
-    assert messages == [f"The activity weights of {plan} sum to 99.99; they must sum to 100."]
+    assert messages == [f"The activity weights for {plan} add up to 99.99. They must add up to 100."]
     assert Baseline.objects.count() == 0
 
 
@@ -106,7 +106,7 @@ def test_a_plan_without_activities_is_not_proposed(facilitator):
 
     messages = refusal(services.propose_plans, decision=decision, plans=[plan], by=facilitator)
 
-    assert messages == [f"{plan} has no activities: add them first."]
+    assert messages == [f"{plan} has no activities. Add them first."]
 
 
 def test_a_plan_is_approved_by_an_adopted_decision_only(facilitator):
@@ -114,7 +114,7 @@ def test_a_plan_is_approved_by_an_adopted_decision_only(facilitator):
     decision = build_plans.proposed_decision(year)
     [proposal] = services.propose_plans(decision=decision, plans=[build_plans.draft(year, "100")], by=facilitator)
 
-    assert refusal(services.approve_plan, proposal=proposal, by=facilitator) == ["The decision is not adopted."]
+    assert refusal(services.approve_plan, proposal=proposal, by=facilitator) == ["The decision has not been adopted."]
     assert ActionPlan.objects.get().state == ActionPlan.State.PROPOSED
 
 
@@ -129,7 +129,7 @@ def test_of_two_decisions_only_the_first_approves(facilitator):
     messages = refusal(services.run_plan_proposals, build_plans.adopt(second), facilitator)
 
     plan.refresh_from_db()
-    assert messages == [f"{plan} was approved by another decision already."]
+    assert messages == [f"{plan} has already been approved by another decision."]
     assert (plan.approved_by, plan.baselines.count()) == (first, 1)
 
 
@@ -141,7 +141,7 @@ def test_only_an_open_decision_takes_plans(facilitator):
         services.propose_plans, decision=decision, plans=[build_plans.draft(year, "100")], by=facilitator
     )
 
-    assert messages == ["Only a proposed decision takes plans; this one is adopted."]
+    assert messages == ["Plans can be added only to a proposed decision. This one is adopted."]
 
 
 def test_a_plan_waits_for_one_decision_at_a_time(facilitator):
@@ -152,7 +152,7 @@ def test_a_plan_waits_for_one_decision_at_a_time(facilitator):
 
     messages = refusal(services.propose_plans, decision=second, plans=[plan], by=facilitator)
 
-    assert messages == [f"{plan} waits for another decision already."]
+    assert messages == [f"{plan} is already awaiting another decision."]
 
 
 def test_a_withdrawn_proposal_makes_the_plan_a_draft_again(facilitator):
@@ -172,7 +172,7 @@ def test_an_adopted_proposal_is_not_withdrawn(facilitator):
 
     messages = refusal(services.withdraw_proposal, proposal=PlanProposal.objects.get(), by=facilitator)
 
-    assert messages == ["The decision was adopted: only a later decision can change it."]
+    assert messages == ["The decision has been adopted and can be changed only by a later decision."]
 
 
 def test_in_a_running_year_an_addition_needs_weights_that_still_sum_to_100(facilitator):
@@ -183,7 +183,9 @@ def test_in_a_running_year_an_addition_needs_weights_that_still_sum_to_100(facil
     later = dt.date(2024, 10, 22)
 
     messages = refusal(build_plans.decide, year, (new, APPROVE, {}), day=later, by=facilitator)
-    assert messages == ["From 22 October 2024 the weights of the approved plans sum to 110.00; they must sum to 100."]
+    assert messages == [
+        "From 22 October 2024, the weights of the approved plans add up to 110.00. They must add up to 100."
+    ]
 
 
 def test_a_plan_added_in_a_running_year_runs_at_once(facilitator):

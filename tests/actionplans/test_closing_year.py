@@ -58,11 +58,11 @@ def test_the_page_lists_what_is_open_and_what_happens_to_each(client, facilitato
     context = client.get(CLOSE).context
 
     assert [(kind.title, len(kind.rows)) for kind in context["kinds"]] == [
-        ("Reports that wait for the supervisor", 1),
+        ("Reports awaiting verification", 1),
         ("Returned reports", 1),
-        ("Approved money that is not paid", 1),
-        ("Pledges that no decision approved", 1),
-        ("Supervision visits that are due", 5),
+        ("Approved amounts not yet paid", 1),
+        ("Pledges not approved by a decision", 1),
+        ("Supervision visits due", 5),
     ]
     assert [(one.number, ends) for one, ends in context["unfinished"]] == [(1, False), (3, False)]
     assert all(client.get(url).status_code == 200 for kind in context["kinds"] for _words, url in kind.rows)
@@ -87,10 +87,10 @@ def test_what_the_next_year_has_taken_along_is_not_asked_about(client, facilitat
 
     assert untouched not in [row for row, _ends in context["unfinished"]]
     assert [kind.rows[0][0] for kind in context["kinds"] if "later year" in kind.title] == [
-        f"{plan} › {untouched}, in the year 1404"
+        f"{plan} › {untouched}, in 1404"
     ]
     [said] = refusal(services.close_year, year=plan.year, by=facilitator, ending=[untouched])
-    assert said.endswith("goes on in a later year already.")
+    assert said.endswith("has already been continued in a later year")
 
 
 def test_visits_that_are_due_lapse_when_the_year_is_closed(client, supervisor, facilitator, plan):
@@ -98,7 +98,7 @@ def test_visits_that_are_due_lapse_when_the_year_is_closed(client, supervisor, f
 
     def due_days():
         kinds = client.get(CLOSE).context["kinds"]
-        return [words for kind in kinds if kind.title == "Supervision visits that are due" for words, _url in kind.rows]
+        return [words for kind in kinds if kind.title == "Supervision visits due" for words, _url in kind.rows]
 
     client.force_login(facilitator)
     before = due_days()
@@ -120,7 +120,7 @@ def test_a_report_that_came_in_meanwhile_is_read_before_the_year_is_closed(clien
     plan.year.refresh_from_db()
     assert plan.year.state == ProgramYear.State.RUNNING
     assert [(one.number, ends) for one, ends in again.context["unfinished"]] == [(1, True), (3, False)]
-    assert "Something came in" in again.content.decode()
+    assert "Something has changed" in again.content.decode()
 
 
 def test_a_year_is_not_closed_while_the_council_has_something_of_it_to_decide(facilitator, plan):
@@ -186,7 +186,7 @@ def test_a_plan_of_a_closed_year_reads_closed_at_its_percent(client, facilitator
 
     page = client.get("/en/admin/actionplans/actionplan/year/1403/")
 
-    assert [one.shown_state for one in page.context["plans"]] == ["closed at 25.0 percent"]
+    assert [one.shown_state for one in page.context["plans"]] == ["closed at 25.0%"]
 
 
 def test_money_that_nobody_will_pay_leaves_the_desk_with_a_reason(client, facilitator, plan):

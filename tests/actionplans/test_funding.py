@@ -65,7 +65,7 @@ def test_money_for_a_draft_plan_refuses_the_whole_adoption(facilitator):
     decision = build_money.proposed(build.funding(build.plan(1, title="برنامه")), by=facilitator)
 
     assert refusal(adopt_decision, decision=decision, by=facilitator) == [
-        "1. برنامه is not approved: commitments are approved together with their plan or after it."
+        "1. برنامه is not approved. Pledges can be approved only with or after their plan."
     ]
     assert stays_proposed(decision)
     assert Funding.objects.get().approved is None
@@ -88,7 +88,7 @@ def test_what_is_approved_is_not_approved_again(facilitator):
 
     messages = refusal(accept_funding, funding=funding, decision=funding.decision, by=facilitator)
 
-    assert messages == [f"{funding} is approved already."]
+    assert messages == [f"{funding} has already been approved."]
 
 
 def test_only_the_decision_that_names_it_approves_it_and_only_once_it_is_adopted(facilitator):
@@ -97,7 +97,7 @@ def test_only_the_decision_that_names_it_approves_it_and_only_once_it_is_adopted
 
     for decision in (proposed, build.adopted_decision()):
         assert refusal(accept_funding, funding=funding, decision=decision, by=facilitator) == [
-            "The decision is not adopted."
+            "The decision has not been adopted."
         ]
 
 
@@ -105,7 +105,7 @@ def test_a_decided_decision_takes_no_pledge(facilitator):
     decision = build.adopted_decision()
 
     assert refusal(services.propose_funding, funding=build.funding(), decision=decision, by=facilitator) == [
-        "Only a proposed decision takes commitments; this one is adopted."
+        "Pledges can be added only to a proposed decision. This one is adopted."
     ]
 
 
@@ -115,7 +115,7 @@ def test_a_pledge_waits_for_one_decision_at_a_time(facilitator):
     other = build.decision()
 
     assert refusal(services.propose_funding, funding=funding, decision=other, by=facilitator) == [
-        f"{funding} waits for another decision already."
+        f"{funding} is already awaiting another decision."
     ]
 
 
@@ -156,16 +156,18 @@ def test_what_is_approved_or_on_no_decision_is_not_withdrawn(facilitator):
     approved, pledged = build_money.approved_funding(), build.funding()
 
     assert refusal(services.withdraw_funding, funding=approved, by=facilitator) == [
-        "The decision was adopted: only a later decision can change it."
+        "The decision has been adopted and can be changed only by a later decision."
     ]
-    assert refusal(services.withdraw_funding, funding=pledged, by=facilitator) == [f"{pledged} is on no decision."]
+    assert refusal(services.withdraw_funding, funding=pledged, by=facilitator) == [
+        f"{pledged} is not included in any decision."
+    ]
 
 
 def test_a_promise_of_tomorrow_is_refused():
     funding = build.funding()
     funding.pledged_on = dt.date(2999, 1, 1)
 
-    assert refusal(funding.full_clean) == ["The day lies in the future: enter the day of the promise."]
+    assert refusal(funding.full_clean) == ["The date is in the future. Enter the date the pledge was made."]
 
 
 def test_the_public_sees_what_is_approved_for_approved_plans(facilitator):

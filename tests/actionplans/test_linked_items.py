@@ -21,7 +21,7 @@ from tests.actionplans.build_ballots import by_mail, send
 from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
-LOCKED = "The council is voting on this by mail"
+LOCKED = "The council is voting on this by correspondence"
 Act = PlanProposal.Act
 
 
@@ -74,7 +74,7 @@ def test_an_amendment_shows_its_new_values_and_what_it_drops(staff):
         "number: 1403/1", "new title: Markets", "new target of “Jobs”: 120", "activities after the change: 2",
     ]  # fmt: skip
     assert [(part.action, [str(fact) for fact in part.facts[:1]]) for part in item.parts] == [
-        ("Changed activity", ["weight: 40%"]), ("New activity", ["weight: 60%"]), ("Dropped activity", []),
+        ("Changed activity", ["weight: 40%"]), ("New activity", ["weight: 60%"]), ("Removed activity", []),
     ]  # fmt: skip
 
 

@@ -18,5 +18,5 @@ def test_each_status_has_its_own_word():
         "not_started": "Not started",
         "on_track": "On track",
         "at_risk": "At risk",
-        "behind": "Behind plan",
+        "behind": "Behind schedule",
     }

@@ -55,9 +55,9 @@ def test_the_page_shows_twelve_months_with_their_state_and_what_waits(client, st
 @pytest.mark.parametrize(
     ("act", "month", "reason", "refusal"),
     [
-        ("lock", "1", "", "The month is locked already."),
-        ("unlock", "1", "", "Say why the month is opened again."),
-        ("unlock", "2", "دلیل", "The month is not locked."),
+        ("lock", "1", "", "The month is already closed."),
+        ("unlock", "1", "", "Give a reason for reopening the month."),
+        ("unlock", "2", "دلیل", "The month is not closed."),
     ],
 )
 def test_a_refusal_stands_on_the_page(client, staff, act, month, reason, refusal):

@@ -55,10 +55,10 @@ def test_more_than_what_is_left_is_refused_and_the_rest_is_named(facilitator):
     pay(funding, 400_000, facilitator)
 
     assert refused(funding, 600_001, facilitator) == {
-        "amount": ["More than what is left of the approved amount. Left: 600,000 rials."]
+        "amount": ["This exceeds the remaining approved amount. Remaining: 600,000 rials."]
     }
     pay(funding, 600_000, facilitator)
-    assert refused(funding, 1, facilitator) == {"amount": ["Everything that was approved is paid."]}
+    assert refused(funding, 1, facilitator) == {"amount": ["The approved amount has been paid in full."]}
     assert paid(funding) == 1_000_000
 
 
@@ -68,7 +68,7 @@ def test_nothing_is_paid_without_an_adopted_decision(facilitator):
 
     assert refused(funding, 1, facilitator) == {
         "__all__": [
-            "No adopted decision approves this commitment. Put it to the council; what is approved can be paid."
+            "This pledge has not been approved. Propose it to the council first, as only approved pledges can be paid."
         ]
     }
     assert not Payment.objects.exists()
@@ -80,7 +80,7 @@ def test_a_payment_of_tomorrow_is_refused(facilitator):
         pay(funding, 1, facilitator, DAY)
 
         assert refused(funding, 1, facilitator, DAY + dt.timedelta(days=1)) == {
-            "paid_on": ["The day lies in the future: record a payment once it is made."]
+            "paid_on": ["The date is in the future. Record the payment after it has been made."]
         }
 
 
@@ -89,7 +89,7 @@ def test_a_payment_before_the_decision_is_refused(facilitator):
     pay(funding, 1, facilitator, build.APPROVAL_DAY)
 
     assert refused(funding, 1, facilitator, build.APPROVAL_DAY - dt.timedelta(days=1)) == {
-        "paid_on": ["The decision is of 15 May 2024: nothing is paid before it."]
+        "paid_on": ["The payment cannot be earlier than the decision, dated 15 May 2024."]
     }
 
 
@@ -122,7 +122,7 @@ def test_a_payment_is_reversed_once_and_with_a_reason(facilitator):
     with pytest.raises(ValidationError) as caught:
         services.reverse_payment(payment=payment, reason="باز هم", by=facilitator)
 
-    assert caught.value.messages == ["This payment is reversed already."]
+    assert caught.value.messages == ["This payment has already been reversed."]
     assert PaymentReversal.objects.count() == 1
 
 

@@ -89,7 +89,7 @@ def test_an_entry_dated_tomorrow_is_refused(activity, facilitator):
     with time_machine.travel("2024-09-21T00:01+03:30", tick=False):
         record(activity, facilitator)
 
-    assert errors == {"as_of": ["The day lies in the future: report what is done up to today."]}
+    assert errors == {"as_of": ["The date is in the future. Report progress up to today only."]}
     assert ProgressEntry.objects.count() == 1
 
 
@@ -97,7 +97,7 @@ def test_an_entry_dated_tomorrow_is_refused(activity, facilitator):
 def test_an_entry_outside_the_year_is_refused(activity, facilitator, day):
     errors = refusal(record, activity, facilitator, as_of=dt.date.fromisoformat(day))
 
-    assert errors == {"as_of": ["The day lies outside the programme year 1403."]}
+    assert errors == {"as_of": ["The date is outside programme year 1403."]}
 
 
 @pytest.mark.parametrize("day", ["2024-03-20", "2025-03-20"])
@@ -111,7 +111,9 @@ def test_progress_is_recorded_while_the_year_runs(activity, facilitator, state):
 
     errors = refusal(record, activity, facilitator)
 
-    assert errors == {"__all__": [f"Progress is recorded while the year runs; the year 1403 is {state}."]}
+    assert errors == {
+        "__all__": [f"Progress can be recorded only while the year is in progress. The year 1403 is {state}."]
+    }
 
 
 def test_a_draft_has_no_progress(plan, facilitator):
@@ -119,7 +121,7 @@ def test_a_draft_has_no_progress(plan, facilitator):
 
     errors = refusal(record, draft.activities.get(), facilitator)
 
-    assert errors == {"__all__": ["Progress is recorded for approved plans; this plan is a draft."]}
+    assert errors == {"__all__": ["This plan is a draft. Progress can be recorded only for approved plans."]}
 
 
 def test_a_dropped_activity_has_no_progress_from_then_on(plan, facilitator):
@@ -130,7 +132,7 @@ def test_a_dropped_activity_has_no_progress_from_then_on(plan, facilitator):
 
     errors = refusal(record, old, facilitator, as_of=day)
 
-    assert errors == {"__all__": ["The activity is not part of what was approved for this day."]}
+    assert errors == {"__all__": ["The activity is not in the version of the plan approved for this date."]}
     assert record(old, facilitator, as_of=dt.date(2024, 10, 21)).pk
 
 
@@ -154,7 +156,7 @@ def test_a_fall_against_either_neighbour_needs_a_reason(activity, facilitator, p
 
     errors = refusal(record, activity, facilitator, percent=percent, as_of=as_of)
 
-    assert errors == {"fall_reason": ["Say why progress went down."]}
+    assert errors == {"fall_reason": ["Explain why progress has decreased."]}
     assert refusal(record, activity, facilitator, percent=percent, as_of=as_of, fall_reason="  ") == errors
     assert record(activity, facilitator, percent=percent, as_of=as_of, fall_reason="خرابی").pk
 
@@ -167,7 +169,7 @@ def test_an_entry_that_stands_is_held_against_the_others_and_not_against_itself(
     entry.full_clean()
     entry.percent = Decimal(40)
 
-    assert refusal(entry.full_clean) == {"fall_reason": ["Say why progress went down."]}
+    assert refusal(entry.full_clean) == {"fall_reason": ["Explain why progress has decreased."]}
 
 
 def test_a_returned_entry_is_no_neighbour(activity, facilitator):
@@ -180,7 +182,9 @@ def test_a_locked_month_takes_no_entry_until_it_is_opened(plan, activity, facili
     services.lock_month(year=plan.year, month=6, by=facilitator)
 
     assert refusal(record, activity, facilitator) == {
-        "as_of": ["This month is locked. Choose a day of an open month, or ask to unlock it with a reason."]
+        "as_of": [
+            "This month is closed. Choose a date in an open month, or ask for it to be reopened, giving a reason."
+        ]
     }
     assert record(activity, facilitator, as_of=dt.date(2024, 9, 22)).pk
 

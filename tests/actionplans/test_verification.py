@@ -53,7 +53,7 @@ def test_another_percent_needs_a_reason(entry, supervisor):
     errors = refusal(services.verify_entry, entry=entry, by=supervisor, percent=Decimal(55))
     services.verify_entry(entry=entry, by=supervisor, percent=Decimal(55), reason="بازدید")
 
-    assert errors == {"reason": ["Say why the verified figure differs from the reported one."]}
+    assert errors == {"reason": ["Explain why the verified figure differs from the reported one."]}
     assert [row.percent for row in Verification.objects.all()] == [Decimal("55.00")]
 
 
@@ -65,7 +65,7 @@ def test_a_verified_percent_lies_between_0_and_100(entry, supervisor, percent):
 
 
 def test_nobody_verifies_or_returns_their_own_entry(entry, facilitator):
-    own = {"__all__": ["You recorded this yourself: somebody else must verify it."]}
+    own = {"__all__": ["You recorded this, so someone else must verify it."]}
 
     assert refusal(services.verify_entry, entry=entry, by=facilitator) == own
     assert refusal(services.return_entry, entry=entry, by=facilitator, reason="بی‌سند") == own
@@ -114,7 +114,7 @@ def test_a_month_is_locked_once_and_after_its_end(plan, facilitator):
         services.lock_month(year=plan.year, month=6, by=facilitator)
         again = refusal_messages(services.lock_month, year=plan.year, month=6, by=facilitator)
 
-    assert (early, again) == (["The month has not ended yet."], ["The month is locked already."])
+    assert (early, again) == (["The month has not ended yet."], ["The month is already closed."])
     assert MonthLock.objects.locked_months(plan.year) == {6}
 
 
@@ -124,7 +124,7 @@ def test_a_month_is_opened_again_with_a_reason_only(plan, facilitator, staff):
     without = refusal_messages(services.unlock_month, year=plan.year, month=6, by=staff, reason=" ")
     services.unlock_month(year=plan.year, month=6, by=staff, reason="دیرکرد")
 
-    assert (not_locked, without) == (["The month is not locked."], ["Say why the month is opened again."])
+    assert (not_locked, without) == (["The month is not closed."], ["Give a reason for reopening the month."])
     assert MonthLock.objects.locked_months(plan.year) == set()
     assert list(StateChange.objects.filter(model="actionplans.monthlock").values_list("old", "new", "why")) == [
         ("locked", "open", "دیرکرد"),

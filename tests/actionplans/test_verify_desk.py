@@ -250,7 +250,7 @@ def test_english_shows_latin_digits_and_gregorian_days(client, supervisor):
     text = client.get(address(VERIFY, "en")).content.decode()
 
     assert "for 21 September 2024" in text
-    assert "(45.5 points more)" in text
+    assert "(up 45.5 points)" in text
 
 
 def test_the_history_shows_every_entry_and_every_word_on_it(client, supervisor, django_assert_num_queries):

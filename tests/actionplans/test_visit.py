@@ -56,7 +56,7 @@ def test_a_visit_sees_at_least_one_plan_and_only_approved_ones_of_its_year(plan,
 
     assert refused([], supervisor) == {"plans": ["Choose at least one plan."]}
     for plans in ([plan, draft], [plan, other]):
-        assert refused(plans, supervisor) == {"plans": ["A visit sees approved plans of one year."]}
+        assert refused(plans, supervisor) == {"plans": ["A visit must cover approved plans from a single year."]}
     assert not SupervisionVisit.objects.exists()
 
 
@@ -64,11 +64,11 @@ def test_a_visit_lies_neither_in_the_future_nor_before_its_year(plan, supervisor
     with time_machine.travel("2024-07-21T12:00+03:30", tick=False):
         visit([plan], supervisor)
         assert refused([plan], supervisor, DAY + dt.timedelta(days=1)) == {
-            "visited_on": ["The day lies in the future: record a visit once it was made."]
+            "visited_on": ["The date is in the future. Record the visit after it has taken place."]
         }
     visit([plan], supervisor, build.NOWRUZ_1403)
     assert refused([plan], supervisor, build.NOWRUZ_1403 - dt.timedelta(days=1)) == {
-        "visited_on": ["The day lies before the programme year 1403."]
+        "visited_on": ["The date is before programme year 1403."]
     }
 
 
@@ -76,7 +76,7 @@ def test_a_visit_is_recorded_while_the_year_runs(plan, supervisor):
     ProgramYear.objects.update(state="closed")
 
     assert refused([plan], supervisor) == {
-        "__all__": ["Visits are recorded while the year runs; the year 1403 is closed."]
+        "__all__": ["Visits can be recorded only while the year is in progress. The year 1403 is closed."]
     }
 
 
@@ -138,7 +138,7 @@ def test_a_visit_that_did_not_see_the_plan_carries_no_verdict(plan, supervisor):
         with pytest.raises(ValidationError) as caught:
             give()
         assert caught.value.message_dict == {
-            "visit": [f"The visit of 21 July 2024 did not see {plan}. Choose another visit, or none."]
+            "visit": [f"The visit on 21 July 2024 did not cover {plan}. Choose another visit, or none."]
         }
     assert not Verification.objects.exists()
 
@@ -146,7 +146,7 @@ def test_a_visit_that_did_not_see_the_plan_carries_no_verdict(plan, supervisor):
 def test_a_visit_of_another_year_carries_no_verdict(plan, supervisor):
     wrong = build.visit([plan], year=build.year(1404))
 
-    with pytest.raises(ValidationError, match="did not see"):
+    with pytest.raises(ValidationError, match="did not cover"):
         verdicts(plan, supervisor, wrong)[0]()
 
 
@@ -154,5 +154,5 @@ def test_a_visit_to_come_carries_no_verdict(plan, supervisor):
     with time_machine.travel("2024-07-21T12:00+03:30", tick=False):
         to_come = build.visit([plan], visited_on=DAY + dt.timedelta(days=1))
 
-        with pytest.raises(ValidationError, match="lies in the future"):
+        with pytest.raises(ValidationError, match="date is in the future"):
             verdicts(plan, supervisor, to_come)[0]()

@@ -46,7 +46,7 @@ def test_a_year_is_approved_only_when_its_approved_plans_sum_to_100(facilitator)
     messages = refusal(services.approve_year, year=year, by=facilitator)
 
     year.refresh_from_db()
-    assert messages == ["From 15 May 2024 the weights of the approved plans sum to 99.50; they must sum to 100."]
+    assert messages == ["From 15 May 2024, the weights of the approved plans add up to 99.50. They must add up to 100."]
     assert (year.state, year.approved_on) == (ProgramYear.State.PLANNING, None)
 
 
@@ -66,7 +66,7 @@ def test_a_year_is_approved_on_the_day_of_the_newest_decision(facilitator):
 def test_a_year_without_approved_plans_is_not_approved(facilitator):
     year = build_plans.planning_year()
 
-    assert refusal(services.approve_year, year=year, by=facilitator) == ["No plan of the year 1403 is approved yet."]
+    assert refusal(services.approve_year, year=year, by=facilitator) == ["No plans have been approved for 1403 yet."]
 
 
 def test_a_year_is_not_approved_before_its_plans(facilitator):
@@ -75,7 +75,7 @@ def test_a_year_is_not_approved_before_its_plans(facilitator):
 
     messages = refusal(services.approve_year, year=year, by=facilitator, on=dt.date(2024, 5, 14))
 
-    assert messages == ["The year is approved on or after the day of its plans' last decision."]
+    assert messages == ["The year’s approval date cannot be earlier than the last decision on its plans."]
 
 
 def test_a_year_starts_with_its_plans_and_takes_each_step_once(facilitator):
@@ -83,7 +83,7 @@ def test_a_year_starts_with_its_plans_and_takes_each_step_once(facilitator):
     [plan] = build_plans.approved(year, "100", by=facilitator)
 
     assert refusal(services.start_year, year=year, by=facilitator) == [
-        "The year 1403 is in planning and cannot become running."
+        "The year 1403 cannot change from “in planning” to “running”."
     ]
     services.approve_year(year=year, by=facilitator)
     services.start_year(year=year, by=facilitator)
@@ -91,7 +91,7 @@ def test_a_year_starts_with_its_plans_and_takes_each_step_once(facilitator):
 
     assert plan.state == ActionPlan.State.RUNNING
     assert refusal(services.approve_year, year=year, by=facilitator) == [
-        "The year 1403 is running and cannot become approved."
+        "The year 1403 cannot change from “running” to “approved”."
     ]
 
 
@@ -100,7 +100,7 @@ def test_a_year_is_closed_from_its_last_day_on(facilitator):
 
     with time_machine.travel("2025-03-19T23:59+03:30", tick=False):
         assert refusal(services.close_year, year=plan.year, by=facilitator) == [
-            "The year 1403 ends on 20 March 2025: it cannot be closed before."
+            "The year 1403 ends on 20 March 2025 and cannot be closed before then."
         ]
     with time_machine.travel("2025-03-20T00:01+03:30", tick=False):
         services.close_year(year=plan.year, by=facilitator)
@@ -154,7 +154,9 @@ def test_a_decision_after_which_the_weights_miss_100_is_refused_whole(facilitato
 
     second.refresh_from_db()
     total = f"{60 + Decimal(weight):.2f}"
-    assert messages == [f"From 22 October 2024 the weights of the approved plans sum to {total}; they must sum to 100."]
+    assert messages == [
+        f"From 22 October 2024, the weights of the approved plans add up to {total}. They must add up to 100."
+    ]
     assert (second.weight, Baseline.objects.count()) == (Decimal("40.00"), 2)
 
 
@@ -174,7 +176,7 @@ def test_a_plan_stops_on_a_day_of_its_year(facilitator, day):
 
     messages = refusal(build_plans.decide, plan.year, (plan, STOP, {"stopped_on": day}), day=MEHR, by=facilitator)
 
-    assert messages == [f"The day on which {plan} stops lies outside its year."]
+    assert messages == [f"The stop date for {plan} is outside its year."]
 
 
 def test_an_amendment_moves_drops_and_adds_activities(facilitator):
@@ -238,7 +240,7 @@ def test_a_stopped_plan_is_only_re_weighted(facilitator):
 
     messages = refusal(build_plans.decide, plan.year, (plan, AMEND, {"targets": {}}), day=DEY, by=facilitator)
 
-    assert messages == ["The proposal says what is not understood: targets."]
+    assert messages == ["Parts of the proposal were not recognised: targets."]
 
 
 def test_an_earlier_meeting_does_not_overtake_a_later_baseline(facilitator):
@@ -247,7 +249,7 @@ def test_an_earlier_meeting_does_not_overtake_a_later_baseline(facilitator):
 
     messages = refusal(build_plans.decide, plan.year, (plan, AMEND, {}), day=MEHR, by=facilitator)
 
-    assert messages == [f"{plan} has a baseline by a later decision already: {later}."]
+    assert messages == [f"{plan} already has a version approved by a later decision: {later}."]
 
 
 def test_a_closed_year_takes_no_decisions(facilitator):
@@ -264,7 +266,7 @@ def test_a_decision_after_the_years_end_changes_nothing_of_it(facilitator):
 
     messages = refusal(build_plans.decide, plan.year, (plan, AMEND, {}), day=dt.date(2025, 3, 21), by=facilitator)
 
-    assert messages == ["The decision was taken after the end of the year 1403."]
+    assert messages == ["The decision was taken after the end of 1403."]
 
 
 def test_a_plan_added_on_the_day_of_approval_would_count_from_the_first_day(facilitator):
@@ -277,7 +279,9 @@ def test_a_plan_added_on_the_day_of_approval_would_count_from_the_first_day(faci
         build_plans.decide, year, (first, AMEND, {"weight": "90"}), (second, APPROVE, {}), by=facilitator
     )
 
-    assert messages == ["From 20 March 2024 the weights of the approved plans sum to 110.00; they must sum to 100."]
+    assert messages == [
+        "From 20 March 2024, the weights of the approved plans add up to 110.00. They must add up to 100."
+    ]
 
 
 def test_a_verdict_after_the_closing_completes_the_plan(facilitator, supervisor):

@@ -55,7 +55,7 @@ SINGLE_TASKS = {
     "admin:actionplans_year_close",
 }
 # These link to a status page, which also shows the faults that have a queue of their own.
-ALARMS = {"Standstill of the worker", "Faults of the machine"}
+ALARMS = {"Background worker stopped", "System problems"}
 
 
 def add_near_misses(staff):
@@ -136,7 +136,7 @@ def test_a_year_without_a_verification_says_so(client, facilitator):
         badges = [client.get(f"/en/progress/1403/{path}badge.svg") for path in ("", f"plans/{plan.number}/")]
         words = ["Nothing verified yet" in page.text for page in (dashboard, year, *badges)]
         figures = [year.context["hero"], *year.context["months"]["rows"]]
-        return {*words, "nothing had been verified yet" in year.text}, {one["verified"] for one in figures}
+        return {*words, "Nothing had been verified by" in year.text}, {one["verified"] for one in figures}
 
     assert said() == ({True}, {"—"})
     build.verification(entry, percent=Decimal(0))

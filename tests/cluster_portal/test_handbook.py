@@ -76,4 +76,4 @@ def test_what_the_help_says_to_type_is_understood_so(language):
 def test_a_word_that_is_none_would_be_found():
     """Negative control."""
     assert "دکمه‌ای که نیست" not in words_of_the_product("fa")
-    assert "Confirm the minutes" in words_of_the_product("en")
+    assert "Finalise the minutes" in words_of_the_product("en")

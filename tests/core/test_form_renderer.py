@@ -36,10 +36,10 @@ def test_an_empty_field_is_told_by_its_name_and_a_field_may_have_its_own_words()
     assert {name: errors[0] for name, errors in TownForm({}).errors.items()} == {
         "town": "Fill in “Town”.",
         "town_en": "Fill in “The town in English”.",
-        "kind": "Choose one for “Kind”.",
-        "roles": "Choose at least one for “Roles”.",
+        "kind": "Select an option for “Kind”.",
+        "roles": "Select at least one option for “Roles”.",
         "paper": "Choose a file for “Paper”.",
-        "is_sure": "Tick “I am sure” to go on.",
+        "is_sure": "Tick “I am sure” to continue.",
         "code": "Write the six digits.",
     }
 

@@ -142,7 +142,7 @@ def test_the_tie_stands_on_page_minutes_pdf_and_in_the_open_data(client, staff):
 
     assert DECIDED in text_of(page)
     assert DECIDED in text_of(minutes)
-    assert "the votes were equal; the chair's vote for it decided" in words_of_pdf(pdf.content)
+    assert "the vote was tied; the chair’s casting vote was in favour" in words_of_pdf(pdf.content)
     assert row["chair_vote"] == "for"
 
 

@@ -124,7 +124,7 @@ def test_a_meeting_can_be_put_into_a_calendar(client):
     assert event["DTSTART"].dt.isoformat() == "2024-05-15T10:00:00+03:30"
     assert "DESCRIPTION" not in event
     (english,) = events(client, "/en/council/meetings/1403-01/meeting.ics")
-    assert (english["SUMMARY"], english["UID"]) == ("Meeting 1 of the year 1403, Test cluster", event["UID"])
+    assert (english["SUMMARY"], english["UID"]) == ("Meeting 1 of 1403, Test cluster", event["UID"])
 
 
 def test_a_meeting_takes_its_planned_time_or_two_hours_in_a_calendar(client):

@@ -115,7 +115,7 @@ def test_everybody_is_written_to_in_their_own_language():
 
     letter = Message.objects.get()
 
-    assert (letter.language, letter.subject) == ("en", "Invitation: Meeting 1 of the year 1403, Test cluster")
+    assert (letter.language, letter.subject) == ("en", "Invitation: Meeting 1 of 1403, Test cluster")
     assert "Dear Zahra Karimi," in letter.body
     assert "1. Progress" in letter.body
     assert "https://portal.example/en/council/answer/" in letter.body

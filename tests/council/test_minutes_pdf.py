@@ -29,9 +29,9 @@ def test_the_english_pdf_says_what_the_minutes_say(client):
     assert response.headers["Content-Type"] == "application/pdf"
     assert response.headers["Content-Disposition"] == 'inline; filename="minutes-1403-02.pdf"'
     for words in [
-        "Minutes of the steering council", "Meeting 2 of the year 1403, Test cluster", "15 May 2024", "10:30",
+        "Steering council minutes", "Meeting 2 of 1403, Test cluster", "15 May 2024", "10:30",
         "3 of 4 voting members were present; the quorum was 3.", "Towns Company", "Vocational Training",
-        "came at 10:45", "left at 12:00", "Item 1", "Item 2", "Decision 1403/02-01", "1,200,000 rials.",
+        "arrived at 10:45", "left at 12:00", "Item 1", "Item 2", "Decision 1403/02-01", "1,200,000 rials.",
         "2 for, 1 against, 0 abstained", "Confidential until the end of 1 January 2099.", "20 June 2024",
         "Signatures of those present", meeting.minutes.sha256, "https://portal.example/en/council/meetings/1403-02/",
     ]:  # fmt: skip
@@ -84,7 +84,7 @@ def test_before_publication_only_those_who_read_drafts_have_it(client, council_m
     client.force_login(council_member)
     response = client.get(f"/en{PATH}")
     text = text_of(response.content)
-    assert ("DRAFT" in text, "Draft; no fingerprint yet" in text) == (state == "held", state == "held")
+    assert ("DRAFT" in text, "Draft; no checksum yet" in text) == (state == "held", state == "held")
     assert SECRET_EN in text
     assert response.headers["Cache-Control"] == "private, no-cache"
 
@@ -94,7 +94,7 @@ def test_a_sample_meeting_says_so_on_every_page(client):
 
     text = text_of(client.get(f"/en{PATH}").content)
 
-    assert "This meeting is a sample and reports no fact." in text
+    assert "This meeting is fictional sample data." in text
     assert text.count("Sample") >= 3
 
 

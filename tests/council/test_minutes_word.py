@@ -35,26 +35,26 @@ def test_the_english_file_says_what_the_minutes_say(client):
 
     assert response.headers["Content-Disposition"] == 'attachment; filename="minutes-1403-02.docx"'
     assert word.headings() == [
-        ("Title", "Minutes of the steering council"),
+        ("Title", "Steering council minutes"),
         ("Heading 1", "Attendance"),
         ("Heading 1", "Agenda and minutes"),
         ("Heading 2", "Item 1: Report"),
         ("Heading 2", "Item 2: Budget"),
-        ("Heading 1", "What is to be done"),
+        ("Heading 1", "Action required"),
         ("Heading 1", "Signatures of those present"),
     ]
     facts, attendance, to_do, signatures = (word.rows(place) for place in range(4))
     assert ["Day", "15 May 2024"] in facts
     assert attendance[2:4] == [
         ["Ali Rezaei", "support institution", "Vocational Training", "present\nrepresented by مریم صالحی"],
-        ["Sara Amini", "cluster actor", "—", "present\ncame at 10:45\nleft at 12:00"],
+        ["Sara Amini", "cluster stakeholder", "—", "present\ncame at 10:45\nleft at 12:00"],
     ]
     assert to_do[1:] == [["1", "فهرست شرکت‌ها", "Sara Amini\ncluster actor", "20 June 2024", "open"]]
     assert [row[0] for row in signatures[1:]] == ["Zahra Karimi", "مریم صالحی\n(Ali Rezaei)", "Sara Amini"]
     text = word.text()
     for words in [
         "3 of 4 voting members were present; the quorum was 3.", "Decision 1403/02-01", "1,200,000 rials.",
-        "2 for, 1 against, 0 abstained", "Confidential until the end of 1 January 2099.", "A copy to edit.",
+        "2 for, 1 against, 0 abstained", "Confidential until the end of 1 January 2099.", "Editable copy",
         meeting.minutes.sha256, "https://portal.example/en/council/meetings/1403-02/",
     ]:  # fmt: skip
         assert words in text, words
@@ -82,7 +82,7 @@ def test_before_publication_only_those_who_read_drafts_have_it(client, council_m
     client.force_login(council_member)
     response = client.get(f"/en{PATH}")
     text = Word(response.content).text()
-    assert ("DRAFT" in text.split("\n")[0], "Draft; no fingerprint yet" in text) == (state == "held", state == "held")
+    assert ("DRAFT" in text.split("\n")[0], "Draft; no checksum yet" in text) == (state == "held", state == "held")
     assert SECRET_EN in text
     assert response.headers["Cache-Control"] == "private, no-cache"
 
@@ -94,7 +94,7 @@ def test_a_sample_says_so_on_every_page_and_the_same_minutes_are_not_sent_again(
 
     word = Word(response.content)
     assert word.text().split("\n")[0].endswith(" Sample")
-    assert "This meeting is a sample and reports no fact." in word.text()
+    assert "This meeting is fictional sample data." in word.text()
     assert client.get(f"/en{PATH}", headers={"If-None-Match": response.headers["ETag"]}).status_code == 304
 
 

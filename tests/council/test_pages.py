@@ -54,10 +54,10 @@ def test_the_decision_page_leads_to_the_minutes_and_says_what_it_rests_on(client
 def test_the_english_pages_are_english_and_mark_persian_text(client, reported):
     page = text_of(client.get("/en/council/meetings/1403-01/"))
 
-    assert "Meeting 1 of the year 1403" in page
+    assert "Meeting 1 of 1403" in page
     assert "15 May 2024" in page
     assert re.search(r'<p lang="fa" dir="rtl">\s*نُه برنامه عمل تصویب شد\.\s*</p>', page)
-    assert "gave its view; the text is not reported" in page
+    assert "gave its view; the source does not include the text" in page
 
 
 def test_an_adopted_decision_shows_the_frozen_electorate(client):

@@ -128,7 +128,7 @@ def test_the_file_has_the_scope_of_the_page_for_everybody(client, decisions, cou
 def test_the_register_asks_in_the_readers_language(client, decisions):
     page = client.get("/en/council/decisions/").text
 
-    assert "plain resolution" in page
+    assert "general resolution" in page
     assert "4 decisions, newest first." in page
     assert 'action="/en/council/decisions/"' in page
 

@@ -38,7 +38,7 @@ def test_drafts_and_confidential_papers_open_only_while_a_seat_is_held(client, c
     addresses.append(reverse("filing:file", args=[paper_at(item, facilitator).file_id]))
     client.force_login(council_member)
     histories = {
-        "never had a seat": ([], True),
+        "never held a seat": ([], True),
         "on the last day": ([(-30, 0)], True),
         "the day after": ([ENDED], False),
         "elected again": ([ENDED, (0, None)], True),

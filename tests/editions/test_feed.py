@@ -55,7 +55,7 @@ def test_published_editions_of_all_years_stand_there_the_newest_first(client, ye
     assert entries(client, f"/en{FEED}") == [
         {
             "id": "tag:portal.example,2024:edition/1403/2",
-            "title": "Year 1403, frozen edition 2",
+            "title": "Final annual report 1403, version 2",
             "summary": "A report was verified. · Figures for 20 March 2025 · "
             f"Published on 1 May 2025 by decision {numbers[second]} · SHA-256 {second}",
             "published": "2025-05-01T08:00:00+00:00",
@@ -64,7 +64,7 @@ def test_published_editions_of_all_years_stand_there_the_newest_first(client, ye
         },
         {
             "id": "tag:portal.example,2024:sample-edition/1402/1",
-            "title": "Sample: Year 1402, frozen edition 1",
+            "title": "Sample: Final annual report 1402, version 1",
             "summary": "Figures for 20 March 2025 · "
             f"Published on 1 April 2025 by decision {numbers[sample]} · SHA-256 {sample}",
             "published": "2025-04-01T08:00:00+00:00",
@@ -73,7 +73,7 @@ def test_published_editions_of_all_years_stand_there_the_newest_first(client, ye
         },
         {
             "id": "tag:portal.example,2024:edition/1403/1",
-            "title": "Year 1403, frozen edition 1 (superseded)",
+            "title": "Final annual report 1403, version 1 (superseded)",
             "summary": "Figures for 20 March 2025 · "
             f"Published on 1 March 2025 by decision {numbers[first]} · SHA-256 {first}",
             "published": "2025-03-01T08:00:00+00:00",
@@ -111,6 +111,6 @@ def test_the_pages_of_editions_name_the_feed(client, years):
     assert f'type="application/atom+xml" title="نسخه‌های قطعی" href="{FEED}"' in " ".join(
         client.get("/progress/1403/editions/").text.split()
     )
-    assert f'type="application/atom+xml" title="Frozen editions" href="/en{FEED}"' in " ".join(
+    assert f'type="application/atom+xml" title="Final annual reports" href="/en{FEED}"' in " ".join(
         client.get("/en/progress/1403/editions/").text.split()
     )

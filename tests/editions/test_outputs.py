@@ -275,7 +275,7 @@ def test_the_report_tells_notes_and_closed_gaps_in_words(files):
 def test_the_report_is_accessible_and_dated_by_the_edition(files):
     for language, title in (
         ("fa", "گزارش سالانه ۱۴۰۳، نسخه ۲"),
-        ("en", "Yearly report 1403 (March 2024 – March 2025), edition 2"),
+        ("en", "Annual report 1403 (March 2024 – March 2025), version 2"),
     ):
         read = files.pdf(language)
         root = read.trailer["/Root"]

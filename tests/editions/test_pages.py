@@ -231,7 +231,7 @@ def test_a_superseded_decision_of_publication_is_told_in_the_same_two_questions(
     with django_assert_num_queries(2):
         page = client.get(f"/en{TWO}").text
 
-    assert "The decision that published this edition was superseded by" in page
+    assert "The decision that published this report was superseded by" in page
     assert "1403/09-99" in page.split('id="superseded"')[1].split("</div>")[0]
 
 
@@ -251,8 +251,8 @@ def test_the_difference_page_names_every_change_and_no_other(client):
     assert [(str(row["figure"]), row["by"]) for row in groups["plans"]] == [
         ("Verified", "25 points more"), ("Variance", "25 points more"),
     ]  # fmt: skip
-    assert [str(row["kind"]) for row in groups["entries"]] == ["only in the later edition"]
-    assert [str(row["kind"]) for row in groups["notes"]] == ["only in the earlier edition"]
+    assert [str(row["kind"]) for row in groups["entries"]] == ["only in the later version"]
+    assert [str(row["kind"]) for row in groups["notes"]] == ["only in the earlier version"]
 
 
 def test_the_pages_name_the_feed_of_new_editions(client):
@@ -279,7 +279,7 @@ def test_nothing_of_an_unpublished_edition_is_public(client, council_member, pag
 def test_staff_see_a_frozen_edition_with_a_notice_and_it_is_not_kept(reader):
     response = reader.get(f"/en{THREE}")
 
-    assert "Frozen, not published" in response.text
+    assert "Final, not published" in response.text
     assert response.headers["Cache-Control"] == "private, no-cache"
     assert taken(reader.get(f"{THREE}snapshot.json")).headers["Cache-Control"] == "private, no-cache"
 
@@ -391,7 +391,7 @@ def test_a_year_that_is_not_closed_has_no_notice_on_top(client):
 
     page = client.get("/en/progress/1403/").text
 
-    assert ("The year is closed" in page, "Frozen edition 2" in page) == (False, True)
+    assert ("The year is closed" in page, "Final annual report, version 2" in page) == (False, True)
 
 
 def test_the_map_of_the_site_names_published_editions(client):

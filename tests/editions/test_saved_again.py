@@ -30,7 +30,7 @@ def files():
 
 def verdict(client, content, name):
     page = client.post("/en/progress/check/", {"file": SimpleUploadedFile(name, content)})
-    assert ("Saved again, not the original" in page.text) == (page.context["check"].verdict == "resaved")
+    assert ("Re-saved copy, not the original" in page.text) == (page.context["check"].verdict == "resaved")
     return page.context["check"].verdict
 
 

@@ -70,7 +70,7 @@ def test_a_tie_that_the_chair_decided_needs_the_second_schema():
     assert not VALIDATOR.is_valid(document)
     assert SECOND.is_valid(document | {"schema": SCHEMA_2})
     with translation.override("en"):
-        said = "4 for, 4 against, 0 abstained; the votes were equal; the chair's vote for it decided"
+        said = "4 for, 4 against, 0 abstained; the vote was tied; the chair’s casting vote was in favour"
         assert told.votes(tie, Words()) == said
 
 

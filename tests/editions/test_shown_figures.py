@@ -27,7 +27,7 @@ def test_a_plan_short_of_complete_is_nowhere_a_hundred():
         for row in (block["head"], *block["rows"])
     )
 
-    assert (page["hero"]["verified"], page["hero"]["gap"]) == ("99.9", "0.1 points behind the plan")
+    assert (page["hero"]["verified"], page["hero"]["gap"]) == ("99.9", "0.1 points behind schedule")
     assert strip_tags(page["plans"][0]["variance"]) == strip_tags(page["behind"][0]["variance"]) == "−0.1"
     assert rows[0][head.index("Planned") :] == ["100.0", "100.0", "99.9", "−0.1"]
     assert report["cover"]["tiles"][0][1] == "99.9"
@@ -42,7 +42,7 @@ def test_a_sum_of_no_records_is_unknown_and_not_zero():
         cells = {(part, what): value for part, what, (_kind, value) in summary(reader).rows}
 
     unknown = "not recorded here"
-    assert tiles["People trained"] == tiles["Money paid"] == ("—", unknown)
+    assert tiles["People trained"] == tiles["Amount paid"] == ("—", unknown)
     assert [
         cells[what] for what in (("Trainings", "People trained"), ("Money, in rials", "Paid"), ("Gaps", "Gaps closed"))
     ] == [unknown] * 3

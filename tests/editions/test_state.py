@@ -52,12 +52,12 @@ def test_both_files_say_the_same_and_that_it_is_not_final(client, year):
     for text in files(client):
         squeezed = re.sub(r"\s", "", text)
         for words in [
-            "The state of the cluster on 21 September 2024", "Not final", "Only a frozen edition is final.",
+            "Cluster status report as of 21 September 2024", "Provisional", "Only the final annual report is definitive",
             "9.0 percent of the year's work was verified", f"planned {page['planned']}, reported {page['reported']}",
-            "Of 3 million rials that the council approved, 1 million rials was paid.",
-            "The council adopted two decisions in the year.", "Plan one", "Host Company",
+            "Of the 3 million rials approved by the council, 1 million rials has been paid.",
+            "The council adopted two decisions during the year.", "Plan one", "Host Company",
             "دو نشست دیگر", "نماینده معرفی نشد",
-            "What is late, and why", "3,000,000", "Confidential until the end of 1 January 2099.",
+            "Delays and their causes", "3,000,000", "Confidential until the end of 1 January 2099.",
             "/en/progress/1403/?as_of=1403-06-31",
         ]:  # fmt: skip
             assert re.sub(r"\s", "", words) in squeezed, words
@@ -116,7 +116,7 @@ def test_a_day_without_figures_is_refused_in_words(client, year):
 def test_a_year_that_is_planned_has_a_file_too(client):
     build.year(1403)
 
-    assert all("no action plan of the year was in force" in text for text in files(client))
+    assert all("no action plan for" in text for text in files(client))
 
 
 def test_the_page_of_the_year_leads_to_the_files_of_the_day_that_it_shows(client, year):
@@ -137,8 +137,8 @@ def test_the_workbook_holds_every_table_as_numbers_and_says_that_it_is_not_final
     assert [row[1] for row in sheets["Summary"] if row[1] in ("Key", "Edition", "What it corrects")] == []
     what, page = sheets["About this file"][1:]
     assert what == (
-        "Not final",
-        "As known when this file was made: figures can still change. Only a frozen edition is final.",
+        "Provisional",
+        "These figures were current when this file was created and may still change. Only the final annual report is definitive.",
     )
     assert page[1].endswith("/en/progress/1403/?as_of=1403-06-31")
     assert SECRET_EN not in str(sheets)

@@ -40,12 +40,12 @@ def test_it_says_that_it_is_a_copy_and_where_the_edition_stands():
     document = build_here.document()
     word = drawn(document)
 
-    assert word.text().split("\n")[0] == "Yearly report 1403 (March 2024 – March 2025), edition 2 Sample"
-    assert "This edition holds sample rows and reports no fact." in word.text()
-    assert "It is not the edition" in word.text()
+    assert word.text().split("\n")[0] == "Annual report 1403 (March 2024 – March 2025), version 2 Sample"
+    assert "This report contains sample data, not real figures." in word.text()
+    assert "It is not the final report. When quoting" in word.text()
     assert build_here.frozen(document)[1] in word.text()
     assert word.text().split("\n")[-3:] == [
-        "A copy to edit, not the edition itself. The edition stands here:",
+        "This is an editable copy, not the final annual report. The final report is here:",
         "https://portal.example/en/progress/1403/editions/2/",
         "Page 1 / 1",
     ]
@@ -65,12 +65,12 @@ def test_charts_are_pictures_with_words_for_who_does_not_see_them():
 
     assert [picture.get("descr").split(",")[0] for picture in pictures] == [
         "Planned 91.2",
-        "Calendar of the plans: from when to when",
+        "Plan timeline",
     ]
 
 
 def test_a_year_without_plans_and_a_text_like_markup_have_their_file():
-    assert "The document holds no plan in force." in drawn(build_here.nearly_empty()).text()
+    assert "This report contains no plans in force." in drawn(build_here.nearly_empty()).text()
     document = build_here.document()
     document["plans"][0]["title"] = {"fa": MARKUP, "en": MARKUP}
     assert MARKUP in drawn(document).text()

@@ -67,7 +67,7 @@ def test_a_difference_that_no_words_fit_is_told_plainly_beside_the_others():
         (
             "handover/criteria/registered/scored_on",
             "",
-            "They differ here; both values stand in the frozen data.",
+            "The versions differ here. Both values are in the final data.",
         ),
     ]
 
@@ -80,7 +80,7 @@ def written(change, language="fa"):
 def test_people_are_named_as_on_the_page():
     assert written(lambda new: new["entries"][0].update(recorded_by={"role": roles.STAFF}), "en") == (
         "secretary (cluster development agent), Towns Company",
-        "industrial-parks staff",
+        "industrial parks staff",
     )
     persian = written(lambda new: new["entries"][0].update(recorded_by={"seat": "supervisor", "institution": None}))
     assert not [text for text in persian if re.search("[a-z]", text)]

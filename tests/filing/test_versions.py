@@ -125,7 +125,7 @@ def test_the_second_saver_sees_both_values_of_each_field_in_the_language_of_the_
             ("Title", "از دیگری", "از من"),
             ("Pillar", "service providers", "support institutions"),
         ]
-    assert form.errors["title"] == ["Saved now: از دیگری. You typed: از من."]
+    assert form.errors["title"] == ["Saved value: از دیگری. Your value: از من."]
     assert list(form.errors) == ["title", "pillar", "__all__"]
 
 

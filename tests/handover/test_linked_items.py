@@ -70,7 +70,7 @@ def test_criteria_are_locked_during_the_ballot(client, staff):
     refused = client.post(change, form_with(client.get(change), "threshold") | {"threshold": "1"})
     client.post(delete, {"post": "yes"})
 
-    assert "The council is voting on this by mail" in refused.text
+    assert "The council is voting on this by correspondence" in refused.text
     assert Criterion.objects.get().threshold == 3
 
 

@@ -72,7 +72,7 @@ def test_the_checklist_holds_criteria_duties_what_is_missing_and_accounts(facili
     assert pdf[:5] == b"%PDF-"
     if language == "en":
         text = text_of(pdf)
-        assert [words in text for words in ("Checklist of the transfer", "Two networks", "Secretariat")] == [True] * 3
+        assert [words in text for words in ("Handover checklist", "Two networks", "Secretariat")] == [True] * 3
 
 
 def test_the_same_rows_give_the_same_bytes_and_an_empty_room_gives_a_list():

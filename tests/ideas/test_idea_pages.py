@@ -160,11 +160,11 @@ def test_the_second_look_is_a_304_and_belongs_to_nobody(client, firm_a):
 
 
 def test_the_english_pages_are_english(client):
-    call = build_ideas.call(title_en="A call", text_en="What is looked for")
+    call = build_ideas.call(title_en="A call", text_en="What we are looking for")
     build_ideas.idea(state="adopted")
 
     assert "A call" in client.get("/en/ideas/").text
-    assert "What is looked for" in client.get(f"/en/ideas/calls/{call.slug}/").text
+    assert "What we are looking for" in client.get(f"/en/ideas/calls/{call.slug}/").text
 
 
 def test_sample_rows_bear_the_mark(client):

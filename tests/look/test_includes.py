@@ -25,7 +25,7 @@ def drawn(name, /, **context):
         ("done", "done", "s-done", "Completed"),
         ("on_track", "ok", "s-ok", "On track"),
         ("at_risk", "risk", "s-risk", "At risk"),
-        ("behind", "late", "s-late", "Behind plan"),
+        ("behind", "late", "s-late", "Behind schedule"),
         ("not_started", "none", "s-none", "Not started"),
         ("stopped", "stop", "s-stop", "Stopped"),
         ("returned", "ret", "s-ret", "Returned"),

@@ -164,7 +164,7 @@ def test_a_stopped_plan_is_not_linked(facilitator):
 
 def test_a_plan_is_linked_once(facilitator):
     row, plan = make.addressed()
-    assert refusal(services.link_plan, finding=row, plan=plan, by=facilitator) == "This plan is linked already."
+    assert refusal(services.link_plan, finding=row, plan=plan, by=facilitator) == "This plan is already linked."
 
 
 def test_taking_the_last_approved_plan_off_makes_it_accepted_again(facilitator):
@@ -190,7 +190,7 @@ def test_plans_of_what_is_over_stay(facilitator, state):
         lambda: services.unlink_plan(link=row.links.get(), by=facilitator),
         lambda: services.link_plan(finding=row, plan=build.plan(), by=facilitator),
     ):
-        assert ("Open it again first" in refusal(act)) == (state == State.CLOSED)
+        assert ("Reopen first" in refusal(act)) == (state == State.CLOSED)
     assert row.links.count() == 1
 
 
@@ -214,7 +214,7 @@ def test_a_report_that_was_returned_closes_nothing(facilitator):
 def test_a_report_without_evidence_closes_nothing(facilitator):
     row, plan = make.addressed()
     for proof in ({"reading": make.reading(plan, evidence=False)}, {"entry": make.entry(plan, evidence=False)}):
-        assert "No evidence is attached" in refusal(services.close_finding, finding=row, by=facilitator, **proof)
+        assert "No evidence attached" in refusal(services.close_finding, finding=row, by=facilitator, **proof)
 
 
 def test_a_report_of_another_plan_closes_nothing(facilitator):
@@ -267,7 +267,7 @@ def test_what_could_close_it_is_offered_first_and_the_rest_says_what_it_lacks():
     ready = [candidate.report for candidate in candidates_of(row) if not candidate.lacks]
     assert ready == [good_reading, good_entry]
     assert [candidate.lacks for candidate in candidates_of(row)] == [
-        "", "", "returned by the supervisor", "from before the finding", "without evidence", "waits for the supervisor",
+        "", "", "returned by the supervisor", "predates the finding", "no evidence", "awaiting the supervisor",
     ]  # fmt: skip
 
 
@@ -382,6 +382,6 @@ def test_a_finding_is_not_of_tomorrow_and_an_agenda_item_is_of_a_meeting():
     with pytest.raises(ValidationError) as caught:
         row.full_clean()
     assert caught.value.message_dict == {
-        "identified_on": ["The day lies in the future: write down what was found already."],
-        "__all__": ["An agenda item belongs to what was found in a meeting."],
+        "identified_on": ["The date cannot be in the future. Record only what has already been found."],
+        "__all__": ["Choose an agenda item only if the finding came from a meeting."],
     }

@@ -91,8 +91,8 @@ def test_a_question_is_public_with_its_answer_and_names_no_firm(client, need, fi
 def test_only_who_may_answer_asks_and_only_in_time(client, need, firm, agent, case):
     for name, change in {
         "the deadline": {"deadline": timezone.now() - dt.timedelta(minutes=1)},
-        "the last day for questions": {"questions_until": today() - dt.timedelta(days=1)},
-        "a state purchase": {"setad_number": "1103"},
+        "the deadline for questions": {"questions_until": today() - dt.timedelta(days=1)},
+        "Bids for tenders are submitted in Setad, not here": {"setad_number": "1103"},
     }.items():
         with case(over=name):
             Need.objects.filter(pk=need.pk).update(**change)

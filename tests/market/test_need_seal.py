@@ -117,7 +117,7 @@ DOORS = {
         "market:firm_need",
         args=[answer.need.answers.exclude(pk=answer.pk).get().firm.tracking_code, answer.need.number],
     ),
-    "firm's desk": lambda answer: reverse("market:firm_need", args=[answer.firm.tracking_code, answer.need.number]),
+    "My firm": lambda answer: reverse("market:firm_need", args=[answer.firm.tracking_code, answer.need.number]),
     "file": lambda answer: reverse("filing:file", args=[answer.file_id]),
 }
 
@@ -139,7 +139,7 @@ def doors_that_tell(client, cast, answer):
 
 
 def test_no_door_tells_a_sealed_answer_and_after_the_deadline_only_the_buyer_s_do(client, cast, sealed):
-    own = {("firm_a", "firm's desk"), ("firm_a", "file")}
+    own = {("firm_a", "My firm"), ("firm_a", "file")}
     assert doors_that_tell(client, cast, sealed) == own
 
     build_needs.past(sealed.need)

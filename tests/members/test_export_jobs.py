@@ -158,7 +158,7 @@ def test_the_page_tells_how_far_it_is_can_be_left_and_gives_the_file(client, sta
     job = ordered(staff)
 
     waiting = client.get(page_of(job))
-    assert (waiting.headers["Refresh"], "<progress" in waiting.text, "Order it again" in waiting.text) == (
+    assert (waiting.headers["Refresh"], "<progress" in waiting.text, "Export again" in waiting.text) == (
         "2", True, False,
     )  # fmt: skip
     ExportJob.objects.update(state=State.RUNNING, claimed_at=timezone.now(), done=1, total=3)

@@ -242,4 +242,4 @@ def test_a_suspended_firm_is_offered_no_button_to_confirm(client, firm, person, 
 
     page = client.get("/en" + reverse("members:confirm", args=[confirmation_token(firm, person)]))
 
-    assert ("Only the profile of an active firm" in page.text, "Yes, it is right" in page.text) == (True, False)
+    assert ("Only an active firm’s profile" in page.text, "Yes, it is correct" in page.text) == (True, False)

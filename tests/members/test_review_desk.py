@@ -247,7 +247,7 @@ def test_a_letter_goes_in_the_firms_language_and_by_sms_to_who_has_no_mail(clien
     message = Message.objects.get()
     assert (message.channel, message.to, message.language) == ("sms", "+989161112233", "en")
     assert message.body == (
-        "More is asked about the application of Karun Data."
+        "More information is needed for the application from Karun Data."
         f" The stamp is missing. https://portal.example/en/members/desk/{firm.tracking_code}/"
     )
     assert firm.reviews.last().message == "The stamp is missing."

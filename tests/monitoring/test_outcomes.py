@@ -113,7 +113,7 @@ def test_a_backup_that_crashes_stops_no_check(monkeypatch):
 def test_the_dashboard_shows_a_failed_copy_and_a_failed_check(client, healthy, settings, tmp_path):
     settings.BACKUP_COPY = str(tmp_path / "unmounted")
     client.force_login(healthy)
-    titles = ["Second copy of the backup", "Nightly check check_files"]
+    titles = ["Second backup copy", "Nightly check check_files"]
     assert [title for title in titles if title in client.get("/en/admin/").text] == []
 
     record_result("backup_copy", "no such folder")

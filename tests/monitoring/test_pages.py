@@ -24,7 +24,7 @@ def test_staff_come_from_the_first_page_to_what_is_wrong_and_what_to_do(client, 
 
     assert [reading.name for reading in persian.context["wrong"]] == ["worker", "watcher"]
     assert "کارگر درگاه را دوباره راه بیندازید" in persian.text
-    assert "Start the worker again;" in english.text
+    assert "Restart the background worker" in english.text
 
 
 def test_who_has_a_desk_in_the_council_only_does_not_see_it(client, council_member):

@@ -163,7 +163,7 @@ def test_a_cancellation_reaches_firms_that_did_not_answer_and_stops_queued_invit
     response = office.post(page("notice", gathering), {"why": "Dust storm"}, follow=True)
 
     assert "1 message was queued." in flashes(response)
-    assert sent() == [("a", "Called off: Breakfast")]
+    assert sent() == [("a", "Cancelled: Breakfast")]
     assert [entry[1:] for entry in calendar_entries("cancelled")] == [(1, day(5), "CANCELLED")]
 
 
@@ -181,7 +181,7 @@ def test_a_cancellation_goes_out_in_batches_and_reaches_firms_invited_by_the_las
         "2 messages were queued.",
         "The remaining messages are being queued in the background.",
     ]
-    assert sent() == [(name, "Called off: Breakfast") for name in "abc"]
+    assert sent() == [(name, "Cancelled: Breakfast") for name in "abc"]
 
 
 def test_a_firm_that_unsubscribed_hears_of_a_change_only_if_it_comes(office, gathering, sent):
@@ -276,7 +276,7 @@ def test_the_preview_counts_only_firms_that_can_be_reached_and_names_the_others(
     done = office.post("/en/notices/new/", typed | {"send": "1"}, follow=True)
 
     assert (preview.context["count"], unreachable in preview.text) == (1, True)
-    assert flashes(done) == ["It is being sent to 1 firm.", unreachable]
+    assert flashes(done) == ["Sending to 1 firm.", unreachable]
 
 
 def test_a_link_stops_working_when_its_holder_or_the_firm_has_left(gathering, call, firms, case):
@@ -336,7 +336,7 @@ def test_a_joint_purchase_counts_todays_members_and_stays_as_it_was_once_made(cl
     assert client.get(page("buying", call)).context["sum"] == 50
 
     note_purchase(notice=call, bought="50 boxes", bought_on=today(), price=None, by=firms[0].person)
-    assert sent() == [("b", "Bought together: Paper")]
+    assert sent() == [("b", "Joint purchase completed: Paper")]
 
     suspend(firms[1])
     assert client.get(page("buying", call)).context["sum"] == 50

@@ -39,4 +39,4 @@ def test_the_preview_of_a_new_notice_calls_it_neither_corrected_nor_a_joint_purc
 
     preview = client.post(f"/en{reverse('notices:new')}", typed).text
 
-    assert [words in preview for words in ("Send it", "Corrected on", "bought together")] == [True, False, False]
+    assert [words in preview for words in ("Send", "Corrected on", "bought jointly")] == [True, False, False]

@@ -147,7 +147,7 @@ def test_who_meets_a_held_row_is_told_to_try_again_and_nothing_was_written(clien
     connection.close()
 
     assert (refused.status_code, refused.headers["Retry-After"]) == (503, "5")
-    assert "Nothing of what you sent was saved." in refused.text
+    assert "Nothing you submitted was saved" in refused.text
     assert course.enrolments.count() == 0
     assert client.post(address, person).status_code == 302  # what the browser sends again is taken
     assert course.enrolments.count() == 1

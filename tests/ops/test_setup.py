@@ -91,7 +91,7 @@ def test_at_a_terminal_secrets_are_not_shown_and_ctrl_c_loses_nothing(tmp_path):
             terminal.type("")
             terminal.read_to("[localhost]: ")
             terminal.type("localhost:۸۰۰۱")
-            terminal.read_to("How are e-mails sent? [2]: ")
+            terminal.read_to("How should emails be sent? [2]: ")
             terminal.type("1")
             for question, answer in [
                 ("such as mail.example.ir: ", "127.0.0.1"),
@@ -99,7 +99,7 @@ def test_at_a_terminal_secrets_are_not_shown_and_ctrl_c_loses_nothing(tmp_path):
                 ("encryption [1]: ", "3"),
                 ("user name: ", "portal"),
                 ("password: ", "seven-green-hills"),
-                ("Sender's address: ", "portal@example.ir"),
+                ("Sender’s email address: ", "portal@example.ir"),
                 ("goes to [portal@example.ir]: ", ""),
                 ("What now? [2]: ", ""),
             ]:
@@ -108,7 +108,9 @@ def test_at_a_terminal_secrets_are_not_shown_and_ctrl_c_loses_nothing(tmp_path):
             terminal.read_to("[127.0.0.1]: ")
             terminal.type("\x03", end="")
             # Python does not hear what comes between a question and its wait for the answer.
-            assert "Your answers are kept" in terminal.read_to("offered.", again="\x03")
+            assert "Your answers have been saved and will be suggested when you run" in terminal.read_to(
+                "offered.", again="\x03"
+            )
             assert terminal.process.wait(60) == 130
         assert "seven-green-hills" not in terminal.shown
         assert (tmp_path / ".env.answers").stat().st_mode & 0o777 == 0o600
@@ -117,7 +119,7 @@ def test_at_a_terminal_secrets_are_not_shown_and_ctrl_c_loses_nothing(tmp_path):
         with Terminal(tmp_path, "--language", "en", "--database", database) as again:
             again.read_to("[localhost:8001]: ")
             again.type("")
-            again.read_to("How are e-mails sent? [1]: ")
+            again.read_to("How should emails be sent? [1]: ")
             again.type("")
             again.read_to("[127.0.0.1]: ")
             again.type("")
@@ -131,7 +133,7 @@ def test_at_a_terminal_secrets_are_not_shown_and_ctrl_c_loses_nothing(tmp_path):
             again.type("")
             again.read_to("[portal@example.ir]: ")
             again.type("")
-            again.read_to("Look whether it arrives.")
+            again.read_to("Check that it arrives")
     assert len(mail.letters) == 1
 
 
@@ -140,7 +142,7 @@ def test_a_script_is_told_by_the_exit_status_and_nothing_is_written(tmp_path, mo
     words = ["--no-input", "--language", "en", "--database", database]
 
     dead = piped(tmp_path, *words, "--database", "postgres://portal@127.0.0.1:1/portal")
-    assert (dead.returncode, "is PostgreSQL running" in dead.stdout) == (3, True), dead.stdout
+    assert (dead.returncode, "Is PostgreSQL running" in dead.stdout) == (3, True), dead.stdout
 
     monkeypatch.setattr(bootstrap, "place", [tmp_path / ".env"])  # the rest in this process, which is quicker
     monkeypatch.setattr(bootstrap, "given", {})

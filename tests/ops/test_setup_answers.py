@@ -80,17 +80,17 @@ def letter(port, security="none", user="", host="127.0.0.1"):
 @pytest.mark.parametrize(
     ("answers", "security", "user", "reason"),
     [
-        ({"EHLO": "250 here"}, "starttls", "", "This port knows no STARTTLS"),
-        ({"EHLO": "250 here"}, "tls", "", "does not begin with TLS"),
+        ({"EHLO": "250 here"}, "starttls", "", "This port does not support STARTTLS"),
+        ({"EHLO": "250 here"}, "tls", "", "This port does not use TLS from the start"),
         (
             {"EHLO": "250-here\r\n250 AUTH PLAIN", "AUTH": "535 5.7.8 bad"},
-            *("none", "portal", "does not take this user name or password"),
+            *("none", "portal", "rejected this username or password"),
         ),
-        ({"EHLO": "250 here"}, "none", "portal", "takes no password in this way"),
-        ({"MAIL": "530 5.7.0 Authentication required"}, "none", "", "wants encryption, or a user name and password"),
+        ({"EHLO": "250 here"}, "none", "portal", "does not accept passwords over this connection"),
+        ({"MAIL": "530 5.7.0 Authentication required"}, "none", "", "requires encryption, or a username and password"),
         ({"MAIL": "553 5.7.1 not yours"}, "none", "", "sends no messages from portal@example.ir"),
         ({"RCPT": "550 5.1.1 nobody"}, "none", "", "takes no message to me@example.ir"),
-        ({"RCPT": "550 5.4.5 Daily sending limit exceeded"}, "none", "", "takes no more messages for now"),
+        ({"RCPT": "550 5.4.5 Daily sending limit exceeded"}, "none", "", "is not accepting more messages right now"),
     ],
 )
 def test_what_a_mail_server_refuses_is_explained_with_its_own_words(answers, security, user, reason):
@@ -103,7 +103,7 @@ def test_what_a_mail_server_refuses_is_explained_with_its_own_words(answers, sec
 
 def test_a_mail_server_that_says_nothing_is_given_up(settings):
     settings.SEND_TIMEOUT = 0.2
-    with silent_server() as port, pytest.raises(Problem, match="Does this port begin with TLS"):
+    with silent_server() as port, pytest.raises(Problem, match="Does this port use TLS"):
         letter(port)
 
 
@@ -306,7 +306,7 @@ def test_what_was_answered_before_the_end_of_input_is_offered_again(session, tmp
     notes = session(["", "", "", "", "", "a@example.ir", "", "4"])
 
     assert notes.told["administrator"]["name"] == "زهرا"
-    assert any("shown this once" in line for line in notes.said)
+    assert any("shown only once" in line for line in notes.said)
     assert not (tmp_path / ".env.answers").exists()
 
 
@@ -317,7 +317,7 @@ def test_a_wrong_answer_is_asked_again_and_another_password_too(session, tmp_pat
     notes = session(["portal", "localhost", "9", database, "2", "1", "زهرا", "a@", "a@example.ir", *password, "4"])
 
     assert check_password("three blue rivers", notes.told["administrator"]["password"])
-    assert any("The two are not the same" in line for line in notes.said)
+    assert any("The two entries do not match" in line for line in notes.said)
 
 
 class OwnGateway:

@@ -103,14 +103,14 @@ def test_english_takes_gregorian_and_jalali_days(typed, day):
 @pytest.mark.parametrize(
     ("typed", "message"),
     [
-        ("2024-13-01", "There is no month 13: months are 1 to 12."),
+        ("2024-13-01", "There is no month 13. Months run from 1 to 12."),
         ("2024-02-30", "February 2024 has 29 days; there is no day 30."),
         ("1404/12/30", "Esfand 1404 has 29 days; there is no day 30."),
-        ("24-09-21", "The year 24 is not between 1921 and 2121. Write the day such as 2024-09-21."),
-        ("0000-01-01", "The year 0 is not between 1921 and 2121. Write the day such as 2024-09-21."),
-        ("21 Sunday 2024", "Write the day as year/month/day, such as 2024-09-21."),
-        ("02/03/2024", "Day and month could be taken for each other. Write the year first, such as 2024-09-21."),
-        ("Friday 21 September 2024", "21 September 2024 falls on Saturday. Correct the day, or leave the weekday out."),
+        ("24-09-21", "The year 24 is not between 1921 and 2121. Enter a date such as 2024-09-21."),
+        ("0000-01-01", "The year 0 is not between 1921 and 2121. Enter a date such as 2024-09-21."),
+        ("21 Sunday 2024", "Enter the date as year/month/day, such as 2024-09-21."),
+        ("02/03/2024", "The day and month are ambiguous. Enter the year first, such as 2024-09-21."),
+        ("Friday 21 September 2024", "21 September 2024 is a Saturday. Correct the date or leave out the weekday."),
     ],
 )
 def test_english_refuses_in_its_own_calendar(typed, message):

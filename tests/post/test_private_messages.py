@@ -93,8 +93,8 @@ def test_a_dropped_message_says_why(client, staff):
 
     page = client.get(f"/en{LIST}{row.pk}/change/").text
 
-    assert "withdrawn before sending" in page
-    assert "Its subject was changed or cancelled before it was sent." in page
+    assert "cancelled before sending" in page
+    assert "The item this message is about was changed or cancelled before it was sent." in page
 
 
 @pytest.mark.parametrize(

@@ -79,4 +79,4 @@ def unseen(operation, step, then):
     if not isinstance(operation, RunPython | ModelOperation | FieldOperation | IndexOperation):
         model = getattr(operation, "model_name", "").lower()
         if not model or (step[0], model) in then:
-            yield f"{operation.describe()}: the models do not show what it does"
+            yield f"{operation.describe()}: the models do not show part of the work"

@@ -43,7 +43,7 @@ def test_each_year_has_the_figures_of_its_own_page(client, years):
     assert table["Reported"] == ["—", "50.0", page["reported"]]
     assert table["Verified"] == ["—", "40.0", page["verified"]]
     assert table["All"] == ["9", "1", "2"]
-    assert table["Behind plan"][:2] == ["—", "1"]
+    assert table["Behind schedule"][:2] == ["—", "1"]
     assert table["People trained"] == ["—", "—", "—"]
     assert table["Jobs in these firms"] == ["—", "—", "—"]
 
@@ -52,17 +52,18 @@ def test_what_is_not_known_and_not_comparable_is_said(client, years):
     text = client.get("/en/progress/compare/").content.decode()
 
     assert (
-        "1401: A source reports that plans were approved; their progress is not recorded. So it has no percent" in text
+        "1401: A source reports that plans were approved, but their progress is not recorded. So it has no percent"
+        in text
     )
-    assert "how much work that was" in text
-    assert "without regard to prices" in text
+    assert "how large the workload was" in text
+    assert "and are not adjusted for inflation" in text
 
 
 def test_the_chart_has_a_title_a_description_and_a_table_with_its_numbers(client, years):
     response = client.get("/en/progress/compare/")
 
     assert (
-        '<title id="m-1402-t">Year 1402</title> <desc id="m-1402-d">verified 40.0 of planned 100.0 percent</desc>'
+        '<title id="m-1402-t">Year 1402</title> <desc id="m-1402-d">40.0% verified, 100.0% planned</desc>'
         in " ".join(response.text.split())
     )
     last = response.context["months"][-1]
@@ -102,11 +103,11 @@ def test_a_published_edition_takes_the_place_of_live_figures(client, years, monk
     assert cells(client, "/en/progress/compare/")["Verified"][1] == "41.3"
     assert '<a class="small" href="/progress/1402/editions/1/">Edition 1</a>' in page.content.decode()
     note = "1402: the figures, also those of money, are those of Edition 1 up to "
-    assert (note in page.text, "Paid up to today" in page.text) == (True, False)
+    assert (note in page.text, "Paid to date" in page.text) == (True, False)
 
 
 def test_a_portal_without_years_says_what_will_appear(client):
-    assert "No programme year is recorded yet" in client.get("/en/progress/compare/").content.decode()
+    assert "No programme years have been recorded yet" in client.get("/en/progress/compare/").content.decode()
 
 
 def test_the_page_is_kept_and_only_shows(client, years):

@@ -65,7 +65,7 @@ def test_a_day_to_come_is_refused_with_today_as_the_limit(client, monkeypatch):
 
     assert (refused.status_code, allowed.status_code) == (400, 200)
     assert shown(refused).one("div", class_="notice").all("p")[0].text == (
-        "22 September 2024 has not come yet: figures exist up to today."
+        "22 September 2024 is in the future. Figures are only available up to today."
     )
 
 

@@ -70,7 +70,7 @@ def test_sample_sections_are_marked_and_set_apart_from_the_source(client):
     assert len(page.all(class_="sample")) == 1
     assert part.one("li").text == "Software صنایع"
     assert part.one("li").one("bdi", lang="fa").text == "صنایع"
-    assert "those below are samples" in part.text
+    assert "does not name the sectors, so the names below are sample data" in part.text
 
 
 def test_the_next_meeting_is_the_first_that_the_council_is_called_to(client):

@@ -15,5 +15,5 @@ def test_a_file_that_is_nested_too_deeply_gets_one_sentence(tmp_path, value):
     with translation.override("en"), pytest.raises(CommandError) as caught:
         call_command("load_cluster", str(path))
 
-    reason = "cluster.toml: Lists or tables are nested too deeply in this file to be read."
+    reason = "cluster.toml: The lists or tables in this file are nested too deeply to read."
     assert str(caught.value).splitlines()[1:] == [reason]

@@ -27,43 +27,43 @@ def refusal(path):
 FACTS = [
     ("years = 3 ", "yearz = 3 ", ["cluster.yearz: This key is unknown.", "cluster.years: This key is missing."]),
     ('key = "tvto"\n', "", ["institution[2].key: This key is missing."]),
-    ("years = 3 ", 'years = "three" ', ["cluster.years: A whole number is expected here."]),
-    ("years = 3 ", "years = true ", ["cluster.years: A whole number is expected here."]),
-    ("years = 3 ", "years = 30 ", ["cluster: A cluster programme takes between 1 and 10 years."]),
-    ("years = 3 ", "years = -1 ", ["cluster.years: A whole number is expected here."]),
+    ("years = 3 ", 'years = "three" ', ["cluster.years: Expected a whole number."]),
+    ("years = 3 ", "years = true ", ["cluster.years: Expected a whole number."]),
+    ("years = 3 ", "years = 30 ", ["cluster: A cluster programme must last between 1 and 10 years."]),
+    ("years = 3 ", "years = -1 ", ["cluster.years: Expected a whole number."]),
     (
         "held_on = 2024-05-15",
         'held_on = "1403/13/01"',
         ["meeting[0].held_on: There is no month 13"],
     ),
-    ("held_on = 2024-05-15", "held_on = 12", ["meeting[0].held_on: A day is expected here."]),
-    ("held_on = 2024-05-15", "held_on = 2024-05-15T10:00:00", ["meeting[0].held_on: A day is expected here."]),
-    ("reported = true", "reported = false", ["meeting[0].reported: Only true can stand here."]),
+    ("held_on = 2024-05-15", "held_on = 12", ["meeting[0].held_on: Expected a date."]),
+    ("held_on = 2024-05-15", "held_on = 2024-05-15T10:00:00", ["meeting[0].held_on: Expected a date."]),
+    ("reported = true", "reported = false", ["meeting[0].reported: The only allowed value is true."]),
     (
         'kind = "opinion"',
         'kind = "talk"',
-        ["meeting[0].agenda[2].kind: Only one of these can stand here: report, decision, opinion, information."],
+        ["meeting[0].agenda[2].kind: Expected one of: report, decision, opinion, information."],
     ),
     (
         'institution = "governorate"',
         'institution = "governor"',
-        ["meeting[0].attendance[3].institution: There is no institution with the key «governor»."],
+        ["meeting[0].attendance[3].institution: There is no institution with the key “governor”."],
     ),
     (
         '"scu-incubator", "labour-welfare"]',
         '"incubator", "labour-welfare"]',
-        ["meeting[0].agenda[2].remarks_by[3]: There is no institution with the key «incubator»."],
+        ["meeting[0].agenda[2].remarks_by[3]: There is no institution with the key “incubator”."],
     ),
-    ("year = 1403\n", "year = 1410\n", ["meeting[0].year: The programme of this cluster has no year 1410."]),
+    ("year = 1403\n", "year = 1410\n", ["meeting[0].year: 1410 is not one of this cluster’s programme years."]),
     (
         'state = "published"',
         'state = "held"',
-        ["meeting[0].state: A meeting that a source reported is published."],
+        ["meeting[0].state: A meeting reported by a source must be published."],
     ),
     ('title = "تصویب نُه', 'title = "' + "ا" * 301 + '"\n# "', ["meeting[0].agenda[3].title: "]),
     ('number = "32075"', 'number = "99"', ["source: There is no such file"]),
     ('topic = "market"', 'topic = "market"\nwho = 1', ["statement[5].who: This key is unknown."]),
-    ("[source]", "[[source]]", ["source: A table of keys and values is expected here."]),
+    ("[source]", "[[source]]", ["source: Expected a table of keys and values."]),
     ("first_year = 1401", "first_year = 140", ["cluster.first_year: "]),
 ]
 
@@ -85,7 +85,7 @@ def test_a_syntax_error_names_its_line_and_what_to_write(tmp_path):
     path = build_files.folder(tmp_path)
     replace(path, 'number = "32075"', 'number = = "32075"')
 
-    example = 'Write a key, an equals sign and a value, such as name = "…", or put # before a remark.'
+    example = 'Write a key, an equals sign and a value, such as name = "…", or start a comment with #.'
     assert refusal(path) == [f"Line 6 of reported.toml: {example}"]
 
 
@@ -93,11 +93,11 @@ def test_a_file_that_is_no_text_is_refused(tmp_path):
     path = build_files.folder(tmp_path)
     path.write_bytes(b"\x89PNG\r\n\x1a\n")
 
-    assert refusal(path) == ["reported.toml: This is no text file. Save it as plain text (UTF-8)."]
+    assert refusal(path) == ["reported.toml: This is not a text file. Save it as plain text (UTF-8)."]
 
 
 def test_a_missing_file_is_refused(tmp_path):
-    assert refusal(tmp_path / "none.toml") == ["none.toml: There is no such file, or it cannot be read."]
+    assert refusal(tmp_path / "none.toml") == ["none.toml: The file does not exist or cannot be read."]
 
 
 def test_the_refusal_is_persian_and_the_command_fails(tmp_path):
@@ -146,5 +146,5 @@ def test_another_cluster_is_never_overwritten(tmp_path):
     with translation.override("en"), pytest.raises(DataFileError) as caught:
         load_cluster(path)
 
-    reason = "This portal serves «خوشه فناوری اطلاعات خوزستان» already; an installation serves one cluster."
+    reason = "This portal is already set up for “خوشه فناوری اطلاعات خوزستان”. Each installation serves one cluster."
     assert str(caught.value) == f"reported.toml, cluster.name: {reason}"

@@ -13,18 +13,18 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts")]
 SUMS = "weights of the approved plans sum to 99.50; they must sum to 100."
 DECISION = "meeting[0].agenda[0].decision[0]"
 EVIDENCE = "progress[0].entries[0].evidence[0].file: There is no such file"
-OUTSIDE = "The day lies outside the programme year 1403."
+OUTSIDE = "The date is outside programme year 1403."
 HEAD = "number = 2\nheld_on"
 SAMPLES = [
-    ("sample = true", "sample = false", ["sample: Only true can stand here."]),
+    ("sample = true", "sample = false", ["sample: The only allowed value is true."]),
     ("sample = true\n", "", ["sample: This key is missing."]),
     ("year = 1403\n", "", ["year: This key is missing."]),
-    ("year = 1403\n", "year = 1420\n", ["year: The programme of this cluster has no year 1420."]),
-    ('lead = "tvto"', 'lead = "nobody"', ["plan[1].lead: There is no institution with the key «nobody»."]),
+    ("year = 1403\n", "year = 1420\n", ["year: 1420 is not one of this cluster’s programme years."]),
+    ('lead = "tvto"', 'lead = "nobody"', ["plan[1].lead: There is no institution with the key “nobody”."]),
     ('"70.00"', '"69.99"', ["plan[0].activity: The activity weights of 1. برنامه یک sum to 99.99; they must"]),
     ("weight = 60", "weight = 59.5", [f"plan: From 9 June 2024 the {SUMS}"]),
-    ("weight = 60", 'weight = "sixty"', ["plan[0].weight: A number is expected here."]),
-    ("weight = 60", 'weight = "NaN"', ["plan[0].weight: A number is expected here."]),
+    ("weight = 60", 'weight = "sixty"', ["plan[0].weight: Expected a number."]),
+    ("weight = 60", 'weight = "NaN"', ["plan[0].weight: Expected a number."]),
     (
         'start = "1403/03/01"',
         'start = "1402/12/29"',
@@ -33,27 +33,27 @@ SAMPLES = [
     (
         'finish = "1403/06/31"',
         'finish = "1403/02/01"',
-        ["plan[0].activity[0]: The finish is on or after the start."],
+        ["plan[0].activity[0]: The finish date must be on or after the start date."],
     ),
     ('held_on = "1403/03/20"', 'held_on = "1402/03/20"', [f"meeting[0].held_on: {OUTSIDE}"]),
-    ("votes = [2, 0, 0]", "votes = [2, 0]", [f"{DECISION}.votes: Give three numbers: for, against, abstentions."]),
+    ("votes = [2, 0, 0]", "votes = [2, 0]", [f"{DECISION}.votes: Enter three numbers: for, against and abstentions."]),
     ("votes = [2, 0, 0]", "votes = [1, 1, 0]", [f"{DECISION}: There is no majority: 1 for, 1 against."]),
     (HEAD, f'absent = ["chair", "actor"]\n{HEAD}', [f"{DECISION}: There is no quorum"]),
-    (HEAD, f'absent = ["ghost"]\n{HEAD}', ["meeting[0].absent[0]: There is nothing with the key «ghost»."]),
+    (HEAD, f'absent = ["ghost"]\n{HEAD}', ["meeting[0].absent[0]: Nothing was found with the key “ghost”."]),
     (
         'approved_by = "plans"',
         'approved_by = "nothing"',
-        ["plan[1].approved_by: There is no adopted decision «nothing»."],
+        ["plan[1].approved_by: There is no adopted decision “nothing”."],
     ),
-    ('activity = "1/1"', 'activity = "1/9"', ["progress[0].activity: The year has no «1/9» (plan/number)."]),
+    ('activity = "1/1"', 'activity = "1/9"', ["progress[0].activity: “1/9” (plan/number) was not found in this year."]),
     ("percent = 60", "percent = 101", ["progress[0].entries[1].percent: "]),
-    ("percent = 60", "percent = 30", ["progress[0].entries[1].fall_reason: Say why progress went down."]),
+    ("percent = 60", "percent = 30", ["progress[0].entries[1].fall_reason: Explain why progress has decreased."]),
     ('reason = "دو', 'text = "دو', ["progress[0].entries[1].reason: "]),
     ('file = "list.txt"', 'file = "none.txt"', [EVIDENCE]),
     ('file = "list.txt"', 'file = "../reported.toml"', [EVIDENCE]),
-    ('key = "actor"', 'key = "chair"', ["seat[1].key: This key is given twice."]),
-    ('role = "actor"', 'role = "actor"\naccount = "nobody"', ["seat[1].account: There is no sample account «nobody»."]),
-    ('lead = "tvto"', 'lead = "tvto"\nsections = [4]', ["plan[1].sections[0]: There is no section with the number 4."]),
+    ('key = "actor"', 'key = "chair"', ["seat[1].key: This key appears twice."]),
+    ('role = "actor"', 'role = "actor"\naccount = "nobody"', ["seat[1].account: There is no sample account “nobody”."]),
+    ('lead = "tvto"', 'lead = "tvto"\nsections = [4]', ["plan[1].sections[0]: There is no sector numbered 4."]),
     ("[[rule]]", "[source]\n[[rule]]", ["source: This key is unknown."]),
 ]
 

@@ -87,7 +87,7 @@ def test_an_empty_cluster_has_name_region_and_sections_to_be_named(tmp_path, cli
     for address in ("/en/", "/en/council/"):
         page = client.get(address).content.decode()
         assert "3 linked sections" in page, address
-        assert "They have no names yet." in page, address
+        assert "They have not been named yet." in page, address
         assert "source" not in re.sub(r"<[^>]*>", " ", page[page.index("<main") : page.index("</main")]), address
 
 
@@ -157,14 +157,14 @@ def test_one_run_tells_every_mistake_with_its_line_and_what_to_write(tmp_path):
 
     assert told == [
         'Line 1, cluster.name: This key is missing. Write name = "…".',
-        "Line 2, cluster.nam: This key is unknown. Write «name», if you mean that.",
+        "Line 2, cluster.nam: Unknown key. Did you mean “name”?",
         'Line 3: Put the text in quotation marks: province = "یزد".',
-        "Line 5, cluster.years: A whole number is expected here.",
-        'Line 8: The text is not closed, or has a quotation mark inside. Write it such as name = "…".',
-        "Line 10: «kind» stands here for the second time. Take one of them away.",
+        "Line 5, cluster.years: Expected a whole number.",
+        'Line 8: The text has no closing quotation mark, or has one inside it. Write it like this: name = "…".',
+        "Line 10: “kind” appears twice. Remove one of them.",
         "Line 14, institution[1].kind: Only one of these can stand here: " + ", ".join(Institution.Kind.values) + ".",
-        "Line 15: What is opened here is not closed: a bracket or a quotation mark is missing.",
-        "Line 18: The head of a part is written such as [cluster] or [[institution]].",
+        "Line 15: A closing bracket or quotation mark is missing.",
+        "Line 18: Write section headers like [cluster] or [[institution]].",
     ]
     assert Cluster.objects.count() == 0
 
@@ -189,5 +189,5 @@ def test_a_meeting_without_the_source_that_reported_it_is_refused(tmp_path):
 def test_a_key_that_is_given_twice_is_refused_where_a_row_would_be_lost(tmp_path):
     rows = [f'[[institution]]\nkey = "a"\nname = "{name}"\nkind = "other"\n' for name in ("یک", "دو")]
 
-    with translation.override("en"), pytest.raises(DataFileError, match="This key is given twice"):
+    with translation.override("en"), pytest.raises(DataFileError, match="This key appears twice"):
         load_cluster(written(tmp_path, PLAIN + "".join(rows)))

@@ -33,7 +33,7 @@ def test_the_shown_difference_is_that_of_the_shown_figures(client):
     """100 − 93.55 is 6.45, which by itself would be shown as 6.5."""
     even_year(["100"], ["93.55"])
 
-    assert headline(client, PLAN) == ("93.6", "6.4 points behind the plan")
+    assert headline(client, PLAN) == ("93.6", "6.4 points behind schedule")
     slipped = shown(client.get(PLANS)).one("section", id="slipped")
     assert "−6.4" in slipped.text
     assert "−6.5" not in slipped.text
@@ -52,7 +52,7 @@ def test_every_row_of_the_curve_s_table_adds_up(client):
 def test_what_is_not_complete_is_nowhere_a_hundred_nor_as_planned(client):
     even_year(["100"], ["99.96"])
 
-    assert headline(client, PLAN) == ("99.9", "0.1 points behind the plan")
+    assert headline(client, PLAN) == ("99.9", "0.1 points behind schedule")
     for address in EVERYWHERE:
         page = client.get(address).content.decode()
         text = re.sub(r"<[^>]+>", " ", page)
@@ -66,7 +66,7 @@ def test_what_is_behind_by_less_than_a_tenth_is_not_as_planned(client):
     """By 31 Shahrivar 186 of 366 days are over: 50.82 percent are planned."""
     even_year(["100"], ["50.80"])
 
-    assert headline(client, f"{PLAN}?as_of=1403-06-31") == ("50.8", "Slightly behind the plan")
+    assert headline(client, f"{PLAN}?as_of=1403-06-31") == ("50.8", "Slightly behind schedule")
 
 
 def test_the_progress_desk_writes_the_same_percents(client, facilitator):

@@ -51,7 +51,7 @@ def test_the_sources_own_years_are_in_planning_again(small):
         (1403, "planning", None, 9),
     ]
     line = StateChange.objects.filter(model="council.programyear").order_by("-pk").values("old", "new", "why").first()
-    assert line == {"old": "running", "new": "planning", "why": "the sample was removed"}
+    assert line == {"old": "running", "new": "planning", "why": "the sample data was removed"}
 
 
 def test_the_reported_decision_stays_without_its_sample_plans(small):
@@ -71,7 +71,11 @@ def test_the_book_keeps_its_lines_and_their_hashes(small):
     lines = list(StateChange.objects.order_by("pk"))
     assert [(line.pk, line.sha256) for line in lines][: len(before)] == before
     assert [line.pk for line in lines if line.sha256 != line_hash(line)] == []
-    assert (lines[-1].model, lines[-1].old, lines[-1].new) == ("council.source", "sample loaded", "sample removed")
+    assert (lines[-1].model, lines[-1].old, lines[-1].new) == (
+        "council.source",
+        "sample data loaded",
+        "sample data removed",
+    )
 
 
 def test_accounts_that_the_book_names_are_closed_and_nameless(small):
@@ -196,7 +200,7 @@ def test_it_is_refused_while_peoples_plans_stand_on_a_sample_decision(small):
         remove_sample()
 
     told = str(caught.value).split("\n")
-    assert told[0] == "These records are no sample but stand on the sample; change or remove them first:"
+    assert told[0] == "These records are not sample data but depend on it. Change or remove them first:"
     assert "action plan: 40. برنامه آزمایشی 40" in told[1:]
     assert rows() == before
 

@@ -51,8 +51,8 @@ def test_a_badge_shows_the_figures_of_its_page_in_both_languages(client, year):
     assert texts(english) == [
         "Year 1403 (March 2024 – March 2025)",
         "20 March 2025",
-        f"Verified {hero['verified']} percent",
-        f"Planned {hero['planned']} percent",
+        f"Verified {hero['verified']}%",
+        f"Planned {hero['planned']}%",
     ]
     assert texts(client.get(BADGE))[0] == "پیشرفت سال ۱۴۰۳"
 
@@ -178,7 +178,7 @@ def test_the_feed_of_a_year_tells_decisions_and_verified_reports(client):
     assert [
         (entry.findtext(f"{ATOM}title"), entry.findtext(f"{ATOM}summary")) for entry in root.iter(f"{ATOM}entry")
     ] == [
-        ("Action plan 3: a report was verified", "Plan, activity 1: 55 percent up to 21 August 2024."),
+        ("Action plan 3: progress report verified", "Plan, activity 1: 55% as of 21 August 2024."),
         (f"Decision {decision.number}", "متن"),
     ]
     assert client.get("/progress/1390/feed.atom").status_code == 404

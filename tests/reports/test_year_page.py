@@ -194,7 +194,7 @@ def test_a_year_without_anything_says_what_will_appear(client):
 
     notice = shown(response).one("div", class_="notice")
     assert notice.text == (
-        "No action plan of this year is public yet. Plans appear here as soon as the steering council approves them."
+        "No action plans have been published for this year yet. Plans appear here as soon as the steering council approves them."
     )
     assert sections(response) == ["decisions"]
 
@@ -224,8 +224,8 @@ def test_an_english_page_marks_what_exists_in_persian_only(client):
     names = [card.one("h3").one("bdi") for card in page.one("section", id="plans").all("li", class_="rank")]
     assert [(name.text, name.attributes.get("lang")) for name in names] == [("Plan one", None), ("برنامه دوم", "fa")]
     assert shown(client.get(f"/en{PLANS}")).one("p", class_="lead").text == (
-        "By 21 September 2024, 9.0 percent of the year's work was verified by the technical supervisor; the plan "
-        "called for 60.0 percent. Of two action plans, one is behind plan and one has not started."
+        "By 21 September 2024, the technical supervisor had verified 9.0% of the year’s work, against a planned "
+        "60.0%. Of two action plans, one is behind schedule and one has not started."
     )
 
 

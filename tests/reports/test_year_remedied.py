@@ -34,7 +34,7 @@ def test_gaps_that_plans_of_the_year_remedy_and_those_that_are_closed(client):
 
     assert figures(client) == ["۱"]
     [fact] = facts(client, "/en/progress/1403/")
-    assert (fact["note"], fact["url"]) == ("of 2 that plans of the year address", "/en/market/findings/")
+    assert (fact["note"], fact["url"]) == ("of 2 addressed by the year’s plans", "/en/market/findings/")
 
 
 def test_a_gap_whose_proof_was_returned_is_closed_no_longer(client):

@@ -222,7 +222,9 @@ def test_a_sample_says_on_paper_and_page_that_it_certifies_nothing(client):
     made = certificate(ended_course(is_sample=True))
 
     assert '<span class="mark">Sample</span>' in page(client, made.code).text
-    assert "Sample: certifies nothing." in text_of(client.get(f"/en/certificates/{made.code}/certificate.pdf").content)
+    assert "Sample: not a valid certificate." in text_of(
+        client.get(f"/en/certificates/{made.code}/certificate.pdf").content
+    )
 
 
 def test_a_hostile_name_is_set_as_it_is(client):

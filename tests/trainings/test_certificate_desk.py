@@ -74,8 +74,8 @@ def test_the_page_says_who_gets_one_and_who_not_and_why(client, facilitator):
     assert [(row[0].learner.full_name, row[1], row[2]) for row in response.context["rows"]] == [
         ("زهرا کریمی", None, ""),
         ("حسین نوری", None, ""),
-        ("مینا صالحی", None, "Was in 2 of 4 sessions; at least 75 percent are needed."),
-        ("علی مرادی", None, "Was in 0 of 4 sessions; at least 75 percent are needed."),
+        ("مینا صالحی", None, "Attended 2 of 4 sessions; at least 75% is required."),
+        ("علی مرادی", None, "Attended 0 of 4 sessions; at least 75% is required."),
     ]
     assert "Issue 2 certificates and send the messages" in response.text
 
@@ -283,7 +283,7 @@ def test_staff_revoke_with_a_reason_and_the_page_names_it(client, staff):
     client.force_login(staff)
     path = english("admin:trainings_certificate_revoke", made.pk)
 
-    assert "Whoever checks the code will read this." in client.get(path).text
+    assert "Anyone who checks the code will see this" in client.get(path).text
     assert client.post(path, {"why": " "}).status_code == 422
     assert Certificate.objects.valid().exists()
     assert client.post(path, {"why": "نام اشتباه بود."}).headers["Location"] == address(made.enrolment.course)

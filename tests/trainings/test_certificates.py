@@ -89,7 +89,7 @@ def test_who_has_a_mobile_number_only_gets_a_short_message():
 
     assert (letter.channel, letter.to, letter.subject) == ("sms", "+989123456789", "")
     assert letter.body == (
-        f"Your certificate for «Programming in Python»: https://portal.example/en/certificates/{made.code}/"
+        f"Your certificate for “Programming in Python”: https://portal.example/en/certificates/{made.code}/"
     )
 
 

@@ -55,8 +55,8 @@ def test_five_grades_are_kept_once_and_the_second_time_is_thanked(client):
     first = client.post(path, GOOD, follow=True)
     second = client.post(path, GOOD | {"overall": "5"})
 
-    assert "Your answer was received. It helps" in first.text
-    assert "Your answer was received already" in second.text
+    assert "your response. It will help us improve future" in first.text
+    assert "We have already received your response" in second.text
     kept = CourseFeedback.objects.values_list("kind", *CourseFeedback.QUESTIONS, "comment").get()
     assert kept == ("after", 5, 4, 3, 2, 1, "بیشتر تمرین")
 

@@ -74,7 +74,7 @@ def test_applicants_and_those_told_hear_once_that_a_job_has_closed(client, job, 
     for taken_on in (1, 2):
         client.post(job_page("job_close", job), {"taken_on": taken_on})
 
-    assert sent() == [("applicant", "No longer offered: Intern"), ("told", "No longer offered: Intern")]
+    assert sent() == [("applicant", "No longer available: Intern"), ("told", "No longer available: Intern")]
 
 
 def test_who_was_taken_on_is_told_that_instead(client, job, boss, sent):
@@ -83,7 +83,7 @@ def test_who_was_taken_on_is_told_that_instead(client, job, boss, sent):
 
     client.post(job_page("job_close", job), {"taken_on": 1, "people": [hired.pk]})
 
-    assert sent() == [("applicant", "No longer offered: Intern"), ("told", "You were taken on: Intern")]
+    assert sent() == [("applicant", "No longer available: Intern"), ("told", "You have been hired: Intern")]
 
 
 def job_form(job, **changes):
@@ -108,7 +108,7 @@ def test_a_changed_job_is_told_once_and_an_unsent_message_is_replaced(client, jo
 
 def test_the_job_of_a_suspended_firm_is_announced_as_off_and_as_back(job, firm, sent):
     set_state(firm, "suspended")
-    assert sent() == [("applicant", "No longer offered: Intern"), ("told", "No longer offered: Intern")]
+    assert sent() == [("applicant", "No longer available: Intern"), ("told", "No longer available: Intern")]
     assert sent() == []
 
     set_state(firm, "active")
@@ -149,12 +149,12 @@ def test_applicants_hear_once_that_the_last_day_has_passed_and_later_the_outcome
     vacancies.ask_outcomes()
     vacancies.ask_outcome(job)
 
-    assert sent() == [("applicant", "Applications have closed: Intern"), ("boss", "Was somebody taken on? Intern")]
+    assert sent() == [("applicant", "Applications have closed: Intern"), ("boss", "Did you hire anyone? Intern")]
     text = next(mail.body for mail in mailoutbox if mail.to == ["applicant@example.org"])
-    assert ("Your application stands." in text, "do not wait" in text) == (True, False)
+    assert ("Your application is still active." in text, "do not wait" in text) == (True, False)
     client.force_login(boss)
     client.post(job_page("job_close", job), {"taken_on": 0})
-    assert sent() == [("applicant", "No longer offered: Intern")]
+    assert sent() == [("applicant", "No longer available: Intern")]
 
 
 def test_applicants_who_heard_that_a_job_is_off_hear_nothing_of_its_last_day(job, firm, sent):

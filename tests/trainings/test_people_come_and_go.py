@@ -117,7 +117,7 @@ def test_a_new_address_gets_the_messages_and_the_old_ones_links_only_unsubscribe
     cancel_course(course=course, by=staff, why="Flood")
 
     assert [status(*link) for link in links] == [404, 404, 403, 403]
-    assert [one for one in sent() if "Nets" in one[1]] == [("new", "The course does not take place: Nets")]
+    assert [one for one in sent() if "Nets" in one[1]] == [("new", "Course cancelled: Nets")]
     for token in own:
         Learner.objects.update(wants_letters=True, wants_jobs=True)
         with time_machine.travel(timezone.now() + dt.timedelta(days=400)):
@@ -161,14 +161,14 @@ def test_who_had_enrolled_under_both_addresses_keeps_both_places(course, staff, 
     cancel_course(course=course, by=staff, why="Flood")
 
     assert status("mine_open", token) == 404
-    assert ("new", "The course does not take place: Nets") in sent()
+    assert ("new", "Course cancelled: Nets") in sent()
     assert len(client.get(reverse("trainings:mine")).context["learners"]) == 2
 
 
 def test_a_message_to_a_mistyped_address_is_not_sent_after_the_correction(course, staff, sent):
     correct_address(learner=place(course, "old").learner, contact=NEW, by=staff)
 
-    assert [one for one in sent() if "Nets" in one[1]] == [("new", "You have a place: Nets")]
+    assert [one for one in sent() if "Nets" in one[1]] == [("new", "Your place is confirmed: Nets")]
 
 
 def test_an_invitation_follows_a_new_address_that_the_firm_does_not_see(client, course, firm, boss):
@@ -249,7 +249,7 @@ def test_a_moved_course_is_told_without_staff_to_those_enrolled_waiting_and_invi
         assert sent() == [
             ("invited", "Changed: Nets"),
             ("seated", "Changed: Nets"),
-            ("unsent", "A place for you in the course: Nets"),
+            ("unsent", "Course invitation: Nets"),
             ("waiting", "Changed: Nets"),
         ]
     entries = Message.objects.exclude(attachment="").order_by("pk").values_list("attachment", flat=True)
@@ -291,7 +291,7 @@ def test_a_cancelled_course_sends_nothing_queued_and_says_who_cannot_be_told(cli
         cancel = reverse("admin:trainings_course_act", args=[course.pk, "cancel"])
         flashes = [str(one) for one in client.post(cancel, {"why": "Flood"}, follow=True).context["messages"]]
 
-        assert sent() == [(name, "The course does not take place: Nets") for name in ("invited", "seated")]
+        assert sent() == [(name, "Course cancelled: Nets") for name in ("invited", "seated")]
     assert ("۲" in flashes[1], "Ali" in flashes[2]) == (True, True)
 
 
@@ -312,7 +312,7 @@ def test_a_queued_confirmation_or_reminder_is_dropped_once_the_place_is_given_ba
 
     withdraw(enrolment=enrolment)
 
-    assert sent() == [("old", "Your place was given back: Nets")]
+    assert sent() == [("old", "Your enrolment was withdrawn: Nets")]
 
 
 def test_the_sms_and_the_confirmation_page_of_a_paid_course_name_the_fee(client):

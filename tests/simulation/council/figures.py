@@ -165,7 +165,7 @@ class FigureInvariants:
 
         if user == self.supervisor:
             reports = [*ProgressEntry.objects.all(), *IndicatorReading.objects.all()]
-            assert counted("Reported progress to verify") == sum(verdict_on(report) is None for report in reports)
+            assert counted("Progress reports to verify") == sum(verdict_on(report) is None for report in reports)
         if user == self.facilitator:
             assert counted("Overdue activities") == len(list(self.overdue_activities()))
 
