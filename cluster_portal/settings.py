@@ -112,7 +112,9 @@ MIDDLEWARE = [
 
 ROOT_URLCONF = "cluster_portal.urls"
 WSGI_APPLICATION = "cluster_portal.wsgi.application"
-KEEPS_ANSWERS = not (DEBUG or TESTING)  # core/cache/page_cache.py: who edits a template or tests sees all at once
+CACHE_PAGES = not (DEBUG or TESTING)  # the page cache and the view cache, both in core/cache/
+# How long anonymous visitors may get an older copy of a public page. With 9, nginx shows a change within ten seconds.
+PAGE_CACHE_SECONDS = env.number("PAGE_CACHE_SECONDS", default=9)
 FORM_RENDERER = "core.forms.renderer.PortalForms"
 TEMPLATES = [
     {
@@ -187,7 +189,13 @@ CACHES = {
         "BACKEND": "accounts.cache_table.CacheTable",
         "LOCATION": "accounts_cacherow",
         "OPTIONS": {"MAX_ENTRIES": 200_000},
-    }
+    },
+    "views": {  # core/cache/view_cache.py
+        "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
+        "LOCATION": "views",
+        "TIMEOUT": 60,
+        "OPTIONS": {"MAX_ENTRIES": 100, "CULL_FREQUENCY": 10},
+    },
 }
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 

@@ -5,7 +5,7 @@ import os
 from django.conf import settings
 from django.core.wsgi import get_wsgi_application
 
-from core.cache.page_cache import Application, KeptAnswers
+from core.cache.page_cache import Application, PageCache
 from core.db.failover import read_from_standby
 from core.db.timeouts import PAGES, limit_waits
 from core.maintenance import end_if_finished
@@ -18,5 +18,5 @@ refuse_to_start()
 limit_waits(PAGES)
 read_from_standby()
 end_if_finished()
-if settings.KEEPS_ANSWERS:
-    application = KeptAnswers(application)
+if settings.CACHE_PAGES:
+    application = PageCache(application)

@@ -143,6 +143,7 @@ MODULES = {
 
 # Single names that went elsewhere than the rest of their module.
 NAMES = {
+    "cluster_portal.kept_answers.KeptAnswers": "core.cache.page_cache.PageCache",
     "cluster_portal.web_worker.KeptSyncWorker": "gunicorn.workers.sync.SyncWorker",  # in copies of gunicorn.conf.py
     "filing.tables.texts.BYTE_ORDER_MARKS": "persian.encodings.BYTE_ORDER_MARKS",
     "filing.tables.texts.decoded": "persian.encodings.decoded",

@@ -16,6 +16,7 @@ from django.conf import settings
 from django.http.request import validate_host
 from django.template import Context, Engine
 
+from core.cache.page_cache import TRACKING_PARAMETERS
 from core.paths import IS_INSTALLED
 from members.services.drafts import MOST_DOCUMENTS  # the form that takes the most files at once
 from ops.checks import LOCAL_HOSTS
@@ -84,6 +85,7 @@ def site() -> dict[str, Any]:
         "files_in_one_form": MOST_DOCUMENTS,
         "behind_others": settings.TRUSTED_PROXIES > 1,
         "session_cookie": settings.SESSION_COOKIE_NAME,
+        "tracking_parameters": TRACKING_PARAMETERS,
         "static_url": settings.STATIC_URL,
     }
 

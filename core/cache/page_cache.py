@@ -1,11 +1,8 @@
-"""Finished answers to whoever is not signed in, kept by each process for as long as their own header allows.
+"""The page cache: an in-process response cache for anonymous requests, in front of Django.
 
-It stands in front of Django: an answer that is kept costs less than the emptiest page of Django's own. A rush on one
-page therefore draws it once in some seconds, whatever it costs.
-
-An answer is everybody's only if the portal calls it public, sets no cookie with it, and says that it depends on nothing
-but the cookie. Whoever brings the cookie of a session or a message is passed by; the one that forms leave for a year
-changes no page without a form, and a page with one sets it anew, so it is never kept.
+A response is stored for as long as its own ``Cache-Control`` allows (``PAGE_CACHE_SECONDS`` for public pages), and only
+if it is public, sets no cookie and varies on nothing but the cookie. Requests with a session or message cookie bypass
+it. The CSRF cookie does not count: it changes no page without a form, and a page with a form sets it again.
 """
 
 import gzip
@@ -36,6 +33,9 @@ PACKERS = {
 }
 TAKES = {coding: re.compile(rf"\b{coding}\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))") for coding in PACKERS}
 TEXTS = re.compile(r"text/|image/svg|application/([\w.-]+\+)?(json|xml|javascript)")
+# A regular expression, which also goes into the configuration of nginx.
+TRACKING_PARAMETERS = "utm_[a-z_]+|fbclid|gclid|gbraid|wbraid|dclid|msclkid|yclid|igshid|igsh|mc_cid|mc_eid"
+TRACKING = re.compile(rf"(?:{TRACKING_PARAMETERS})(?:=|$)")
 SHORT = 1000  # bytes that fit a packet anyway
 
 
@@ -67,7 +67,7 @@ class Answer:
         return self.forms[coding]
 
 
-class KeptAnswers:
+class PageCache:
     """Around the portal's WSGI application."""
 
     def __init__(self, portal: Application) -> None:
@@ -77,6 +77,8 @@ class KeptAnswers:
         self.personal = (f"{settings.SESSION_COOKIE_NAME}=", "messages=")
 
     def __call__(self, environ: dict[str, Any], start: Start) -> Iterable[bytes]:
+        if environ["REQUEST_METHOD"] in ("GET", "HEAD") and environ.get("QUERY_STRING"):
+            environ["QUERY_STRING"] = without_tracking(environ["QUERY_STRING"])
         answer = self.find(environ)
         if answer:
             return give(answer, environ, start)
@@ -131,6 +133,11 @@ class KeptAnswers:
     def drop(self, where: tuple[str, ...]) -> None:
         answer = self.answers.pop(where, None)
         self.size -= answer.size if answer else 0
+
+
+def without_tracking(query: str) -> str:
+    """Removed before Django sees them: pages repeat their query in links, which the next visitor would get."""
+    return "&".join(part for part in query.split("&") if not TRACKING.match(part))
 
 
 def place_of(environ: dict[str, Any]) -> tuple[str, ...]:

@@ -1,7 +1,4 @@
-"""Public answers that a process keeps: the same as fresh ones, to nobody but strangers, and not for long.
-
-Whatever is asked here goes both ways: through gunicorn's process, which may give it at once, and through WSGI.
-"""
+"""Public answers that a process keeps: the same as fresh ones, to nobody but strangers, and not for long."""
 
 import gzip
 import random
@@ -16,7 +13,7 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 from django.test import Client, RequestFactory
 
 from core.cache import page_cache
-from core.cache.page_cache import KeptAnswers
+from core.cache.page_cache import PageCache
 from council.models import Cluster
 from tests import build
 from tests.reports.build_year import small_year
@@ -55,7 +52,7 @@ class Server:
             self.drawn += 1
             return django(environ, start)
 
-        self.kept = KeptAnswers(portal)
+        self.kept = PageCache(portal)
 
     def ask(self, path, cookies=(), method="GET", **headers):
         """(status, headers, body)"""
@@ -148,6 +145,28 @@ def test_a_page_comes_packed_as_the_browser_takes_it(web, year, accepted, coding
 
     assert (headers.get("Content-Encoding"), opened(body), headers["Content-Length"]) == (coding, plain, str(len(body)))
     assert len(body) < len(plain) / 4 or coding is None
+
+
+def test_tracking_parameters_share_the_cached_page_and_do_not_get_into_it(web, year):
+    first = web.ask(f"{YEAR}?utm_source=newsletter&fbclid=abc")[2]
+
+    assert (web.ask(YEAR)[2], web.ask(f"{YEAR}?gclid=1")[2], web.drawn) == (first, first, 1)
+    assert b"newsletter" not in first
+
+
+def test_other_parameters_still_count_beside_tracking_parameters(web, year):
+    web.ask(YEAR)
+
+    assert web.ask(f"{YEAR}?utm_source=newsletter&as_of=never")[0] == 400
+
+
+@pytest.mark.parametrize(("seconds", "rendered"), [(60, 1), (9, 2), (0, 2)])
+def test_the_lifetime_is_a_setting(web, clock, year, settings, seconds, rendered):
+    settings.PAGE_CACHE_SECONDS = seconds
+    web.ask(YEAR)
+    clock.now += 30
+
+    assert (web.ask(YEAR)[1]["Cache-Control"], web.drawn) == (f"public, max-age=0, s-maxage={seconds}", rendered)
 
 
 def test_a_page_is_packed_once(web, year, monkeypatch):

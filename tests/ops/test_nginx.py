@@ -155,6 +155,15 @@ def test_the_log_holds_only_what_the_portal_was_asked_also_in_vain(portal, visit
     assert (portal.asked, paths_in_log(visit, tmp_path)) == (3, ["/members/"] * 3)
 
 
+def test_tracking_parameters_share_the_cached_copy_and_other_parameters_do_not(portal, visit):
+    for query in ("?utm_source=a&utm_medium=b", "", "?fbclid=c"):
+        visit(f"/members/{query}")
+    shared = portal.asked
+    visit("/members/?utm_source=a&page=2")
+
+    assert (shared, portal.asked) == (1, 2)
+
+
 def test_a_visitor_with_a_pending_message_gets_no_cached_page(portal, visit):
     portal.answer = (200, {"Cache-Control": "public, s-maxage=3600"})
     visit("/members/")

@@ -1,0 +1,180 @@
+"""The view cache shares pages among readers with the same permissions, and never serves stale or personal content."""
+
+import datetime as dt
+from threading import Thread
+
+import pytest
+import time_machine
+from django.contrib import messages
+from django.contrib.auth.models import Permission
+from django.core.cache import caches
+from django.db import connection, transaction
+from django.http import HttpResponse
+from django.middleware.csrf import get_token
+from django.template import RequestContext, Template
+from django.test import Client
+from django.urls import path
+
+from accounts.models import User
+from core.cache.caching import public_page
+from core.cache.data_version import SQLITE, data_version
+from council.models import Cluster
+from tests import build
+from tests.reports.build_year import small_year
+
+pytestmark = pytest.mark.django_db(transaction=True)
+YEAR = "/progress/1403/"
+RENDERED = []
+
+
+def with_cookie(request):
+    response = HttpResponse()
+    response.set_cookie("seen", "1")
+    return response
+
+
+def from_template(source):
+    return lambda request: HttpResponse(Template(source).render(RequestContext(request)))
+
+
+VIEWS = {
+    "shared": from_template("{% if perms.council.view_decision %}drafts{% endif %}{{ user.is_authenticated }}"),
+    "name": from_template("{{ user.email }}"),
+    "filter": lambda request: HttpResponse(User.objects.filter(groups__user=request.user).count()),
+    "session": lambda request: HttpResponse(request.session.get("basket", "")),
+    "token": lambda request: HttpResponse(get_token(request)),
+    "message": lambda request: HttpResponse(messages.info(request, "Saved.")),
+    "cookie": with_cookie,
+    "vary": lambda request: HttpResponse(headers={"Vary": "User-Agent"}),
+    "no-store": lambda request: HttpResponse(headers={"Cache-Control": "no-store"}),
+    "busy": lambda request: HttpResponse(status=429),
+}
+
+
+@public_page
+def page(request, name):
+    RENDERED.append(name)
+    return VIEWS[name](request)
+
+
+urlpatterns = [path("<name>/", page)]
+own_views = pytest.mark.urls(__name__)
+expects_hits = pytest.mark.sqlite  # on PostgreSQL the writes of parallel tests change the data version too
+
+
+@pytest.fixture(autouse=True)
+def clock(settings):
+    settings.CACHE_PAGES = True
+    RENDERED.clear()
+    with time_machine.travel(dt.datetime.now(dt.UTC), tick=False) as clock:
+        yield clock
+    caches["views"].clear()
+    SQLITE.close()
+
+
+def reader(name, *permissions):
+    user, client = User.objects.create(email=f"{name}@example.org"), Client()
+    user.user_permissions.set(Permission.objects.filter(codename__in=permissions))
+    client.force_login(user)
+    return client
+
+
+@expects_hits
+def test_the_second_signed_in_reader_gets_the_page_without_rendering_it():
+    small_year()
+    first, second = reader("first"), reader("second")
+
+    rendered, cached = first.get(YEAR), second.get(YEAR)
+
+    assert (bool(rendered.templates), cached.templates, cached.content) == (True, [], rendered.content)
+    assert "private" in cached["Cache-Control"]
+
+
+@pytest.mark.engines
+def test_a_write_shows_at_once():
+    small_year()
+    client = reader("first")
+    client.get(YEAR)
+
+    Cluster.objects.update(name="خوشه با نام تازه")
+
+    assert "خوشه با نام تازه" in client.get(YEAR).text
+
+
+def test_a_draft_that_staff_opened_stays_hidden_from_others(client):
+    draft = build.plan()
+    address = f"/progress/{draft.year.year}/plans/{draft.number}/"
+    staff, member = reader("staff", "view_actionplan"), reader("member")
+
+    assert [one.get(address).status_code for one in (staff, member, client)] == [200, 404, 404]
+
+
+def test_language_and_parameters_are_part_of_the_key(client):
+    small_year()
+
+    assert len({client.get(address).content for address in (YEAR, f"/en{YEAR}", f"{YEAR}?as_of=1403-06-31")}) == 3
+
+
+@own_views
+@expects_hits
+def test_readers_share_a_page_only_with_their_like(client):
+    readers = [reader("a", "view_decision"), reader("b"), client, reader("c", "view_decision"), reader("d"), Client()]
+
+    assert [one.get("/shared/").text for one in readers] == ["draftsTrue", "True", "False"] * 2
+    assert len(RENDERED) == 3
+
+
+@own_views
+def test_nothing_personal_is_stored():
+    first, second = reader("first"), reader("second")
+    personal = sorted(VIEWS.keys() - {"shared"})
+
+    for name in personal:
+        first.get(f"/{name}/")
+        second.get(f"/{name}/")
+        first.cookies.pop("messages", None)
+        second.cookies.pop("messages", None)
+
+    assert sorted(personal * 2) == RENDERED
+    assert [one.get("/name/").text for one in (first, second)] == ["first@example.org", "second@example.org"]
+
+
+@own_views
+def test_a_reader_with_a_pending_message_and_a_post_bypass_the_cache(client):
+    other = Client()
+    other.get("/message/")
+
+    client.get("/shared/")
+    other.get("/shared/")
+    client.post("/shared/")
+
+    assert RENDERED.count("shared") == 3
+
+
+@own_views
+def test_a_page_is_rendered_again_in_the_next_minute(client, clock):
+    clock.move_to(dt.datetime(2030, 1, 1, 20, 29, 59, tzinfo=dt.UTC))  # a second before midnight in Tehran
+    client.get("/shared/")
+    clock.shift(1)
+    client.get("/shared/")
+
+    assert len(RENDERED) == 2
+
+
+@pytest.mark.engines
+def test_the_data_version_changes_with_a_commit_on_another_connection():
+    def write():
+        User.objects.create(email="other@example.org")
+        connection.close()
+
+    before = data_version()
+    writer = Thread(target=write)
+    writer.start()
+    writer.join()
+
+    assert data_version() not in (before, None)
+
+
+def test_there_is_no_data_version_inside_a_transaction():
+    with transaction.atomic():
+        assert data_version() is None
