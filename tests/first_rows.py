@@ -61,6 +61,15 @@ def count_from_the_first():
             cursor.execute(statement)
 
 
+def reset_sequence(model):
+    """Call it beside rows with explicit primary keys: PostgreSQL's sequence ignores those rows, and is never rolled
+    back, so sooner or later it would reach their keys. Afterwards it continues from the highest key, as on SQLite.
+    """
+    with connection.cursor() as cursor:
+        for statement in connection.ops.sequence_reset_sql(no_style(), [model]):
+            cursor.execute(statement)
+
+
 def filled_tables():
     """The tables of PostgreSQL that hold a row, asked in one question."""
     tables = connection.introspection.table_names()

@@ -16,6 +16,7 @@ from members.services import imports
 from persian.jalali import to_jalali
 from tests import build
 from tests.actionplans import build_money
+from tests.first_rows import reset_sequence
 from tests.members import build_firms
 from tests.spreadsheets.workbooks import Page, as_xlsx
 from tests.trainings import build_trainings
@@ -39,6 +40,7 @@ def build_cluster():
     )
     for key, plan, payer in ((7, skills, tvto), (103, skills, towns), (105, seventh, towns)):
         build_money.approved_funding(2_000_000_000, plan=plan, institution=payer, pk=key)
+    reset_sequence(Funding)
     for title, unit, target in ((SATISFIED, "درصد", 80), (SHARE, "درصد", 40), (TRAINED, "نفر", 300)):
         build.indicator(skills, title=title, unit=unit, target=target)
     build.indicator(seventh, title="فروش", unit="میلیون ریال", target=5000)

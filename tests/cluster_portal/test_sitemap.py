@@ -8,8 +8,10 @@ from django.utils.translation import override
 
 from cluster_portal.sitemaps import SITEMAPS, BilingualSitemap
 from council.models import Meeting
+from ideas.models import Idea
 from members.models import Network
 from tests import build
+from tests.first_rows import reset_sequence
 from tests.ideas import build_ideas
 from tests.market import build_findings, build_needs
 from tests.members import build_firms
@@ -43,6 +45,7 @@ def rows():
     build_needs.need(institution=build.institution(key="university"))
     build_needs.need("draft", institution=build.institution(key="university"))
     build_ideas.idea("adopted", pk=71, decision=decision)
+    reset_sequence(Idea)
     build_ideas.idea("submitted")
     build_ideas.call(slug="spring")
 
