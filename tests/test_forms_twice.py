@@ -13,7 +13,7 @@ from tests.test_access import ROLES, addresses, read_table
 from tests.walking import LEAVING, name_of
 from tests.world import make_world
 
-pytestmark = [pytest.mark.long, pytest.mark.sqlite]
+pytestmark = pytest.mark.long
 # The first of these roles that may open a page sends its forms.
 SENDERS = ["anonymous", "firm_a", "council_member", "supervisor", "facilitator", "staff", "administrator"]
 SAVES_TOO = ("_continue", "_addanother")  # the admin's variants of Save

@@ -27,7 +27,7 @@ from tests.papers import PDF
 from tests.world import make_world
 from trainings.models import Application
 
-pytestmark = [pytest.mark.django_db, pytest.mark.long, pytest.mark.sqlite]
+pytestmark = [pytest.mark.django_db, pytest.mark.long]
 
 
 @dataclass(frozen=True)

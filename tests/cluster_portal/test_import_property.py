@@ -9,7 +9,7 @@ from tests.cluster_portal.importing_fixtures import desk
 from tests.cluster_portal.random_lists import TABLES, RandomList
 
 __all__ = ["desk"]  # a fixture
-pytestmark = [pytest.mark.django_db, pytest.mark.sqlite]
+pytestmark = [pytest.mark.django_db, pytest.mark.long]
 SEEDS = range(15)
 
 
