@@ -5,7 +5,7 @@ from functools import reduce
 from operator import or_
 
 from django.conf import settings
-from django.db.models import Exists
+from django.db.models import Exists, Subquery
 from django.urls import NoReverseMatch, reverse, translate_url
 from django.utils.encoding import escape_uri_path
 from django.utils.functional import cached_property
@@ -13,9 +13,10 @@ from django.utils.http import escape_leading_slashes
 from django.utils.translation import get_language, override
 
 from actionplans.models import ActionPlan
+from cluster_portal import navigation
 from core.db.failover import is_reading_only
 from core.version import portal_version
-from council.models import Cluster, Meeting, Seat, Section, Source
+from council.models import Cluster, Meeting, ProgramYear, Seat, Section
 from persian.jalali import today
 from post.channels import can_send_sms
 
@@ -26,7 +27,7 @@ class Portal:
     ``demo``, ``keeps_messages``, ``prints_mail``, ``staff_second_factor``, ``has_sms``, ``version``, ``language``,
     ``other_language`` and ``today`` cost nothing.
     ``cluster`` and ``sample`` share one query: the cluster's row with its host institution, whether any sample content
-    is loaded, and whether anything was reported by a source.
+    is loaded, and the current year, which ``menu`` links to.
     None at all where the view has put a ``frozen_cluster`` on the request: an edition's page reads no live table.
     Nothing here depends on who is asking, so that public pages can be cached.
     """
@@ -103,6 +104,14 @@ class Portal:
             return frozen
         return next(iter(clusters()), None)
 
+    @cached_property
+    def menu(self):
+        return navigation.links(navigation.MENU, getattr(self.cluster, "current_year", None))
+
+    @property
+    def footer(self):
+        return navigation.links(navigation.FOOTER)
+
     @property
     def sample(self):
         return self.cluster is not None and self.cluster.has_sample
@@ -111,8 +120,9 @@ class Portal:
 def clusters():
     """The one question of the frame."""
     samples = [Exists(model.objects.filter(is_sample=True)) for model in (Section, Seat, Meeting, ActionPlan)]
+    current = ProgramYear.objects.in_turn().values("year")[:1]
     rows = Cluster.objects.select_related("host_institution")
-    rows = rows.annotate(has_sample=reduce(or_, samples), has_source=Exists(Source.objects.all()))
+    rows = rows.annotate(has_sample=reduce(or_, samples), current_year=Subquery(current))
     return list(rows.order_by("pk")[:1])
 
 

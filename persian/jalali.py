@@ -81,8 +81,24 @@ def month_name(month, language=None):
 
 
 def month_end_name(month, language=None):
-    """The same for a chart or a list of month ends: «مهر», “October”, so that each name stands once in a year."""
-    return MONTHS_FA[month - 1] if (language or get_language()) == "fa" else GREGORIAN_EN[(month + 2) % 12]
+    """A Jalali month by its own name, for the head of a calendar: «مهر», “Mehr”."""
+    return (MONTHS_FA if (language or get_language()) == "fa" else MONTHS_EN)[month - 1]
+
+
+def day_and_month(day, language=None):
+    """A day in two short parts, for charts and calendar tiles: («۹», «دی»), (“30”, “Dec”)."""
+    if (language or get_language()) == "fa":
+        _year, month, number = to_jalali(day)
+        return to_persian(number), MONTHS_FA[month - 1]
+    return str(day.day), GREGORIAN_EN[day.month - 1][:3]
+
+
+def year_name(year, language=None):
+    """A Jalali year as its readers know it: «۱۴۰۳», “2024/25”."""
+    if (language or get_language()) == "fa":
+        return to_persian(year)
+    first, last = year_bounds(year)
+    return f"{first.year}/{last.year % 100:02d}"
 
 
 def month_of_year(year, month, language=None):

@@ -71,6 +71,13 @@ def percent(value, language=None):
     return number(rounded_percent(value), 1, language)
 
 
+def with_percent_sign(text, language=None):
+    """A written number with its sign: “81.8%”. In Persian a right-to-left mark keeps the sign left of the number."""
+    if text == DASH:
+        return text
+    return f"{text}\u200f٪" if (language or get_language()) == "fa" else f"{text}%"
+
+
 def points_between(value, other):
     """How many points lie between two percents as they are shown; nothing recorded counts as zero."""
     return rounded_percent(value or 0) - rounded_percent(other or 0)

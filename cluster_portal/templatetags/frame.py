@@ -6,11 +6,38 @@ from typing import Any
 from django import template
 from django.core.paginator import Page
 from django.db.models import ForeignKey, Model, QuerySet
+from django.template.base import Parser, Token
+from django.utils.safestring import SafeString
+
+from core.sample_marks import recording, without_marks
 
 register = template.Library()
 
 
-@register.simple_tag(takes_context=True)
+class BannerNode(template.Node):
+    def __init__(self, nodelist: template.NodeList) -> None:
+        self.nodelist = nodelist
+
+    def render(self, context: template.Context) -> SafeString:
+        with_sample = shows_sample(context)
+        with recording() as seen:
+            page: str = self.nodelist.render(context)
+        is_mixed = seen == {True, False}
+        if with_sample and not is_mixed:
+            page = without_marks(page)
+        with context.push(with_sample=with_sample, is_mixed=is_mixed):
+            banner = template.Engine.get_default().get_template("includes/banner.html").render(context)
+        return SafeString(banner + page)
+
+
+@register.tag
+def with_banner(parser: Parser, token: Token) -> BannerNode:
+    """Puts the banner above its content. Where the banner says that all is sample data, items lose their own labels."""
+    nodelist = parser.parse(("endwith_banner",))
+    parser.delete_first_token()
+    return BannerNode(nodelist)
+
+
 def shows_sample(context: template.Context) -> bool:
     """Whether sample content stands on the page: as its view says by ``sample``, else by the rows that it was given."""
     if "sample" in context:

@@ -3,19 +3,22 @@
 ``includes/<name>.html`` draws each and says what it takes; it sees that and nothing else of the page.
 """
 
-from functools import cache
 from typing import Any
 
 from django.template import Context, Engine, Library
-from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
-from django.utils.translation import get_language
 
+from core.charts.bars import meter
 from core.forms.errors import refused_reason
+from core.icons import icon
 from core.responsive_tables import table
+from core.sample_marks import sample_mark
 
 register = Library()
 register.simple_block_tag(table)
+register.simple_tag(icon, name="icon")
+register.simple_tag(meter)
+register.simple_tag(sample_mark)
 
 
 def drawn(context: Context, name: str, **words: Any) -> SafeString:
@@ -76,18 +79,6 @@ def figure(name: str, value: str, **words: Any) -> dict[str, Any]:
 @register.inclusion_tag("includes/keys.html")
 def keys(does: str, *keys: str) -> dict[str, Any]:
     return {"does": does, "keys": keys}
-
-
-@register.simple_tag
-def sample_mark(is_sample: bool) -> str:
-    """The mark of sample content, where there is some."""
-    return mark_in(get_language()) if is_sample else ""
-
-
-@cache
-def mark_in(language: str | None) -> str:
-    """Drawn once for the language that is active: a list has it in each row."""
-    return render_to_string("includes/sample_mark.html")
 
 
 @register.simple_block_tag(takes_context=True)

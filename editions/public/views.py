@@ -29,7 +29,6 @@ class FrozenCluster:
     name: str
     name_en: str
     has_sample: bool
-    has_source: bool
     host_institution: str = ""
 
     def __str__(self):
@@ -41,9 +40,8 @@ def freeze_frame(request, document):
     cluster = document["cluster"] or {"name": NAMELESS, "host": None}
     name, host = cluster["name"], cluster["host"]
     hosted_by = in_language(host["name"]["fa"], host["name"]["en"]) if host else ""
-    has_source = any(row["source"] for row in [*document["decisions"], *document["meetings"]])
     is_sample = document["edition"]["is_sample"]
-    request.frozen_cluster = FrozenCluster(name["fa"], name["en"], is_sample, has_source, hosted_by)
+    request.frozen_cluster = FrozenCluster(name["fa"], name["en"], is_sample, hosted_by)
 
 
 SCHEMAS = Path(document.__file__).parent

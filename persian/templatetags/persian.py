@@ -8,8 +8,9 @@ from persian import direction
 from persian.cities import city_name
 from persian.jalali import format_day, format_moment
 from persian.jalali import titled_year as _titled_year
+from persian.jalali import year_name as _year_name
 from persian.numbers import file_size as _file_size
-from persian.numbers import number
+from persian.numbers import number, with_percent_sign
 from persian.numbers import percent as _percent
 from persian.numbers import rial as _rial
 from persian.pairs import persian_mark
@@ -48,6 +49,12 @@ def percent(value):
 
 
 @register.filter
+def percent_sign(text):
+    """A written number with its percent sign: ``share|percent|percent_sign``."""
+    return with_percent_sign(text)
+
+
+@register.filter
 def rial(value):
     """Whole rials with their unit; a dash when there are none."""
     return _rial(value)
@@ -69,6 +76,12 @@ def jyear(value):
 def titled_year(value):
     """The same in a title, which says in English what the year spans: “1403 (March 2024 – March 2025)”."""
     return _titled_year(int(value))
+
+
+@register.filter
+def year_name(value):
+    """A Jalali year as its readers know it: «۱۴۰۳», “2024/25”."""
+    return _year_name(int(value))
 
 
 @register.filter

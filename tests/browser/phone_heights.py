@@ -62,7 +62,9 @@ def heights_of(context, path):
     found = {path: page.evaluate("document.documentElement.scrollHeight")}
     for place in LIMITS:
         if place.startswith(f"{path}#"):
-            page.evaluate("document.querySelector('.strip--demo')?.remove()")  # a cluster's own portal has none
+            page.evaluate(
+                "document.querySelector('.banner.demo:not(.sample)')?.remove()"
+            )
             box = page.locator(place.removeprefix(path)).first.bounding_box()
             found[place] = box["y"] + box["height"]
     page.close()

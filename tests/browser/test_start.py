@@ -26,7 +26,7 @@ def enter(page, prefix, address):
     page.goto(f"{prefix}/")
     if page.viewport_size["width"] < 1000:
         page.click("header summary")
-    page.click("header .side a:last-child")
+    page.click("header a[href$='/accounts/']:visible")
     page.fill("#id_login", address)
     page.click(BUTTON)
     page.fill("#id_code", code_sent_to(address))

@@ -73,7 +73,7 @@ def test_sample_rows_bear_their_mark_and_the_page_says_so(desk, seat):
     marked = re.findall(r"<li>.*?</li>", page.partition("<main")[2].partition("<footer")[0], re.DOTALL)
     assert ['class="mark"' in row for row in marked if "<p>" in row or "/council/meetings/" in row].count(True) == 2
     assert [f"/{facts.meeting.key}/" in row for row in marked if 'class="mark"' not in row].count(True) == 1
-    assert '<aside class="sample"' in page
+    assert 'class="banner sample' in page
 
 
 @pytest.mark.parametrize("answers", [1, 4])

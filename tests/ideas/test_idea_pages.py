@@ -172,7 +172,7 @@ def test_sample_rows_bear_the_mark(client):
     idea = build_ideas.idea(state="adopted", is_sample=True)
 
     for path in ("/ideas/", f"/ideas/calls/{call.slug}/", f"/ideas/{idea.pk}/"):
-        assert '<span class="mark">نمونه</span>' in client.get(path).text
+        assert 'class="banner sample' in client.get(path).text
 
 
 def test_a_call_is_open_from_its_first_to_its_last_day():

@@ -9,7 +9,7 @@ from django.conf import settings
 from django.core.management import call_command
 from django.test import override_settings
 
-from cluster_portal.storage import bundled
+from cluster_portal.storage import as_served, bundled
 from tests.browser.serving import read
 
 CSS = settings.BASE_DIR / "static" / "css"
@@ -51,12 +51,12 @@ def test_collecting_twice_serves_one_sheet_with_the_fonts_by_their_hashed_names(
     (sheet,) = collected.glob("css/site.*.css")
     fonts = collected.glob("vendor/vazirmatn-33.0.3/Vazirmatn-*.*.woff2")
     named = [f'"../vendor/vazirmatn-33.0.3/{font.name}"' for font in fonts]
-    assert sorted(re.findall(r"url\((.*?)\)", sheet.read_text())) == sorted(named)
+    assert set(re.findall(r"url\((.*?)\)", sheet.read_text())) == set(named)
     assert len(named) == 2
 
 
 def test_sheets_leave_out_what_only_their_writers_read(collected):
-    for name in ("site", "compare"):
+    for name in ("site", "firm"):
         (sheet,) = collected.glob(f"css/{name}.*.css")
         text = sheet.read_text()
         assert "/*" not in text
@@ -65,7 +65,7 @@ def test_sheets_leave_out_what_only_their_writers_read(collected):
 
 
 def test_style_font_and_icon_of_a_first_visit_leave_the_page_more_than_half_of_110_kb():
-    style = len(brotli.compress(bundled("css/site.css", read).encode()))
+    style = len(brotli.compress(as_served("css/site.css", read).encode()))
     font = (settings.BASE_DIR / "static/vendor/vazirmatn-33.0.3/Vazirmatn-fa-en.woff2").stat().st_size
     icon = (settings.BASE_DIR / "static/img/icon.svg").stat().st_size
 

@@ -10,9 +10,10 @@ from django.template.loader import render_to_string
 from django.test import Client
 
 from tests import build
+from tests.reports.shown import shown
 
-STRIP = '<aside class="sample"'
-DEMO_BAR = "strip--demo"
+STRIP = 'class="banner sample'
+DEMO_BAR = ' demo"'
 
 
 def not_found(client, prefix=""):
@@ -59,8 +60,8 @@ def test_each_language_has_its_direction_and_a_link_to_the_other(client, db):
 
     assert '<html lang="fa" dir="rtl">' in persian
     assert '<html lang="en" dir="ltr">' in english
-    assert '<a href="/en/accounts/login/?next=/admin/" lang="en" hreflang="en" >English</a>' in persian
-    assert '<a href="/accounts/login/" lang="fa" hreflang="fa" >فارسی</a>' in english
+    assert 'href="/en/accounts/login/?next=/admin/" lang="en" hreflang="en" >English</a>' in persian
+    assert 'href="/accounts/login/" lang="fa" hreflang="fa" >فارسی</a>' in english
 
 
 def test_a_page_without_a_translation_leads_to_the_home_page_of_the_other_language(client, db):
@@ -101,7 +102,7 @@ def test_a_portal_on_this_machine_with_a_mail_server_is_no_demonstration(client,
 
 
 def test_the_frame_stands_without_a_cluster(client, db):
-    assert "<b></b>" in not_found(client).text
+    assert "<b>Business cluster governance portal</b>" in not_found(client, "/en").text
 
 
 def test_the_frame_names_the_cluster_and_its_host(client, db):
@@ -114,12 +115,35 @@ def test_the_frame_names_the_cluster_and_its_host(client, db):
     assert "<b>Meybod tile cluster</b>" in not_found(client, "/en").text
 
 
-def test_the_frame_speaks_of_a_news_item_only_where_a_source_reported_one(client, db):
+def test_the_menu_has_six_entries_and_progress_opens_the_current_year(client, db):
     build.cluster()
-    assert "news item" not in not_found(client, "/en").text
+    assert shown(not_found(client, "/en")).one("nav", class_="nav").links()[0] == ("Progress", "/en/progress/")
 
-    build.source()
-    assert "news item" in not_found(client, "/en").text
+    build.year(1403)
+    menu = shown(client.get("/en/council/")).one("nav", class_="nav")
+
+    assert menu.links()[0] == ("Progress", "/en/progress/1403/")
+    assert [label for label, _url in menu.links()][1:] == [
+        "Results",
+        "Requests and tenders",
+        "Members",
+        "Courses and jobs",
+        "Council",
+    ]
+    assert menu.one("a", **{"aria-current": "true"}).text == "Council"
+
+
+def test_sample_items_are_labelled_only_among_real_ones(client, db):
+    build.cluster()
+    for number in (1, 2):
+        build.meeting(number, state="published", is_sample=True)
+    page = shown(client.get("/en/council/meetings/"))
+    assert (len(page.all(class_="banner")), page.all(class_="mark")) == (1, [])
+
+    build.meeting(3, state="published")
+    page = shown(client.get("/en/council/meetings/"))
+    assert len(page.all(class_="mark")) == 2
+    assert "Includes sample data." in page.one(class_="banner").text
 
 
 def test_a_first_visit_asks_for_four_files(client, db):
@@ -172,7 +196,7 @@ def test_who_may_not_is_told_so(rf, db):
 def test_every_page_says_my_account_whoever_looks(client, firm_a):
     """So finished pages can be everybody's."""
     pages = ("/", "/members/", "/market/needs/mine/", "/trainings/mine/", "/accounts/login/", "/nowhere/")
-    links = {"/": '<a href="/accounts/">حساب من</a>', "/en/": '<a href="/en/accounts/">My account</a>'}
+    links = {"/": 'href="/accounts/">حساب من</a>', "/en/": 'href="/en/accounts/">My account</a>'}
 
     for person in (None, firm_a):
         if person:
@@ -180,7 +204,7 @@ def test_every_page_says_my_account_whoever_looks(client, firm_a):
         for path in pages:
             for prefix, link in links.items():
                 page = client.get(prefix + path[1:], follow=True).text
-                assert page.partition("</header>")[0].count(link) == 1, (path, prefix, person)
+                assert page.partition("</header>")[0].count(link) == 2, (path, prefix, person)  # wide and phone menu
 
 
 def test_a_refusal_says_who_may_where_the_page_knows(client, firm_a):

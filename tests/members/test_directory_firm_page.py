@@ -116,7 +116,7 @@ def test_a_stale_profile_says_so_on_the_page_and_in_the_list(client):
 def test_a_sample_firm_bears_the_mark(client):
     firm = build_firms.firm(is_sample=True)
 
-    assert '<span class="mark">نمونه</span>' in page_of(client, firm)
+    assert 'class="banner sample' in page_of(client, firm)
 
 
 def test_the_page_takes_four_queries(client, django_assert_num_queries):

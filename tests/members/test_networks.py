@@ -37,7 +37,7 @@ def test_the_page_tells_what_the_network_is_who_is_in_it_and_what_it_did(client)
     assert [row["name"] for row in page.context["members"].listed] == ["داده دز"]
     assert [row["name"] for row in page.context["former"].listed] == ["پویش"]
     told = ["شبکه کسب‌وکار", "کنسرسیوم", "تأسیس: ۱ فروردین ۱۴۰۳", "خرید مشترک قطعه", "شبکه فراگیر", "میز خرید"]
-    told += ["سه قرارداد", "از ۱۳ فروردین ۱۴۰۳", "تا ۱ خرداد ۱۴۰۳", '<span class="mark">نمونه</span>']
+    told += ["سه قرارداد", "از ۱۳ فروردین ۱۴۰۳", "تا ۱ خرداد ۱۴۰۳", 'class="banner sample']
     for words in told:
         assert words in text
     assert "شبکه خرید کارون" in client.get("/members/networks/whole/").text

@@ -166,7 +166,7 @@ def test_nothing_is_written_as_nothing():
 
 def test_months_have_names_in_both_languages():
     assert [jalali.month_name(6), jalali.month_name(6, "en")] == ["شهریور", "August – September"]
-    assert [jalali.month_end_name(12), jalali.month_end_name(12, "en")] == ["اسفند", "March"]
+    assert [jalali.month_end_name(12), jalali.month_end_name(12, "en")] == ["اسفند", "Esfand"]
     assert [jalali.month_of_year(1405, 7), jalali.month_of_year(1405, 7, "en")] == [
         "مهر ۱۴۰۵",
         "September – October 2026",

@@ -98,5 +98,5 @@ def test_a_plan_page_keeps_to_its_own_address(client):
 
     page = shown(client.get("/progress/1403/plans/1/?as_of=x"))
 
-    assert page.one("form").attributes["action"] == "/progress/1403/plans/1/"
+    assert page.one("main").one("form").attributes["action"] == "/progress/1403/plans/1/"
     assert ("صفحه با تازه‌ترین ارقام", "/progress/1403/plans/1/") in page.links()

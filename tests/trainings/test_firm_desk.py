@@ -244,7 +244,7 @@ def test_both_languages_speak_their_own(client, firm, prefix):
         assert page.status_code == 200
         assert f'lang="{"en" if prefix else "fa"}"' in page.content.decode()
         assert "style=" not in page.content.decode().split("<main")[1]
-        assert 'class="mark"' in page.content.decode()
+        assert 'class="banner sample' in page.content.decode()
     assert Course.objects.count() == 1
 
 

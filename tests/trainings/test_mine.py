@@ -237,7 +237,7 @@ def test_looking_at_the_stop_link_stops_nothing_pressing_does(client, learner):
     learner.refresh_from_db()
 
     assert learner.wants_letters is False
-    assert shown(client.get(page)).all("button") == []
+    assert shown(client.get(page)).one("main").all("button") == []
 
 
 def test_a_cancelled_course_stands_among_the_earlier_with_its_reason(client, learner):

@@ -10,16 +10,15 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("whole_sample"), py
 
 @pytest.mark.engines
 def test_every_page_marks_samples_alone_and_turns_no_number_round(client):
-    """A form about a sample course bears the strip alone: there is no title to mark. The foot marks what it says."""
-    strip, mark = '<aside class="sample"', '<span class="mark">نمونه</span>'
-    walked = {address: page.partition('<footer class="foot"')[0] for address, page in pages(client)}
+    """No page labels an item as sample without the banner. The footer labels its own contact details."""
+    strip, mark = 'class="banner sample', '<span class="mark">نمونه</span>'
+    walked = {address: page.partition('<footer class="footer')[0] for address, page in pages(client)}
     assert {address: Bare(page).found for address, page in walked.items() if Bare(page).found} == {}
-    found = {address: (strip in page, page.count(mark) > (strip in page)) for address, page in walked.items()}
+    found = {address: (strip in page, mark in page) for address, page in walked.items()}
 
     assert len(found) > 50
     assert [address for address, (has_strip, has_mark) in found.items() if has_mark and not has_strip] == []
-    bare = [address for address, (has_strip, has_mark) in found.items() if has_strip and not has_mark]
-    assert [address for address in bare if not address.endswith("/enrol/")] == []
+    assert (found["/"], found["/progress/1403/"]) == ((True, False), (True, False))
 
 
 @pytest.mark.browser

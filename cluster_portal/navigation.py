@@ -1,0 +1,60 @@
+"""The entries of the public menu and footer."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from django.urls import reverse
+from django.utils.functional import Promise
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+
+@dataclass(frozen=True)
+class Entry:
+    """``area``: the value of a page's ``room`` variable that makes this entry the current one."""
+
+    label: Promise | str
+    url_name: str
+    area: str = ""
+
+
+@dataclass(frozen=True)
+class Link:
+    label: str
+    url: str
+    area: str
+
+
+PROGRESS = Entry(_("Progress"), "reports:progress_index", "progress")
+MENU = (
+    PROGRESS,
+    Entry(pgettext_lazy("menu", "Results"), "reports:comparison", "results"),
+    Entry(pgettext_lazy("menu", "Requests and tenders"), "market:board", "market"),
+    Entry(_("Members"), "members:firm_list", "members"),
+    Entry(pgettext_lazy("menu", "Courses and jobs"), "trainings:course_list", "trainings"),
+    Entry(pgettext_lazy("menu", "Council"), "council:composition", "council"),
+)
+FOOTER = (
+    Entry(_("About the cluster"), "council:about"),
+    Entry(_("Decisions"), "council:decision_list"),
+    Entry(_("Meetings"), "council:meeting_list"),
+    Entry(_("Ideas"), "ideas:idea_list"),
+    Entry(pgettext_lazy("menu", "Handover"), "handover:scorecard"),
+    Entry(_("Jobs and internships"), "trainings:job_list"),
+    Entry(_("My courses"), "trainings:mine"),
+    Entry(_("Open data"), "opendata:data_index"),
+    Entry(_("Contact us"), "council:contact"),
+    Entry(_("Privacy"), "council:privacy"),
+    Entry(_("Accessibility"), "council:accessibility"),
+)
+
+
+def links(entries: Iterable[Entry], current_year: int | None = None) -> list[Link]:
+    """The entries in the active language. “Progress” opens the current year, or the list of years without one."""
+    return [Link(str(entry.label), url_of(entry, current_year), entry.area) for entry in entries]
+
+
+def url_of(entry: Entry, current_year: int | None) -> str:
+    if entry is PROGRESS and current_year:
+        return reverse("reports:year_detail", args=[current_year])
+    return reverse(entry.url_name)

@@ -1,0 +1,30 @@
+"""The line icons of the public pages, drawn on a 24 × 24 grid: ``{% icon "search" %}``."""
+
+from functools import cache
+
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+
+PATHS = {
+    "arrow": "M5 12h14M13 6l6 6-6 6",
+    "bag": "M5 8h14l1 12H4zM9 11V7a3 3 0 0 1 6 0v4",
+    "bell": "M6 17v-6a6 6 0 0 1 12 0v6l2 1H4zM10 21h4",
+    "briefcase": "M3 8h18v12H3zM9 8V4h6v4M3 13h18",
+    "download": "M12 4v11M7 11l5 5 5-5M5 20h14",
+    "factory": "M3 20V10l6 3v-3l6 3V4h5v16z",
+    "government": "M3 9l9-5 9 5zM6 12v5M10 12v5M14 12v5M18 12v5M3 20h18",
+    "join": "M9 4a3.5 3.5 0 1 0 0 7 3.5 3.5 0 0 0 0-7zM2.5 20c0-3.5 3-6 6.5-6s6.5 2.5 6.5 6M19 8v6M16 11h6",
+    "learn": "M2 9l10-5 10 5-10 5zM6 11.5V16c3 3 9 3 12 0v-4.5M22 9v6",
+    "menu": "M4 7h16M4 12h16M4 17h16",
+    "search": "M11 4a7 7 0 1 0 0 14 7 7 0 0 0 0-14zM16 16l5 5",
+    "shop": "M4 9l1.5-5h13L20 9a2.7 2.7 0 0 1-5.3 0 2.7 2.7 0 0 1-5.4 0A2.7 2.7 0 0 1 4 9zM5 12v8h14v-8M10 20v-5h4v5",
+    "tool": "M14 4a5 5 0 0 0-4 7l-6 6 3 3 6-6a5 5 0 0 0 7-5l-3 2-3-3 2-4z",
+    "verified": "M12 3l8 3v6c0 4.5-3.2 7.8-8 9-4.8-1.2-8-4.5-8-9V6zM8.5 12l2.5 2.5 4.5-5",
+}
+
+
+@cache
+def icon(name: str) -> SafeString:
+    """A decorative icon; the arrow points the way the text runs."""
+    markup = '<svg class="icon icon--{}" viewBox="0 0 24 24" aria-hidden="true"><path d="{}"/></svg>'
+    return format_html(markup, name, PATHS[name])
