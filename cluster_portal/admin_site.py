@@ -73,11 +73,9 @@ class PortalAdminSite(admin.AdminSite):
         return super().index(request, context_of(request) | (extra_context or {}))
 
     def each_context(self, request):
-        """Every page of the desk begins with the links of every day."""
-        from cluster_portal.dashboard.shortcuts import daily_links  # noqa: PLC0415  (models load after the site)
+        from cluster_portal.menu.sidebar import Menu  # noqa: PLC0415  (models load after the site)
 
-        links = SimpleLazyObject(lambda: daily_links(request.user, request.path))
-        return super().each_context(request) | {"daily_links": links}
+        return super().each_context(request) | {"menu": Menu(request)}
 
     def admin_view(self, view, cacheable=False):
         inner = super().admin_view(view, cacheable)
@@ -95,10 +93,14 @@ class PortalAdminSite(admin.AdminSite):
         from cluster_portal.dashboard.search import find  # noqa: PLC0415  (models load after the site)
         from cluster_portal.data_review import review  # noqa: PLC0415  (models load after the site)
         from cluster_portal.help import help_urls  # noqa: PLC0415  (models load after the site)
+        from cluster_portal.menu.views import badges  # noqa: PLC0415  (models load after the site)
+        from cluster_portal.status_report import status_report  # noqa: PLC0415  (models load after the site)
         from ops.monitoring.views import watch_urls  # noqa: PLC0415  (models load after the site)
 
         own = [path("find/", self.admin_view(find), name="find")]
         own.append(path("records-to-review/", self.admin_view(review), name="data_review"))
+        own.append(path("badges/", self.admin_view(badges), name="badges"))
+        own.append(path("status-report/", self.admin_view(status_report), name="status_report"))
         return [*own, *help_urls(self), *watch_urls(self), *desk_urls(self), *super().get_urls()]
 
     def get_app_list(self, request, app_label=None):

@@ -1,0 +1,1 @@
+"""The admin menu: its table, and what one request sees of it."""

@@ -1,0 +1,207 @@
+"""The admin menu. Every registered list must appear here once; a test checks it."""
+
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from cluster_portal.menu.items import Entry, Group, rows, view
+
+PLANS = Group(
+    _("Action plans"),
+    "plans",
+    Entry(
+        rows(
+            _("Action plans"), "actionplans.actionplan", _("A plan sets out a year’s activities, targets and budget.")
+        ),
+        rows(_("Activities"), "actionplans.activity", _("Activities are added on their plan’s page.")),
+        rows(_("Indicators"), "actionplans.indicator", _("Indicators are added on their plan’s page.")),
+        rows(_("Approved versions"), "actionplans.baseline", _("Each plan is stored here as the council approved it.")),
+        title=_("All plans"),
+    ),
+    Entry(
+        view(
+            _("Year planning"),
+            "admin:actionplans_planning",
+            "actionplans.add_actionplan",
+            also=("admin:actionplans_sheet", "admin:actionplans_begin", "admin:actionplans_year"),
+        ),
+        rows(_("Programme years"), "council.programyear", _("Plans, meetings and reports belong to a year.")),
+    ),
+    Entry(
+        view(_("Record progress"), "admin:actionplans_progress_desk", "actionplans.record_progress"),
+        rows(_("Progress reports"), "actionplans.progressentry", _("Progress is recorded monthly for approved plans.")),
+        rows(_("Indicator readings"), "actionplans.indicatorreading", _("Readings are recorded with the progress.")),
+        rows(_("Evidence"), "actionplans.evidence", _("Files and links attached to progress reports appear here.")),
+        view(_("Automatic indicators"), "admin:actionplans_live", "actionplans.add_indicatorreading"),
+    ),
+    Entry(
+        view(_("Verify progress"), "admin:actionplans_verify_desk", "actionplans.verify_progress"),
+        rows(_("Verifications"), "actionplans.verification", _("The supervisor’s verdicts on progress appear here.")),
+        title=pgettext_lazy("menu", "Verification"),
+    ),
+    Entry(
+        rows(_("Supervision visits"), "actionplans.supervisionvisit", _("The supervisor’s visits appear here.")),
+        view(_("Record a visit"), "admin:actionplans_visit_record", "actionplans.record_visit"),
+    ),
+    Entry(
+        rows(
+            pgettext_lazy("menu", "Budget"),
+            "actionplans.funding",
+            _("What institutions pledge to each plan appears here."),
+        ),
+        rows(_("Payments"), "actionplans.payment", _("Payments are recorded on an approved budget line.")),
+    ),
+    Entry(
+        rows(_("Ideas"), "ideas.idea", _("Ideas sent in through the public site appear here.")),
+        view(_("Scoring"), "ideas:scoring_list", "ideas.score_idea"),
+        rows(_("Calls for ideas"), "ideas.ideacall", _("A call invites the public to send in ideas by a deadline.")),
+    ),
+)
+
+COUNCIL = Group(
+    _("Council"),
+    "council",
+    Entry(
+        rows(_("Meetings"), "council.meeting", _("A meeting holds its agenda, attendance, decisions and minutes.")),
+        rows(_("Agenda items"), "council.agendaitem", _("Agenda items are added in a meeting.")),
+    ),
+    Entry(rows(_("Decisions"), "council.decision", _("Decisions are made in a meeting or by correspondence."))),
+    Entry(rows(_("Action items"), "council.actionitem", _("Tasks that the council assigns appear here."))),
+    Entry(
+        rows(_("Seats"), "council.seat", _("A seat says who sits on the council, and for which institution.")),
+        rows(_("Appointments"), "council.seatelection", _("Elections and appointments to seats appear here.")),
+    ),
+    Entry(
+        rows(_("Institutions"), "council.institution", _("Institutions hold seats, lead plans and fund them.")),
+        rows(_("Representatives"), "council.institutionagent", _("People who act for an institution appear here.")),
+    ),
+    Entry(rows(_("Agreements"), "council.agreement", _("Agreements signed with institutions appear here."))),
+    Entry(
+        view(_("Task board"), "admin:handover_board", "handover.transfer_duty"),
+        rows(
+            pgettext_lazy("menu", "Tasks"),
+            "handover.duty",
+            _("List the tasks that the members’ network will take over."),
+        ),
+        rows(_("Criteria"), "handover.criterion", _("Criteria show whether the network is ready to take over.")),
+        view(_("Assess"), "admin:handover_assess_list", "handover.assess_criterion"),
+        rows(_("Assessments"), "handover.assessment", _("The supervisor’s assessments of the criteria appear here.")),
+        rows(_("Assessment evidence"), "handover.assessmentevidence"),
+        rows(_("Role transfers"), "handover.roletransfer"),
+        rows(_("Sign-off"), "handover.handoverclosing", _("The council’s decision to end the handover appears here.")),
+        view(_("Handover export"), "admin:handover_pack", "handover.read_pack"),
+        title=_("Handover"),
+    ),
+)
+
+MEMBERS = Group(
+    _("Members"),
+    "members",
+    Entry(
+        rows(_("Members"), "members.firm", _("The cluster’s companies and individual producers appear here.")),
+        title=_("All members"),
+    ),
+    Entry(view(_("Applications"), "admin:members_review_queue", "members.review_firm")),
+    Entry(
+        rows(_("Networks"), "members.network", _("A network is a group of members who work together.")),
+        rows(_("Officers"), "handover.networkofficer", _("People who act for a network appear here.")),
+    ),
+    Entry(rows(_("Annual surveys"), "members.returnround", _("A survey asks members for their sales and employment."))),
+)
+
+COURSES = Group(
+    _("Courses"),
+    "courses",
+    Entry(
+        rows(_("Courses"), "trainings.course", _("Announce a course, and people can enrol on the public site.")),
+        title=_("All courses"),
+    ),
+    Entry(rows(_("Enrolments"), "trainings.enrolment", _("People who enrol in a course appear here."))),
+    Entry(rows(_("Learners"), "trainings.learner", _("People who enrol in a course appear here."))),
+    Entry(
+        rows(_("Certificates"), "trainings.certificate", _("Certificates are issued from a completed course.")),
+        rows(_("Batches"), "trainings.certificatejob", _("Certificates are issued from a completed course.")),
+    ),
+    Entry(rows(_("Jobs and internships"), "trainings.vacancy", _("Vacancies that members post appear here."))),
+)
+
+MARKET = Group(
+    _("Market"),
+    "market",
+    Entry(
+        rows(_("Buyer requests"), "market.need", _("What buyers ask the cluster’s members for appears here.")),
+        rows(_("Responses"), "market.needanswer", _("Members’ bids for buyer requests appear here.")),
+        view(_("Post and manage requests"), "market:need_desk_list", "market.post_need"),
+    ),
+    Entry(
+        rows(_("Outside purchases"), "market.procurementcase", _("Purchases made outside the province appear here.")),
+        rows(_("Published statistics"), "market.casefigures"),
+    ),
+    Entry(
+        rows(
+            pgettext_lazy("menu", "Market gaps"),
+            "market.finding",
+            _("Record what the local market lacks, and link plans to it."),
+        )
+    ),
+)
+
+REPORTS = Group(
+    _("Reports"),
+    "reports",
+    Entry(view(pgettext_lazy("menu", "Status report"), "admin:status_report")),
+    Entry(
+        view(pgettext_lazy("menu", "Annual reports"), "admin:editions_years", "editions.view_yearedition"),
+        rows(_("All versions"), "editions.yearedition", _("Each draft and final annual report appears here.")),
+    ),
+    Entry(
+        view(_("Monthly close"), "admin:actionplans_month_locks", "actionplans.lock_month", "actionplans.unlock_month"),
+        rows(_("Closed months"), "actionplans.monthlock", _("The figures of a closed month can no longer change.")),
+    ),
+    Entry(
+        rows(pgettext_lazy("menu", "Exports"), "members.exportjob", _("Exports of the list of members appear here."))
+    ),
+)
+
+MESSAGES = Group(
+    _("Messages"),
+    "messages",
+    Entry(view(pgettext_lazy("menu", "New message"), "notices:list", "notices.send_notice")),
+    Entry(rows(_("Outbox"), "post.message", _("Every email and SMS that the portal sends appears here."))),
+)
+
+SETTINGS = Group(
+    _("Settings"),
+    "settings",
+    Entry(rows(_("Cluster profile"), "council.cluster", _("The cluster’s name and logo appear on every page."))),
+    Entry(rows(_("Users"), "accounts.user"), rows(_("Roles"), "auth.group"), title=_("Users and roles")),
+    Entry(
+        rows(_("Rules for meetings"), "council.councilrule", _("Set the quorum and the majority a decision needs.")),
+        rows(_("By correspondence"), "council.mailrule", _("With a rule here, the council can vote between meetings.")),
+        title=_("Voting rules"),
+    ),
+    Entry(
+        rows(_("Sectors"), "council.section", _("The lines of work in your cluster, such as weaving and dyeing.")),
+        rows(_("Capabilities"), "members.capability", _("Members choose from these to say what they offer.")),
+        rows(_("Review reasons"), "members.reviewreason", _("Standard reasons for returning an application.")),
+        rows(_("Purchase reasons"), "market.casereason", _("Standard reasons why buyers go outside the province.")),
+        title=_("Categories"),
+    ),
+    Entry(
+        rows(_("Site pages"), "council.sitepage", _("Write pages for the public site, such as how to reach you.")),
+        rows(_("Sources"), "council.source"),
+        rows(_("Quotations"), "council.statement"),
+    ),
+    Entry(
+        view(_("System status"), "admin:watch", "post.view_setaside"),
+        rows(_("Audit log"), "filing.statechange"),
+        rows(_("Corrections"), "filing.valuecorrection"),
+        rows(_("Audit checksums"), "filing.seal"),
+        rows(_("Files"), "filing.storedfile"),
+        rows(_("Import jobs"), "members.importjob"),
+        rows(_("Failed jobs"), "post.setaside", _("Background jobs that keep failing appear here.")),
+        rows(_("Search keywords"), "search.portalpage"),
+        title=_("Advanced"),
+    ),
+)
+
+GROUPS = [PLANS, COUNCIL, MEMBERS, COURSES, MARKET, REPORTS, MESSAGES, SETTINGS]
