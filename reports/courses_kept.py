@@ -8,7 +8,7 @@ as they were seen, or a course is gone, all is read anew.
 import datetime as dt
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cache, cached_property
 from threading import Lock
 from typing import Any, NamedTuple
 
@@ -229,18 +229,20 @@ class Newest(NamedTuple):
 
 def read_mark() -> dict[str, Any]:
     """How many courses are ``closed``, and the ``Newest`` of each log. One query."""
-    for closed, *columns in marks():
+    for closed, *columns in marks().all():
         return {"closed": closed} | {name: Newest(*columns[place * 3 :][:3]) for place, name in enumerate(LOGS)}
     return {}
 
 
-def marks() -> list[Any]:
+@cache
+def marks() -> QuerySet[Any]:
+    """Built once, because it never varies; callers evaluate a copy."""
     columns = [how_many(closed_courses())]
     summing = "(SELECT SUM(id) FROM (%(subquery)s) AS newest)"
     for rows, known_by, window in LOGS.values():
         columns += [Subquery(rows().values(name)[:1]) for name in ("id", known_by)]
         columns.append(Subquery(rows().values("id")[:window], IntegerField(), template=summing))
-    return list(ProgramYear.objects.order_by("pk").values_list(*columns)[:1])
+    return ProgramYear.objects.order_by("pk").values_list(*columns)[:1]
 
 
 def goes_on(before: dict[str, Any], now: dict[str, Any]) -> bool:

@@ -13,13 +13,19 @@ class People:
 
     def __init__(self, seats, groups, words, past_names=None):
         self.seats, self.groups, self.words, self.past_names = seats, groups, words, past_names
+        self.labels = {}
 
     def who(self, user, moment):
         day = timezone.localdate(moment)
         for seat in self.seats.get(user, []):
             if seat.is_in_force(day):
                 then = self.past_names and self.past_names.at(seat.pk, moment)
-                person = self.words.name(*(then or (seat.person, seat.person_en)))
-                comma = pgettext("between the items of a list", ", ")
-                return format_html("{}{}{}", person, comma, seat.get_role_display())
+                return self.label(seat, tuple(then or (seat.person, seat.person_en)))
         return roles.WORDS.get(self.groups.get(user), _("portal account"))
+
+    def label(self, seat, name):
+        """Formatted once: a plan's page names the same few people beside every report."""
+        if (seat.pk, name) not in self.labels:
+            comma = pgettext("between the items of a list", ", ")
+            self.labels[seat.pk, name] = format_html("{}{}{}", self.words.name(*name), comma, seat.get_role_display())
+        return self.labels[seat.pk, name]

@@ -7,6 +7,7 @@ database at each look.
 
 from collections.abc import Callable
 from decimal import ROUND_HALF_UP, Decimal
+from functools import lru_cache
 from typing import Any
 
 from actionplans.measures import with_live
@@ -25,7 +26,7 @@ def add_people(years: list[Any]) -> list[Any]:
     """
     indicators = [row for year in years for row in year.counted or []]
     others = frozenset((row["pk"], row["measure"]) for row in indicators if row["measure"] not in {*OF_COURSES, JOBS})
-    counted = dict(counted_now(others)) if others else {}
+    counted = dict(counted_now(others).all()) if others else {}
     for year, reach in zip(years, KEPT.of(years), strict=True):
         vars(year).update(counts_of(reach))
         for row in year.counted or []:
@@ -73,7 +74,8 @@ def jobs(year: Any) -> int | None:
     return total.staff if total else None
 
 
+@lru_cache(maxsize=16)
 def counted_now(measures: frozenset[tuple[int, str]]) -> Any:
-    """(key, count) of these indicators."""
+    """(key, count) of these indicators. Built once, because it depends on nothing else; callers evaluate a copy."""
     keys, counting = zip(*measures, strict=True)
-    return list(with_live(Indicator.objects.filter(pk__in=keys).order_by(), only=counting).values_list("pk", "live"))
+    return with_live(Indicator.objects.filter(pk__in=keys).order_by(), only=counting).values_list("pk", "live")

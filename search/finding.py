@@ -7,10 +7,10 @@ Firms are found by the directory, in its own order of the same kind.
 
 from collections import defaultdict
 from dataclasses import dataclass, field
-from functools import lru_cache, reduce
+from functools import reduce
 from operator import and_, or_
 
-from django.db import DEFAULT_DB_ALIAS, connection
+from django.db import connection
 from django.db.models import (
     Case,
     Count,
@@ -27,11 +27,9 @@ from django.db.models import (
     Value,
     When,
 )
-from django.db.models.expressions import RawSQL
 from django.db.models.functions import Cast
 
 from members.directory.searching import Asked, Found, is_short
-from persian.jalali import today
 from persian.trigrams import looked_up, stands
 from search.firms import RANKS, count_firms, firm_words, firms_with_some, search_firms
 from search.indexing import digest_of
@@ -180,19 +178,9 @@ def how_many(words, column):
     )
 
 
-@lru_cache(maxsize=64)
-def kept_rows(day, kinds):
-    """``row_behind()`` on a day as the SQL that Django makes of it: making it anew costs more than asking."""
-    query = SearchEntry.objects.order_by().annotate(live=row_behind(kinds)).query
-    compiler = query.get_compiler(DEFAULT_DB_ALIAS)
-    compiler.as_sql()
-    sql, params = compiler.compile(query.annotation_select["live"])
-    return RawSQL(sql, params, output_field=JSONField())  # noqa: S611  (Django's own SQL)
-
-
 def live_rows(keys, kinds):
     """(key, the row behind the entry as the public may read it now, or None, what the entry was made of). One query."""
-    rows = SearchEntry.objects.filter(pk__in=keys).annotate(live=kept_rows(today(), frozenset(kinds)))
+    rows = SearchEntry.objects.filter(pk__in=keys).annotate(live=row_behind(sorted(set(kinds))))
     return rows.values_list("pk", "live", "digest")
 
 
