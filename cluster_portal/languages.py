@@ -1,4 +1,4 @@
-"""The language of a page stands in its address, and nowhere else."""
+"""Locale middleware: the language comes from the URL prefix only, never from a cookie or a header."""
 
 from django.http import HttpRequest
 from django.http.response import HttpResponseBase

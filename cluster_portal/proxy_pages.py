@@ -1,4 +1,4 @@
-"""What the server in front of the portal says without it: while it is away, or when too much comes at once.
+"""The static error pages that nginx serves by itself: 413, 429 and 503.
 
 ``collectstatic`` writes these files, so that they always name the style sheet that lies beside them.
 """

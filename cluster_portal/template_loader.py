@@ -1,4 +1,4 @@
-"""Web processes stay of one release while the files of the next are laid over theirs."""
+"""Template loader that reads all templates at startup, so an upgrade in progress cannot mix two releases."""
 
 import zlib
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""How people are told to call the portal's command, so that it works where their shell stands.
+"""The command to show in messages, ``manage.py`` or ``cluster-portal``, so that it works from the user's directory.
 
 Import it only after ``cluster_portal.command`` has chosen the folder.
 """

@@ -1,4 +1,4 @@
-"""The ``.env`` file as people type it: with comments after values, stray spaces and a byte-order mark.
+"""Parse the ``.env`` file, tolerating inline comments, stray spaces and a byte-order mark.
 
 django-environ parses the lines once they are tidied. Nothing here needs Django's settings.
 """

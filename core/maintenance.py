@@ -1,4 +1,4 @@
-"""While the tables do not fit the code that runs, pages say so and the worker waits.
+"""Maintenance mode: during an upgrade or restore, pages answer 503 and the worker pauses.
 
 One file tells every process of the portal. It lies among the uploads, which all of them can reach and write.
 """

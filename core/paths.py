@@ -1,4 +1,4 @@
-"""Where the program lies, and where what it keeps. Nothing here needs Django or settings.
+"""Paths of the program, the data folder and the settings file. Needs neither Django nor settings.
 
 In a checkout both are one folder. The installed package (``deploy/package/``) may lie where nobody can write; there the
 folder is the one from which ``cluster-portal`` is called, or that ``PORTAL_FOLDER`` names.

@@ -1,4 +1,4 @@
-"""Files that are archives, zipped anew so that the same parts give the same bytes on every machine."""
+"""Reproducible ZIP archives: the same contents give the same bytes on every machine."""
 
 import datetime as dt
 from io import BytesIO

@@ -1,4 +1,4 @@
-"""Tables that turn into cards on a telephone, where each cell bears the name of its column.
+"""Responsive tables: label each cell with its column, so that rows become cards on a phone.
 
 A template writes ``{% table %}`` around a head and rows of plain cells. What they all need is added here: the roles,
 without which a screen reader no longer hears a table, and for each cell the class and the name of its column.

@@ -1,4 +1,4 @@
-"""The language of whoever sits at the terminal."""
+"""Detect the language of management command output from the terminal's locale."""
 
 import os
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""What stands in a cell or a line of a printed document: plain data that the PDF and the Word file know how to set.
+"""Cell and line contents of printed documents: plain data that both the PDF and the Word writer accept.
 
 A text is a string, or a list of a letter and what it says: ``p`` Persian on an English page, ``c`` a code, ``n`` a
 number, ``s`` a status, ``m`` quiet words, ``b`` strong ones, ``+`` several below each other, ``j`` several in one line,

@@ -1,4 +1,4 @@
-"""Documents on their way out."""
+"""HTTP responses for document downloads."""
 
 from django.http import HttpResponse
 

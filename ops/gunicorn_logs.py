@@ -1,4 +1,4 @@
-"""gunicorn's own lines, in the portal's format and as clean; its access log too, for who turns it on."""
+"""gunicorn's error and access logs, in the portal's log format and with secrets redacted."""
 
 import logging
 from typing import Any

@@ -1,4 +1,4 @@
-"""Log lines without secrets and without people, as text or as JSON.
+"""Log formatters, text and JSON, that redact secrets and personal data.
 
 What our code and the libraries say in words stays. What they put in is cleaned: of an address only the page remains; of
 a failure its kind and the lines of code that it came through, because its text may repeat what somebody typed.

@@ -1,1 +1,1 @@
-"""The desk's first page: the next meeting, the running years in a line, who waits, and search over all lists."""
+"""The admin dashboard: the next meeting, running years, pending tasks and the admin-wide search."""

@@ -1,4 +1,4 @@
-"""The cards of the council's meetings: what is the next step, and one button that leads there."""
+"""Dashboard cards for council meetings, each with its next step."""
 
 from dataclasses import dataclass, replace
 from typing import Any

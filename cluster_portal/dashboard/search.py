@@ -1,4 +1,4 @@
-"""One box for all lists of the desk: the name of a list opens it, anything else is looked up in the rows."""
+"""Admin-wide search: a list's name opens that list, and any other query searches the rows."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""What the desk's first page is given."""
+"""The template context of the admin dashboard."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""How far the running years are, a line each."""
+"""Dashboard summary of each running year's progress."""
 
 from dataclasses import dataclass
 from typing import Any

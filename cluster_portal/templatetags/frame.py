@@ -1,4 +1,4 @@
-"""What the frame of a page asks of the page itself."""
+"""Template tags for the base template of public pages."""
 
 from collections.abc import Iterable
 from typing import Any

@@ -1,4 +1,4 @@
-"""Choosing one row of thousands at the desk: the newest stand in the list, and all are found by typing."""
+"""Autocomplete for foreign keys in the admin: the newest rows are listed, and the rest are found by typing."""
 
 from contextlib import suppress
 from typing import Any

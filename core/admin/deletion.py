@@ -1,4 +1,4 @@
-"""What the desk says before a row is deleted: what would go with it, or what holds it.
+"""The admin's delete confirmation page: what would be deleted with a row, or what protects it.
 
 Django's own answer reads every row that points to it, also those that only tie two others, which nobody ever named.
 """

@@ -1,4 +1,4 @@
-"""What pages that rooms add to the desk have in common: who opens them, what stands around them, how they refuse."""
+"""Helpers for custom admin pages: the permission check, the template context and the status of a refused form."""
 
 from collections.abc import Callable, Iterable
 from typing import Any

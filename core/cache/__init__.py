@@ -1,1 +1,1 @@
-"""HTTP cache headers for public pages, and the page cache."""
+"""Caching of public pages: HTTP cache headers, the page cache for anonymous requests, and the view cache."""

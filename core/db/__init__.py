@@ -1,1 +1,1 @@
-"""Database helpers: constraints, history, pagination, timeouts, failover and snapshots."""
+"""Database helpers: constraints, bulk history, numbering, pagination, timeouts, failover and snapshots."""

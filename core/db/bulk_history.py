@@ -1,4 +1,4 @@
-"""The history of many new rows, copied by the database: the library would send every value a second time."""
+"""Create history records for many new rows with one ``INSERT ... SELECT``, without sending each value twice."""
 
 from collections.abc import Sequence
 from typing import Any

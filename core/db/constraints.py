@@ -1,4 +1,4 @@
-"""What is always true of the rows of one table, for ``Meta.constraints``. ``words``: what a form says who breaks it."""
+"""Shorthands for check and unique constraints in ``Meta.constraints``. ``words`` is the error message in forms."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""A database of several servers, one of which takes writes while the others follow it (docs/two-machines.md).
+"""PostgreSQL failover: read-only mode on a standby while no primary accepts writes (docs/two-machines.md).
 
 Web processes only read while nothing can be saved. Worker and commands need a server that takes writes, and wait.
 """

@@ -1,4 +1,4 @@
-"""How a web process connects where ``DATABASE_URL`` names several servers; ``standby.py`` says when it is used."""
+"""The connection class for a ``DATABASE_URL`` with several hosts; ``core.db.failover`` decides when it is used."""
 
 import logging
 import os

@@ -1,4 +1,4 @@
-"""Counting for a page no more than it shows."""
+"""Pagination and counting subqueries that read no more rows than a page shows."""
 
 from typing import Any
 

@@ -1,3 +1,5 @@
+"""Refresh PostgreSQL's planner statistics (``ANALYZE``) after a bulk load."""
+
 from django.db import connection
 
 

@@ -1,4 +1,4 @@
-"""How long PostgreSQL lets a statement run and wait, by who asks. Commands and migrations take the time they need."""
+"""Database timeouts: PostgreSQL's statement and lock timeouts for web requests and the worker. Commands have none."""
 
 from django.conf import settings
 

@@ -1,4 +1,4 @@
-"""What a service refuses is told where the person reads it; what stands below it in the block is not done then."""
+"""Context managers that show a service's ``ValidationError`` as a form error or a flash message."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,4 +1,4 @@
-"""How the fields of a form stand together, for ``{% crispy form %}``: groups, the folded English part.
+"""Layouts for ``{% crispy form %}``: field groups and the collapsed English section.
 
 A form says it once, in ``helper = laid_out(…)``; the page brings ``<form>`` and the buttons. A name that the form has
 taken out of its fields is passed over.

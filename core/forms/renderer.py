@@ -1,4 +1,4 @@
-"""What all forms of the portal have in common: how a field looks, and what is said when it is missing.
+"""The form renderer: how every field is rendered, and the error messages of required fields.
 
 ``PortalForms`` is the project's ``FORM_RENDERER``, so that forms of the admin and of allauth have it too. The templates
 that draw a field stand in ``templates/portal``, the template pack of django-crispy-forms.

@@ -1,4 +1,4 @@
-"""Parts of pages, known in every template, most of them around others: ``{% section "money" _("Money") %}…``.
+"""Template tags for page components, built into every template: section, card, fold, notice and breadcrumb.
 
 ``includes/<name>.html`` draws each and says what it takes; it sees that and nothing else of the page.
 """

@@ -1,4 +1,4 @@
-"""What a form's template asks beside the filters of django-crispy-forms; both are known in every template."""
+"""Template tags and filters for forms, built into every template beside those of django-crispy-forms."""
 
 from collections.abc import Collection
 from typing import Any

@@ -1,1 +1,1 @@
-"""Documents for the word processors of offices (.docx). Their library is slow to import: only they load it."""
+"""The Word (.docx) writer. python-docx is slow to import, so only this package loads it."""

@@ -1,4 +1,4 @@
-"""A document for an office's word processor, written from top to bottom.
+"""Build a Word document from top to bottom, with its header and footer.
 
 Paragraphs and runs say their direction themselves, so that they keep it wherever they are copied; how they look is said
 by styles alone (``styles.py``), so that a letterhead's template looks its own way.

@@ -1,4 +1,4 @@
-"""Paragraphs and runs as a Word file holds them: texts go in as texts, so that none can be markup."""
+"""Word XML for paragraphs and runs. Text is always inserted as text, never as markup."""
 
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn

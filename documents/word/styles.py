@@ -1,4 +1,4 @@
-"""The styles of our Word files: Word's own names where there is one, so that a letterhead's template restyles them."""
+"""Word styles, under Word's built-in names where possible, so that a letterhead template restyles them."""
 
 from docx.document import Document
 from docx.enum.style import WD_STYLE_TYPE

@@ -1,4 +1,4 @@
-"""Tables in the direction of their page, as wide as the text."""
+"""Word tables, full width and in the text direction of the page."""
 
 from collections.abc import Sequence
 

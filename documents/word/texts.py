@@ -1,4 +1,4 @@
-"""Cells as lines of runs: pieces of text that a word processor sets in one direction and one style.
+"""Split cell contents into Word runs, each with one text direction and one style.
 
 The signs that hold a piece in its own order inside a sentence become runs of their own, because people who edit the
 file would lose them without seeing it.

@@ -1,4 +1,4 @@
-"""How wide the columns of a table are. Word processors go by what the file says: they do not measure its texts."""
+"""Column widths of Word tables, estimated here because word processors do not measure the text."""
 
 from collections.abc import Iterable, Sequence
 

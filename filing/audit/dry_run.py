@@ -1,4 +1,4 @@
-"""What an act would do, before anybody does it: it is done whole, heard, and taken back before anyone else sees it."""
+"""Dry run: perform an action, collect its audit entries, and roll it back."""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

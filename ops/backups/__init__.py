@@ -1,4 +1,4 @@
-"""Backups of the whole portal in one file each, and the way back (docs/decisions/0029-backups.md)."""
+"""Backup and restore of the whole portal, one file per backup (docs/decisions/0029-backups.md)."""
 
 
 class BackupError(Exception):

@@ -1,4 +1,4 @@
-"""What a copy of the database is, whichever engine it comes from."""
+"""The description of a database dump, common to both engines."""
 
 from collections.abc import Callable, Iterable
 from pathlib import Path

@@ -1,0 +1,1 @@
+"""Monitoring: health checks, probes, incidents, alerts and Prometheus metrics."""

@@ -1,4 +1,4 @@
-"""Whether messages really leave. The queue alone does not show it: a message that is refused at once never waits."""
+"""Health checks for email and SMS delivery. The queue length misses messages that are rejected at once."""
 
 from django.urls import reverse_lazy
 from django.utils.text import format_lazy

@@ -1,4 +1,4 @@
-"""What the desk's first page and the worker's clock know of the watch."""
+"""Monitoring's dashboard entries, and the scheduled check that the monitor itself is running."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""How the portal stands: one function for each measure, read by the desk's page, by ``/metrics`` and by the letters."""
+"""Health checks, one function each, read by the admin status page, ``/metrics`` and the alerts."""
 
 import datetime as dt
 import math

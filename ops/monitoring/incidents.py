@@ -1,4 +1,4 @@
-"""What the watcher remembers from look to look: each trouble is told once when it begins and once when it ends."""
+"""Incident tracking: each problem is reported once when it starts and once when it ends."""
 
 import fcntl
 import time

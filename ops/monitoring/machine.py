@@ -1,4 +1,4 @@
-"""What the portal stands on: the web server before it, and the disks below it."""
+"""Health checks for the web server, its TLS certificate and disk space."""
 
 import datetime as dt
 import shutil

@@ -1,4 +1,4 @@
-"""Whether the programs beside the portal answer. Only the watcher asks them: no page waits for another server."""
+"""Network probes of the SMTP server, the bucket and nginx. Only the monitor runs them, so no page waits for one."""
 
 import time
 from urllib.parse import urlsplit

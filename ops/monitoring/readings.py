@@ -1,4 +1,4 @@
-"""What a measure says, and the watcher's memory from which some of them read."""
+"""``Reading``, the result of a health check, and the monitor's stored state."""
 
 import datetime as dt
 from collections.abc import Callable

@@ -1,4 +1,4 @@
-"""Pages that failed or were slow today, counted for all processes together.
+"""Request metrics: middleware that counts today's server errors and slow pages across all processes.
 
 A good page costs two looks at the clock; only one that failed or was slow writes, into a note that all processes share.
 """

@@ -1,4 +1,4 @@
-"""What several machines of one portal share: the bucket of the uploads, and the database's standby."""
+"""Health checks for services that several machines share: the upload bucket and the database standby."""
 
 from django.core.files.storage import default_storage
 from django.db import connection

@@ -1,8 +1,7 @@
-"""``manage.py setup``: from a folder without settings to a portal with its administrator and its cluster.
+"""The setup wizard, ``manage.py setup``: from an empty folder to a portal with its administrator and its cluster.
 
-``start`` lets Django begin without an ``.env``; ``talk`` asks, ``readers`` understand, ``steps`` put the questions in
-their order, ``way`` the steps; ``database``, ``mail`` and ``sms`` try what was answered by using it; ``settings_file``
-writes it down; ``finish`` works under the new settings.
+``wizard`` runs the ``steps``, which ask their ``questions`` through ``prompts``. ``database``, ``mail`` and ``sms``
+test the answers, ``settings_file`` saves them, and ``finish`` continues with the new settings.
 """
 
 

@@ -1,4 +1,4 @@
-"""Django begins on settings of its own for this one command: neither a missing nor a broken ``.env`` is in its way."""
+"""Start Django with temporary settings for the setup wizard, so that a missing or broken ``.env`` cannot stop it."""
 
 import os
 import secrets

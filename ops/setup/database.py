@@ -1,4 +1,4 @@
-"""The database that was named, tried: its version, its encoding, and a table made in it and taken back."""
+"""Setup: test the database connection, its version and encoding, and the permission to create tables."""
 
 import sqlite3
 from collections.abc import Callable

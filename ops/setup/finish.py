@@ -1,4 +1,4 @@
-"""The second half, under the settings that the first has written: tables, administrator, cluster."""
+"""Setup's second half, run with the new settings: migrate, create the administrator and load the cluster."""
 
 import json
 import subprocess

@@ -1,4 +1,4 @@
-"""A mail server, tried by a letter; what servers answer is explained."""
+"""Setup: send a test email and explain SMTP errors."""
 
 import smtplib
 import socket

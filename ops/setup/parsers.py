@@ -1,4 +1,4 @@
-"""What people type, as the settings want it. A reader gives the clean value or raises ValueError with what to write."""
+"""Setup: parse and validate answers. A parser returns the clean value or raises ValueError with advice."""
 
 import re
 from ipaddress import ip_address

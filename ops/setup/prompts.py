@@ -1,4 +1,4 @@
-"""Asking, once: answers come from flags, from the last time, or from a person, and none that was typed is lost."""
+"""Setup: prompt for answers, taking them from flags, an earlier run or the terminal."""
 
 import getpass
 import json

@@ -1,4 +1,4 @@
-"""Every question of the setup: each has a flag of its name, and secrets a variable of theirs."""
+"""Setup's questions. Each has a flag of the same name, and each secret an environment variable."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field

@@ -1,4 +1,4 @@
-"""A gateway for SMS, tried by a one-time code through the approved template and by a text with a link."""
+"""Setup: test the SMS gateway with a one-time code and a message with a link."""
 
 import logging
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""The questions in their order; each part gives the settings that follow from its answers."""
+"""Setup's steps in order; each asks its questions and returns the resulting settings."""
 
 import secrets
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""The whole way of the setup, from the first question to what comes next."""
+"""The setup wizard's main flow, from the first question to the closing instructions."""
 
 from collections.abc import Callable
 from pathlib import Path

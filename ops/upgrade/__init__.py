@@ -1,4 +1,4 @@
-"""From one release to the next by one command (docs/upgrading.md)."""
+"""Upgrade to a new release with one command (docs/upgrading.md)."""
 
 
 class UpgradeError(Exception):

@@ -1,4 +1,4 @@
-"""What the tables lack, and whether the release before can use them meanwhile."""
+"""Pending migrations, and whether the previous release can keep running while they are applied."""
 
 from collections.abc import Iterable
 from pathlib import Path

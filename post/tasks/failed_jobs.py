@@ -1,4 +1,4 @@
-"""What the clock could not do is set aside, told to staff and tried again later and later; all other work goes on."""
+"""Failed jobs: a row that a scheduled job cannot process is shown to staff and retried with backoff; the rest go on."""
 
 import datetime as dt
 import logging

@@ -1,4 +1,4 @@
-"""Signs of life of whoever works without being asked: for the desk, for machines, and for the process that watches."""
+"""The worker's heartbeat, read by the dashboard, the health checks and the supervisor."""
 
 import threading
 import time

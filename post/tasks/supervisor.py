@@ -1,4 +1,4 @@
-"""A process that only watches another one, as gunicorn does with its own: ended or silent, a new one begins."""
+"""The supervisor process, which restarts the worker when it exits or stops sending heartbeats."""
 
 import logging
 import multiprocessing

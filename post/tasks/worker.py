@@ -1,5 +1,4 @@
-"""What the worker does: a thread for each channel sends the outbox, one does what was ordered and runs the clock, one
-shows life.
+"""The background worker: one thread per outbox channel, one for jobs and the scheduler, and one for the heartbeat.
 
 So a mail server that says nothing keeps no SMS from leaving and no file from being written, nor a long file a code.
 """

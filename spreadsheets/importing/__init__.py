@@ -1,7 +1,6 @@
-"""A list that somebody sends: the steps that are the same for every room. A room says its columns, checks and writes.
+"""The spreadsheet import wizard. An app supplies a ``spec.Importer`` with its columns, checks and writes.
 
-``steps.import_steps`` is the page: the file, questions to it, what it would write, the word. ``asking`` holds what a
-room says and is told, ``survey`` accounts for every sheet, row and column, ``lines``, ``values`` and ``money``
-read cells, ``memory`` keeps what was answered before, ``blank`` makes the file that is filled in. Short lists go along
-with their page; long ones are ordered work, as ``members.services.imports`` does it.
+``wizard.import_steps`` is the view. ``inspection`` accounts for every sheet, row and column before ``rows``,
+``values`` and ``money`` parse the cells. Short lists travel with the page; long ones run as a background job, as in
+``members.services.imports``.
 """

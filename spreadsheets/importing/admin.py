@@ -1,4 +1,4 @@
-"""A list of the desk that also fills from a spreadsheet: its page offers the way in and the file to fill in."""
+"""Admin mixin that adds spreadsheet import and a blank template file to a list."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""What the person answered on the page of a list: which column is which, what is missing, what its words mean."""
+"""The user's answers in the import wizard: column mapping, missing values and the meaning of unknown words."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any

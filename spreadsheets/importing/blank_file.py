@@ -1,4 +1,4 @@
-"""The file that people fill in: right to left in Persian, a fixed row of heads, drop-downs, codes and days as text.
+"""The blank import template: right to left in Persian, frozen headings, drop-downs, and codes and dates as text.
 
 What can be chosen stands on a hidden sheet, because a rule of a cell holds no long lists.
 """

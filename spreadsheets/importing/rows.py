@@ -1,4 +1,4 @@
-"""One row of a list that was sent: each value by the one reader of its kind, each mistake with its place."""
+"""Parse one imported row: each value with the parser of its type, each error with its position."""
 
 import datetime as dt
 import re

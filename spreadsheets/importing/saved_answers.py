@@ -1,4 +1,4 @@
-"""What people said of the words in their lists, so that the next file is read without a question."""
+"""Saved import answers, so that the next file needs no questions about the same words."""
 
 from collections.abc import Iterable
 

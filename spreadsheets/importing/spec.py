@@ -1,4 +1,4 @@
-"""What a room says of its list, what it finds in a file, and what the person answers."""
+"""``Importer``, by which an app defines an import, and the data classes of the wizard's questions and results."""
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field

@@ -1,4 +1,4 @@
-"""The page of a list that is sent: the file, what is open in it, what it would write, and the word to write it.
+"""The import wizard view: upload, questions, preview and confirmation.
 
 Nothing of the file is kept: the list goes along with the page, signed, and is checked anew at each step.
 """

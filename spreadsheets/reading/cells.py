@@ -1,4 +1,4 @@
-"""What a cell says: a text, a number, a day, or why it cannot be believed."""
+"""Cell values: text, a number, a date, or the reason why the cell cannot be trusted."""
 
 import datetime as dt
 import re

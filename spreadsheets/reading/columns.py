@@ -1,4 +1,4 @@
-"""What the columns of a list are called: by the portal in both languages, and by people in their own lists."""
+"""Column definitions, and matching them to a file's headings in both languages."""
 
 import re
 import zlib

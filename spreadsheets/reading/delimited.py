@@ -1,4 +1,4 @@
-"""Lists as text: CSV, tabs, "Unicode text", in the encodings that people's programs write."""
+"""Read CSV, tab-separated and "Unicode text" files in the encodings that office programs write."""
 
 import csv
 import io

@@ -1,4 +1,4 @@
-"""Rows of a list that are no records: totals, signatures, remarks, bands, repeated headings, units."""
+"""Detect rows that are not records: totals, signatures, remarks, group titles, repeated headings and units."""
 
 import datetime as dt
 import re

@@ -1,4 +1,4 @@
-"""What a list may be: looked at before anything is parsed, so that a small file cannot make big work."""
+"""Size limits for spreadsheets, checked before parsing, so that a zip bomb cannot cause much work."""
 
 import io
 import re

@@ -1,4 +1,4 @@
-"""Lists that a file parts over several sheets, such as plans on one and their activities on another."""
+"""Read a workbook whose sheets hold different lists, such as plans on one and their activities on another."""
 
 import re
 from collections.abc import Collection, Mapping, Sequence

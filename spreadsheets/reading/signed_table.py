@@ -1,4 +1,4 @@
-"""A list that goes along with its page while a person matches its columns, so that nothing of it is kept."""
+"""A table carried in a signed form field while the user maps its columns, so that nothing is stored."""
 
 import datetime as dt
 from decimal import Decimal

@@ -1,4 +1,4 @@
-"""One list out of a file: the sheet and the row that hold the heads, wherever they are, and the rows below them."""
+"""Read one table from a file: find its sheet and heading row, then the rows below."""
 
 import csv
 import logging
