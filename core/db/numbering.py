@@ -1,6 +1,7 @@
 """Insert a row under the next free number or slug, retrying when a concurrent insert takes it first."""
 
 from collections.abc import Callable
+from typing import cast
 
 from django.db import IntegrityError, models, transaction
 from django.db.models import Max
@@ -10,7 +11,7 @@ TRIES = 3
 
 def insert_with_next_number(row: models.Model) -> None:
     """Insert ``row`` with the highest ``number`` of its table plus one."""
-    rows = row._meta.default_manager
+    rows = cast("models.Manager[models.Model]", row._meta.default_manager)  # None only for abstract models
     insert_with_unique(row, "number", lambda: (rows.aggregate(last=Max("number"))["last"] or 0) + 1)
 
 
