@@ -27,7 +27,7 @@ class CouncilConfig(AppConfig):
         from council.queues import desks, landing, waiting_items
         from council.services.elections import run_elections, undo_elections
         from council.services.words import keep_missing
-        from filing import access, corrections, data_checks
+        from filing import access, corrections, data_checks, public_images
         from filing.audit import labels
         from persian import trigrams
         from post.tasks import clock
@@ -45,6 +45,7 @@ class CouncilConfig(AppConfig):
         proposal_panels.register(20, proposed_seats)
         access.register("agreements", lambda user: Agreement.objects.with_file_for(user).values("file_id"))
         access.register("files of meetings", lambda user: MeetingFile.objects.visible_to(user).values("file_id"))
+        public_images.register("home page", lambda: self.get_model("Cluster").objects.values("picture_id"))
         personal_data.register("council", erasing.erase_person)
         personal_data.register_addresses("council", erasing.addresses_on_seats)
         clock.register(gettext_noop("action items"), reminders.remind)

@@ -44,6 +44,7 @@ from tests import build
 from tests.editions import rows as edition_rows
 from tests.handover import rows as handover_rows
 from tests.ideas import rows as ideas_rows
+from tests.images import home_picture
 from tests.market import case_rows, finding_rows, need_rows
 from tests.members import build_firms, build_review
 from tests.members.build_sheets import firm_row, upload, xlsx
@@ -107,6 +108,7 @@ def make_world(cast):
         "admin:actionplans_payment_reverse pk": payment.pk,
         "admin:auth_user_password_change id": cast["firm_a"].pk,
         "reports:section_detail order": 1,
+        "filing:image pk": home_picture().pk,
         "filing:file pk": Evidence.objects.get().file_id,
         "admin:actionplans_amend pk": plan.pk,
         "admin:actionplans_stop pk": plan.pk,

@@ -57,7 +57,19 @@ class ActionPlanAdmin(BallotLockMixin, VersionedAdmin, FigureAdminMixin, Readabl
     actions = ["propose_selected"]
     view_on_site = False
     fieldsets = [
-        (None, {"fields": [("year", "number", "weight"), "title", "title_en", "objective", "objective_en"]}),
+        (
+            None,
+            {
+                "fields": [
+                    ("year", "number", "weight"),
+                    "title",
+                    "title_en",
+                    ("short_title", "short_title_en"),
+                    "objective",
+                    "objective_en",
+                ]
+            },
+        ),
         (
             _("Responsibility and origin"),
             {"fields": ["pillar", "lead", "sections", "partners", "contact", "from_source"]},

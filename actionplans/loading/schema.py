@@ -30,7 +30,8 @@ INDICATOR = files.columns(
     Indicator, "measure? title title_en? level? unit unit_en? direction? baseline_value? baseline_on? target"
 ) | {"is_yearly?": files.flag}
 PLAN = files.columns(
-    ActionPlan, "number title title_en? objective? objective_en? from_source? pillar? contact? weight"
+    ActionPlan,
+    "number title title_en? short_title? short_title_en? objective? objective_en? from_source? pillar? contact? weight",
 ) | {
     "sections?": [files.whole],
     "lead?": files.text,

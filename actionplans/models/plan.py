@@ -83,6 +83,14 @@ class ActionPlan(PlanStateMixin, models.Model):
     number = models.PositiveSmallIntegerField(_("number"), validators=[MinValueValidator(1)])
     title = NormalisedCharField(_("title"), max_length=200)
     title_en = NormalisedCharField(_("title in English"), max_length=200, blank=True)
+    short_title = NormalisedCharField(
+        _("short title"),
+        max_length=60,
+        blank=True,
+        db_default="",
+        help_text=_("Optional. Shown instead of the full title in lists on the public site."),
+    )
+    short_title_en = NormalisedCharField(_("short title in English"), max_length=60, blank=True, db_default="")
     objective = NormalisedTextField(_("objective"), blank=True)
     objective_en = NormalisedTextField(_("objective in English"), blank=True)
     from_source = NormalisedCharField(_("based on (source)"), max_length=200, blank=True)

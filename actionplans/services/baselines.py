@@ -209,6 +209,9 @@ def set_weight(plan, payload):
 def set_words(plan, payload):
     """Title and objective, as far as the payload names them: their meaning changes by a decision only."""
     named = {name: str(payload[name]) for name in WORDS if name in payload}
+    for name in ("title", "title_en"):
+        if named.get(name, getattr(plan, name)) != getattr(plan, name):
+            named[f"short_{name}"] = ""  # it abbreviated the former title
     if named:
         for name, text in named.items():
             setattr(plan, name, text)

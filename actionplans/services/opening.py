@@ -15,7 +15,8 @@ from council.models import Cluster, ProgramYear
 from filing.services import record_change
 from persian.jalali import years_later
 
-OF_PLAN = ("title", "title_en", "objective", "objective_en", "from_source", "pillar", "lead", "contact", "is_sample")
+TITLES = ("title", "title_en", "short_title", "short_title_en")
+OF_PLAN = (*TITLES, "objective", "objective_en", "from_source", "pillar", "lead", "contact", "is_sample")
 OF_ACTIVITY = ("title", "title_en", "profile", "done_when", "done_when_en")
 OF_INDICATOR = ("title", "title_en", "level", "unit", "unit_en", "direction", "target", "measure", "is_yearly")
 

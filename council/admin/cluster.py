@@ -1,6 +1,9 @@
 """The cluster, its sections and years, and the sources that reported on it."""
 
+from django import forms
 from django.contrib import admin
+from django.urls import reverse
+from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
 from core.admin.admin import column, jalali_year_filter
@@ -8,13 +11,29 @@ from council import section_changes
 from council.admin.base import CouncilAdmin
 from council.models import Cluster, ProgramYear, Section, Source, Statement
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
+from filing.public_images import image_field, store_image
 from persian.digits import localised
+
+
+class ClusterForm(forms.ModelForm):
+    picture_upload = image_field(
+        _("New home page picture"), _("Optional. A PNG or JPEG, shown beside the headline on wide screens.")
+    )
+    remove_picture = forms.BooleanField(label=_("Remove the picture"), required=False)
+
+    class Meta:
+        widgets = {name: forms.Textarea({"rows": 3}) for name in ("purpose", "purpose_en")}
+
+    def clean_picture_upload(self):
+        upload = self.cleaned_data["picture_upload"]
+        return upload and store_image(upload, by=self.user, longest_side=Cluster.PICTURE_PIXELS)
 
 
 @admin.register(Cluster)
 class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
     """The one row of this installation; loading a cluster makes it."""
 
+    form = ClusterForm
     list_display = ["name", "province", "host_institution"]
     list_select_related = ["host_institution"]
     autocomplete_fields = ["host_institution"]
@@ -27,17 +46,37 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
         ("office_phone", "office_email"),
         ("office_address", "office_address_en"),
         ("office_hours", "office_hours_en"),
+        ("headline", "headline_en"),
+        "purpose",
+        "purpose_en",
+        "shown_picture",
+        ("picture_upload", "remove_picture"),
     ]
-    readonly_fields = ["reported_years"]
+    readonly_fields = ["reported_years", "shown_picture"]
     never = ("delete",)
 
     def has_add_permission(self, request):
         return super().has_add_permission(request) and not Cluster.objects.exists()
 
+    def get_form(self, request, obj=None, **kwargs):
+        form = super().get_form(request, obj, **kwargs)
+        form.user = request.user
+        return form
+
+    @admin.display(description=_("home page picture"))
+    def shown_picture(self, cluster):
+        if not cluster.picture_id:
+            return "—"
+        return format_html('<a href="{}">{}</a>', reverse("filing:image", args=[cluster.picture_id]), cluster.picture)
+
     def save_model(self, request, obj, form, change):
         """Who types the office's own telephone does not keep the sample's address beside it."""
         if typed := set(Cluster.OFFICE).intersection(form.changed_data):
             obj.drop_sample_office(kept=typed)
+        if typed := set(Cluster.INTRODUCTION).intersection(form.changed_data):
+            obj.drop_sample_introduction(kept=typed)
+        if form.cleaned_data["picture_upload"] or form.cleaned_data["remove_picture"]:
+            obj.picture = form.cleaned_data["picture_upload"] or None
         super().save_model(request, obj, form, change)
 
 

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from council.loading.files import DataFileError
 from council.models import Cluster, Decision, Institution, Seat, Source
 from filing.models import StoredFile
+from filing.public_images import store_image
 from filing.services import record_change
 from filing.uploads import store_file
 
@@ -107,6 +108,17 @@ class Context:
                 upload = SimpleUploadedFile(path.name, path.read_bytes())
                 self.papers[name] = store_file(upload, by=by, is_sample=True)
         return self.papers[name]
+
+    def picture(self, place, name):
+        """The home page's picture, which lies beside the file that names it; None where it names none."""
+        if not name:
+            return None
+        path = self.folder / name
+        if path.name != name or not path.is_file():
+            raise place.refuse(_("The file does not exist or cannot be read."))
+        with place:
+            upload = SimpleUploadedFile(path.name, path.read_bytes())
+            return store_image(upload, by=None, longest_side=Cluster.PICTURE_PIXELS, is_sample=self.is_sample)
 
     def tell(self, row, way, *, by=None):
         """The lines of the book for a row that is loaded in a later state. ``way``: its states, each with its time."""

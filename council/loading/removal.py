@@ -84,8 +84,10 @@ def remove_council():
         model.objects.filter(is_sample=True).delete()
     delete_with_history(Institution.objects.filter(is_sample=True))
     ProgramYear.objects.filter(is_sample=True).delete()
-    for cluster in Cluster.objects.filter(has_sample_office=True):
+    Cluster.objects.filter(picture__is_sample=True).update(picture=None)
+    for cluster in Cluster.objects.filter(Q(has_sample_office=True) | Q(has_sample_introduction=True)):
         cluster.drop_sample_office()
+        cluster.drop_sample_introduction()
         cluster.save()
 
 

@@ -39,13 +39,14 @@ MEETING = files.columns(Meeting, "number held_on place? place_en? state") | {
     "attendance?": [files.columns(Attendance, "person? described_as") | {"institution?": files.text}],
     "agenda": [AGENDA],
 }
+INTRODUCTION = files.columns(Cluster, "headline? headline_en? purpose? purpose_en?") | {"picture?": files.text}
 CLUSTER = files.columns(Cluster, "name name_en? province province_en? first_year years handover_due_year?") | {
     "host_institution?": files.text,
     "section_count?": files.whole,
 }
 SCHEMA = {
     "source?": files.columns(Source, "title title_en? number published_on agency"),
-    "cluster": CLUSTER,
+    "cluster": CLUSTER | INTRODUCTION,
     "section?": [files.columns(Section, "name name_en? market? market_en? text? text_en?")],
     "institution?": [INSTITUTION],
     "meeting?": [MEETING],
@@ -128,6 +129,8 @@ def load_cluster_row(place, facts, context):
         cluster.reported_years = facts["years"] if context.source else None
         with context.going_on():
             cluster.host_institution = context.institution(place.at("host_institution"), facts.get("host_institution"))
+        with context.going_on():
+            cluster.picture = context.picture(place.at("picture"), facts.get("picture"))
         context.save(place, cluster)
     for ordinal in range(1, cluster.years + 1) if cluster.pk else ():
         load_year(place.at("first_year"), cluster.first_year + ordinal - 1, ordinal, context)

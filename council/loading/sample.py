@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from council.loading import files
 from council.loading.by_mail import BY_MAIL, load_by_mail
 from council.loading.files import Place, made, rows_of
-from council.loading.reported import INSTITUTION, load_institution, year_of
+from council.loading.reported import INSTITUTION, INTRODUCTION, load_institution, year_of
 from council.models import (
     ActionItem,
     AgendaItem,
@@ -77,6 +77,7 @@ MEETING = files.columns(Meeting, "number held_on starts_at? place? place_en?") |
 }
 SCHEMA = {
     "office?": files.columns(Cluster, " ".join(f"{name}?" for name in Cluster.OFFICE)),
+    "introduction?": INTRODUCTION,
     "section?": [files.columns(Section, "order name name_en? market? market_en? text? text_en?")],
     "institution?": [INSTITUTION],
     "rule?": [RULE],
@@ -108,6 +109,7 @@ class Motion:
 def load_sample(data, *, context):
     """The sections, institutions, rules and seats of all files, then their meetings. Raises DataFileError."""
     load_office(data)
+    load_introduction(data, context)
     for place, row in rows_of(data, "section"):
         context.save(place, Section(is_sample=True, **row))
     for place, row in rows_of(data, "institution"):
@@ -126,6 +128,23 @@ def load_sample(data, *, context):
         for place, row in file.rows("by_mail"):
             load_by_mail(place, row, context)
     context.motions.sort(key=lambda motion: motion.decision.agenda_item.meeting.key)
+
+
+def load_introduction(data, context):
+    """The sample's headline, purpose and picture; nothing where the cluster has its own."""
+    cluster = Cluster.objects.get()
+    if cluster.picture_id or any(getattr(cluster, name) for name in Cluster.INTRODUCTION):
+        return
+    for file in data:
+        if row := file.content.get("introduction"):
+            place = file.at("introduction")
+            for name in Cluster.INTRODUCTION:
+                setattr(cluster, name, row.get(name, ""))
+            cluster.picture = context.picture(place.at("picture"), row.get("picture"))
+            cluster.has_sample_introduction = True
+            with place:
+                cluster.full_clean()
+            cluster.save()
 
 
 def load_office(data):

@@ -40,8 +40,28 @@ class Cluster(models.Model):
     office_hours = NormalisedCharField(_("opening hours"), max_length=160, blank=True, db_default="")
     office_hours_en = NormalisedCharField(_("opening hours in English"), max_length=160, blank=True, db_default="")
     has_sample_office = models.BooleanField(default=False, db_default=False, editable=False)
+    headline = NormalisedCharField(
+        _("home page headline"),
+        max_length=80,
+        blank=True,
+        db_default="",
+        help_text=_("A few words about the cluster’s aim. If empty, the cluster’s name is shown."),
+    )
+    headline_en = NormalisedCharField(_("home page headline in English"), max_length=80, blank=True, db_default="")
+    purpose = NormalisedTextField(
+        _("purpose of the cluster"),
+        max_length=300,
+        blank=True,
+        db_default="",
+        help_text=_("One sentence for the home page: who is in the cluster and what it does for them."),
+    )
+    purpose_en = NormalisedTextField(_("purpose of the cluster in English"), max_length=300, blank=True, db_default="")
+    picture = optional_link("filing.StoredFile", _("home page picture"), related_name="+", editable=False)
+    has_sample_introduction = models.BooleanField(default=False, db_default=False, editable=False)
     is_only = models.BooleanField(default=True, editable=False)
 
+    INTRODUCTION = ("headline", "headline_en", "purpose", "purpose_en")
+    PICTURE_PIXELS = 1120
     OFFICE = ("office_phone", "office_email", "office_address", "office_address_en", "office_hours", "office_hours_en")
 
     class Meta:
@@ -81,6 +101,13 @@ class Cluster(models.Model):
             if name not in kept:
                 setattr(self, name, "")
         self.has_sample_office = False
+
+    def drop_sample_introduction(self, *, kept: Collection[str] = ()) -> None:
+        """Empty the sample's headline and purpose; ``kept``: columns that somebody has just typed."""
+        for name in self.INTRODUCTION if self.has_sample_introduction else ():
+            if name not in kept:
+                setattr(self, name, "")
+        self.has_sample_introduction = False
 
 
 class Section(models.Model):

@@ -101,6 +101,7 @@ def test_an_activity_is_dropped_and_a_new_one_takes_its_weight(desk, plan, decis
 
 def test_a_plans_title_changes_by_a_decision_that_tells_both(desk, plan, decision):
     before = plan.title
+    ActionPlan.objects.update(short_title="کوتاه", short_title_en="Short")
     data = filled(desk, plan, decision, title="فن‌بازار خوشه", objective="بازار تازه")
 
     desk.post(page("amend", plan), data)
@@ -114,6 +115,7 @@ def test_a_plans_title_changes_by_a_decision_that_tells_both(desk, plan, decisio
     decision = adopt_decision(decision=decision, by=None)
     plan.refresh_from_db()
     assert (plan.title, plan.objective) == ("فن‌بازار خوشه", "بازار تازه")
+    assert (plan.short_title, plan.short_title_en) == ("", "Short")  # only the Persian title changed
     decision.agenda_item.meeting.__class__.objects.update(state="published")
     told = desk.get(reverse("council:decision_detail", args=[decision.slug])).content.decode()
     assert f"عنوان برنامه: از «{before}» به «فن‌بازار خوشه»" in told

@@ -10,6 +10,7 @@ from actionplans.models import ActionPlan
 from council.models import Cluster, Decision, Meeting, ProgramYear
 from persian.jalali import to_gregorian
 from reports.loading import load_cluster, remove_sample
+from tests.images import image
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, replace
 from tests.reports.counted import rows
@@ -181,6 +182,35 @@ def test_what_the_office_said_itself_stays(path):
 
     cluster = Cluster.objects.get()
     assert (cluster.office_phone, cluster.office_email, cluster.has_sample_office) == ("06133331234", "", False)
+
+
+def test_the_samples_introduction_and_picture_are_removed_with_it(path, client):
+    (path.parent / "home.png").write_bytes(image().read())
+    sample = path.parent / "sample-1403.toml"
+    table = '\n[introduction]\nheadline = "با هم می‌سازیم"\npicture = "home.png"\n'
+    sample.write_text(sample.read_text(encoding="utf-8") + table, encoding="utf-8")
+    run(path)
+    cluster = Cluster.objects.get()
+    url = f"/images/{cluster.picture_id}/"
+    assert (cluster.headline, client.get(url).status_code) == ("با هم می‌سازیم", 200)
+
+    remove_sample()
+
+    cluster.refresh_from_db()
+    assert (cluster.headline, cluster.picture_id, client.get(url).status_code) == ("", None, 404)
+
+
+def test_the_cluster_files_own_introduction_outlasts_the_sample(path):
+    (path.parent / "home.png").write_bytes(image().read())
+    own = '[cluster]\npurpose = "هدف ما"\npicture = "home.png"\n'
+    path.write_text(path.read_text(encoding="utf-8").replace("[cluster]\n", own), encoding="utf-8")
+    sample = path.parent / "sample-1403.toml"
+    sample.write_text(sample.read_text(encoding="utf-8") + '\n[introduction]\npurpose = "نمونه"\n', encoding="utf-8")
+    run(path)
+    remove_sample()
+
+    cluster = Cluster.objects.get()
+    assert (cluster.purpose, cluster.picture.name) == ("هدف ما", "home.png")
 
 
 def test_a_decision_by_mail_needs_a_rule_of_its_day(path):

@@ -1,0 +1,83 @@
+"""Images on public pages, such as logos and the home page's picture: uploading, scaling down and serving them."""
+
+import io
+from collections.abc import Callable
+from typing import Any
+from uuid import UUID
+
+from django import forms
+from django.core.exceptions import ValidationError
+from django.core.files.storage import default_storage
+from django.core.files.uploadedfile import UploadedFile
+from django.db.models import Q, QuerySet
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404
+from django.utils.cache import patch_cache_control
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+from PIL import Image
+
+from filing.file_types import true_name, true_type
+from filing.models import StoredFile
+from filing.pictures import JPEG, PNG, reencoded
+from filing.uploads import keep_file, refuse_large, safe_name
+
+BROWSER_CACHE_SECONDS = 24 * 60 * 60
+JPEG_QUALITY = 82
+_sources: dict[str, Callable[[], QuerySet[Any, Any]]] = {}
+
+
+def register(name: str, file_ids: Callable[[], QuerySet[Any, Any]]) -> None:
+    """``file_ids()`` gives the ids of the files that an app shows to everybody now. Call it in ``ready()``."""
+    _sources[name] = file_ids
+
+
+def image_field(label: Any, help_text: Any = "") -> forms.FileField:
+    """An optional upload box; pass what it gives to ``store_image`` in the form's ``clean_<name>``."""
+    widget = forms.FileInput({"accept": f"{PNG},{JPEG}"})
+    return forms.FileField(label=label, help_text=help_text, required=False, widget=widget)
+
+
+def store_image(upload: UploadedFile, *, by: Any, longest_side: int, is_sample: bool = False) -> StoredFile:
+    """Store a PNG or JPEG, re-encoded and no larger than ``longest_side`` pixels. Raises ValidationError."""
+    refuse_large(upload)
+    content, name = upload.read(), safe_name(upload.name)
+    refusal = ValidationError(_("Upload a PNG or JPEG image."), code="forbidden_type")
+    try:
+        content_type = true_type(content, name)
+    except ValidationError as error:
+        raise refusal from error
+    if content_type not in {PNG, JPEG}:
+        raise refusal
+    content = scaled_down(reencoded(content, content_type), longest_side)
+    name = safe_name(true_name(name, content_type))
+    stored: StoredFile = keep_file(content, name, content_type, by=by, is_sample=is_sample)
+    return stored
+
+
+def scaled_down(content: bytes, longest_side: int) -> bytes:
+    image = Image.open(io.BytesIO(content), formats=["PNG", "JPEG"])
+    if max(image.size) <= longest_side:
+        return content
+    smaller = image.convert("RGBA") if image.format == "PNG" else image
+    smaller.thumbnail((longest_side, longest_side))
+    out = io.BytesIO()
+    smaller.save(out, image.format, quality=JPEG_QUALITY, optimize=True)
+    return out.getvalue()
+
+
+@require_safe
+def public_image(request: HttpRequest, pk: UUID) -> HttpResponse:
+    """An image that a public page shows; 404 for every other file. A new image has a new URL, so browsers may cache."""
+    shown = Q(pk__in=[])
+    for file_ids in _sources.values():
+        shown |= Q(pk__in=file_ids())
+    stored = get_object_or_404(StoredFile.objects.filter(shown, content_type__in=[PNG, JPEG]), pk=pk)
+    try:
+        with default_storage.open(stored.path) as file:
+            response = HttpResponse(file.read(), content_type=stored.content_type)
+    except FileNotFoundError:
+        raise Http404 from None
+    response.headers["X-Content-Type-Options"] = "nosniff"
+    patch_cache_control(response, private=True, max_age=BROWSER_CACHE_SECONDS)
+    return response
