@@ -5,6 +5,7 @@ from functools import reduce
 from operator import or_
 
 from django.conf import settings
+from django.contrib.auth import REDIRECT_FIELD_NAME
 from django.db.models import Exists, Subquery
 from django.urls import NoReverseMatch, reverse, translate_url
 from django.utils.encoding import escape_uri_path
@@ -77,6 +78,11 @@ class Portal:
         """This page in the other language; its home page where this address has no translation (a page not found)."""
         if self._translated:
             _here, mark, asked = self._request.get_full_path().partition("?")
+            if target := self._request.GET.get(REDIRECT_FIELD_NAME):
+                parameters = self._request.GET.copy()
+                with suppress(ValueError):  # not a URL
+                    parameters[REDIRECT_FIELD_NAME] = translate_url(target, self.other_language)
+                asked = parameters.urlencode(safe="/")
             return self._translated + mark + asked
         return "/" if self.other_language == settings.LANGUAGE_CODE else f"/{self.other_language}/"
 

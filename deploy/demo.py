@@ -6,6 +6,7 @@ process ends, in whatever way, the pipe closes and the guard ends the groups: no
 """
 
 import hashlib
+import io
 import json
 import multiprocessing
 import os
@@ -14,8 +15,10 @@ import signal
 import socket
 import subprocess
 import sys
+import threading
 import time
 import urllib.request
+from contextlib import contextmanager, redirect_stdout
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -26,11 +29,13 @@ from core.paths import IS_INSTALLED, data_folder, settings_path  # noqa: E402  (
 
 FOLDER, ENV_FILE = data_folder(), settings_path()
 STATE = FOLDER / ".run"
+MESSAGES = STATE / "sample-messages.txt"
 SAMPLE = ROOT / "samples" / "khuzestan" / "reported.toml"
 ON_ANOTHER_PORT = "cluster-portal demo --port 8001" if IS_INSTALLED else "PORT=8001 make run"
 ACCOUNTS = ["facilitator", "supervisor", "council", "staff", "admin", "firm", "buyer"]
 END_WITHIN = 12
 THREADS = 8
+DOT_EVERY = 2  # seconds
 GUARD = f"""
 import os, signal, sys, time
 groups = [int(line) for line in sys.stdin]
@@ -95,7 +100,7 @@ def main():
     household = Household({"PYTHONUNBUFFERED": "1"} | os.environ | secret | defaults)
     try:
         server = household.start(sys.executable, __file__, "serve")
-        print("The portal is made ready. The first time this takes some minutes; Ctrl-C ends it.", flush=True)
+        print("Starting the demo. The first start takes a few minutes; Ctrl-C stops it.", flush=True)
         wait_until_served(port, server)
         household.start(sys.executable, str(ROOT / "manage.py"), "worker")
         print(welcome(address, secret["SAMPLE_PASSWORD"]), flush=True)
@@ -169,22 +174,80 @@ def serve():
     preparing.join()
     if preparing.exitcode:
         sys.exit(preparing.exitcode)
+    from accounts import demo_sign_in  # noqa: PLC0415  (it needs Django's apps)
+
+    demo_sign_in.enable(os.environ.get("BIND", ""))
     sys.argv = ["gunicorn", "-c", str(ROOT / "gunicorn.conf.py")]
     run()
 
 
 def prepare():
-    """Bring database, roles, sample and static files up to date."""
+    """Bring database, roles, sample and static files up to date. Only an empty database gets the live demo."""
     from django.core.management import CommandError, call_command  # noqa: PLC0415  (only this step needs Django)
 
+    from reports.loading import is_empty  # noqa: PLC0415  (it needs Django's apps)
+
     try:
-        call_command("check")
-        call_command("migrate", interactive=False, verbosity=0)
-        call_command("apply_roles", verbosity=0)
-        call_command("load_cluster", str(SAMPLE), sample=True, verbosity=0)
+        with progress("1/4 Preparing the database"):
+            call_command("check", stdout=io.StringIO())
+            call_command("migrate", interactive=False, verbosity=0)
+            call_command("apply_roles", verbosity=0)
+        is_new = is_empty()
+        with progress("2/4 Loading the sample up to today" if is_new else "2/4 Checking the sample"):
+            call_command("load_cluster", str(SAMPLE), sample=True, live=is_new, verbosity=0)
     except CommandError as error:
         sys.exit(str(error))
-    collect_static(call_command)
+    with progress("3/4 Running the scheduled jobs"):
+        send_due_messages(call_command)
+    with progress("4/4 Collecting static files"):
+        collect_static(call_command)
+    if not is_new:
+        print(existing_database_note(), flush=True)
+
+
+@contextmanager
+def progress(title):
+    """Print the title, a dot every few seconds while the block runs, and how long it took."""
+    terminal, finished, began = sys.stdout, threading.Event(), time.monotonic()
+
+    def dots():
+        while not finished.wait(DOT_EVERY):
+            print(".", end="", file=terminal, flush=True)
+
+    print(f"  {title} ", end="", flush=True)
+    thread = threading.Thread(target=dots, daemon=True)
+    thread.start()
+    ending = " failed"
+    try:
+        yield
+        ending = f" {time.monotonic() - began:.0f} s"
+    finally:
+        finished.set()
+        thread.join()
+        print(ending, flush=True)
+
+
+def send_due_messages(call_command):
+    """The sample's invitations and reminders go to a file, so that the terminal shows only what a visitor causes."""
+    from post.delivery import deliver_due  # noqa: PLC0415  (it needs Django's apps)
+
+    STATE.mkdir(exist_ok=True)
+    MESSAGES.touch(mode=0o600)
+    with MESSAGES.open("a", encoding="utf-8") as file, redirect_stdout(file):
+        call_command("worker", once=True)
+        while deliver_due():
+            pass
+
+
+def existing_database_note():
+    from django.db import connection  # noqa: PLC0415  (only this step needs Django)
+
+    name = connection.settings_dict["NAME"]
+    fresh = f"move {name} away" if connection.vendor == "sqlite" else "set DATABASE_URL to an empty database"
+    return (
+        "\n  The database already has data, so the sample was not continued up to today.\n"
+        f"  For a fresh demo: stop it, {fresh}, and start again."
+    )
 
 
 def collect_static(call_command):
@@ -218,14 +281,14 @@ def wait_until_served(port, server):
 def welcome(address, password):
     lines = [
         "",
-        f"  The portal is open:  {address}     (in English: {address}/en/)",
+        f"  The portal is open:  {address}          in English: {address}/en/",
+        f"  Sign in:             {address}/admin/   in English: {address}/en/admin/",
         "",
-        f"  Sample accounts, password {password}",
+        f"  In a new demo one click signs in a sample account. Their password is {password}",
         *[f"    {name}@sample.example" for name in ACCOUNTS],
-        f"  They sign in at {address}/admin/; anybody else makes an account at {address}/accounts/signup/",
-        "  One-time codes, by mail or SMS, are shown below.",
         "",
-        "  Ctrl-C ends everything.",
+        f"  Emails and SMS, with one-time codes, appear below. Earlier ones are in {MESSAGES}",
+        "  Ctrl-C stops everything.",
         "",
     ]
     return "\n".join(lines)

@@ -8,9 +8,12 @@ class OpsConfig(AppConfig):
     def ready(self) -> None:
         from accounts import waiting
         from ops import checks  # noqa: F401  (importing it registers the system checks)
+        from ops.demo import loading as live_demo
         from ops.monitoring import dashboard
         from post.tasks import clock
+        from reports import loading
 
+        loading.register(live_demo, last=True)
         clock.register(gettext_noop("look whether the watcher looks"), dashboard.watch_the_watcher)
         waiting.register(95, dashboard.waiting_items)
         waiting.register_desks(95, dashboard.desks)

@@ -14,6 +14,7 @@ from django.db.models import ProtectedError
 from django.utils.translation import gettext as _
 
 from accounts.loading import load_accounts, remove_accounts
+from accounts.models import User
 from accounts.roles import apply_roles
 from actionplans import loading as plans_part
 from council import loading as council_part
@@ -33,6 +34,7 @@ from trainings import loading as trainings_part
 LISTS_LOADED = "lists loaded"
 LOADED, SAMPLE_LOADED, SAMPLE_REMOVED = "loaded", "sample loaded", "sample removed"
 LATER = []  # parts of rooms above, loaded once the minutes are published; filled by ``register``
+LAST = []
 PARTS = [
     *(council_part, plans_part, members_part, trainings_part, market_part, ideas_part, handover_part),
     notices_part,
@@ -41,12 +43,12 @@ SAMPLE_HEAD = {"sample": files.yes, "year?": files.whole}
 MOST_NAMED = 10
 
 
-def register(part):
+def register(part, *, last=False):
     """A part of a room above: ``SCHEMAS``, ``load(data, context=)`` and ``remove_sample()`` (ids of files to remove).
 
-    Called in ``AppConfig.ready()``.
+    Called in ``AppConfig.ready()``. ``last``: it is loaded after all other parts.
     """
-    LATER.append(part)
+    (LAST if last else LATER).append(part)
 
 
 class SampleInUseError(Exception):
@@ -66,23 +68,25 @@ class Loaded:
 def schema(kind):
     """The keys that files of this kind may have, from every room."""
     keys = dict(SAMPLE_HEAD) if kind == "sample" else {}
-    for part in (*PARTS, *LATER):
+    for part in (*PARTS, *LATER, *LAST):
         keys |= part.SCHEMAS[kind]
     return keys
 
 
-def load_cluster(path, *, with_sample=False):
+def load_cluster(path, *, with_sample=False, live=False):
     """Load the file of facts, the lists beside it and, if asked, the ``sample-*.toml``. All or nothing.
 
     Every file is checked before the first row is written. Raises DataFileError; ValidationError when sample accounts
-    are not allowed here.
+    are not allowed here. ``live`` continues the sample up to today, and is refused unless the database is empty.
     """
     path = Path(path)
     facts, lists, samples = read_all(path, with_sample=with_sample)
     loaded = Loaded()
     with transaction.atomic():
+        if live and not is_empty():
+            raise ValidationError(_("The live demo is loaded only into an empty database. This one has data."))
         apply_roles()
-        context = Context(folder=path.parent)
+        context = Context(folder=path.parent, is_live=live)
         load_facts(facts, context, loaded)
         if lists:
             load_lists(lists, context)
@@ -90,6 +94,10 @@ def load_cluster(path, *, with_sample=False):
             load_sample(samples, context, loaded)
     loaded.made = dict(context.made)
     return loaded
+
+
+def is_empty():
+    return not (Cluster.objects.exists() or User.objects.exists() or StateChange.objects.exists())
 
 
 def read_all(path, *, with_sample):
@@ -148,7 +156,7 @@ def load_sample(samples, context, loaded):
         part.load(samples, context=context)
     try:
         council_part.publish_meetings(context=context)
-        for part in LATER:
+        for part in (*LATER, *LAST):
             part.load(samples, context=context)
     except ValidationError as error:
         raise DataFileError(("sample-*.toml", "meeting", " ".join(error.messages))) from error
@@ -178,7 +186,7 @@ def remove_sample():
     Gives (plans, files, accounts deleted, accounts emptied). Raises SampleInUseError, and then nothing is removed.
     """
     try:
-        first = (*LATER, notices_part, handover_part, ideas_part, market_part)
+        first = (*LAST, *LATER, notices_part, handover_part, ideas_part, market_part)
         papers = [file_id for part in first for file_id in part.remove_sample()]
         papers += [*trainings_part.remove_courses(), *members_part.remove_firms()]
         plans, file_ids = plans_part.remove_plans()

@@ -27,6 +27,7 @@ class Context:
 
     folder: Path
     is_sample: bool = False
+    is_live: bool = False  # the sample is continued up to today
     source: Source | None = None
     accounts: dict = field(default_factory=dict)
     institutions: dict[str, Institution] = field(default_factory=dict)

@@ -43,6 +43,8 @@ WORDS: dict[str, Any] = {
     "loaded": _("loaded"),
     "sample loaded": _("sample data loaded"),
     "sample removed": _("sample data removed"),
+    "demo created": _("demo database created"),
+    "demo removed": _("demo data removed"),
     "confirmed": _("confirmed"),
     "system": _("system"),  # nobody: the portal itself
     "pledged": _("pledged"),

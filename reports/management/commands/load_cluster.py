@@ -26,9 +26,14 @@ class Command(TranslatedCommand):
     def add_arguments(self, parser):
         parser.add_argument("file", nargs="?", help="such as samples/khuzestan/reported.toml")
         parser.add_argument("--sample", action="store_true", help="load sample-*.toml and sample accounts (demo only)")
+        parser.add_argument(
+            "--live", action="store_true", help="with --sample: continue it up to today (empty database only)"
+        )
         parser.add_argument("--template", metavar="NEW_FILE", help="write a commented template there, and load nothing")
 
     def handle(self, *args, **options):
+        if options["live"] and not options["sample"]:
+            raise CommandError(_("--live continues the sample. Use it together with --sample."))
         if options["template"]:
             self.write_template(Path(options["template"]))
         elif options["file"]:
@@ -53,7 +58,9 @@ class Command(TranslatedCommand):
     def load(self, path, options):
         """A second run changes nothing. A password that was made up here is printed in any case: it is kept nowhere."""
         try:
-            loaded = self.in_portal_language(lambda: load_cluster(path, with_sample=options["sample"]), *REFUSALS)
+            loaded = self.in_portal_language(
+                lambda: load_cluster(path, with_sample=options["sample"], live=options["live"]), *REFUSALS
+            )
         except DataFileError as error:
             raise CommandError(f"{_('Nothing was loaded.')}\n{error.with_lines(path.parent)}") from error
         except ValidationError as error:

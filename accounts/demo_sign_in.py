@@ -1,0 +1,77 @@
+"""Signing in to a sample account with one click, in the demo only.
+
+No setting or environment variable switches it on: the demo command calls ``enable()`` in its own server process.
+"""
+
+import ipaddress
+import threading
+from dataclasses import dataclass
+from urllib.parse import urlsplit
+
+from django.http import HttpRequest
+from django.utils.functional import Promise
+from django.utils.translation import gettext_lazy as _
+
+from accounts.loading import address
+from accounts.models import User
+from filing.models import StateChange
+
+DEMO_CREATED, DEMO_REMOVED = "demo created", "demo removed"
+PROXY_HEADERS = ("Forwarded", "X-Forwarded-For", "X-Real-IP")
+ROLES = {
+    "facilitator": (_("Facilitator"), _("Edits plans, reports progress and prepares meetings. Start here.")),
+    "supervisor": (_("Technical supervisor"), _("Verifies reported progress, or returns it.")),
+    "staff": (_("Council staff"), _("Confirms minutes, admits members and closes the year.")),
+    "council": (_("Council member"), _("Answers invitations, comments on proposals and votes.")),
+    "firm": (_("Member firm"), _("Keeps its profile, bids on tenders and answers the annual survey.")),
+    "buyer": (_("Buyer"), _("Publishes tenders and chooses among the bids.")),
+    "admin": (_("Administrator"), _("Manages accounts, roles and backups.")),
+}
+started_by_demo = threading.Event()
+
+
+@dataclass(frozen=True)
+class SampleAccount:
+    key: str
+    role: str | Promise
+    description: str | Promise
+    user: User
+
+
+def enable(bind: str) -> None:
+    """Offer it in this process and those forked from it, if ``bind`` (host:port) is a loopback address."""
+    if is_loopback(urlsplit(f"//{bind}").hostname):
+        started_by_demo.set()
+
+
+def is_loopback(host: str | None) -> bool:
+    try:
+        return host == "localhost" or ipaddress.ip_address(host or "").is_loopback
+    except ValueError:
+        return False
+
+
+def is_local(request: HttpRequest) -> bool:
+    """False also for a request that a proxy or a tunnel on this machine passed on."""
+    hosts = [request.META.get("REMOTE_ADDR"), urlsplit(f"//{request.get_host()}").hostname]
+    return all(map(is_loopback, hosts)) and not any(header in request.headers for header in PROXY_HEADERS)
+
+
+def demo_record() -> StateChange | None:
+    """The audit entry which says that the demo created this database. None after the sample was removed."""
+    entries = StateChange.objects.filter(model="council.cluster", new__in=[DEMO_CREATED, DEMO_REMOVED])
+    newest: StateChange | None = entries.order_by("-pk").first()
+    return newest if newest and newest.new == DEMO_CREATED else None
+
+
+def offered_accounts(request: HttpRequest) -> list[SampleAccount]:
+    """The accounts that this request may enter without a password. Outside the demo: none, and no query."""
+    if not (started_by_demo.is_set() and is_local(request) and demo_record()):
+        return []
+    users = User.objects.filter(email__in=map(address, ROLES), is_sample=True, is_active=True)
+    by_address = {user.email: user for user in users}
+    return [
+        SampleAccount(key, role, description, by_address[address(key)])
+        for key, (role, description) in ROLES.items()
+        if address(key) in by_address
+    ]

@@ -1,0 +1,32 @@
+"""The files that the live demo reads: texts for every sample, and ``live.toml`` beside a sample's own files."""
+
+from typing import Any
+
+from actionplans.models import Activity, Funding
+from core.paths import PROGRAM
+from council.loading import files
+from market.loading.needs import NEED
+from members.loading import FIRM
+
+TEXTS_FILE = PROGRAM / "samples" / "live-texts.toml"
+LIVE_FILE = "live.toml"
+
+TEXTS: dict[str, Any] = {"text": [{"key": files.text, "fa": files.text, "en": files.text}]}
+ACTIVITY = files.columns(Activity, "title title_en weight done_when done_when_en") | {"months": [files.whole]}
+INDICATOR = {"follows": files.whole, "gain?": files.amount, "target?": files.amount}
+FUNDING = files.columns(Funding, "kind subject subject_en") | {"institution": files.text, "amount": files.whole}
+PLAN = {
+    "number": files.whole,
+    "weight": files.amount,
+    "obstacle": files.text,
+    "obstacle_en": files.text,
+    "activity": [ACTIVITY],
+    "indicator": [INDICATOR],
+    "funding": [FUNDING],
+}
+LIVE: dict[str, Any] = {
+    "sample": files.yes,
+    "plan": [PLAN],
+    "need?": [NEED],
+    "applicant?": [{name: rule for name, rule in FIRM.items() if name != "applied_on"}],
+}

@@ -1,0 +1,48 @@
+"""The transfer of management in the live demo: postponed by the council, and nearer each year."""
+
+from council.models import ProgramYear
+from handover.models import Criterion, Duty
+from handover.services.assessing import assess
+from handover.services.duties import accept_duty, start_shadowing, transfer_duty
+from ops.demo import dates
+from ops.demo.context import Demo, pick
+
+State = Duty.State
+HIGHEST_SCORE = 4
+LEFT_TO_DO = 3  # duties that the network has not taken on yet
+
+
+def assess_readiness(demo: Demo, year: ProgramYear) -> None:
+    """About half of the criteria gain a point a year. One required criterion stays, so the transfer is still open."""
+    day = dates.day_in(year.year, 6, 15)
+    criteria = list(Criterion.objects.order_by("order")) if day < demo.today else []
+    required = [criterion for criterion in criteria if criterion.must_have]
+    with demo.on(day):
+        for criterion in criteria:
+            score = criterion.assessments.order_by("-as_of", "-pk").values_list("score", flat=True).first() or 0
+            gains = score < HIGHEST_SCORE and criterion not in required[-1:]
+            gain = pick(0, 1, criterion.key, year.year) if gains else 0
+            note = demo.text("criterion advanced" if gain else "criterion unchanged")
+            assess(criterion=criterion, as_of=day, score=score + gain, note=note, by=demo.user("supervisor"))
+
+
+def move_duties_on(demo: Demo) -> None:
+    """The last duties are due with the extended programme, and the first of them waits for the network's answer."""
+    duties = list(Duty.objects.exclude(state=State.ACCEPTED).order_by("number"))
+    for number, duty in enumerate(duties[:-LEFT_TO_DO]):
+        with demo.on(dates.day_in(demo.base.year + 1, 2 + number % 10, 10)):
+            hand_over(demo, duty)
+            accept_duty(duty=duty, by=duty.receiver.officers.earliest("pk").user)
+    for number, duty in enumerate(duties[-LEFT_TO_DO:]):
+        duty.due_on = dates.day_in(demo.years[-1], 3 * (number + 1), 25)
+        duty.save(update_fields=["due_on"])
+        if number == 0:
+            with demo.on(demo.days_ago(3)):
+                hand_over(demo, duty)
+
+
+def hand_over(demo: Demo, duty: Duty) -> None:
+    if duty.state == State.PLANNED:
+        start_shadowing(duty=duty, by=demo.user("facilitator"))
+    if duty.state != State.TRANSFERRED:
+        transfer_duty(duty=duty, by=demo.user("facilitator"))

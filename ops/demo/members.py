@@ -1,0 +1,75 @@
+"""Annual surveys and membership applications of the live demo."""
+
+from typing import Any
+
+from council.models import ProgramYear, Section
+from members import loading
+from members.checklist import CHECKS, RIGHT
+from members.models import Capability, Firm, FirmReturn, ReturnRound
+from members.services.returns import close_round, file_return, open_round
+from members.services.review import approve_firm
+from members.services.snapshots import publish_snapshot
+from ops.demo import dates
+from ops.demo.context import Demo, pick
+
+
+def survey_previous_year(demo: Demo, year: ProgramYear) -> None:
+    """Open from late Farvardin to early Tir. A survey of the sample's own files is only closed."""
+    previous, by = demo.previous(year), demo.user("staff")
+    opens, due, closes = (dates.day_in(previous.year + 1, *day) for day in ((1, 20), (3, 28), (4, 5)))
+    survey = ReturnRound.objects.filter(year=previous).first()
+    if survey is None and opens <= demo.today:
+        with demo.on(opens):
+            survey = open_round(year=previous, due_on=due, by=by, is_sample=True)
+        file_answers(demo, survey, is_open=closes > demo.today)
+    if survey is None or not survey.is_open:
+        return
+    with demo.on(closes):
+        if closes <= demo.today:
+            close_round(return_round=survey, by=by)
+        else:
+            publish_snapshot(survey)
+
+
+def file_answers(demo: Demo, survey: ReturnRound, *, is_open: bool) -> None:
+    """Nine in ten of the firms that ever answered. While the survey is open, the sample account's firm has not."""
+    earlier = FirmReturn.objects.filter(firm__in=Firm.objects.asked_for(survey.year), firm__state=Firm.State.ACTIVE)
+    if is_open:
+        earlier = earlier.exclude(firm__representatives__user=demo.user("firm"))
+    latest = {row.firm_id: row for row in earlier.select_related("firm", "year").order_by("year__year", "pk")}
+    for row in latest.values():
+        salt = (row.firm.slug, survey.year.year)
+        day = dates.day_in(survey.year.year + 1, pick(2, 3, *salt), pick(1, 25, *salt, "day"))
+        if day <= demo.today and pick(1, 10, *salt, "answers") > 1:
+            with demo.on(day):
+                file_return(firm=row.firm, return_round=survey, figures=grown(demo, row, survey.year), by=None)
+
+
+def grown(demo: Demo, row: FirmReturn, year: ProgramYear) -> dict[str, Any]:
+    salt = (row.firm.slug, year.year)
+    people, prices = pick(96, 116, *salt, "people"), pick(112, 142, *salt, "sales")
+    figures: dict[str, Any] = {
+        name: round(getattr(row, name) * people / 100) for name in ("staff", "women", "graduates")
+    }
+    for name in ("exports", "local_sales"):
+        figures[name] = getattr(row, name) and round(getattr(row, name) * prices // 100, -6)
+    sales, bands = (figures["exports"] or 0) + (figures["local_sales"] or 0), FirmReturn.SalesBand.values
+    larger = bands[bands.index(row.sales_band) :]
+    return figures | {"sales_band": next(band for band in larger if sales <= FirmReturn.MOST_SALES.get(band, sales))}
+
+
+def decide_old_applications(demo: Demo) -> None:
+    checklist = [{"check": check, "found": RIGHT} for check in CHECKS]
+    with demo.on(dates.day_in(demo.years[-2], 1, 15)):
+        for firm in Firm.objects.filter(state=Firm.State.APPLIED).order_by("pk"):
+            approve_firm(firm=firm, by=demo.user("staff"), seen=firm.row_version, checklist=checklist)
+
+
+def receive_applications(demo: Demo) -> None:
+    sections = {row.order: row for row in Section.objects.all()}
+    known = loading.Loading(demo.loading, sections, {row.key: row for row in Capability.objects.all()})
+    rows = [
+        (place, row | {"state": Firm.State.APPLIED, "applied_on": demo.days_ago(2 * number)})
+        for number, (place, row) in enumerate(demo.content.rows("applicant"), 1)
+    ]
+    loading.load_firms(rows, known)

@@ -1,0 +1,143 @@
+"""Progress reports and indicator readings of the live demo, with evidence and the supervisor's verdicts."""
+
+import datetime as dt
+import math
+from decimal import Decimal
+from fractions import Fraction
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.core.files.base import ContentFile
+
+from actionplans import services
+from actionplans.models import ActionPlan, Activity, Indicator, IndicatorReading, ProgressEntry, SupervisionVisit
+from council.models import ProgramYear
+from filing.uploads import store_file
+from ops.demo import dates
+from ops.demo.context import Demo, pick
+from persian import jalali
+from spreadsheets.export.spreadsheets import csv_text
+
+BEHIND, SLOW, ON_TIME = Fraction(68, 100), Fraction(90, 100), Fraction(1)
+RECORDED_AFTER, VERIFIED_AFTER, LOCKED_AFTER = (dt.timedelta(days=days) for days in (1, 4, 45))
+VISIT_MONTHS = (3, 6, 9)
+
+
+def pace_of(demo: Demo, plan: ActionPlan) -> Fraction:
+    """One plan a year is behind and one is slow; which ones changes with the year."""
+    count = len(demo.content.content["plan"])
+    return {0: BEHIND, count // 2: SLOW}.get((plan.number + 2 * plan.year.year) % count, ON_TIME)
+
+
+def content_of(demo: Demo, plan: ActionPlan) -> dict[str, Any]:
+    return next(row for row in demo.content.content["plan"] if row["number"] == plan.number)
+
+
+def percent_done(activity: Activity, day: dt.date, pace: Fraction) -> int:
+    """Work runs ahead by some days, more early in the year.
+
+    Pages compare the last month's report with what is planned for today. Without the lead, every plan would seem late
+    towards the end of a month.
+    """
+    year, month, _day = jalali.to_jalali(day)
+    lead = 33 - 2 * month + pick(0, 9, year, activity.plan.number, activity.number)
+    elapsed = Fraction((day - activity.start).days + lead, (activity.finish - activity.start).days + 1)
+    ends_the_year = jalali.to_jalali(activity.finish)[1] == 12
+    most = min(100, 10 * pick(8, 11, year, activity.plan.number)) if ends_the_year else 100  # not all gets done
+    return max(0, min(most, math.ceil(100 * elapsed * pace)))
+
+
+def report_progress(demo: Demo, year: ProgramYear) -> None:
+    """Last month's reports of the two slow plans still wait for the supervisor, who returned one of them."""
+    plans = list(year.plans.order_by("number").prefetch_related("activities"))
+    reported: dict[int, int] = {}
+    for month, day in dates.report_days(year.year, demo.today).items():
+        with demo.on(day + RECORDED_AFTER, hour=9):
+            entries = [entry for plan in plans for entry in report_plan(demo, plan, day, reported)]
+        is_latest = day == dates.last_month_end(demo.today)
+        waiting = [entry for entry in entries if is_latest and pace_of(demo, entry.plan) < ON_TIME]
+        with demo.on(day + VERIFIED_AFTER, hour=12):
+            visit = visit_plans(demo, year, plans) if month in VISIT_MONTHS else None
+            for entry in entries:
+                if entry not in waiting:
+                    services.verify_entry(entry=entry, by=demo.user("supervisor"), visit=visit)
+            if len(waiting) > 1 and day >= jalali.year_bounds(jalali.year_of(demo.today))[0]:
+                services.return_entry(entry=waiting[0], by=demo.user("supervisor"), reason=demo.text("returned"))
+
+
+def report_plan(demo: Demo, plan: ActionPlan, day: dt.date, reported: dict[int, int]) -> list[ProgressEntry]:
+    """Report the activities that advanced since ``reported``, which is brought up to date."""
+    pace = pace_of(demo, plan)
+    percents = {activity: percent_done(activity, day, pace) for activity in plan.activities.all()}
+    advanced = {row: percent for row, percent in percents.items() if percent > reported.get(row.pk, 0)}
+    evidence = [evidence_of(demo, plan, day, advanced)] if advanced else []
+    entries = []
+    for activity, percent in advanced.items():
+        stage = "finished" if percent == 100 else "continued" if activity.pk in reported else "begun"
+        trouble = {}
+        if pace == BEHIND and percent < 100:
+            row = content_of(demo, plan)
+            trouble = {name: row[name] for name in ("obstacle", "obstacle_en")}
+            trouble |= demo.pair("corrective_action", "corrective action")
+        facts = {"narrative": demo.text(stage), "files": evidence, "by": demo.user("facilitator")}
+        entries.append(
+            services.record_entry(activity=activity, as_of=day, percent=Decimal(percent), **facts, **trouble)
+        )
+        reported[activity.pk] = percent
+    return entries
+
+
+def evidence_of(demo: Demo, plan: ActionPlan, day: dt.date, percents: dict[Activity, int]) -> services.Attachment:
+    heads = [" / ".join(demo.pair("head", key).values()) for key in ("activity", "percent")]
+    text = csv_text(heads, [[f"{row.title} / {row.title_en}", percent] for row, percent in percents.items()])
+    year, month, _day = jalali.to_jalali(day)
+    upload = ContentFile(text.encode(), name=f"sample-plan-{plan.number}-{year}-{month:02d}.csv")
+    file = store_file(upload, by=demo.user("facilitator"), is_sample=True)
+    return services.Attachment(file, caption=demo.text("evidence"), is_public=True)
+
+
+def visit_plans(demo: Demo, year: ProgramYear, plans: list[ActionPlan]) -> SupervisionVisit:
+    behind = next(plan for plan in plans if pace_of(demo, plan) < ON_TIME)
+    findings = demo.pair("findings", "visit", plan=behind.number)
+    visit: SupervisionVisit = services.record_visit(
+        year=year, visited_on=jalali.today(), plans=plans, by=demo.user("supervisor"), **findings
+    )
+    return visit
+
+
+def read_indicators(demo: Demo, year: ProgramYear) -> None:
+    """Every quarter of the current year, and at the end of an earlier one."""
+    is_current = year.year == jalali.year_of(demo.today)
+    indicators = list(Indicator.objects.filter(plan__year=year).select_related("plan__year"))
+    for month, day in dates.report_days(year.year, demo.today).items():
+        if month in (dates.QUARTERS if is_current else (6, 12)):
+            with demo.on(day + RECORDED_AFTER, hour=9):
+                readings = [read_indicator(demo, indicator, day, month) for indicator in indicators]
+            with demo.on(day + VERIFIED_AFTER, hour=12):
+                for reading in filter(None, readings):
+                    services.verify_reading(reading=reading, by=demo.user("supervisor"))
+
+
+def read_indicator(demo: Demo, indicator: Indicator, day: dt.date, month: int) -> IndicatorReading | None:
+    """The portal's own count where it has one; None if that has too few answers."""
+    by = demo.user("facilitator")
+    reading: IndicatorReading
+    if indicator.measure:
+        try:
+            reading = services.take_reading(indicator=indicator, as_of=day, by=by)
+        except ValidationError as error:
+            if getattr(error, "code", None) == "too_few":
+                return None
+            raise
+        return reading
+    share = Fraction(month, 12) * pace_of(demo, indicator.plan) * Fraction(pick(92, 112, indicator.key), 100)
+    value = indicator.baseline_value + round(Fraction(indicator.target - indicator.baseline_value) * share)
+    reading = services.record_reading(indicator=indicator, as_of=day, value=value, by=by)
+    return reading
+
+
+def lock_months(demo: Demo, year: ProgramYear) -> None:
+    for month, end in enumerate(jalali.month_ends(year.year)[:-1], 1):
+        if end + LOCKED_AFTER < demo.today:
+            with demo.on(end + LOCKED_AFTER):
+                services.lock_month(year=year, month=month, by=demo.user("facilitator"))

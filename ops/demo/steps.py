@@ -1,0 +1,35 @@
+"""What the live demo adds, in order. A feature joins it with one function in one of these lists."""
+
+from collections.abc import Callable
+
+from council.models import ProgramYear
+from ops.demo import closing, handover, market, meetings, members, plans, progress, trainings
+from ops.demo.context import Demo
+
+# For each year after the sample's last, up to the current one. A step writes nothing that lies after today.
+EACH_YEAR: list[Callable[[Demo, ProgramYear], None]] = [
+    plans.draft_plans,
+    meetings.approve_plans,
+    closing.close_previous_year,
+    members.survey_previous_year,
+    closing.freeze_previous_report,
+    meetings.hold_quarterly_meetings,
+    trainings.hold_courses,
+    trainings.fill_jobs,
+    market.award_tenders,
+    progress.report_progress,
+    progress.read_indicators,
+    progress.lock_months,
+    plans.pay_budgets,
+    handover.assess_readiness,
+]
+
+# Once, afterwards: what is open today.
+TODAY: list[Callable[[Demo], None]] = [
+    plans.draft_next_year,
+    members.decide_old_applications,
+    members.receive_applications,
+    market.decide_old_cases,
+    handover.move_duties_on,
+    meetings.call_next_meeting,
+]
