@@ -21,8 +21,8 @@ from core.terminal import command_language
 from core.version import portal_version
 
 SERVERS = {
-    "demo": "The portal with its sample year on this machine, until Ctrl-C.",
-    "serve": "The pages of the portal; `cluster-portal worker` sends its messages.",
+    "demo": ("Run the portal with its sample data on this machine until you press Ctrl-C."),
+    "serve": ("Serve the portal's pages. `cluster-portal worker` sends its messages."),
 }
 HELP = (["help"], ["--help"], ["-h"])
 
@@ -93,8 +93,8 @@ def what_next() -> str:
 
 def show_help(words: list[str]) -> None:
     """The commands that work without settings, and then all others once there are settings."""
-    commands = SERVERS | {"setup": "Ask for the first settings, try them, and create the administrator."}
-    commands |= {"restore": "Restore a backup, also on a machine without settings."}
+    commands = SERVERS | {"setup": ("Ask for the initial settings, test them and create the administrator.")}
+    commands |= {"restore": ("Restore a backup, even on a machine with no settings.")}
     lines = [f"    {name:8} {commands[name]}" for name in ("demo", "setup", "serve", "restore")]
     sys.stdout.write("\n".join(["Usage: cluster-portal [--folder FOLDER] COMMAND", "", *lines, ""]))
     if has_settings():

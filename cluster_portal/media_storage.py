@@ -23,10 +23,10 @@ def media_storage(url: str, key: str, secret: str) -> dict[str, Any]:
     endpoint = asked.get("endpoint", "")
     if address.scheme != "s3" or not address.netloc or address.username or asked.keys() - KNOWN:
         raise ImproperlyConfigured(
-            f"MEDIA_STORAGE_URL names no storage: write {FORM} or {FOLDER_FORM}, or leave it out."
+            f"MEDIA_STORAGE_URL is not a valid storage URL. Use {FORM} or {FOLDER_FORM}, or leave it unset."
         )
     if endpoint and urlsplit(endpoint).scheme not in {"http", "https"}:
-        raise ImproperlyConfigured(f"The endpoint in MEDIA_STORAGE_URL is no address: write {FORM}.")
+        raise ImproperlyConfigured(f"The endpoint in MEDIA_STORAGE_URL is not a valid URL. Use {FORM}.")
     if not key or not secret:
         raise ImproperlyConfigured("MEDIA_STORAGE_URL needs MEDIA_STORAGE_KEY and MEDIA_STORAGE_SECRET beside it.")
     if find_spec("storages") is None or find_spec("boto3") is None:

@@ -34,8 +34,8 @@ THROW_AWAY_KEY = "only-for-tests-and-development-never-for-a-real-site-012345678
 SECRET_KEY = env.str("SECRET_KEY", default=THROW_AWAY_KEY if DEBUG else "")
 if not SECRET_KEY or (SECRET_KEY == THROW_AWAY_KEY and not DEBUG and not TESTING):
     raise ImproperlyConfigured(
-        "Set SECRET_KEY in the environment or in .env to a long random text, e.g. "
-        'python -c "import secrets; print(secrets.token_urlsafe(50))".'
+        'Set SECRET_KEY in the environment or in .env to a long random string, e.g. python -c "import secrets; '
+        'print(secrets.token_urlsafe(50))".'
     )
 SECRET_KEY_FALLBACKS = env.list("SECRET_KEY_FALLBACKS", default=[])  # earlier keys: what they signed stays valid
 # How many proxies stand in front, each of which adds the address that it saw to X-Forwarded-For. BEHIND_PROXY=1 is one.
@@ -379,7 +379,7 @@ CONTENT_SECURITY_POLICY = {
 # Logs ------------------------------------------------------------------------
 LOG_FORMAT = env.str("LOG_FORMAT", default="line")
 if LOG_FORMAT not in {"line", "json"}:
-    raise ImproperlyConfigured("Set LOG_FORMAT to line or json, or leave it out.")
+    raise ImproperlyConfigured("Set LOG_FORMAT to line or json, or leave it unset.")
 LOGGING = {
     "version": 1,
     "disable_existing_loggers": False,

@@ -72,4 +72,4 @@ def draw(path: str) -> None:
         view, arguments, named = resolve(path)
         view(request, *arguments, **named)
     except Exception:  # a page that fails must not keep the portal from its others
-        logger.exception("%s could not be drawn before the first visit", path)
+        logger.exception(("%s could not be rendered during warm-up"), path)

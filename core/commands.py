@@ -21,7 +21,7 @@ class TranslatedCommand(BaseCommand):
 
     def create_parser(self, prog_name: str, subcommand: str, **kwargs: Any) -> CommandParser:
         parser = super().create_parser(prog_name, subcommand, **kwargs)
-        parser.add_argument("--language", choices=["fa", "en"], help="of the output (default: the terminal's)")
+        parser.add_argument("--language", choices=["fa", "en"], help=("output language (default: the terminal's)"))
         return parser
 
     def run_from_argv(self, argv: list[str]) -> None:

@@ -19,11 +19,11 @@ Answer = TypeVar("Answer")
 
 
 def main(file: Path) -> None:
-    host = asked("Name of the portal, such as portal.example.org", host_of)
+    host = asked(("The portal's host name, such as portal.example.org"), host_of)
     server, port = asked("Mail server, such as mail.example.org or mail.example.org:465", server_of)
-    name = asked("Name that the portal has there (empty: none is asked for)", str.strip)
+    name = asked(("Username on the mail server (leave empty if none is needed)"), str.strip)
     password = secretly("Its password") if name else ""
-    sender = asked("Address that letters come from, such as portal@example.org", address_of)
+    sender = asked(("Sender's email address, such as portal@example.org"), address_of)
     login = f"{quote(name, safe='')}:{quote(password, safe='')}@" if name else ""
     values = {
         "SECRET_KEY": secrets.token_urlsafe(50),
@@ -35,7 +35,7 @@ def main(file: Path) -> None:
         "EMAIL_URL": f"{SCHEMES.get(port, 'smtp+tls')}://{login}{server}:{port}",
         "DEFAULT_FROM_EMAIL": sender,
     }
-    lines = ["# What each line means, and every other one that may stand here: .env.example\n"]
+    lines = [("# See .env.example for what each setting means and for the other available settings.\n")]
     lines += [f"{key}={value}\n" for key, value in values.items()]
     file.touch(mode=0o600, exist_ok=False)
     file.write_text("".join(lines), encoding="utf-8")
@@ -81,4 +81,4 @@ if __name__ == "__main__":
     try:
         main(Path(sys.argv[1]) if len(sys.argv) > 1 else ENV_FILE)
     except (EOFError, KeyboardInterrupt):
-        sys.exit("\nNothing was written; begin again when you know all of it.")
+        sys.exit("\nNothing was saved. Start again when you have all the details.")

@@ -61,7 +61,7 @@ def keep_file(content, name, content_type, *, by, is_sample=False):
     try:
         keep_content(row, [content])
     except OSError as error:
-        logger.exception("an upload could not be kept")
+        logger.exception("an upload could not be stored")
         raise (no_room() if error.errno in NO_ROOM else storage_away()) from error
     return row
 

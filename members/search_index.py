@@ -17,8 +17,8 @@ INDEX = (
 # How rare a word is decides whether the index is used: the usual hundred samples tell too little of it.
 STATISTICS = "ALTER TABLE members_directoryentry ALTER COLUMN {column} SET STATISTICS 1000"
 MISSING = (
-    "The directory's search is slow with many firms: this database has no pg_trgm. "
-    "docs/reference.md says what its owner can do."
+    "Directory search will be slow with many firms because this database has no pg_trgm. See docs/reference.md for "
+    "how to enable it."
 )
 
 

@@ -37,10 +37,10 @@ PHRASES = {  # Python's own differ from version to version
 }
 CURSOR = Annotated[str, StringConstraints(pattern=PATTERN, max_length=LONGEST)]
 DESCRIPTION = """\
-Everything that the portal publishes, as rows with natural keys. Texts stand in Persian and, where somebody wrote them,
-in English (`title`, `title_en`). Money is whole rials, shares are decimal texts in percent, days are ISO 8601 with the
-Jalali day beside them. Lists are read page by page: follow `next` until it is null. Answers carry an ETag. Within
-version 1 fields are added, never renamed or taken away. Licence: CC BY 4.0."""
+Everything the portal publishes, as rows with natural keys. Texts are in Persian and, where available,
+in English (`title`, `title_en`). Amounts are whole rials, shares are percentages as decimal strings, and dates are
+ISO 8601 with the Jalali date beside them. Lists are paginated: follow `next` until it is null. Responses have an ETag.
+Within version 1, fields may be added but are never renamed or removed. Licence: CC BY 4.0."""
 
 
 class PersianRenderer(BaseRenderer):
@@ -85,14 +85,14 @@ def page_model(table, row):
         table=(str, Field(description="The name of the table.", examples=[table.name])),
         licence=(str, Field(description="The licence of the data.", examples=[LICENCE_URL])),
         rows=(list[row], Field(description="The rows of this page.")),
-        next=(str | None, Field(description="The address of the next page; null on the last one.")),
+        next=(str | None, Field(description=("The URL of the next page; null on the last page."))),
     )
 
 
 def asked_model(table):
     parameters = {one.name: one.annotation for one in table.filters}
-    parameters["limit"] = (Annotated[int, Field(ge=1, le=MOST)], optional("How many rows a page has.", 20, LIMIT))
-    parameters["cursor"] = (CURSOR, optional("Where the page begins: as it stands in `next`.", "WyJ5ZWFycyIsMTQwMV0"))
+    parameters["limit"] = (Annotated[int, Field(ge=1, le=MOST)], optional(("The number of rows per page."), 20, LIMIT))
+    parameters["cursor"] = (CURSOR, optional(("Where the page starts, as given in `next`."), "WyJ5ZWFycyIsMTQwMV0"))
     return create_model(model_name(table, "Asked"), __base__=Schema, **parameters)
 
 

@@ -43,18 +43,18 @@ STATUS = {
 
 
 class Detail(Schema):
-    parameter: str = Field(description="The parameter that is meant.", examples=["limit"])
+    parameter: str = Field(description=("The parameter concerned."), examples=["limit"])
     message: str = Field(description="What is wrong with it.", examples=["Input should be less than or equal to 100"])
 
 
 class Problem(Schema):
     """Why there is no answer, and what to do next."""
 
-    code: str = Field(description="A fixed word for programs.", examples=["bad_cursor"])
+    code: str = Field(description=("A stable, machine-readable code."), examples=["bad_cursor"])
     message: str = Field(description="What is wrong and what to do next, in English.")
     message_fa: str = Field(description="The same in Persian.")
-    details: list[Detail] = Field(description="The parameters that are meant, if any.")
-    allowed: list[str] = Field(description="The parameters that are known here, where one was not.")
+    details: list[Detail] = Field(description=("The parameters concerned, if any."))
+    allowed: list[str] = Field(description=("The accepted parameters, if an unknown one was given."))
     help: str = Field(description="The page that explains it.", examples=["https://portal.example/open-data/"])
 
 

@@ -51,8 +51,8 @@ def key_is_secret(app_configs, **kwargs):
     """With a key that others know, anybody can sign a session."""
     if settings.DEBUG or settings.TESTING or settings.SECRET_KEY != settings.THROW_AWAY_KEY:
         return []
-    hint = "Put a long random text of your own into SECRET_KEY."
-    return [Error("The site runs with the throw-away key of the tests.", hint=hint, id="portal.E002")]
+    hint = "Set SECRET_KEY to a long random string of your own."
+    return [Error(("The site is using the test suite's secret key."), hint=hint, id="portal.E002")]
 
 
 @register(TAG)
@@ -73,8 +73,8 @@ def debug_and_demo_stay_at_home(app_configs, **kwargs):
     strangers = sorted(set(settings.ALLOWED_HOSTS) - LOCAL_HOSTS)
     if not strangers or not (settings.DEBUG or settings.DEMO or settings.PLAIN_HTTP):
         return []
-    message = f"DEBUG, DEMO or PLAIN_HTTP is on while the site answers to {', '.join(strangers)}."
-    hint = "Take them out of the environment, or leave only localhost in ALLOWED_HOSTS."
+    message = f"DEBUG, DEMO or PLAIN_HTTP is on while the site is served at {', '.join(strangers)}."
+    hint = "Remove them from the environment, or leave only localhost in ALLOWED_HOSTS."
     return [Error(message, hint=hint, id="portal.E003")]
 
 
@@ -83,7 +83,7 @@ def hosts_are_named(app_configs, **kwargs):
     """A host of ``*`` lets a stranger choose the address that stands in our mails."""
     if "*" not in settings.ALLOWED_HOSTS or settings.DEBUG:
         return []
-    hint = "Name the site's own hosts."
+    hint = "List the site's own host names."
     return [Error("ALLOWED_HOSTS accepts every host.", hint=hint, id="portal.E004")]
 
 
@@ -93,7 +93,7 @@ def mail_leaves_the_house(app_configs, **kwargs):
     if settings.INSECURE or not settings.EMAIL_BACKEND.endswith("console.EmailBackend"):
         return []
     hint = "Set EMAIL_URL, such as smtp+tls://name:password@mail.example:587."
-    return [Advice("Mail is printed, not sent.", hint=hint, id="portal.W001")]
+    return [Advice(("Emails are printed, not sent."), hint=hint, id="portal.W001")]
 
 
 @register(TAG)
@@ -102,10 +102,10 @@ def gateway_is_there(app_configs, **kwargs):
     try:
         gateway = import_string(settings.SMS_GATEWAY or NO_GATEWAY)
     except ImportError as error:
-        hint = "Name a class with the method send(to=, body=, message_id=), or leave it empty."
+        hint = "Specify a class with the method send(to=, body=, message_id=), or leave it empty."
         return [Error(f"SMS_GATEWAY cannot be imported: {error}.", hint=hint, id="portal.E005")]
     missing = [name for name in getattr(gateway, "needs", ()) if not getattr(settings, name, "")]
-    hint = "Set what is missing: docs/reference.md, «The outbox», says where to find it."
+    hint = "Set the missing values. See docs/reference.md for where to find them."
     message = f"SMS_GATEWAY is {settings.SMS_GATEWAY}, which cannot send without {', '.join(missing)}."
     return [Error(message, hint=hint, id="portal.E009")] if missing else []
 
@@ -118,8 +118,8 @@ def returns_are_read(app_configs, **kwargs):
     url = urlsplit(settings.RETURNS_URL)
     if not settings.RETURNS_URL or (url.scheme in BOXES and url.hostname):
         return []
-    hint = f"Write {' or '.join(BOXES)}://name:password@host/folder, or leave it empty."
-    return [Error("RETURNS_URL names no mailbox.", hint=hint, id="portal.E006")]
+    hint = f"Use {' or '.join(BOXES)}://name:password@host/folder, or leave it empty."
+    return [Error(("RETURNS_URL is not a valid mailbox URL."), hint=hint, id="portal.E006")]
 
 
 @register(TAG)
@@ -127,7 +127,9 @@ def answers_are_waited_for(app_configs, **kwargs):
     """Zero would mean that no answer is waited for, and no letter would ever leave."""
     if settings.SEND_TIMEOUT > 0:
         return []
-    return [Error("SEND_TIMEOUT is not a number of seconds.", hint="Set it to 20 or leave it out.", id="portal.E007")]
+    return [
+        Error("SEND_TIMEOUT is not a number of seconds.", hint=("Set it to 20 or leave it unset."), id="portal.E007")
+    ]
 
 
 @register(TAG)
@@ -135,8 +137,8 @@ def addresses_to_call_are_of_the_web(app_configs, **kwargs):
     """Met at the start, not at the hour when somebody should have been told."""
     names = [name for name in ("WATCH_URL", "WATCH_PING_URL") if getattr(settings, name)]
     wrong = [name for name in names if not re.match(r"https?://[^/\s]+", getattr(settings, name))]
-    hint = "Write https://host/path, or leave it empty."
-    return [Error(f"{name} is no address of the web.", hint=hint, id="portal.E008") for name in wrong]
+    hint = "Use https://host/path, or leave it empty."
+    return [Error((f"{name} is not a valid URL."), hint=hint, id="portal.E008") for name in wrong]
 
 
 @register(TAG)
@@ -144,10 +146,10 @@ def backups_can_be_made_and_kept(app_configs, **kwargs):
     """Else it is met at night, when the first backup fails or none is removed any more."""
     errors = []
     if len(settings.BACKUP_KEEP) != 3 or min(settings.BACKUP_KEEP) < 0:
-        hint = "Write how many days, weeks and months, such as 7,4,12, or leave it out."
+        hint = "Give the number of days, weeks and months, such as 7,4,12, or leave it unset."
         errors.append(Error("BACKUP_KEEP is not three numbers.", hint=hint, id="portal.E010"))
     if 0 < len(settings.BACKUP_KEY) < SHORTEST_KEY:
-        hint = f"Write {SHORTEST_KEY} characters or more, or leave it empty."
+        hint = f"Use at least {SHORTEST_KEY} characters, or leave it empty."
         errors.append(Error("BACKUP_KEY is too short.", hint=hint, id="portal.E011"))
     return errors
 
@@ -158,7 +160,7 @@ def sender_has_an_address(app_configs, **kwargs):
     if settings.INSECURE or re.fullmatch(r"[^@\s]+@[^@\s]+", sender_address()):
         return []
     hint = "Set it to portal@example.org or Portal <portal@example.org>."
-    return [Advice("DEFAULT_FROM_EMAIL holds no address.", hint=hint, id="portal.W005")]
+    return [Advice(("DEFAULT_FROM_EMAIL does not contain an email address."), hint=hint, id="portal.W005")]
 
 
 @register(TAG, deploy=True)
@@ -166,8 +168,8 @@ def sms_leave_the_house(app_configs, **kwargs):
     """Without a gateway nobody gets a code by SMS; the demo's prints it for whoever reads the log."""
     if settings.INSECURE or (can_send_sms() and settings.SMS_GATEWAY != "post.channels.PrintedSms"):
         return []
-    hint = "Set SMS_GATEWAY to a class that hands SMS over. Until then people can use e-mail addresses only."
-    return [Advice("No SMS leaves: there is no gateway.", hint=hint, id="portal.W004")]
+    hint = "Set SMS_GATEWAY to an SMS gateway class. Until then, people can use email addresses only."
+    return [Advice(("SMS cannot be sent: no gateway is configured."), hint=hint, id="portal.W004")]
 
 
 @register(TAG, deploy=True)
@@ -183,5 +185,5 @@ def staff_have_a_second_factor(app_configs, **kwargs):
     """A password alone can be guessed, read along or fished for."""
     if settings.INSECURE or settings.STAFF_SECOND_FACTOR:
         return []
-    hint = "Take STAFF_SECOND_FACTOR out of the environment."
-    return [Advice("Staff may open the desk with a password alone.", hint=hint, id="portal.W003")]
+    hint = "Remove STAFF_SECOND_FACTOR from the environment."
+    return [Advice(("Staff can sign in to the admin with only a password."), hint=hint, id="portal.W003")]

@@ -54,7 +54,7 @@ def refuse_odd_signs(values: dict[str, Any]) -> None:
     words = [values[name] for name in ("root", "folder", "static_root", "web", "env_file")]
     for word in [*words, *values["names"], *values["writable"]]:
         if str(word) and not PLAIN.fullmatch(str(word)):
-            raise ServerFilesError(f"Choose another name, of letters, digits, dots and dashes alone, for: {word}")
+            raise ServerFilesError(f"Choose another name, using only letters, digits, dots and dashes, for: {word}")
 
 
 def refuse_what_cannot_serve() -> None:
@@ -63,13 +63,13 @@ def refuse_what_cannot_serve() -> None:
         raise ServerFilesError("nginx and systemd are set up from a checkout of the portal: docs/operations.md.")
     host = urlsplit(settings.SITE_URL).hostname or ""
     if settings.INSECURE:
-        raise ServerFilesError("DEBUG, DEMO and PLAIN_HTTP are for one's own machine: take them out of .env.")
+        raise ServerFilesError("DEBUG, DEMO and PLAIN_HTTP are for local use only. Remove them from .env.")
     if not settings.SITE_URL.startswith("https://"):
         raise ServerFilesError("Set SITE_URL to the address of the portal, such as https://portal.example.org.")
     if not validate_host(host, settings.ALLOWED_HOSTS):
-        raise ServerFilesError(f"ALLOWED_HOSTS lacks {host}, which stands in SITE_URL.")
+        raise ServerFilesError(f"ALLOWED_HOSTS does not include {host}, the host in SITE_URL.")
     if not settings.BEHIND_PROXY:
-        raise ServerFilesError("Set BEHIND_PROXY=1: nginx stands before the portal, which must believe what it says.")
+        raise ServerFilesError("Set BEHIND_PROXY=1: the portal runs behind nginx and must trust its headers.")
 
 
 def site() -> dict[str, Any]:
@@ -95,9 +95,7 @@ def machine(root: Path, user: str) -> dict[str, Any]:
     folder = Path(settings.BASE_DIR)
     runner = user or folder.owner()
     if runner == "root":
-        raise ServerFilesError(
-            f"{folder} belongs to root: give it to a user of its own, as which the portal then runs."
-        )
+        raise ServerFilesError(f"{folder} belongs to root. Give it to a dedicated user, who will run the portal.")
     writable = [Path(settings.MEDIA_ROOT), Path(settings.BACKUP_ROOT)]
     uploads = settings.STORAGES["default"]
     if uploads["BACKEND"] == "filing.storage.MountedFolder":

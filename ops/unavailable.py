@@ -64,7 +64,7 @@ def server_error(request: HttpRequest) -> HttpResponse:
     if was_for_writing(error):
         return writing_is_paused(request)
     if lacks_its_tables(error):
-        logger.error("the database is of an earlier release: call `%s upgrade`", COMMAND)
+        logger.error(("the database is from an earlier release: run `%s upgrade`"), COMMAND)
         return unavailable(request, page="503_upgrade.html", retry_after=RETRY_AFTER_UPGRADE)
     if not is_refusal(error):
         return defaults.server_error(request)

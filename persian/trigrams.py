@@ -18,8 +18,8 @@ from django.db.models.lookups import GreaterThan
 logger = logging.getLogger(__name__)
 LETTERS = 3
 MISSING = (
-    "Searching is slow with many rows: this database can keep no index of parts of words. "
-    "docs/reference.md says what its owner can do."
+    "Search will be slow with many rows because this database has no trigram index. See docs/reference.md for how to "
+    "enable it."
 )
 # How rare a word is decides whether the index is used: the usual hundred samples tell too little of it.
 ON_POSTGRESQL = [

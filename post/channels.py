@@ -39,7 +39,7 @@ class ConsoleSms:
     """No gateway: nothing leaves, and the message says so. The log has neither text nor number."""
 
     def send(self, *, to, body, message_id):
-        logger.warning("SMS %s did not leave (%d characters): SMS_GATEWAY is not set", message_id, len(body))
+        logger.warning(("SMS %s was not sent (%d characters): SMS_GATEWAY is not set"), message_id, len(body))
         raise Refused("There is no gateway for SMS: set SMS_GATEWAY.")
 
 

@@ -56,7 +56,7 @@ def send_over(letters: list[Message]) -> list[Message]:
         try:
             send_mail(letter)
         except Exception as error:  # noqa: BLE001  (a mail library may raise anything; the next server is asked)
-            logger.warning("a letter of the watcher did not leave: %s", type(error).__name__)
+            logger.warning(("a monitoring alert was not sent: %s"), type(error).__name__)
             note(letter, lambda letter=letter, error=error: after_failure(letter, error))
             if is_of_channel(error):
                 break

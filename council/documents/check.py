@@ -18,7 +18,7 @@ GONE = "missing"
 def faults():
     """What is wrong, a line each; nothing when all is as it was confirmed."""
     found = [
-        f"{meeting.key}: the minutes were confirmed, but their document is missing"
+        f"{meeting.key}: the minutes were finalised, but their document is missing"
         for meeting in Meeting.objects.filter(state__in=SETTLED, source=None, minutes=None).select_related("year")
     ]
     rows = Minutes.objects.select_related("meeting__year", "meeting__source", "meeting__presider__institution")
@@ -30,11 +30,11 @@ def faults():
 def faults_of(minutes):
     hashed = digest(minutes.document)
     if hashed != minutes.sha256:
-        yield f"the document was changed: its hash is {hashed}, recorded is {minutes.sha256}"
+        yield (f"the document was changed: its hash is {hashed}, but {minutes.sha256} was recorded")
     if minutes.sha256 not in hashes_in_the_book(minutes):
-        yield f"the book of changes does not hold the hash {minutes.sha256}"
+        yield (f"the audit log does not contain the hash {minutes.sha256}")
     if minutes.meeting.state not in SETTLED:
-        yield f"the meeting is «{minutes.meeting.state}», although its minutes were confirmed"
+        yield (f"the meeting is «{minutes.meeting.state}», although its minutes were finalised")
     document = in_nfc(with_corrections(minutes.document, slips_of(minutes.meeting, minutes.document)))
     # Format 2 only adds the lists of approved items, so the rows still give a document of format 1.
     as_confirmed = {"format": 1} if document.get("format") == 1 else {}
@@ -62,7 +62,7 @@ def differences(frozen, live, at=""):
         for place, pair in enumerate(zip(frozen, live, strict=False), 1):
             yield from differences(*pair, f"{at}[{place}]")
     elif frozen != live:
-        yield f"{at}: confirmed was {words(frozen)}, now it is {words(live)}"
+        yield (f"{at}: finalised as {words(frozen)}, now {words(live)}")
 
 
 def words(value):

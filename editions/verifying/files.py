@@ -14,10 +14,13 @@ def file_faults(edition, said):
     """
     rows = {(row.kind, row.language): row for row in EditionFile.objects.filter(edition=edition).select_related("file")}
     if {words.files for words in frozen_words(said)} != {files_digest(rows.values())}:
-        yield "the hashes of its files are not those that the book of changes holds"
+        yield ("the hashes of its files do not match the audit log")
     snapshot = rows.get((EditionFile.Kind.JSON, ""))
     if snapshot and snapshot.sha256 != edition.sha256:
-        yield f"the file json is not its document: the SHA-256 is {snapshot.sha256}, of the document {edition.sha256}"
+        yield (
+            f"the JSON file does not match its document: its SHA-256 is {snapshot.sha256}, the document's is "
+            f"{edition.sha256}"
+        )
     for kind, language in expected_files():
         row = rows.pop((kind, language), None)
         name = f"{kind} {language}".strip()
@@ -27,14 +30,14 @@ def file_faults(edition, said):
             yield f"the file {name} was exchanged: recorded is {row.sha256}, stored is {row.file.sha256}"
         else:
             yield from bytes_faults(name, row.file)
-    yield from (f"the file {kind} {language} belongs to no output" for kind, language in rows)
+    yield from ((f"the file {kind} {language} is not an expected output") for kind, language in rows)
 
 
 def bytes_faults(name, file):
     try:
         hashed = sha256_of(file.path)
     except FileNotFoundError:
-        yield f"the bytes of the file {name} are missing: {file.path}"
+        yield (f"the content of the file {name} is missing: {file.path}")
         return
     if hashed != file.sha256:
-        yield f"the bytes of the file {name} were changed: their SHA-256 is {hashed}, recorded is {file.sha256}"
+        yield (f"the file {name} was changed: its SHA-256 is {hashed}, but {file.sha256} was recorded")

@@ -143,7 +143,7 @@ def report_faults(frozen, live):
     if now[: len(then)] != then:
         yield f"the verdicts on the report {frozen['key']} were changed"
     lost = hashes(frozen) - hashes(live)
-    yield from (f"evidence of the report {frozen['key']} is missing: {sha256}" for sha256 in sorted(lost))
+    yield from ((f"evidence for the report {frozen['key']} is missing: {sha256}") for sha256 in sorted(lost))
 
 
 def changes(name, frozen, live, fields, slips=set):
@@ -174,10 +174,10 @@ def author_faults(year, records):
     rows += [("reading", row, records.reading_keys[row.pk]) for row in records.readings]
     for kind, row, key in rows:
         if row.recorded_by_id not in told.get((models[kind], key, "recorded", ""), {row.recorded_by_id}):
-            yield f"the report {key} is by another account than the book says"
+            yield (f"the author of the report {key} does not match the audit log")
         for verdict in records.verdicts.get((kind, row.pk), []):
             if verdict.by_id not in told.get((models[kind], key, verdict.verdict, verdict.reason), {verdict.by_id}):
-                yield f"a verdict on the report {key} is by another account than the book says"
+                yield (f"the author of a verdict on the report {key} does not match the audit log")
 
 
 def decision_faults(frozen, live):
@@ -205,7 +205,7 @@ def meeting_faults(frozen, live):
     for row in frozen:
         name, now = f"the meeting {row['key']}", there.get(row["key"])
         if now is None:
-            yield f"{name} is missing or its minutes are not published any more"
+            yield (f"{name} is missing or its minutes are no longer published")
         else:
             fields = [field for field in MEETING if row[field] is not None]
             yield from changes(name, row, now, fields, partial(corrected, "meeting", row["key"]))

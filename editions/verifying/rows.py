@@ -20,10 +20,10 @@ def row_faults(edition, said):
     """Every fault of one row; ``said`` are the book's lines of this edition."""
     hashed = sha256_of(edition.document)
     if hashed != edition.sha256:
-        yield f"the document was changed: its SHA-256 is {hashed}, recorded is {edition.sha256}"
+        yield (f"the document was changed: its SHA-256 is {hashed}, but {edition.sha256} was recorded")
     document = read(edition)
     if document is None:
-        yield "the document is no JSON"
+        yield ("the document is not valid JSON")
         return
     if canonical(document) != edition.document:
         yield "the document is not in its canonical form"
@@ -72,13 +72,13 @@ def frozen_words(said):
 def life_faults(edition, said):
     """Hash, state, times and decision stand outside of the document: the book tells each of them once."""
     if edition.sha256 not in [words.sha256 for words in frozen_words(said)]:
-        yield f"the book of changes does not hold the hash {edition.sha256}"
+        yield (f"the audit log does not contain the hash {edition.sha256}")
     moves = [line for line in said if line.old != line.new and line.new in SAID_ONCE]
     by_state = {line.new: line for line in moves}
     if len(moves) != len(by_state):
-        yield f"the book of changes tells it more than once: {', '.join(line.new for line in moves)}"
+        yield (f"the audit log records it more than once: {', '.join(line.new for line in moves)}")
     if moves and moves[-1].new != edition.state:
-        yield f"the row says it is {edition.state}, the book says {moves[-1].new}"
+        yield (f"the row says it is {edition.state}, the audit log says {moves[-1].new}")
     yield from time_faults(edition, by_state)
     yield from decision_faults(edition, said, by_state.get(State.PUBLISHED))
 
@@ -87,7 +87,7 @@ def time_faults(edition, by_state):
     for name, state in (("frozen_at", State.FROZEN), ("published_at", State.PUBLISHED)):
         line, now = by_state.get(state), getattr(edition, name)
         if line is not None and now is not None and line.at != now:
-            yield f"{name}: the row says {now.isoformat()}, the book says {line.at.isoformat()}"
+            yield (f"{name}: the row says {now.isoformat()}, the audit log says {line.at.isoformat()}")
 
 
 def decision_faults(edition, said, published):
@@ -96,10 +96,10 @@ def decision_faults(edition, said, published):
         proposals = [line.why for line in said if line.old == line.new == State.FROZEN]
         is_tied = bool(proposals) and proposals[-1].startswith("proposed: ")
         if is_tied != (edition.decision_id is not None):
-            yield f"the row says {edition.decision and edition.decision.key} is to publish it, the book does not"
+            yield (f"the row says {edition.decision and edition.decision.key} is to publish it, the audit log does not")
         return
     if published is not None and published.why != edition.decision.number:
-        yield f"the row says {edition.decision.number} published it, the book says {published.why}"
+        yield (f"the row says {edition.decision.number} published it, the audit log says {published.why}")
     if edition.decision.state != "adopted":
         yield "it is published, but its decision is not adopted"
 
@@ -107,9 +107,9 @@ def decision_faults(edition, said, published):
 def seal_faults(edition):
     """It carries a seal of the book over all that led to it."""
     if not edition.seal:
-        yield "it carries no seal of the book"
+        yield ("it has no audit checksum")
     elif not Seal.objects.filter(root=edition.seal).exists():
-        yield f"the seal {edition.seal} that it carries is not in the book"
+        yield (f"its checksum {edition.seal} is not in the audit log")
 
 
 def chain_faults(editions):
@@ -117,9 +117,12 @@ def chain_faults(editions):
     before = ""
     for place, edition in enumerate(editions, 1):
         if edition.place != place:
-            yield f"{edition.key}: it stands at place {edition.place} of its chain, expected was {place}"
+            yield (f"{edition.key}: it is at position {edition.place} in its chain, expected {place}")
         if edition.previous != before:
-            yield f"{edition.key}: it follows {edition.previous or 'nothing'}, the edition before is {before or 'none'}"
+            yield (
+                f"{edition.key}: it follows {edition.previous or 'nothing'}, but the previous report is "
+                f"{before or 'none'}"
+            )
         before = edition.sha256
 
 
@@ -132,7 +135,7 @@ def dropped(editions, lines):
     for key, said in lines.items():
         for words in (FrozenWords.of(line.why) for line in said if is_freezing(line)):
             if words.sha256 not in there:
-                yield f"{key}: the edition with the hash {words.sha256} was frozen and is missing"
+                yield (f"{key}: the report with the hash {words.sha256} was finalised and is missing")
 
 
 def book_faults():
@@ -143,9 +146,9 @@ def book_faults():
             if line_hash(line) != line.sha256:
                 yield f"the book: line {line.pk} was changed ({line})"
         if seal.previous != previous:
-            yield f"the book: seal {seal} does not follow the seal before it"
+            yield (f"audit log: checksum {seal} does not follow the previous checksum")
         if len(lines) != seal.count or seal_root(seal.previous, [line.sha256 for line in lines]) != seal.root:
-            yield f"the book: the lines {seal} are not those that were sealed"
+            yield (f"audit log: entries {seal} do not match their checksum")
         previous, last = seal.root, seal.last_id
     yield from unsealed_faults(last)
 
@@ -160,4 +163,4 @@ def unsealed_faults(last):
         total = sum(Seal.objects.values_list("count", flat=True))
         there = StateChange.objects.filter(pk__lte=sealed["last"]).count()
         if there != total:
-            yield f"the book: {total} lines were sealed, {there} are there"
+            yield (f"audit log: the checksum covers {total} entries, but {there} were found")

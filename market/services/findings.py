@@ -37,7 +37,7 @@ def accept_finding(*, finding, by, seen=None):
     """
     finding = lock_finding(finding)
     if seen is not None and seen != finding.row_version and finding.state == State.IDENTIFIED:
-        text = _("The finding was changed after you opened this page. Read it as it is now, then accept it.")
+        text = _("The finding changed after you opened this page. Review the current version before accepting it.")
         raise ValidationError(text, code="changed")
     move(finding, State.ACCEPTED, by=by, accepted_on=today())
     return settle(finding, by=by)
@@ -49,9 +49,9 @@ def reject_finding(*, finding, by, why):
     finding = lock_finding(finding)
     why = normalise(why).strip()
     if not why:
-        raise ValidationError(_("Say why the finding is rejected."), code="required")
+        raise ValidationError(_("Enter a reason for rejecting the finding."), code="required")
     if finding.state == State.ADDRESSED:
-        raise ValidationError(_("Plans address this finding. Take them off first."), code="linked")
+        raise ValidationError(_("This finding has linked plans. Unlink them first."), code="linked")
     return move(finding, State.REJECTED, by=by, why=why, rejected_on=today(), rejected_because=why)
 
 
@@ -65,7 +65,9 @@ def link_plan(*, finding, plan, by, note=""):
     finding = lock_finding(finding)
     require_open(finding)
     if has_ended(today(), plan.stopped_on, end_included=False):
-        raise ValidationError(_("%(plan)s was stopped: it addresses nothing. Choose another plan.") % {"plan": plan})
+        raise ValidationError(
+            _("%(plan)s was stopped, so it cannot address a finding. Choose another plan.") % {"plan": plan}
+        )
     link = FindingPlan(finding=finding, plan=plan, note=note)
     link.full_clean()
     link.save(force_insert=True)
@@ -84,7 +86,7 @@ def unlink_plan(*, link, by):
     require_open(finding)
     found = FindingPlan.objects.filter(pk=link.pk, finding=finding).select_related("plan__year").first()
     if found is None:
-        raise ValidationError(_("This plan is not linked any more."), code="decided")
+        raise ValidationError(_("This plan is no longer linked."), code="decided")
     found.delete()
     record_change(finding, by=by, old=finding.state, new=finding.state, why=f"{UNLINKED}: {found.plan.key}")
     return settle(finding, by=by)
@@ -99,7 +101,7 @@ def close_finding(*, finding, by, entry=None, reading=None, note=""):
     finding = lock_finding(finding)
     require_addressed(finding)
     if (entry is None) == (reading is None):
-        raise ValidationError(_("Choose the one report that shows that the gap is closed."), code="required")
+        raise ValidationError(_("Choose one report that shows the gap has been closed."), code="required")
     proof = hold(entry, reading)
     require_proof(finding, proof)
     fields = {"closing_entry": proof} if entry else {"closing_reading": proof}
@@ -113,9 +115,9 @@ def reopen_finding(*, finding, by, why):
     finding = lock_finding(finding)
     why = normalise(why).strip()
     if not why:
-        raise ValidationError(_("Say why the finding is opened again."), code="required")
+        raise ValidationError(_("Enter a reason for reopening the finding."), code="required")
     if finding.state != State.CLOSED:
-        raise ValidationError(_("Only a closed finding is opened again."), code="wrong_state")
+        raise ValidationError(_("Only a closed finding can be reopened."), code="wrong_state")
     no_proof = {"closed_on": None, "closing_entry": None, "closing_reading": None, "closing_note": ""}
     if has_live_plan(finding):
         return settle(move(finding, State.ADDRESSED, by=by, why=why, **no_proof), by=by)
@@ -179,18 +181,18 @@ def move(finding, state, *, by, why="", **fields):
 
 def require_open(finding):
     if finding.state == State.CLOSED:
-        raise ValidationError(_("The finding is closed. Open it again first."), code="wrong_state")
+        raise ValidationError(_("The finding is closed. Reopen it first."), code="wrong_state")
     if finding.state == State.REJECTED:
-        raise ValidationError(_("The finding was rejected. Write a new one."), code="wrong_state")
+        raise ValidationError(_("The finding was rejected. Create a new one."), code="wrong_state")
 
 
 def require_addressed(finding):
     """What to do before it can be closed."""
     words = {
-        State.IDENTIFIED: _("Nobody has accepted this finding yet. Accept it, and link the plan that addresses it."),
+        State.IDENTIFIED: _("This finding has not been accepted yet. Accept it, then link the plan that addresses it."),
         State.ACCEPTED: _("No approved plan addresses this finding yet. Link one first."),
-        State.CLOSED: _("The finding is closed already."),
-        State.REJECTED: _("The finding was rejected: there is nothing to close."),
+        State.CLOSED: _("The finding is already closed."),
+        State.REJECTED: _("The finding was rejected, so it cannot be closed."),
     }
     if finding.state in words:
         raise ValidationError(words[finding.state], code="wrong_state")
@@ -212,30 +214,33 @@ def require_proof(finding, proof):
     """A report of a linked plan, of a day on or after the finding's, verified by its newest verdict, with evidence."""
     if not finding.links.filter(plan=proof.plan).exists():
         raise ValidationError(
-            _("%(plan)s is not linked to this finding. Link it first, or choose a report of a linked plan.")
+            _("%(plan)s is not linked to this finding. Link it first, or choose a report from a linked plan.")
             % {"plan": proof.plan},
             code="other_plan",
         )
     newest = proof.verifications.order_by("-pk").first()
     if newest is None:
         raise ValidationError(
-            _("The technical supervisor has not verified this report yet. Close the finding after that."),
+            _(
+                "The technical supervisor has not verified this report yet. You can close the finding once it is "
+                "verified."
+            ),
             code="not_verified",
         )
     if newest.verdict != Verification.Verdict.VERIFIED:
         raise ValidationError(
-            _("The technical supervisor returned this report. Choose a verified one, or report anew."),
+            _("The technical supervisor returned this report. Choose a verified report, or submit a new one."),
             code="returned",
         )
     if proof.as_of < finding.identified_on:
         raise ValidationError(
-            _("This report is about a day before the finding (%(day)s): it cannot show that the gap is closed.")
+            _("This report predates the finding (%(day)s), so it cannot show that the gap has been closed.")
             % {"day": format_day(finding.identified_on)},
             code="too_early",
         )
     if not Evidence.objects.filter(**proof_filter(proof)).exists():
         raise ValidationError(
-            _("No evidence is attached to this report. Attach it at the progress desk, or choose another report."),
+            _("This report has no evidence. Attach some under “Record progress”, or choose another report."),
             code="no_evidence",
         )
 

@@ -62,7 +62,7 @@ def require_future(deadline):
     """Raises ValidationError for a deadline that is over, with the time by the clock of Tehran."""
     now = timezone.now()
     if deadline <= now:
-        text = _("The deadline %(deadline)s is over: it is %(now)s now. Choose a later one.")
+        text = _("The deadline %(deadline)s is in the past (it is now %(now)s). Choose a later one.")
         facts = {"deadline": format_moment(deadline), "now": format_moment(now)}
         raise ValidationError({"deadline": text % facts})
 
@@ -75,11 +75,11 @@ def open_need(*, need, by, seen=None):
     """
     need = lock_need(need)
     if seen is not None and seen != need.row_version and need.state == State.DRAFT:
-        text = _("The draft was changed after you opened this page. Read it as it is now, then open it.")
+        text = _("The draft changed after you opened this page. Review the current version before opening the request.")
         raise ValidationError(text, code="changed")
     require_future(need.deadline)
     if not need.capabilities.exists():
-        text = _("Choose at least one capability: by it the firms are found.")
+        text = _("Choose at least one capability, so that matching firms can be found.")
         raise ValidationError({"capabilities": text})
     need.opened_at = timezone.now()
     move_need(need, State.OPEN, by=by)
@@ -99,14 +99,16 @@ def add_to_need(*, need, by, text="", deadline=None):
     """
     need, text = lock_need(need), normalise(text)
     if not need.is_open:
-        raise ValidationError(_("The deadline is over: nothing is added and it cannot be moved any more."), code="over")
+        raise ValidationError(
+            _("The deadline has passed, so you can no longer add to the request or extend it."), code="over"
+        )
     if not text and not deadline:
-        raise ValidationError({"text": _("Write what you add, or a later deadline.")})
+        raise ValidationError({"text": _("Enter an addendum or a later deadline.")})
     last = need.addenda.last()
     if last and (last.text, last.deadline) == (text, deadline):
         return need
     if deadline and (deadline == need.deadline or (deadline < need.deadline and not need.is_state_purchase)):
-        words = _("The new deadline is later than %(deadline)s: firms rely on the time that they were given.")
+        words = _("The new deadline must be later than %(deadline)s, because firms rely on the time they were given.")
         raise ValidationError({"deadline": words % {"deadline": format_moment(need.deadline)}})
     publish_addendum(need, NeedAddendum(text=text, deadline=deadline, written_by=by))
     return need
@@ -115,7 +117,9 @@ def add_to_need(*, need, by, text="", deadline=None):
 def publish_addendum(need, added):
     """Save the addendum and its locked request, and tell everybody. Raises ValidationError."""
     if added.deadline and added.deadline <= need.opened_at:
-        text = _("The deadline must be after %(moment)s, when it was announced here. Otherwise withdraw it.")
+        text = _(
+            "The deadline must be after %(moment)s, when the tender was announced here. Otherwise, withdraw the tender."
+        )
         raise ValidationError({"deadline": text % {"moment": format_moment(need.opened_at)}})
     added.need = need
     added.full_clean()
@@ -148,7 +152,7 @@ def close_need(*, need, by=None):
 
 def close_locked(need, *, by):
     if need.state == State.OPEN and need.deadline > timezone.now():
-        text = _("Firms can answer until %(deadline)s: the request is not closed before.")
+        text = _("Firms can bid until %(deadline)s. The request cannot be closed before then.")
         raise ValidationError(text % {"deadline": format_moment(need.deadline)}, code="early")
     move_need(need, State.CLOSED, by=by)
     notices.tell_buyer(need, need.answers.standing().count())
@@ -173,9 +177,9 @@ def withdraw_need(*, need, by, why=""):
     need = lock_need(need)
     need.why = normalise(why)
     if need.state == State.OPEN and not need.is_open:
-        raise ValidationError(_("The deadline is over: record the outcome «not bought» instead."), code="over")
+        raise ValidationError(_("The deadline has passed. Record the outcome as “not bought” instead."), code="over")
     if need.state == State.OPEN and not need.why:
-        raise ValidationError({"why": _("Say why: the firms that answered read it.")})
+        raise ValidationError({"why": _("Enter a reason. The firms that bid will see it.")})
     move_need(need, State.WITHDRAWN, by=by, why=need.why)
     if need.opened_at:
         need.delivery = notices.tell_cancelled(need, standing_answers(need))
@@ -217,7 +221,7 @@ def refuse_interested(by, answers):
     """Nobody chooses among offers behind one of which their own firm stands."""
     own = NeedAnswer.objects.behind(Firm.objects.of(by).values("pk"))
     if own.filter(pk__in=[answer.pk for answer in answers]).exists():
-        text = _("You act for a firm that answered: somebody else records the outcome.")
+        text = _("You represent a firm that bid, so someone else must record the outcome.")
         raise ValidationError(text, code="interest")
 
 
@@ -228,27 +232,27 @@ def check_outcome(outcome, winner, answers):
     chosen = next((answer for answer in answers if answer.pk == winner), None)
     if outcome != Outcome.LOCAL:
         if winner is not None and not (outcome == Outcome.OUTSIDE and chosen and chosen.is_from_non_member):
-            text = _("An answer is chosen only when it was bought from a firm of the cluster.")
+            text = _("You can choose a winning bid only if the purchase was from a member firm.")
             raise ValidationError({"winner": text})
         return chosen
     if chosen is None:
-        raise ValidationError({"winner": _("Choose which answer won.")})
+        raise ValidationError({"winner": _("Choose the winning bid.")})
     return chosen
 
 
 def required_reason(why):
     why = normalise(why)
     if not why:
-        raise ValidationError({"why": _("Say why: the firms that answered read it.")})
+        raise ValidationError({"why": _("Enter a reason. The firms that bid will see it.")})
     return why
 
 
 def check_day(need, day):
     """The day of the outcome lies between the deadline and today. Raises ValidationError."""
     if day > today():
-        raise ValidationError({"decided_on": _("This day is still to come.")})
+        raise ValidationError({"decided_on": _("This date is in the future.")})
     if day < timezone.localdate(need.deadline):
-        raise ValidationError({"decided_on": _("This day is before the deadline.")})
+        raise ValidationError({"decided_on": _("This date is before the deadline.")})
     return day
 
 

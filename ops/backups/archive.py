@@ -22,8 +22,8 @@ PORTAL = "cluster-portal"
 SETTINGS, MANIFEST, UPLOADS = "settings.env", "manifest.json", "files/"
 MANIFEST_HASH = "manifest.sha256"
 CHUNK = 1024 * 1024
-DAMAGED = "The backup is cut short or was changed. Take another one."
-FOREIGN = "This file is no backup of the portal."
+DAMAGED = "The backup is truncated or was modified. Use another one."
+FOREIGN = "This file is not a portal backup."
 
 
 class Hashing:

@@ -120,7 +120,7 @@ def add_upload(archive: Archive, sha256: str, faults: list[str]) -> bool:
     with content:
         archive.add(name, cast(BinaryIO, content), content.size)
     if archive.hashes[name] != sha256:
-        faults.append(f"The upload {name} is not what was sent.")
+        faults.append(f"The upload {name} has changed since it was uploaded.")
     return True
 
 

@@ -43,7 +43,7 @@ def key_for(path: Path, known: str) -> str:
                 return known
     except OSError as error:
         raise BackupError(f"{path}: {error.strerror}.") from error
-    return getpass("The key of the backup: ")
+    return getpass("Backup key: ")
 
 
 def fits(typed: str, file: BinaryIO) -> bool:
@@ -70,7 +70,7 @@ class Sealing:
 
     def __init__(self, out: BinaryIO, typed: str) -> None:
         if len(typed) < SHORTEST_KEY:
-            raise BackupError(f"BACKUP_KEY is too short: it needs {SHORTEST_KEY} characters or more.")
+            raise BackupError(f"BACKUP_KEY is too short: it needs at least {SHORTEST_KEY} characters.")
         salt = os.urandom(SALT)
         self._out, self._waiting, self._number = out, bytearray(), 0
         self._key, proof = keys_from(typed, salt)
@@ -102,8 +102,8 @@ class Opened:
         if len(proof) == PROOF and proof != expected:
             what = "was made with another key" if typed else "is encrypted"
             raise BackupError(
-                f"The backup {what}. Give the key that stood in BACKUP_KEY on that day: "
-                f"BACKUP_KEY='…' {COMMAND} restore …"
+                f"The backup {what}. Use the BACKUP_KEY that was set when it was made: BACKUP_KEY='…' {COMMAND} "
+                "restore …"
             )
         self._next = stream.read(BLOCK + TAG)
 
@@ -123,6 +123,6 @@ class Opened:
         try:
             self._ready = self._key.decrypt(nonce_of(self._number, is_last=not self._next), block, None)
         except InvalidTag:
-            raise BackupError("The backup is cut short or was changed. Take another one.") from None
+            raise BackupError("The backup is truncated or was modified. Use another one.") from None
         self._number += 1
         return bool(self._ready)

@@ -42,7 +42,7 @@ def copy_tables(target: Target) -> dict[str, Table]:
             target.execute(sql.SQL("ALTER TABLE {} ENABLE TRIGGER USER").format(sql.Identifier(name)))
             continue_sequence(target, model)
             if summary(model, target_rows(target, model)) != copied[name]:
-                raise BackupError(f"The table {name} is not the same after copying.")
+                raise BackupError(f"The table {name} differs after copying.")
     target.execute("ANALYZE")
     return copied
 
@@ -51,7 +51,7 @@ def refuse_unknown(tables: Iterable[str]) -> None:
     """Full-text indexes and the list of migrations are each engine's own."""
     others = set(connection.introspection.table_names()) - {*tables, "django_migrations"}
     if unknown := sorted(name for name in others if "_trigrams" not in name and not name.startswith("sqlite_")):
-        raise BackupError(f"These tables are not the portal's and would be left behind: {', '.join(unknown)}.")
+        raise BackupError(f"These tables do not belong to the portal and would be left behind: {', '.join(unknown)}.")
 
 
 def copy_table(target: Target, model: type[models.Model]) -> Table:
@@ -66,7 +66,7 @@ def copy_table(target: Target, model: type[models.Model]) -> Table:
 
             return summary(model, written())
     except psycopg.Error as error:
-        raise BackupError(f"PostgreSQL refuses a row of {model._meta.db_table}: {error}") from error
+        raise BackupError(f"PostgreSQL rejected a row of {model._meta.db_table}: {error}") from error
 
 
 def columns(model: type[models.Model]) -> list[Any]:

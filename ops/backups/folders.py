@@ -25,7 +25,7 @@ def own_folder(root: Path) -> Iterator[Path]:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
-            raise BackupError("Another backup or restore is running. Wait until it has ended.") from None
+            raise BackupError("Another backup or restore is running. Wait until it has finished.") from None
         for left_over in root.glob(f"{UNFINISHED}*"):
             shutil.rmtree(left_over)
         with tempfile.TemporaryDirectory(prefix=UNFINISHED, dir=root) as folder:

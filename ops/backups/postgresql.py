@@ -42,7 +42,7 @@ def connected(name: str) -> Iterator[psycopg.Connection[tuple[Any, ...]]]:
     try:
         opened = psycopg.connect(**(connection.get_connection_params() | {"dbname": name}), autocommit=True)
     except psycopg.OperationalError as error:
-        raise BackupError(f"PostgreSQL cannot be reached, see DATABASE_URL: {error}") from error
+        raise BackupError(f"Cannot connect to PostgreSQL. Check DATABASE_URL: {error}") from error
     with closing(opened):
         try:
             yield opened
@@ -91,9 +91,9 @@ def clients(name: str, at_least: int) -> list[str]:
     fitting = sorted(version for version in found if fits(version, at_least))
     if fitting:
         return [found[version] for version in fitting]
-    here = f"only that of {max(found)} is here" if found else "it is not installed"
+    here = (f"only version {max(found)} is installed") if found else "it is not installed"
     raise BackupError(
-        f"{name} of PostgreSQL {at_least} is needed, and {here}: sudo apt install postgresql-client-{at_least}"
+        f"{name} for PostgreSQL {at_least} is required, but {here}: sudo apt install postgresql-client-{at_least}"
     )
 
 
@@ -117,7 +117,7 @@ def reader_of(dump: Path, server: int) -> str:
 def require_restorable(dump: Path, engine_version: str) -> None:
     with connected("postgres") as server:
         if int(engine_version) > major(server):
-            raise BackupError(f"The backup is of PostgreSQL {engine_version}, and this server is {major(server)}.")
+            raise BackupError(f"The backup is from PostgreSQL {engine_version}, but this server runs {major(server)}.")
         reader_of(dump, major(server))
 
 
@@ -192,7 +192,7 @@ def refuse_while_used(server: psycopg.Connection[Any]) -> None:
     server.execute(END_RESTING, [living_name()])
     others = [name for (name,) in server.execute(OTHERS, [living_name()])]
     if others:
-        raise BackupError(f"Somebody works in the database: {', '.join(others)}. End that, and restore again.")
+        raise BackupError(f"The database is in use: {', '.join(others)}. Close those connections and restore again.")
 
 
 @contextmanager

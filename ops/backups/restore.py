@@ -60,7 +60,7 @@ def restore_backup(
             engine().loaded(folder / engine().PART, folder, manifest["engine_version"]) as beside,
         ):
             if beside.rows() != manifest["rows"]:
-                raise BackupError("The loaded database has other rows than the backup says. Take another backup.")
+                raise BackupError("The restored rows do not match the backup's manifest. Use another backup.")
             with connected_to(beside.name):
                 bring_up_to_date()
                 with connection.cursor() as cursor:
@@ -79,12 +79,12 @@ def fitting(file: Path, key: str, folder: Path) -> dict[str, Any]:
     if theirs != ours:
         way = f" Then `{COMMAND} move_to_postgresql` moves it." if ours == "PostgreSQL" else ""
         raise BackupError(
-            f"The backup is of {theirs}, and DATABASE_URL names {ours}. Name a database of {theirs}.{way}"
+            f"The backup is from {theirs}, but DATABASE_URL points to {ours}. Point it to a {theirs} database.{way}"
         )
     if is_newer(manifest["migrations"]):
         raise BackupError(
-            f"The backup is of a newer release ({manifest['version']}) than the one installed here. "
-            "Install that release, then restore."
+            f"The backup is from a newer release ({manifest['version']}) than the one installed here. Install that "
+            "release, then restore."
         )
     if connection.vendor == "postgresql":
         postgresql.require_restorable(folder / postgresql.PART, manifest["engine_version"])
@@ -107,7 +107,7 @@ def back_up_first(root: Path, folder: Path) -> Path:
         return write_backup(root, own).backup.place
     except BackupError as error:
         raise BackupError(
-            f"The present data could not be backed up first: {error} To give them up, restore with --discard-present."
+            f"The current data could not be backed up first: {error} To discard it, restore with --discard-present."
         ) from error
 
 

@@ -17,7 +17,9 @@ from persian.jalali import to_jalali
 
 _NAME = re.compile(r"portal-(\d{8}T\d{6})Z\.(?:tar|sealed)", re.ASCII)
 OWNER = ".portal"
-OF_ANOTHER = "another portal keeps its backups there. Name a folder of its own in BACKUP_COPY. If that portal is gone,"
+OF_ANOTHER = (
+    "another portal keeps its backups there. Set BACKUP_COPY to a separate folder. If that portal no longer exists,"
+)
 _TIME = "%Y%m%dT%H%M%S"
 FRESH = dt.timedelta(days=2)
 MINUTE = dt.timedelta(minutes=1)  # two backups within one second get names of two seconds

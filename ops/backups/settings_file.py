@@ -46,7 +46,7 @@ def prepare_restore(words: list[str]) -> list[str]:
     is_configured = path.is_file() or "SECRET_KEY" in os.environ
     file = next((Path(word) for word in words[2:] if not word.startswith("-")), None)
     if file is None and not is_configured:
-        sys.exit(f"Name the file of a backup: {COMMAND} restore portal-….tar")
+        sys.exit(f"Specify a backup file: {COMMAND} restore portal-….tar")
     if file is None or (is_configured and "--with-settings" not in words):
         return words
     try:

@@ -18,7 +18,7 @@ PAGES = 100  # written in one step; the smallest database has ten times as many
 
 PATIENCE = 20  # seconds to wait for somebody who writes
 TABLES = "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
-IN_USE = "Somebody wrote into the database meanwhile, or is about to. Stop web and worker, and restore again."
+IN_USE = "Another process is writing to the database. Stop web and worker, and restore again."
 
 
 def living_file() -> Path:
@@ -45,7 +45,7 @@ def copy(folder: Path) -> Copied:
     """VACUUM INTO reads one moment, however long it takes, and holds nobody up."""
     plain, packed = folder / "copy.sqlite3", folder / PART
     if not living_file().exists():
-        raise BackupError(f"There is no database {living_file()}. Does DATABASE_URL name the right one?")
+        raise BackupError(f"There is no database {living_file()}. Check DATABASE_URL.")
     try:
         with opened(living_file()) as source:
             source.execute("VACUUM INTO ?", [str(plain)])

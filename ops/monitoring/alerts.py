@@ -74,7 +74,7 @@ def forget_waiting() -> None:
         waiting = Message.objects.filter(state=Message.State.WAITING, key__startswith=KEY)
         waiting.update(state=Message.State.CLOSED)
     except DatabaseError:
-        logger.warning("letters of earlier looks may still leave")
+        logger.warning("earlier alerts may still be sent")
 
 
 def digest(*parts: object) -> str:
@@ -132,5 +132,5 @@ def call(url: str, text: str | None = None) -> bool:
         with urllib.request.urlopen(request, timeout=ANSWER_WITHIN):  # noqa: S310
             return True
     except (OSError, ValueError) as error:
-        logger.warning("an address to call did not answer: %s", type(error).__name__)  # the address may hold a key
+        logger.warning(("a webhook did not respond: %s"), type(error).__name__)  # the address may hold a key
         return False

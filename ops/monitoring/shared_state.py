@@ -87,5 +87,5 @@ def folder_in_memory() -> Path:
     folder = (IN_MEMORY if IN_MEMORY.is_dir() else Path(tempfile.gettempdir())) / f"portal-{os.geteuid()}-{place}"
     folder.mkdir(mode=0o700, exist_ok=True)
     if folder.stat().st_uid != os.geteuid():
-        raise PermissionError(f"{folder} belongs to somebody else")
+        raise PermissionError(f"{folder} belongs to another user")
     return folder

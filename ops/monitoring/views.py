@@ -61,7 +61,7 @@ def metrics(request: HttpRequest) -> HttpResponse:
 def as_text(readings: list[Reading]) -> list[str]:
     """Each name once with its meaning, and all its values below it, as the format wants it."""
     families: dict[str, list[str]] = {}
-    families["wrong"] = ["# HELP portal_wrong Whether administrators are told of it\n", "# TYPE portal_wrong gauge\n"]
+    families["wrong"] = [("# HELP portal_wrong Whether the measure triggers an alert\n"), "# TYPE portal_wrong gauge\n"]
     families["wrong"] += [f'portal_wrong{{measure="{reading.name}"}} {int(reading.is_wrong)}\n' for reading in readings]
     for reading in readings:
         for name, value in reading.figures.items():

@@ -19,7 +19,7 @@ from ops.setup.parsers import GATEWAYS
 SECRET = re.compile(r"KEY|PASSWORD|TOKEN|SECRET|FALLBACKS")
 LOGIN = re.compile(r"(?<=://)([^:/@]*):[^@]*@")
 HIDDEN = "••••"
-FIRST_LINE = "# What each line means, and every other one that may stand here: .env.example\n"
+FIRST_LINE = "# See .env.example for what each setting means and for the other available settings.\n"
 
 
 def shown(text: str) -> list[str]:

@@ -31,8 +31,8 @@ def begin_anew() -> str:
     except (PermissionError, ProcessLookupError):
         return f"{BY_HAND}: {by_root}"
     if not until(lambda: all(is_replaced(state_of(unit), before[unit]) for unit in UNITS)):
-        return f"Web and worker were ended and have not begun again. Look at: systemctl status {' '.join(UNITS)}"
-    return "Web and worker have begun anew."
+        return f"Web and worker were stopped and have not restarted. Check: systemctl status {' '.join(UNITS)}"
+    return "Web and worker have restarted."
 
 
 def state_of(unit: str) -> dict[str, str]:

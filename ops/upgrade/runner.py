@@ -28,10 +28,10 @@ OTHER_MACHINES = (
 )
 QUIET_AFTER = 12  # seconds: the worker ends what it has in hand, and pages that were asked for are answered
 GOES_ON = (
-    "The release that runs can use the tables as they are now and goes on. Nothing was taken back, so that nothing is "
-    "lost that people wrote meanwhile."
+    "The running release can use the tables as they are and is still running. Nothing was rolled back, so nothing "
+    "entered in the meantime is lost."
 )
-AGAIN = f"Mend what stands above and call `{COMMAND} upgrade` again."
+AGAIN = f"Fix the problem above and run `{COMMAND} upgrade` again."
 
 
 def upgrade(say: Callable[[str], None], *, is_stopped: bool = False, despite_checks: bool = False) -> None:
@@ -42,14 +42,14 @@ def upgrade(say: Callable[[str], None], *, is_stopped: bool = False, despite_che
         rests = has_tables() and (needs_rest(missing) or backup_of_interrupted() is not None)
         if rests and OBEYS_SINCE in missing and not is_stopped:
             raise UpgradeError(
-                "The release that ran here until now does not know the maintenance page. Nothing was changed. "
-                f"Stop web and worker, then call: {COMMAND} upgrade --stopped"
+                "The previous release does not support the maintenance page. Nothing was changed. Stop web and "
+                f"worker, then run: {COMMAND} upgrade --stopped"
             )
         if rests:
             refuse_while_others_work()
             refuse_without_way_back()
         for step in WHILE_PAGES_GO_ON:
-            take(step, say, f"Nothing was changed; the portal goes on as before. {AGAIN}")
+            take(step, say, (f"Nothing was changed; the portal is running as before. {AGAIN}"))
         if rests and backup_of_interrupted() is None:
             maintenance.begin()
             say("Maintenance page: shown")
@@ -66,7 +66,7 @@ def alone(command: str = "upgrade") -> Iterator[None]:
     another.
     """
     if os.geteuid() == 0 and (owner := Path(settings.DATA_DIR).owner()) != "root":
-        raise UpgradeError(f"Call it as the user of the portal: sudo -u {owner} {COMMAND} {command}")
+        raise UpgradeError(f"Run it as the portal's user: sudo -u {owner} {COMMAND} {command}")
     uploads = Path(settings.MEDIA_ROOT)  # each portal has its own
     uploads.mkdir(parents=True, exist_ok=True)
     handle = os.open(uploads / ".upgrade", os.O_RDWR | os.O_CREAT, 0o600)  # a mounted folder locks no folders
@@ -74,7 +74,7 @@ def alone(command: str = "upgrade") -> Iterator[None]:
         try:
             fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
-            raise UpgradeError("Another upgrade or restore is running. Wait until it has ended.") from None
+            raise UpgradeError("Another upgrade or restore is running. Wait until it has finished.") from None
         yield
     finally:
         os.close(handle)
@@ -83,8 +83,8 @@ def alone(command: str = "upgrade") -> Iterator[None]:
 def refuse_newer_tables() -> None:
     if unknown := unknown_migrations():
         raise UpgradeError(
-            f"The database is of a later release than this one, {settings.PORTAL_VERSION}: it has {unknown[-1]}. "
-            "Nothing was changed. Put the later release into this folder."
+            f"The database is from a later release than this one, {settings.PORTAL_VERSION}: it has {unknown[-1]}. "
+            "Nothing was changed. Put the later release in this folder."
         )
 
 
@@ -97,8 +97,8 @@ def refuse_while_others_work() -> None:
         others = ", ".join(address for (address,) in cursor.fetchall())
     if others:
         raise UpgradeError(
-            f"Another machine of the portal works with the database: {others}. Nothing was changed. Stop it there, and "
-            "call this again: systemctl stop cluster-portal-web cluster-portal-worker"
+            f"Another machine is using the portal's database: {others}. Nothing was changed. Stop the portal there, "
+            "and run this again: systemctl stop cluster-portal-web cluster-portal-worker"
         )
 
 
@@ -146,10 +146,10 @@ def check(name: str, say: Callable[[str], None], *, despite_checks: bool) -> Non
     except (ComplaintError, CommandError) as complaint:
         if not despite_checks:
             raise UpgradeError(
-                f"{name} complains:\n{complaint}\n"
-                f"If that was so before the upgrade too, call: {COMMAND} upgrade --despite-checks"
+                f"{name} failed:\n{complaint}\nIf it also failed before the upgrade, run: {COMMAND} upgrade "
+                "--despite-checks"
             ) from complaint
-        say(f"{name} complains, and the upgrade goes on:\n{complaint}")
+        say(f"{name} failed, but the upgrade continues:\n{complaint}")
 
 
 def back_up(say: Callable[[str], None]) -> Path:
@@ -179,9 +179,9 @@ def go_back(backup: Path | None) -> str:
                 backup, key_for(backup, settings.BACKUP_KEY), bring_up_to_date=lambda: None, keep_former=False
             )
     except Exception as error:  # noqa: BLE001  (whatever it is, the page stays and a person is told)
-        return f"The database could not be brought back from {backup}: {error}\nThe maintenance page stays."
+        return f"The database could not be restored from {backup}: {error}\nThe maintenance page stays on."
     maintenance.end()
     return (
-        "The database is as it was before the upgrade, and the release before goes on. Before web or worker are "
-        "started again, put its code back into this folder (docs/upgrading.md)."
+        "The database is as it was before the upgrade, and the previous release is still running. Before restarting "
+        "web or worker, put its code back in this folder (docs/upgrading.md)."
     )

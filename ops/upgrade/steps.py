@@ -51,7 +51,7 @@ def collect_static() -> str:
 
 def migrate() -> str:
     said_by("migrate", "--no-input", "--verbosity=0")
-    return "as this release needs them"
+    return "up to date"
 
 
 def freeze_minutes() -> str:
@@ -68,5 +68,5 @@ ON_THE_TABLES = [
     Step("Roles", lambda: said_by("apply_roles")),
     Step("Directory of firms", lambda: said_by("rebuild_directory")),
     Step("Search", lambda: f"{refresh_entries()} entries written"),
-    Step("Minutes confirmed before they were kept", freeze_minutes),
+    Step(("Minutes finalised before documents were stored"), freeze_minutes),
 ]

@@ -7,6 +7,7 @@ from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from accounts import waiting
 from core.admin.admin import WorkingDaysAdmin, column, isolated, jalali_year_filter
@@ -43,7 +44,7 @@ class SessionInline(TypedAdmin, admin.TabularInline):
 
     def get_formset(self, request, obj=None, **kwargs):
         """In Persian the subject of a session is another word than that of a message, which the model's name shares."""
-        return super().get_formset(request, obj, labels={"subject": _("what the session is about")}, **kwargs)
+        return super().get_formset(request, obj, labels={"subject": _("session topic")}, **kwargs)
 
 
 class WaitsFilter(waiting.WaitsFilter):
@@ -71,7 +72,7 @@ class CourseAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin, 
     fieldsets = [
         (None, {"fields": ["title", "title_en", ("kind", "level"), ("provider", "plan"), "sections", "teacher"]}),
         (
-            _("What is taught"),
+            _("Content"),
             {
                 "fields": [
                     "summary",
@@ -84,9 +85,9 @@ class CourseAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin, 
                 ]
             },
         ),
-        (_("Where"), {"fields": ["city", "place", "place_en", "online_link"]}),
+        (pgettext_lazy("trainings", "Location"), {"fields": ["city", "place", "place_en", "online_link"]}),
         (
-            _("Places and registration"),
+            _("Places and enrolment"),
             {"fields": [("seats", "offer_hours"), ("opens_on", "closes_on"), ("eligibility", "firm_quota")]},
         ),
         (_("Result"), {"fields": ["attendance_share"]}),
@@ -187,7 +188,7 @@ class CourseAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin, 
         address = reverse("admin:trainings_course_certificates", args=[course.pk])
         return format_html('<a href="{}">{}</a>', address, _("Open"))
 
-    shown_waiting = column(_("wait"), "waiting", localised)
+    shown_waiting = column(_("waiting"), "waiting", localised)
 
 
 COLUMNS = {field.name for field in Course._meta.concrete_fields}

@@ -38,9 +38,9 @@ def lock_vacancy(vacancy: Vacancy) -> Vacancy:
 def check_last_day(day: dt.date) -> dt.date:
     """Raises ValidationError for a day that is over, or so far away that it must be a slip."""
     if day < today():
-        raise ValidationError(_("This day is over. Choose the last day on which people can still apply."))
+        raise ValidationError(_("This date is in the past. Choose the last date on which people can apply."))
     if day > today() + AHEAD:
-        raise ValidationError(_("This is more than a year away. Choose an earlier day: you can offer it longer later."))
+        raise ValidationError(_("This is more than a year away. Choose an earlier date; you can extend it later."))
     return day
 
 
@@ -63,7 +63,9 @@ def prolong_and_tell(*, vacancy: Vacancy, by: Any) -> tuple[Vacancy, Outcome]:
     """``prolong_vacancy()``, with what was queued for its applicants."""
     vacancy = lock_vacancy(vacancy)
     if vacancy.state != State.OPEN:
-        raise ValidationError(_("This was closed already. Post it anew if somebody is wanted again."), code="closed")
+        raise ValidationError(
+            _("This vacancy is already closed. Post a new one if you are hiring again."), code="closed"
+        )
     old, vacancy.last_day = vacancy.last_day, max(vacancy.last_day, today()) + LONGER
     vacancy.asked_at = None
     keep(vacancy, "last_day", "asked_at")
@@ -156,10 +158,10 @@ def close_and_tell(
 def check_outcome(taken_on: int, from_course: int, named: int) -> None:
     """Who is named was taken on, and came from a course: the figures must have room for them."""
     if taken_on < named:
-        text = _("You ticked %(named)s people below, so at least as many were taken on.")
+        text = _("You ticked %(named)s people below, so the number hired must be at least that.")
         raise ValidationError({"taken_on": text % {"named": localised(named)}})
     if from_course > taken_on:
-        text = _("This is a part of those taken on, so it is %(limit)s at most.")
+        text = _("This cannot be more than the number of people hired (%(limit)s).")
         raise ValidationError({"from_course": text % {"limit": localised(taken_on)}})
 
 

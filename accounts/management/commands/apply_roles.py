@@ -4,7 +4,7 @@ from accounts.roles import ROLES, apply_roles
 
 
 class Command(BaseCommand):
-    help = "Give each group exactly the permissions that accounts/roles.py names. Safe to run again."
+    help = "Give each group exactly the permissions listed in accounts/roles.py. Safe to run again."
 
     def handle(self, *args, **options):
         apply_roles()

@@ -6,13 +6,13 @@ from council.services import freeze_missing
 
 
 class Command(BaseCommand):
-    help = "Compare confirmed minutes with their hash, the book of changes and the rows of the meeting."
+    help = "Check finalised minutes against their hash, the audit log and the meeting's records."
 
     def add_arguments(self, parser):
         parser.add_argument(
             "--freeze",
             action="store_true",
-            help="first freeze minutes that were confirmed before the portal kept documents",
+            help=("first store documents for minutes that were finalised before the portal stored them"),
         )
 
     def handle(self, *args, **options):
@@ -25,4 +25,4 @@ class Command(BaseCommand):
             self.stdout.write(line)
         if wrong:
             raise SystemExit(1)
-        self.stdout.write(f"{Minutes.objects.count()} minutes are as they were confirmed.")
+        self.stdout.write(f"{Minutes.objects.count()} sets of minutes are unchanged since they were finalised.")

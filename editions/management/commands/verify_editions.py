@@ -22,8 +22,10 @@ class Command(BaseCommand):
                 self.stdout.write(fault)
                 found += 1
         except StorageError as error:
-            raise CommandError(f"The storage of the uploads does not answer: {error}") from error
+            raise CommandError(f"The upload storage is not responding: {error}") from error
         if found:
             raise SystemExit(1)
         count = YearEdition.objects.frozen().count()
-        self.stdout.write(f"{count} editions checked: rows, files, chain, seals and histories are as they were frozen.")
+        self.stdout.write(
+            f"{count} annual reports checked: records, files, chain, checksums and histories are unchanged."
+        )

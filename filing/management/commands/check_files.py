@@ -7,7 +7,7 @@ from filing.storage import StorageError
 
 
 class Command(BaseCommand):
-    help = "Compare the stored files with their rows: missing or changed ones are an error, left-over ones are named."
+    help = "Check stored files against their records. Missing or changed files are errors; orphaned files are listed."
 
     def handle(self, *args, **options):
         """Left-overs come from rolled-back uploads; they harm nobody and may be removed by hand."""
@@ -16,12 +16,12 @@ class Command(BaseCommand):
             wrong = sorted(filter(None, map(self.fault, rows.values())))
             left_over = sorted(set(names_there(default_storage)) - set(rows))
         except StorageError as error:
-            raise CommandError(f"The storage of the uploads does not answer: {error}") from error
+            raise CommandError(f"The upload storage is not responding: {error}") from error
         for line in wrong + [f"left over {path}" for path in left_over]:
             self.stdout.write(line)
         if wrong:
             raise SystemExit(1)
-        self.stdout.write(f"{len(rows)} stored files are as they were sent.")
+        self.stdout.write(f"{len(rows)} stored files are unchanged since upload.")
 
     def fault(self, row):
         try:

@@ -9,22 +9,22 @@ from filing.storage import FolderStorage
 
 
 class Command(BaseCommand):
-    help = "Copy the uploads from the folder MEDIA_ROOT into the storage that MEDIA_STORAGE_URL names, or back."
+    help = "Copy the uploads from the MEDIA_ROOT folder to the storage in MEDIA_STORAGE_URL, or back."
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("--back", action="store_true", help="from the storage into the folder")
+        parser.add_argument("--back", action="store_true", help=("copy from the storage to the folder"))
 
     def handle(self, *args: Any, back: bool, **options: Any) -> None:
         """What is there already stays, so that it may be called again. Nothing is removed where it came from."""
         folder, shared = FolderStorage(), default_storage
         if not hasattr(shared, "knock"):
-            raise CommandError("Set MEDIA_STORAGE_URL first; the uploads lie in the folder MEDIA_ROOT.")
+            raise CommandError("Set MEDIA_STORAGE_URL first. The uploads are currently in the MEDIA_ROOT folder.")
         source, target = (shared, folder) if back else (folder, shared)
         try:
             copied, there = copy(source, target)
         except OSError as error:
-            raise CommandError(f"{error}\nWhat was copied until now stays: call this again.") from error
-        self.stdout.write(f"{copied} uploads copied, {there} were there already. Now call: {COMMAND} check_files")
+            raise CommandError(f"{error}\nFiles copied so far are kept. Run this command again.") from error
+        self.stdout.write(f"{copied} uploads copied, {there} already present. Now run: {COMMAND} check_files")
 
 
 def copy(source: Storage, target: Storage) -> tuple[int, int]:

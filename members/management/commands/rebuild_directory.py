@@ -4,7 +4,7 @@ from members.services import rebuild_directory
 
 
 class Command(BaseCommand):
-    help = "Make every entry of the public directory and every count beside its filters anew. Safe at any time."
+    help = "Rebuild the public directory and its filter counts. Safe to run at any time."
 
     def handle(self, *args, **options):
         self.stdout.write(f"{rebuild_directory()} firms are listed.")

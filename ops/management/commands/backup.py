@@ -8,7 +8,7 @@ from ops.backups.create import make_backup
 
 
 class Command(BaseCommand):
-    help = "Put database, uploads and settings into one file in BACKUP_ROOT, while the portal runs."
+    help = "Back up the database, uploads and settings to one file in BACKUP_ROOT while the portal is running."
 
     def handle(self, *args: Any, **options: Any) -> None:
         """One line says what was done; what was not done is an error, for whoever watches the exit status."""

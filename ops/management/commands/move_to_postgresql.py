@@ -41,7 +41,7 @@ class Command(BaseCommand):
         if connection.vendor != "sqlite":
             raise CommandError("This portal already uses PostgreSQL.")
         if missing_migrations() or unknown_migrations():
-            raise CommandError(f"The database is of another release. Run `{COMMAND} upgrade` first.")
+            raise CommandError(f"The database is from another release. Run `{COMMAND} upgrade` first.")
         url = (url or getpass.getpass("URL of the PostgreSQL database (not shown): ")).strip()
         try:
             with alone("move_to_postgresql"), connected(url) as target:
@@ -84,7 +84,7 @@ class Command(BaseCommand):
 def connected(url: str) -> Iterator[Target]:
     config = Env.db_url_config(url) if url.startswith(("postgres", "psql", "pgsql")) else None
     if config is None:
-        raise BackupError("Name the database as postgres://name:password@host:5432/database.")
+        raise BackupError("Specify the database as postgres://name:password@host:5432/database.")
     names = {"dbname": "NAME", "user": "USER", "password": "PASSWORD", "host": "HOST", "port": "PORT"}
     given = {name: config[key] for name, key in names.items() if config.get(key)} | config.get("OPTIONS", {})
     try:
@@ -104,7 +104,7 @@ def refuse_if_used(target: Target) -> None:
         not tables >= PORTAL_TABLES
         or target.execute("SELECT FROM accounts_user UNION ALL SELECT FROM filing_statechange LIMIT 1").fetchall()
     ):
-        raise BackupError("The PostgreSQL database already holds data. Name an empty one.")
+        raise BackupError("The PostgreSQL database already contains data. Specify an empty one.")
 
 
 def run_on(url: str, *command: str) -> subprocess.CompletedProcess[str]:

@@ -10,10 +10,10 @@ from ops.upgrade.steps import checks, run_check
 
 
 class Command(BaseCommand):
-    help = "Make a backup and run every integrity check. The monitor alerts about each that fails."
+    help = "Make a backup and run every integrity check. The monitor sends an alert for each failure."
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("--checks-only", action="store_true", help="make no backup")
+        parser.add_argument("--checks-only", action="store_true", help=("skip the backup"))
 
     def handle(self, *args: Any, checks_only: bool, **options: Any) -> None:
         failed = [] if checks_only or self.back_up() else ["backup"]

@@ -32,10 +32,10 @@ def refuse_data_of_others() -> None:
     """The settings of a backup name the database of the portal that it was made of, which may run on this machine."""
     if engine().has_data():
         raise BackupError(
-            f"This folder has no settings, and the database that those of the backup name, "
-            f"{connection.settings_dict['NAME']}, holds data: it may be that of a portal that runs. "
-            f"To try the backup, name another one: DATABASE_URL='…' {COMMAND} restore … "
-            "To replace these data, add --with-settings."
+            "This folder has no settings, and the database in the backup's settings, "
+            f"{connection.settings_dict['NAME']}, contains data and may belong to a running portal. To test the "
+            f"backup, use another database: DATABASE_URL='…' {COMMAND} restore … To replace that data, add "
+            "--with-settings."
         )
 
 
@@ -59,15 +59,15 @@ def at_rest() -> Iterator[None]:
 
 class Command(BaseCommand):
     help = (
-        "Put the portal of a backup in the place of this one: database, uploads, and settings where there are none. "
-        "What stood here before is backed up."
+        "Replace this portal with a backup: database, uploads, and settings if there are none. The current data is "
+        "backed up first."
     )
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("file", type=Path, help="such as backups/portal-20261223T220000Z.tar")
-        parser.add_argument("--check", action="store_true", help="only read the file and say what is in it")
-        parser.add_argument("--with-settings", action="store_true", help="also replace the .env that is here")
-        parser.add_argument("--discard-present", action="store_true", help="do not back up what stands here now")
+        parser.add_argument("--check", action="store_true", help=("only read the file and list its contents"))
+        parser.add_argument("--with-settings", action="store_true", help=("also replace the existing .env"))
+        parser.add_argument("--discard-present", action="store_true", help=("do not back up the current data"))
         parser.add_argument("--settings-to", type=Path, help=SUPPRESS)  # added by manage.py
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -87,7 +87,7 @@ class Command(BaseCommand):
             raise CommandError(f"Nothing was restored. {error}") from error
         self.describe(restored.manifest)
         if restored.former:
-            self.stdout.write(f"What stood here before is in {restored.former}.")
+            self.stdout.write(f"The previous data is in {restored.former}.")
         self.write_settings(restored, options["settings_to"])
         self.finish()
 
@@ -104,7 +104,7 @@ class Command(BaseCommand):
             former = place.with_name(f"{place.name}.former")
             if place.exists():
                 place.replace(former)
-                self.stdout.write(f"The settings that stood here before are in {former}.")
+                self.stdout.write(f"The previous settings are in {former}.")
             write_settings(with_environment(restored.settings), place)
             self.stdout.write(f"The settings are in {place}.")
         elif values_in(restored.settings).get("SECRET_KEY") not in {
@@ -112,8 +112,8 @@ class Command(BaseCommand):
             *settings.SECRET_KEY_FALLBACKS,
         }:
             self.stderr.write(
-                "The backup has another SECRET_KEY than this machine: nobody's authenticator app will be accepted. "
-                "Restore again with --with-settings, or put the old key into SECRET_KEY_FALLBACKS."
+                "The backup has a different SECRET_KEY from this machine, so authenticator apps will not work. "
+                "Restore again with --with-settings, or add the old key to SECRET_KEY_FALLBACKS."
             )
 
     def finish(self) -> None:
@@ -123,12 +123,12 @@ class Command(BaseCommand):
         restart = begin_anew()
         complaints = [name for name in ("check", *checks()) if not self.passes(name)]
         if not complaints:
-            self.stdout.write("The data are restored and checked.")
+            self.stdout.write("The data has been restored and checked.")
         self.stdout.write(restart)
         if restart.startswith(BY_HAND):
             self.stdout.write("Until then, pages answer 503.")
         if complaints:
-            raise CommandError(f"The data are restored, but these checks complain: {', '.join(complaints)}.")
+            raise CommandError(f"The data has been restored, but these checks failed: {', '.join(complaints)}.")
 
     def passes(self, name: str) -> bool:
         passed, output = run_check(name)

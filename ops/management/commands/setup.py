@@ -16,19 +16,17 @@ from ops.setup.wizard import go_through
 
 LANGUAGES = {"1": "fa", "۱": "fa", "fa": "fa", "2": "en", "۲": "en", "en": "en"}
 EPILOG = f"""\
-Secrets have no flags, which everybody on the machine could read: they are taken from the environment, or from a file
-that --secrets names, with lines NAME=value: {", ".join(SECRETS)}.
+Secrets have no flags, because other users of the machine could read them. They are read from the environment, or
+from the file given with --secrets, as NAME=value lines: {", ".join(SECRETS)}.
 
-Exit status: 0 all is done, 2 an answer is missing or wrong, 3 database, mail server or SMS do not work (in both cases
-no setting was changed), 4 the settings are written but what follows failed, 130 it was interrupted. Answers are kept
-until all is done, and offered when the command is called again.
+Exit status: 0 success, 2 an answer is missing or invalid, 3 the database, mail server or SMS is not working (in both
+cases no setting was changed), 4 the settings were saved but a later step failed, 130 interrupted. Answers are saved
+until setup finishes, and offered as defaults when you run the command again.
 """
 
 
 class Command(BaseCommand):
-    help = (
-        "Set the portal up: settings, database, mail, SMS, first administrator, cluster; each is tried when answered."
-    )
+    help = "Set up the portal: settings, database, email, SMS, first administrator and cluster. Each answer is tested."
     requires_system_checks = ()
 
     def create_parser(self, prog_name: str, subcommand: str, **kwargs: Any) -> Any:
@@ -37,8 +35,10 @@ class Command(BaseCommand):
         )
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("--no-input", action="store_true", help="ask nothing: flags, earlier answers and defaults")
-        parser.add_argument("--language", choices=["fa", "en"], help="of the questions")
+        parser.add_argument(
+            "--no-input", action="store_true", help=("do not prompt; use flags, earlier answers and defaults")
+        )
+        parser.add_argument("--language", choices=["fa", "en"], help=("language of the prompts"))
         parser.add_argument("--secrets", type=Path, metavar="FILE", help="lines NAME=value, see below")
         with translation.override("en"):
             for name, question in QUESTIONS.items():

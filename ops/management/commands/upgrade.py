@@ -10,13 +10,15 @@ from ops.upgrade.runner import upgrade
 
 class Command(BaseCommand):
     help = (
-        "Bring database, roles and static files to the release in this folder: maintenance page where it is needed, "
-        "backup, all steps, all checks. What fails is taken back. Safe to run again."
+        "Upgrade the database, roles and static files to the release in this folder, with a maintenance page if "
+        "needed, a backup and all checks. A failed upgrade is rolled back. Safe to run again."
     )
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--stopped", action="store_true", help="web and worker are stopped")
-        parser.add_argument("--despite-checks", action="store_true", help="go on when a check complains of stored data")
+        parser.add_argument(
+            "--despite-checks", action="store_true", help=("continue even if a check finds problems in stored data")
+        )
 
     def handle(self, *args: Any, stopped: bool, despite_checks: bool, **options: Any) -> None:
         self.stdout.write(f"Cluster portal {settings.PORTAL_VERSION}")

@@ -19,12 +19,12 @@ from ops.monitoring.probes import (
 
 
 class Command(TranslatedCommand):
-    help = "Look once at everything that may stand still, and write to the administrators when that changed."
+    help = "Run every health check once, and alert the administrators if the status has changed."
 
     requires_system_checks = []  # the other commands do them; this one begins every minute
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("--show", action="store_true", help="print each measure")
+        parser.add_argument("--show", action="store_true", help=("print each measurement"))
 
     def handle(self, *args: Any, show: bool, **options: Any) -> None:
         """Silent, as cron likes it. It ends with 1, and does not call WATCH_PING_URL, if there was news for nobody."""
@@ -40,7 +40,7 @@ class Command(TranslatedCommand):
             verdict = "WRONG" if reading.is_wrong else "well " if reading.is_known else "?    "
             self.stdout.write(f"{verdict} {reading.title}: {reading.say()}")
         if not self.in_portal_language(lambda: notice(readings)):
-            self.stderr.write("Something changed, and nobody could be told.")
+            self.stderr.write("The status changed, but no one could be notified.")
             raise SystemExit(1)
         if settings.WATCH_PING_URL:
             call(settings.WATCH_PING_URL)

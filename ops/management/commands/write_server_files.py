@@ -10,13 +10,19 @@ from ops.server_config import CERTIFICATE, COMMAND, ServerFilesError, server_fil
 
 
 class Command(BaseCommand):
-    help = "Write the files of nginx and systemd for this machine, and a certificate of its own where there is none."
+    help = "Write the nginx and systemd files for this machine, and a self-signed certificate if there is none."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("--root", type=Path, default=Path("/"), help="a folder that stands for / (default: /)")
-        parser.add_argument("--user", default="", help="who runs the portal (default: the owner of its folder)")
-        parser.add_argument("--listen", action="append", default=[], help="an address for nginx (default: all)")
-        parser.add_argument("--http-port", type=int, default=80, help="where plain HTTP is led to HTTPS (default: 80)")
+        parser.add_argument("--root", type=Path, default=Path("/"), help=("the folder to use as / (default: /)"))
+        parser.add_argument(
+            "--user", default="", help=("the user who runs the portal (default: the owner of its folder)")
+        )
+        parser.add_argument(
+            "--listen", action="append", default=[], help=("the address nginx listens on (default: all)")
+        )
+        parser.add_argument(
+            "--http-port", type=int, default=80, help=("the port that redirects HTTP to HTTPS (default: 80)")
+        )
 
     def handle(self, *, root: Path, user: str, listen: list[str], http_port: int, **options: object) -> None:
         try:

@@ -12,12 +12,12 @@ logger = logging.getLogger(__name__)
 
 
 class Command(BaseCommand):
-    help = "Run the clock once: every job that the rooms registered. Safe to run at any time and more than once."
+    help = "Run every scheduled job once. Safe to run at any time and more than once."
 
     def handle(self, *args, **options):
         """One job's failure does not stop the others; staff are told, and the exit status says whether all went."""
         if maintenance.is_resting():
-            self.stdout.write("The portal is being upgraded; the next round does the work.")
+            self.stdout.write("The portal is being upgraded. The jobs will run next time.")
             return
         show_life()  # where there is no worker, this is one
         failed = {}
@@ -42,4 +42,4 @@ def tell_staff(failed):
             set_aside(name, "", error)
         forget_solved()
     except Exception:
-        logger.exception("tick: the failures could not be written down")
+        logger.exception("tick: the failures could not be recorded")

@@ -10,11 +10,11 @@ from post.tasks.worker import attempt, run_clock, work
 
 
 class Command(BaseCommand):
-    help = "Deliver the outbox every few seconds and run the clock every minute, until stopped by Ctrl-C or SIGTERM."
+    help = "Send the outbox every few seconds and run scheduled jobs every minute, until stopped by Ctrl-C or SIGTERM."
 
     def add_arguments(self, parser):
-        parser.add_argument("--every", type=float, default=3, help="seconds between two looks into the outbox")
-        parser.add_argument("--once", action="store_true", help="one round of each, then end")
+        parser.add_argument("--every", type=float, default=3, help=("seconds between checks of the outbox"))
+        parser.add_argument("--once", action="store_true", help=("run each once, then exit"))
 
     def handle(self, *args, every, once, **options):
         if not once:

@@ -22,13 +22,13 @@ USUAL = {"firms": 100_000, "decisions": 27_000, "enrolments": 100_000, "entries"
 
 class Command(TranslatedCommand):
     help = (
-        "Fill a database with as much sample data as a large cluster may collect, to measure the portal by. Only where "
-        "nothing but the sample is kept; an empty database gets the sample first."
+        "Fill a database with as much sample data as a large cluster might collect, for benchmarks. Works only if it "
+        "holds nothing but sample data; an empty database gets the sample data first."
     )
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         for kind, usual in USUAL.items():
-            parser.add_argument(f"--{kind}", type=int, default=usual, help=f"how many there are in the end ({usual:,})")
+            parser.add_argument(f"--{kind}", type=int, default=usual, help=(f"the final total ({usual:,})"))
 
     def handle(self, *args: Any, **options: Any) -> None:
         started = monotonic()

@@ -9,10 +9,10 @@ WORD = "remove"
 
 
 class Command(TranslatedCommand):
-    help = "Take the sample away: all its rows, files and accounts, in one transaction. For administrators."
+    help = "Remove all sample records, files and accounts in one transaction. For administrators."
 
     def add_arguments(self, parser):
-        parser.add_argument("--yes", action="store_true", help="do not ask")
+        parser.add_argument("--yes", action="store_true", help=("do not ask for confirmation"))
 
     def handle(self, *args, **options):
         if not options["yes"]:

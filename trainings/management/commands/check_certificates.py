@@ -4,13 +4,13 @@ from trainings.certifying.checking import Verdict, verdict_on
 from trainings.models import Certificate
 
 WORDS = {
-    Verdict.ALTERED: "does not say what was issued: row, hash and book do not fit",
+    Verdict.ALTERED: ("has changed since it was issued: its record, hash and audit log entry do not match"),
     Verdict.FOREIGN: "was issued by another portal",
 }
 
 
 class Command(BaseCommand):
-    help = "Compare every certificate with its hash and with the book of changes; the exit status says whether all fit."
+    help = "Check every certificate against its hash and the audit log. The exit status shows whether all match."
 
     def handle(self, *args, **options):
         """One query for each certificate; those whose data were removed on request are no fault."""
@@ -21,4 +21,4 @@ class Command(BaseCommand):
                 wrong += 1
         if wrong:
             raise SystemExit(1)
-        self.stdout.write("Every certificate is as it was issued.")
+        self.stdout.write("Every certificate is unchanged since it was issued.")
