@@ -17,7 +17,7 @@ pytestmark = pytest.mark.django_db
 Act = PlanProposal.Act
 
 
-@pytest.fixture(params=[1, 0], ids=["stops tomorrow", "stops today"])
+@pytest.fixture(params=[1, 0], ids=["stops tomorrow", "is stopped as of today"])
 def days_left(request):
     return request.param
 

@@ -76,13 +76,13 @@ def test_newer_code_on_tables_of_an_earlier_release_says_that_it_is_being_upgrad
     MigrationRecorder(connection).record_unapplied("trainings", "0010_people_have_titles")
 
     assert answer() == 503
-    assert caplog.messages == ["the database is of an earlier release: call `.venv/bin/python manage.py upgrade`"]
+    assert caplog.messages == ["the database is from an earlier release: run `.venv/bin/python manage.py upgrade`"]
 
 
 def test_the_clock_waits_for_the_next_round(db, upgrading, capsys):
     call_command("tick")
 
-    assert capsys.readouterr().out == "The portal is being upgraded; the next round does the work.\n"
+    assert capsys.readouterr().out == "The portal is being upgraded. The jobs will run next time.\n"
     assert not SignOfLife.objects.exists()
 
 

@@ -114,7 +114,7 @@ def test_a_reported_meeting_has_no_minutes_but_its_source():
     services.move_meeting(meeting=meeting, state="confirmed", by=None)
 
     assert Minutes.objects.count() == 0
-    assert check() == (["0 minutes are as they were confirmed."], 0)
+    assert check() == (["Finalised minutes checked and unchanged: 0."], 0)
 
 
 def test_neither_minutes_nor_corrections_can_be_changed_or_deleted(facilitator):
@@ -134,35 +134,35 @@ def test_neither_minutes_nor_corrections_can_be_changed_or_deleted(facilitator):
 def test_untouched_minutes_pass_the_check():
     rich_meeting()
 
-    assert check() == (["1 minutes are as they were confirmed."], 0)
+    assert check() == (["Finalised minutes checked and unchanged: 1."], 0)
 
 
 TAMPERS = [
-    ("UPDATE council_meeting SET place = %s", "دیگر", 'meeting.place: confirmed was "سالن یک", now it is "دیگر"'),
+    ("UPDATE council_meeting SET place = %s", "دیگر", 'meeting.place: finalised as "سالن یک", now "دیگر"'),
     (
         "UPDATE council_agendaitem SET title = %s WHERE title = 'بودجه'", "بودجه ۲",
-        'agenda[2].title: confirmed was "بودجه", now it is "بودجه ۲"',
+        'agenda[2].title: finalised as "بودجه", now "بودجه ۲"',
     ),
     (
         "UPDATE council_remark SET text = %s WHERE text <> ''", "مخالفیم",
-        'agenda[1].remarks[1].text: confirmed was "هم‌افزایی لازم است.", now it is "مخالفیم"',
+        'agenda[1].remarks[1].text: finalised as "هم\u200cافزایی لازم است.", now "مخالفیم"',
     ),
     (
         "UPDATE council_attendance SET status = %s WHERE status = 'apology'", "present",
-        'attendance[4].status: confirmed was "apology", now it is "present"',
+        'attendance[4].status: finalised as "apology", now "present"',
     ),
     (
         "UPDATE council_actionitem SET text = %s WHERE number = 1", "هیچ",
-        'action_items[1].text: confirmed was "فهرست شرکت‌ها", now it is "هیچ"',
+        'action_items[1].text: finalised as "فهرست شرکت\u200cها", now "هیچ"',
     ),
     (
         "UPDATE council_actionitem SET seat_id = (SELECT MIN(id) FROM council_seat WHERE role = %s) WHERE number = 1",
-        "secretary", 'action_items[1].seat.person: confirmed was "سارا امینی", now it is "حسین نوری"',
+        "secretary", 'action_items[1].seat.person: finalised as "سارا امینی", now "حسین نوری"',
     ),
     ("DELETE FROM council_remark WHERE text = %s", "", "agenda[1].remarks: 2 were confirmed, 1 are there"),
     ("DELETE FROM council_attendance WHERE person = %s", "مهدی چنانی", "attendance: 5 were confirmed, 4 are there"),
     ("DELETE FROM council_actionitem WHERE text = %s", "فهرست شرکت‌ها", "action_items: 2 were confirmed, 1 are there"),
-    ("UPDATE council_meeting SET state = %s", "held", "the meeting is «held», although its minutes were confirmed"),
+    ("UPDATE council_meeting SET state = %s", "held", "the meeting is «held», although its minutes were finalised"),
 ]  # fmt: skip
 
 
@@ -183,7 +183,7 @@ def test_an_adopted_decision_that_was_changed_is_named():
 
     sql("UPDATE council_decision SET text = %s WHERE number = '1403/02-01'", "هیچ")
 
-    fault = '1403-02: agenda[2].decisions[1].text: confirmed was "بودجه ۱٬۲۰۰٬۰۰۰ ریال تصویب شد.", now it is "هیچ"'
+    fault = '1403-02: agenda[2].decisions[1].text: finalised as "بودجه ۱٬۲۰۰٬۰۰۰ ریال تصویب شد.", now "هیچ"'
     assert check() == ([fault], 1)
 
 
@@ -197,8 +197,8 @@ def test_a_document_that_was_changed_is_named_with_both_hashes():
 
     assert check() == (
         [
-            f"1403-02: the document was changed: its hash is {digest(document)}, recorded is {minutes.sha256}",
-            "1403-02: format: confirmed was 3, now it is 2",
+            f"1403-02: the document was changed: its hash is {digest(document)}, but {minutes.sha256} was recorded",
+            "1403-02: format: finalised as 3, now 2",
         ],
         1,
     )
@@ -213,15 +213,15 @@ def test_a_document_and_its_hash_that_were_changed_together_do_not_stand_in_the_
 
     sql("UPDATE council_minutes SET document = %s, sha256 = %s", json.dumps(document), digest(document))
 
-    assert check() == ([f"1403-02: the book of changes does not hold the hash {digest(document)}"], 1)
+    assert check() == ([f"1403-02: the audit log does not contain the hash {digest(document)}"], 1)
 
 
 def test_minutes_that_are_gone_are_named_and_can_be_frozen_late():
     rich_meeting()
     sql("DELETE FROM council_minutes WHERE %s = 1", 1)
 
-    assert check() == (["1403-02: the minutes were confirmed, but their document is missing"], 1)
-    assert check("--freeze") == (["1403-02: frozen now", "1 minutes are as they were confirmed."], 0)
+    assert check() == (["1403-02: the minutes were finalised, but their document is missing"], 1)
+    assert check("--freeze") == (["1403-02: frozen now", "Finalised minutes checked and unchanged: 1."], 0)
     line = StateChange.objects.order_by("-pk").first()
     assert line.why == f"later SHA-256 {Minutes.objects.get().sha256}"
 
@@ -238,7 +238,7 @@ def test_what_goes_on_living_is_no_fault():
     seat.person = "زهرا کریمی‌نژاد"
     seat.save()
 
-    assert check() == (["1 minutes are as they were confirmed."], 0)
+    assert check() == (["Finalised minutes checked and unchanged: 1."], 0)
 
 
 def test_a_correction_needs_confirmed_minutes_and_is_added_once(facilitator):

@@ -86,7 +86,9 @@ def test_nothing_is_wrong_with_what_was_frozen(made):
     out = StringIO()
     call_command("verify_editions", stdout=out)
 
-    assert out.getvalue() == ("2 editions checked: rows, files, chain, seals and histories are as they were frozen.\n")
+    assert out.getvalue() == (
+        "2 annual reports checked: records, files, chain, checksums and histories are unchanged.\n"
+    )
 
 
 def test_a_changed_document_is_named_and_the_command_fails(made):
@@ -111,10 +113,10 @@ def test_a_changed_document_with_its_new_hash_breaks_chain_and_book(made):
     behind_the_back("editions_yearedition", f"document = '{quoted}'", "number = 1")
 
     assert found() == [
-        "1403/edition/2: it follows <hash>, the edition before is <hash>",
-        f"{ONE}: the edition with the hash <hash> was frozen and is missing",
-        f"{ONE}: the book of changes does not hold the hash <hash>",
-        f"{ONE}: the file json is not its document: the SHA-256 is <hash>, of the document <hash>",
+        "1403/edition/2: it follows <hash>, but the previous report is <hash>",
+        f"{ONE}: the report with the hash <hash> was finalised and is missing",
+        f"{ONE}: the audit log does not contain the hash <hash>",
+        f"{ONE}: the JSON file does not match its document: its SHA-256 is <hash>, the document's is <hash>",
     ]
 
 
@@ -122,7 +124,7 @@ def test_a_dropped_row_is_named_also_the_newest_which_no_chain_would_miss(made):
     EditionFile.objects.filter(edition=made.second).erase_sample()
     YearEdition.objects.filter(pk=made.second.pk).delete()
 
-    assert found() == ["1403/edition/2: the edition with the hash <hash> was frozen and is missing"]
+    assert found() == ["1403/edition/2: the report with the hash <hash> was finalised and is missing"]
 
 
 def test_an_edition_dropped_with_its_line_right_after_the_freezing_is_named(made):
@@ -134,7 +136,7 @@ def test_an_edition_dropped_with_its_line_right_after_the_freezing_is_named(made
     StateChange.objects.filter(model="editions.yearedition", object_key=edition.key, new="frozen").erase_sample()
 
     assert len(found()) == 2
-    assert found()[0].startswith("the book: the lines ")
+    assert found()[0].startswith("audit log: entries")
 
 
 def test_a_line_in_the_book_does_not_excuse_a_dropped_edition_of_facts(made):
@@ -145,7 +147,7 @@ def test_a_line_in_the_book_does_not_excuse_a_dropped_edition_of_facts(made):
     )
     YearEdition.objects.filter(pk=made.second.pk).delete()
 
-    assert "1403/edition/2: the edition with the hash <hash> was frozen and is missing" in found()
+    assert "1403/edition/2: the report with the hash <hash> was finalised and is missing" in found()
 
 
 def test_two_rows_that_were_swapped_are_named(made):
@@ -163,11 +165,11 @@ COLUMNS = {
     "as_of = '2025-01-01'": "as_of: the row says '2025-01-01', its document says '2025-03-20'",
     "erratum = 'دروغ'": "erratum: the row says 'دروغ', its document says ''",
     "erratum_en = 'lie'": "erratum_en: the row says 'lie', its document says ''",
-    "published_at = '2020-01-01 00:00:00+00'": "published_at: the row says <time>, the book says <time>",
-    "frozen_at = '2020-01-01 00:00:00+00'": "frozen_at: the row says <time>, the book says <time>",
-    "state = 'superseded'": "the row says it is superseded, the book says published",
-    "seal = ''": "it carries no seal of the book",
-    "decision_id = {other}": "the row says 1403/01-01 published it, the book says 1403/09-77",
+    "published_at = '2020-01-01 00:00:00+00'": "published_at: the row says <time>, the audit log says <time>",
+    "frozen_at = '2020-01-01 00:00:00+00'": "frozen_at: the row says <time>, the audit log says <time>",
+    "state = 'superseded'": "the row says it is superseded, the audit log says published",
+    "seal = ''": "it has no audit checksum",
+    "decision_id = {other}": "the row says 1403/01-01 published it, the audit log says 1403/09-77",
 }
 
 
@@ -182,7 +184,7 @@ def test_a_changed_column_is_named(made, change):
 def test_an_edition_that_was_taken_back_is_named(made):
     behind_the_back("editions_yearedition", "state = 'frozen', published_at = NULL", "number = 1")
 
-    assert found() == [f"{ONE}: the row says it is frozen, the book says published"]
+    assert found() == [f"{ONE}: the row says it is frozen, the audit log says published"]
 
 
 def test_an_edition_of_facts_that_was_turned_into_a_sample_is_named(made):
@@ -197,7 +199,7 @@ def test_an_edition_of_facts_that_was_turned_into_a_sample_is_named(made):
 def test_an_edition_that_somebody_tied_to_a_decision_is_named(made):
     behind_the_back("editions_yearedition", f"decision_id = {made.decision.pk}", "number = 2")
 
-    assert found() == ["1403/edition/2: the row says 1403/01-01 is to publish it, the book does not"]
+    assert found() == ["1403/edition/2: the row says 1403/01-01 is to publish it, the audit log does not"]
 
 
 def test_a_second_freezing_in_the_book_is_named(made):
@@ -205,9 +207,9 @@ def test_a_second_freezing_in_the_book_is_named(made):
     record_change(made.first, by=None, old="draft", new="frozen", why=f"facts {made.first.sha256} files {'a' * 64}")
 
     assert [fault for fault in found() if "frozen_at" not in fault] == [
-        f"{ONE}: the book of changes tells it more than once: frozen, published, frozen",
-        f"{ONE}: the row says it is published, the book says frozen",
-        f"{ONE}: the hashes of its files are not those that the book of changes holds",
+        f"{ONE}: the audit log records it more than once: frozen, published, frozen",
+        f"{ONE}: the row says it is published, the audit log says frozen",
+        f"{ONE}: the hashes of its files do not match the audit log",
     ]
 
 
@@ -224,7 +226,7 @@ def test_a_file_of_the_same_size_and_time_is_named(made):
     assert (path.stat().st_size, path.stat().st_mtime_ns) == (before.st_size, before.st_mtime_ns)
 
     assert found() == [
-        f"{ONE}: the bytes of the file json were changed: their SHA-256 is <hash>, recorded is <hash>",
+        f"{ONE}: the file json was changed: its SHA-256 is <hash>, but <hash> was recorded",
     ]
 
 
@@ -234,9 +236,9 @@ def test_missing_bytes_and_an_exchanged_file_are_named(made):
     behind_the_back("editions_editionfile", f"sha256 = '{'c' * 64}'", f"file_id = '{key_of(other)}'")
 
     assert [re.sub(r"files/\S+", "files/…", fault) for fault in found()] == [
-        f"{ONE}: the bytes of the file json are missing: files/…",
-        "1403/edition/2: the hashes of its files are not those that the book of changes holds",
-        "1403/edition/2: the file json is not its document: the SHA-256 is <hash>, of the document <hash>",
+        f"{ONE}: the content of the file json is missing: files/…",
+        "1403/edition/2: the hashes of its files do not match the audit log",
+        "1403/edition/2: the JSON file does not match its document: its SHA-256 is <hash>, the document's is <hash>",
         "1403/edition/2: the file json was exchanged: recorded is <hash>, stored is <hash>",
     ]
 
@@ -254,8 +256,8 @@ def test_a_forged_file_with_all_its_hashes_is_named(made, kind, language):
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_bytes(forged)
 
-    book = "1403/edition/2: the hashes of its files are not those that the book of changes holds"
-    document = "1403/edition/2: the file json is not its document: the SHA-256 is <hash>, of the document <hash>"
+    book = "1403/edition/2: the hashes of its files do not match the audit log"
+    document = "1403/edition/2: the JSON file does not match its document: its SHA-256 is <hash>, the document's is <hash>"
     assert found() == ([book, document] if kind == "json" else [book])
 
 
@@ -268,7 +270,7 @@ def test_a_dropped_file_row_is_named(made):
     EditionFile.objects.filter(edition=made.first, kind="json").erase_sample()
 
     assert found() == [
-        f"{ONE}: the hashes of its files are not those that the book of changes holds",
+        f"{ONE}: the hashes of its files do not match the audit log",
         f"{ONE}: the file json is missing",
     ]
 
@@ -303,7 +305,7 @@ def test_a_later_verdict_changes_nothing_that_was_frozen(made):
 def test_lost_evidence_is_named(made):
     Evidence.objects.filter(entry=made.verified).delete()
 
-    lost = "evidence of the report 1403/1/1@2024-05-25#1 is missing: <hash>"
+    lost = "evidence for the report 1403/1/1@2024-05-25#1 is missing: <hash>"
     assert found() == [f"{ONE}: {lost}", f"1403/edition/2: {lost}"]
 
 
@@ -323,10 +325,10 @@ HISTORIES = {
         '"2024-05-30"], is [{"en": "", "fa": "کار پیوسته"}, "50.00", "2024-05-21", "2024-06-09"]'
     ),
     "actionplans_verification SET by_id = {other} WHERE entry_id = {waiting}": (
-        "a verdict on the report 1403/1/1@2024-07-21#1 is by another account than the book says"
+        "the author of a verdict on the report 1403/1/1@2024-07-21#1 does not match the audit log"
     ),
     "actionplans_progressentry SET recorded_by_id = {other} WHERE id = {waiting}": (
-        "the report 1403/1/1@2024-07-21#1 is by another account than the book says"
+        "the author of the report 1403/1/1@2024-07-21#1 does not match the audit log"
     ),
 }
 
@@ -358,7 +360,7 @@ def test_changed_bytes_of_the_evidence_are_named_once(made):
     path.write_bytes(b"scam")
 
     assert found() == [
-        "the bytes of the file scan.pdf (evidence) were changed: their SHA-256 is <hash>, recorded is <hash>"
+        "the file scan.pdf (evidence) was changed: its SHA-256 is <hash>, but <hash> was recorded"
     ]
 
 
@@ -372,7 +374,7 @@ def test_changed_minutes_are_named_by_the_edition_and_by_their_own_check(made):
 
     told = found()
     assert f"{edition.key}: the meeting 1403-02 was changed: minutes_sha256 was '<hash>', is '<hash>'" in told
-    assert "minutes of 1403-02: the document was changed: its hash is <hash>, recorded is <hash>" in told
+    assert "minutes of 1403-02: the document was changed: its hash is <hash>, but <hash> was recorded" in told
 
 
 def test_a_changed_line_of_the_book_is_named(made):
@@ -390,6 +392,6 @@ def test_a_dropped_line_of_the_book_is_named(made):
     total = sum(row.count for row in seals)
 
     assert found() == [
-        f"the book: the lines {seal} are not those that were sealed",
-        f"the book: {total} lines were sealed, {total - 1} are there",
+        f"audit log: entries {seal} do not match their checksum",
+        f"audit log: the checksum covers {total} entries, but {total - 1} were found",
     ]

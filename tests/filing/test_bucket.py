@@ -145,10 +145,10 @@ def test_uploads_are_copied_into_the_bucket_and_back(endpoint, use, media, capsy
     call_command("copy_uploads", "--back")
 
     assert [line.split(".")[0] for line in capsys.readouterr().out.splitlines()] == [
-        "2 uploads copied, 0 were there already",
-        "0 uploads copied, 2 were there already",
-        "2 stored files are as they were sent",
-        "1 uploads copied, 1 were there already",
+        "2 uploads copied, 0 already present",
+        "0 uploads copied, 2 already present",
+        "2 stored files are unchanged since upload",
+        "1 uploads copied, 1 already present",
     ]
     assert (media / rows[0].path).read_bytes() == PDF
 
@@ -204,8 +204,8 @@ def test_a_restore_brings_back_to_the_bucket_what_is_lost_or_damaged_there(bucke
 @pytest.mark.parametrize(
     ("url", "key", "told"),
     [
-        ("/srv/uploads", "key", "names no storage"),
-        ("s3://uploads?endpont=https://s3.example", "key", "names no storage"),
+        ("/srv/uploads", "key", "is not a valid storage"),
+        ("s3://uploads?endpont=https://s3.example", "key", "is not a valid storage"),
         ("s3://uploads?endpoint=s3.example", "key", "no address"),
         ("s3://uploads?endpoint=https://s3.example", "", "MEDIA_STORAGE_KEY"),
     ],

@@ -115,7 +115,7 @@ def test_lost_and_damaged_uploads_are_named_and_all_else_is_kept(media, capsys):
 
     assert str(refused.value).splitlines() == [
         "The backup was made, but:",
-        f"The upload {changed.path} is not what was sent.",
+        f"The upload {changed.path} has changed since it was uploaded.",
         f"The upload {lost.path} is missing.",
     ]
     assert capsys.readouterr().out.startswith(f"{last_backup().place}: ")
@@ -203,7 +203,9 @@ def test_its_programs_are_found_without_a_path_and_must_be_as_new_as_the_server(
     monkeypatch.setenv("PATH", "")
     call_command("backup")
 
-    with pytest.raises(create.BackupError, match=r"pg_dump of PostgreSQL 99 is needed, and only that of \d+ is here: "):
+    with pytest.raises(
+        create.BackupError, match="pg_dump for PostgreSQL 99 is required, but only version \\d+ is installed: "
+    ):
         postgresql.program("pg_dump", 99)
     monkeypatch.setattr(postgresql, "FOLDERS", [])
     with pytest.raises(create.BackupError, match="it is not installed: sudo apt install postgresql-client-15"):

@@ -70,10 +70,10 @@ def test_a_backup_that_was_cut_or_changed_anywhere_is_refused(archive, key, tmp_
     middles = [700_000, whole.index(b'"rows"') if not key else len(whole) - 3000]
     for end in ends:
         damaged.write_bytes(whole[:end])
-        assert refusal(damaged, key) == "The backup is cut short or was changed. Take another one."
+        assert refusal(damaged, key) == "The backup is truncated or was modified. Use another one."
     for middle in middles:
         damaged.write_bytes(whole[:middle] + b"#" + whole[middle + 1 :])
-        assert refusal(damaged, key) == "The backup is cut short or was changed. Take another one."
+        assert refusal(damaged, key) == "The backup is truncated or was modified. Use another one."
 
 
 def test_a_sealed_file_that_ends_after_a_whole_block_is_noticed():
@@ -84,7 +84,7 @@ def test_a_sealed_file_that_ends_after_a_whole_block_is_noticed():
     cut = io.BytesIO(whole.getvalue()[: -BLOCK - TAG])
 
     assert Opened(io.BytesIO(whole.getvalue()), KEY).read(3 * BLOCK) == b"x" * (2 * BLOCK)
-    with pytest.raises(create.BackupError, match="cut short"):
+    with pytest.raises(create.BackupError, match="truncated"):
         Opened(cut, KEY).read(3 * BLOCK)
 
 
@@ -93,12 +93,12 @@ def test_other_files_other_engines_and_newer_releases_are_refused(archive, tmp_p
     letter.write_text("Dear colleague, " * 100)
     other, ours = ("SQLite", "PostgreSQL") if connection.vendor == "postgresql" else ("PostgreSQL", "SQLite")
 
-    assert refusal(letter) == "This file is no backup of the portal."
+    assert refusal(letter) == "This file is not a portal backup."
     assert refusal(archive(engine=other.lower())).startswith(
-        f"The backup is of {other}, and DATABASE_URL names {ours}."
+        f"The backup is from {other}, but DATABASE_URL points to {ours}."
     )
     newer = archive(migrations=["filing.0001_initial", "filing.9999_later"])
-    assert refusal(newer).startswith("The backup is of a newer release (9.9) than the one installed here.")
+    assert refusal(newer).startswith("The backup is from a newer release (9.9) than the one installed here.")
     assert refusal(archive(migrations=["a_room_to_come.0001_initial"])).endswith("Install that release, then restore.")
     assert refusal(tmp_path / "nowhere") == f"{tmp_path / 'nowhere'}: No such file or directory."
 
@@ -111,7 +111,7 @@ def test_with_a_key_nothing_can_be_read_and_without_it_nothing_comes_back(settin
 
     assert made.backup.place.suffix == ".sealed"
     assert b"SECRET_KEY" not in made.backup.place.read_bytes()
-    assert refusal(made.backup.place).startswith("The backup is encrypted. Give the key that stood in BACKUP_KEY")
+    assert refusal(made.backup.place).startswith("The backup is encrypted. Use the BACKUP_KEY that was set")
     assert refusal(made.backup.place, f"{KEY}?").startswith("The backup was made with another key.")
     with empty_place(tmp_path):
         restoring.restore_backup(made.backup.place, KEY, bring_up_to_date=lambda: None)
@@ -153,9 +153,9 @@ def test_the_command_puts_all_back_keeps_what_stood_there_and_checks_it(capsys, 
         restoring.restore_backup(former, "", bring_up_to_date=lambda: None, keep_former=False)
         assert User.objects.get(pk=person.pk).full_name == "پس"
 
-    assert f"What stood here before is in {former}." in said
-    assert "check_files: 1 stored files are as they were sent." in said
-    assert said.endswith("are restored and checked.\nNow restart web and worker.\nUntil then, pages answer 503.\n")
+    assert f"The previous data is in {former}." in said
+    assert "check_files: 1 stored files are unchanged since upload." in said
+    assert said.endswith("has been restored and checked.\nNow restart web and worker.\nUntil then, pages answer 503.\n")
 
 
 @pytest.mark.engines
@@ -213,7 +213,7 @@ def test_who_writes_meanwhile_is_noticed_and_loses_nothing(tmp_path, monkeypatch
             return made
 
         monkeypatch.setattr(restoring, "back_up_first", back_up_and_write)
-        with pytest.raises(create.BackupError, match=r"^Somebody (wrote into|works in) the database"):
+        with pytest.raises(create.BackupError, match=r"^(Another process is writing to the database|The database is in use)"):
             restoring.restore_backup(place, "", bring_up_to_date=lambda: None)
 
         if connection.vendor == "sqlite":  # on PostgreSQL nothing was committed yet
@@ -292,7 +292,7 @@ def test_the_settings_of_a_backup_never_lead_it_into_a_database_with_data(archiv
 
 
 def test_an_empty_machine_is_told_that_a_file_is_missing(empty_machine):
-    with pytest.raises(SystemExit, match=r"^Name the file of a backup: "):
+    with pytest.raises(SystemExit, match=r"^Specify a backup file: "):
         prepare_restore(["manage.py", "restore"])
 
 
@@ -319,7 +319,7 @@ def test_root_writes_no_files_that_the_portal_could_not_read(monkeypatch):
     monkeypatch.setattr(os, "geteuid", lambda: 0)
     monkeypatch.setattr(create.Path, "owner", lambda _path: "portal")
 
-    with pytest.raises(CommandError, match="Call it as the user of the portal: sudo -u portal "):
+    with pytest.raises(CommandError, match="Run it as the portal's user: sudo -u portal "):
         call_command("restore", "/nothing")
 
 

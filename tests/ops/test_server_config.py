@@ -99,7 +99,7 @@ def test_settings_that_no_visitor_could_use_are_refused_with_what_to_do(producti
 
 
 def test_the_portal_never_runs_as_root(production, tmp_path):
-    with pytest.raises(CommandError, match="a user of its own"):
+    with pytest.raises(CommandError, match="a dedicated user"):
         call_command("write_server_files", root=tmp_path, user="root")
 
 

@@ -101,7 +101,7 @@ def test_a_step_that_fails_is_taken_back_and_pages_go_on(upgrade):
     first, *others = str(failure.value).splitlines()
     assert first == "Tables: ValueError: a column is too short"
     assert others[0].startswith("The database is as it was before the upgrade")
-    assert others[-1] == "Mend what stands above and call `.venv/bin/python manage.py upgrade` again."
+    assert others[-1] == "Fix the problem above and run `.venv/bin/python manage.py upgrade` again."
     assert upgrade.restored == [upgrade.backup]
     assert not maintenance.is_resting()
 
@@ -110,7 +110,7 @@ def test_what_people_wrote_meanwhile_is_not_lost_for_a_step_that_fails(upgrade):
     """Nobody rested, so that the backup is older than the newest rows."""
     upgrade.missing, upgrade.does = ADDS, fail
 
-    with pytest.raises(runner.UpgradeError, match="nothing is lost that people wrote meanwhile"):
+    with pytest.raises(runner.UpgradeError, match="nothing entered in the meantime is lost"):
         upgrade.run()
 
     assert upgrade.restored == []
@@ -150,7 +150,7 @@ def test_a_check_that_complains_takes_the_upgrade_back_unless_it_always_did(upgr
     assert len(upgrade.restored) == 1
 
     assert upgrade.run(despite_checks=True)[-2:] == [
-        "check_files complains, and the upgrade goes on",
+        "check_files failed, but the upgrade continues",
         "Now restart web and worker.",
     ]
 
@@ -166,7 +166,7 @@ def test_every_command_that_checks_what_is_stored_is_run():
 def test_a_release_that_does_not_know_the_page_has_to_be_stopped_first(upgrade):
     upgrade.missing = [runner.OBEYS_SINCE, *BREAKS]
 
-    with pytest.raises(runner.UpgradeError, match=r"Stop web and worker, then call: .*manage"):
+    with pytest.raises(runner.UpgradeError, match=r"Stop web and worker, then run: .*manage"):
         upgrade.run()
     assert upgrade.seen == []
 
@@ -177,7 +177,7 @@ def test_another_machine_that_does_not_see_the_page_has_to_be_stopped_first(upgr
     monkeypatch.setattr(runner, "has_several", lambda: True)
     monkeypatch.setattr(runner, "OTHER_MACHINES", "SELECT '10.0.0.2'")
 
-    with pytest.raises(runner.UpgradeError, match=r"10\.0\.0\.2\. Nothing was changed\. Stop it there"):
+    with pytest.raises(runner.UpgradeError, match=r"10\.0\.0\.2\. Nothing was changed\. Stop the portal there"):
         upgrade.run()
     assert (upgrade.seen, maintenance.read()) == ([], None)
 
@@ -192,7 +192,7 @@ def test_the_connections_of_this_machine_are_not_taken_for_another(upgrade, monk
 def test_a_database_of_a_later_release_is_refused(upgrade):
     MigrationRecorder(connection).record_applied("council", "0999_later")
 
-    with pytest.raises(CommandError, match=r"The database is of a later release than this one.*council\.0999_later"):
+    with pytest.raises(CommandError, match=r"The database is from a later release than this one.*council\.0999_later"):
         call_command("upgrade")
     assert upgrade.seen == []
 
@@ -257,4 +257,4 @@ def test_web_and_worker_of_this_folder_begin_anew_where_systemd_has_them(folder,
         signal.signal(signal.SIGCHLD, signal.SIG_DFL)
 
     is_ours = folder == settings.BASE_DIR
-    assert said == ("Web and worker have begun anew." if is_ours else "Now restart web and worker.")
+    assert said == ("Web and worker have restarted." if is_ours else "Now restart web and worker.")

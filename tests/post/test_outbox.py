@@ -124,7 +124,7 @@ def test_without_a_gateway_numbers_and_codes_stay_out_of_the_log(caplog, setting
     letter(channel="sms", to="+989123456789", body="کد ۱۲۳۴", at_once=True)
     deliver_due()
 
-    assert "did not leave" in caplog.text
+    assert "was not sent" in caplog.text
     assert "989123456789" not in caplog.text
     assert "۱۲۳۴" not in caplog.text
 

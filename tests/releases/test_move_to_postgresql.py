@@ -57,4 +57,4 @@ def test_a_stored_release_moves_and_passes_every_check(tmp_path, empty_database)
     assert (firms > 50, next_key > last_key, disabled) == (True, True, [])
 
     (tmp_path / ".env").write_text("DEBUG=1\n")
-    assert "already holds data" in manage(tmp_path, "move_to_postgresql", url)[1]
+    assert "already contains data" in manage(tmp_path, "move_to_postgresql", url)[1]

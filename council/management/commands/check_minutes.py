@@ -25,4 +25,4 @@ class Command(BaseCommand):
             self.stdout.write(line)
         if wrong:
             raise SystemExit(1)
-        self.stdout.write(f"{Minutes.objects.count()} sets of minutes are unchanged since they were finalised.")
+        self.stdout.write(f"Finalised minutes checked and unchanged: {Minutes.objects.count()}.")
