@@ -48,17 +48,19 @@ class Promise:
 
 
 NOT_PUBLIC = [
-    Promise("Address and contacts (never public)", "members.Firm", "address contact_person contact_email"),
+    Promise("Address and contact details (never public)", "members.Firm", "address contact_person contact_email"),
     Promise("working notes (never public)", "council.AgendaItem", "notes"),
-    Promise("e-mail address for invitations (never public)", "council.Seat", "email"),
-    Promise("Your address is never public.", "ideas.Idea", "contact"),
-    Promise("Nothing of a firm without its consent, nothing of a person", "trainings.Learner", "email"),
-    Promise("whom firms can ask (only member firms see it)", "market.Need", "contact"),
-    Promise("Names and papers stay with the staff who check.", "market.ProcurementCase", "text note"),
+    Promise("email address for invitations (never public)", "council.Seat", "email"),
+    Promise("Your contact details and files are never made public", "ideas.Idea", "contact"),
+    Promise("It contains no firm’s details without consent, no personal data", "trainings.Learner", "email"),
+    Promise("contact for questions (visible to member firms only)", "market.Need", "contact"),
+    Promise(
+        "Names and documents are seen only by the staff who check the reports", "market.ProcurementCase", "text note"
+    ),
 ]
 NOT_FOR_STAFF = [
-    Promise("Only this firm reads it.", "members.Enquiry", "name contact text"),
-    Promise("Only the people of who offers it read this", "trainings.Application", "full_name contact text"),
+    Promise("Only this firm will see it", "members.Enquiry", "name contact text"),
+    Promise("Only the employer’s representatives can read this", "trainings.Application", "full_name contact text"),
 ]
 PERSONAL_PAGES = {"trainings:job_apply_code"}  # its random ID is known to the applicant only
 CV, REVIEW_NOTE, POSTAL_CODE = "zqresume", "zqreviewnote", "6135700777"

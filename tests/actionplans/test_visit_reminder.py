@@ -154,8 +154,8 @@ def test_the_mail_is_in_the_persons_language_and_leads_to_the_desk(supervisor, p
     message = Message.objects.get()
     assert (message.language, message.subject) == ("en", "A supervision visit is due")
     assert message.body == (
-        "No visit since the year began on 20 March 2024. As of 21 May 2024, another two months of 1403 had passed "
-        "without a supervision visit.\n\nThe supervisor can record a visit here:\n"
+        "There have been no visits since the year started on 20 March 2024. As of 21 May 2024, another two months of "
+        "1403 had passed without a supervision visit.\n\nThe supervisor can record a visit here:\n"
         "https://portal.example/en/admin/actionplans/visits/record/?year=1403"
     )
 

@@ -257,7 +257,9 @@ def test_a_forged_file_with_all_its_hashes_is_named(made, kind, language):
     path.write_bytes(forged)
 
     book = "1403/edition/2: the hashes of its files do not match the audit log"
-    document = "1403/edition/2: the JSON file does not match its document: its SHA-256 is <hash>, the document's is <hash>"
+    document = (
+        "1403/edition/2: the JSON file does not match its document: its SHA-256 is <hash>, the document's is <hash>"
+    )
     assert found() == ([book, document] if kind == "json" else [book])
 
 
@@ -359,9 +361,7 @@ def test_changed_bytes_of_the_evidence_are_named_once(made):
     path.chmod(0o600)
     path.write_bytes(b"scam")
 
-    assert found() == [
-        "the file scan.pdf (evidence) was changed: its SHA-256 is <hash>, but <hash> was recorded"
-    ]
+    assert found() == ["the file scan.pdf (evidence) was changed: its SHA-256 is <hash>, but <hash> was recorded"]
 
 
 def test_changed_minutes_are_named_by_the_edition_and_by_their_own_check(made):

@@ -91,7 +91,10 @@ def test_of_two_findings_at_once_each_gets_a_number_of_its_own(facilitator, monk
 # Accepting and rejecting ---------------------------------------------------------------------------------------------
 def test_a_finding_is_rejected_only_with_a_reason(facilitator):
     row = make.finding()
-    assert refusal(services.reject_finding, finding=row, by=facilitator, why="  ") == "Say why the finding is rejected."
+    assert (
+        refusal(services.reject_finding, finding=row, by=facilitator, why="  ")
+        == "Enter a reason for rejecting the finding."
+    )
     done = services.reject_finding(finding=row, by=facilitator, why="تکراری است")
     assert (done.state, done.rejected_on, done.rejected_because) == (State.REJECTED, dt.date(2024, 10, 1), "تکراری است")
     assert book(done) == [("identified", "rejected", "تکراری است")]
@@ -104,7 +107,7 @@ def test_what_was_rejected_is_not_accepted_afterwards(facilitator):
 
 def test_what_plans_remedy_is_not_rejected(facilitator):
     row, _plan = make.addressed()
-    assert "Take them off first" in refusal(services.reject_finding, finding=row, by=facilitator, why="تکراری")
+    assert "Unlink them first" in refusal(services.reject_finding, finding=row, by=facilitator, why="تکراری")
 
 
 def test_nothing_is_accepted_twice(facilitator):
@@ -159,7 +162,9 @@ def test_stopping_the_only_plan_gives_the_finding_back(facilitator):
 def test_a_stopped_plan_is_not_linked(facilitator):
     row, plan = make.finding(State.ACCEPTED), make.approved_plan()
     ActionPlan.objects.update(state="stopped", stopped_by=plan.approved_by, stopped_on=dt.date(2024, 9, 1))
-    assert "was stopped: it addresses nothing" in refusal(services.link_plan, finding=row, plan=plan, by=facilitator)
+    assert "was stopped, so it cannot address a finding" in refusal(
+        services.link_plan, finding=row, plan=plan, by=facilitator
+    )
 
 
 def test_a_plan_is_linked_once(facilitator):
@@ -176,7 +181,7 @@ def test_taking_the_last_approved_plan_off_makes_it_accepted_again(facilitator):
     assert services.unlink_plan(link=first_link, by=facilitator).state == State.ADDRESSED
     left = services.unlink_plan(link=row.links.get(plan=second), by=facilitator)
     assert (left.state, left.addressed_on, list(left.plans.all())) == (State.ACCEPTED, None, [draft])
-    assert "not linked any more" in refusal(services.unlink_plan, link=first_link, by=facilitator)
+    assert "no longer linked" in refusal(services.unlink_plan, link=first_link, by=facilitator)
 
 
 @pytest.mark.parametrize("state", [State.CLOSED, State.REJECTED])
@@ -199,7 +204,7 @@ def test_a_report_that_nobody_has_verified_closes_nothing(facilitator):
     row, plan = make.addressed()
     for proof in ({"reading": make.reading(plan, verified=False)}, {"entry": make.entry(plan, verified=False)}):
         assert refusal(services.close_finding, finding=row, by=facilitator, **proof) == (
-            "The technical supervisor has not verified this report yet. Close the finding after that."
+            "The technical supervisor has not verified this report yet. You can close the finding once it is verified."
         )
     assert Finding.objects.get().state == State.ADDRESSED
 
@@ -236,12 +241,12 @@ def test_one_report_closes_it_neither_none_nor_two(facilitator):
     row, plan = make.addressed()
     both = {"reading": make.reading(plan), "entry": make.entry(plan)}
     for proofs in ({}, both):
-        assert "Choose the one report" in refusal(services.close_finding, finding=row, by=facilitator, **proofs)
+        assert "Choose one report" in refusal(services.close_finding, finding=row, by=facilitator, **proofs)
 
 
 @pytest.mark.parametrize(
     ("state", "words"),
-    [(State.IDENTIFIED, "Accept it"), (State.ACCEPTED, "Link one first"), (State.REJECTED, "nothing to close")],
+    [(State.IDENTIFIED, "Accept it"), (State.ACCEPTED, "Link one first"), (State.REJECTED, "so it cannot be closed")],
 )
 def test_what_no_plan_addresses_is_not_closed(facilitator, state, words):
     row, plan = make.finding(state), make.approved_plan()
@@ -253,7 +258,7 @@ def test_an_entry_closes_it_too(facilitator):
     proof = make.entry(plan)
     done = services.close_finding(finding=row, by=facilitator, entry=proof)
     assert (done.closing_entry, done.closing_reading) == (proof, None)
-    assert "closed already" in refusal(services.close_finding, finding=row, by=facilitator, entry=proof)
+    assert "The finding is already closed" in refusal(services.close_finding, finding=row, by=facilitator, entry=proof)
 
 
 def test_what_could_close_it_is_offered_first_and_the_rest_says_what_it_lacks():
@@ -299,7 +304,7 @@ def test_a_finding_whose_proof_was_returned_counts_no_more_and_is_opened_again(f
     assert (gaps_closed_in(year).count(), Finding.objects.in_doubt().count()) == (1, 0)
     make.give_back(proof)
     assert (gaps_closed_in(year).count(), list(Finding.objects.in_doubt())) == (0, [row])
-    assert "Say why" in refusal(services.reopen_finding, finding=row, by=facilitator, why=" ")
+    assert "Enter a reason" in refusal(services.reopen_finding, finding=row, by=facilitator, why=" ")
     again = services.reopen_finding(finding=row, by=facilitator, why="سند برگشت خورد")
     again.refresh_from_db()
     assert (again.state, again.closed_on, again.closing_reading) == (State.ADDRESSED, None, None)

@@ -204,7 +204,7 @@ def test_its_programs_are_found_without_a_path_and_must_be_as_new_as_the_server(
     call_command("backup")
 
     with pytest.raises(
-        create.BackupError, match="pg_dump for PostgreSQL 99 is required, but only version \\d+ is installed: "
+        create.BackupError, match=r"pg_dump for PostgreSQL 99 is required, but only version \d+ is installed: "
     ):
         postgresql.program("pg_dump", 99)
     monkeypatch.setattr(postgresql, "FOLDERS", [])

@@ -213,7 +213,9 @@ def test_who_writes_meanwhile_is_noticed_and_loses_nothing(tmp_path, monkeypatch
             return made
 
         monkeypatch.setattr(restoring, "back_up_first", back_up_and_write)
-        with pytest.raises(create.BackupError, match=r"^(Another process is writing to the database|The database is in use)"):
+        with pytest.raises(
+            create.BackupError, match=r"^(Another process is writing to the database|The database is in use)"
+        ):
             restoring.restore_backup(place, "", bring_up_to_date=lambda: None)
 
         if connection.vendor == "sqlite":  # on PostgreSQL nothing was committed yet

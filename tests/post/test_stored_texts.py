@@ -30,7 +30,9 @@ def test_labels_belong_to_texts_that_are_still_stored():
 
 def test_a_stored_gateway_error_is_shown_with_its_label():
     with translation.override("en"):
-        assert in_words_of_the_reader(f"AccountClosed: {EMPTY} (418)") == "The SMS account has no credit. Top it up. (418)"
+        assert (
+            in_words_of_the_reader(f"AccountClosed: {EMPTY} (418)") == "The SMS account has no credit. Top it up. (418)"
+        )
 
 
 @pytest.mark.django_db

@@ -116,7 +116,7 @@ def test_it_opens_whole(release):
         if table not in OF_UPGRADING and TEXT_INDEX not in table and now.get(table, {}).get(column) != value
     }
     assert set(lost) <= MADE_ANEW, lost
-    complaints = [line.split()[0] for line in release.said if " complains, " in line]
+    complaints = [line.split()[0] for line in release.said if " failed, but " in line]
     assert complaints == COMPLAIN.get((release.commit, connection.vendor), [])
 
     visitor = Walk(Client(), of_a_kind=OF_A_KIND[connection.vendor])

@@ -247,9 +247,9 @@ def test_the_command_names_what_does_not_fit(capsys, staff):
     erase_learner(learner=certificate().enrolment.learner, by=None)
     made = certificate()
     call_command("check_certificates")
-    assert capsys.readouterr().out == "Every certificate is as it was issued.\n"
+    assert capsys.readouterr().out == "Every certificate is unchanged since it was issued.\n"
 
     force(made, sha256="0" * 64)
     with pytest.raises(SystemExit):
         call_command("check_certificates")
-    assert capsys.readouterr().out.startswith(f"{made.code}: does not say what was issued")
+    assert capsys.readouterr().out.startswith(f"{made.code}: has changed since it was issued")
