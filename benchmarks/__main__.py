@@ -1,4 +1,4 @@
-"""``python -m benchmarks``: what drawing the yearly page and saving the editor cost, in detail, on the sample."""
+"""``python -m benchmarks``: what rendering the main pages and saving the meeting editor cost on the sample."""
 
 import os
 
@@ -8,10 +8,10 @@ import django
 
 django.setup()
 
-from benchmarks.cold import ratio
 from benchmarks.editor import measure_editor
+from benchmarks.pages import measure_pages
 from benchmarks.served import load_sample
 
 load_sample()
-print(f"  ratio    {ratio('/progress/1403/', says=print):6.2f}  (goal 1.3)")
+measure_pages()
 measure_editor()

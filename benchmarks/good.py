@@ -21,21 +21,15 @@ RUSHES = 11  # of two seconds each, in turn, so that whatever else the machine d
 STARTS = 3  # of nginx, each with so many rushes: the figure differs from one start to the next
 RESULTS = Path(__file__).with_name("RESULTS.md")
 PUBLIC = ["/", YEAR, f"{YEAR}plans/", f"{YEAR}plans/1/", "/council/decisions/", "/members/", "/trainings/", "/en/"]
-ROWS = {  # name -> (what, against what, goal, unit)
-    "warm": ("the yearly page, processor time", "bare Django's «hello», same server", "≤ 1", ""),
-    "unchanged": ("the same for who has it already (304)", "bare Django's «hello», same server", "≤ 1", ""),
-    "cold": (
-        "the yearly page after a new report, processor time",
-        "a bare view: five queries, the same template",
-        "≤ 1.3",
-        "",
-    ),
-    "rush": ("answers a second, 64 connections, with the kit's nginx", "nginx, the same bytes as a file", "≥ 0.9", ""),
-    "alone": ("answers a second, 64 connections, gunicorn alone", "nginx, the same bytes as a file", "≥ 0.3", ""),
-    "memory": ("three processes with their master", "", "≤ 210 MB", " MB"),
-    "visit": ("first visit of the yearly page, all that is sent", "", "≤ 55 kB", " kB"),
-    "height": ("the yearly page on a telephone of 360 pixels", "", "≤ 3,500 px", " px"),
-    "english": ("the same in English", "", "≤ 3,500 px", " px"),
+ROWS = {  # name -> (what, against what, unit)
+    "warm": ("the year's page from the page cache, processor time", "bare Django's “hello”, same server", ""),
+    "unchanged": ("the same as a 304 response", "bare Django's “hello”, same server", ""),
+    "rush": ("cached responses a second, 64 connections, behind nginx", "nginx, the same bytes as a file", ""),
+    "alone": ("the same from gunicorn alone", "nginx, the same bytes as a file", ""),
+    "memory": ("memory of three workers and their master", "", " MB"),
+    "visit": ("bytes sent for a first visit to the year's page", "", " kB"),
+    "height": ("height of the year's page at 360 px", "", " px"),
+    "english": ("the same in English", "", " px"),
 }
 HEIGHT = "document.documentElement.scrollHeight"
 SIDES = {"SQLite": [sys.executable], "PostgreSQL": [sys.executable, "deploy/with_postgres.py", sys.executable]}
@@ -59,11 +53,11 @@ def main():
 
 
 def lines(found):
-    yield f"| | held against | {' | '.join(found)} | goal |"
-    yield f"|---|---|{'---:|' * len(found)}---|"
-    for name, (what, against, goal, unit) in ROWS.items():
+    yield f"| | relative to | {' | '.join(found)} |"
+    yield f"|---|---|{'---:|' * len(found)}"
+    for name, (what, against, unit) in ROWS.items():
         values = [shown(side.get(name), unit) for side in found.values()]
-        yield f"| {what} | {against} | {' | '.join(values)} | {goal} |"
+        yield f"| {what} | {against} | {' | '.join(values)} |"
 
 
 def shown(value, unit):
@@ -78,10 +72,10 @@ def measure():
     import django
 
     django.setup()
-    from benchmarks import cold, served
+    from benchmarks import served
 
     served.load_sample()
-    found = {"cold": cold.ratio(YEAR)}
+    found = {}
     with tempfile.TemporaryDirectory(prefix="portal-good-", ignore_cleanup_errors=True) as folder:
         kit = served.Kit(Path(folder))
         with served.hello(1) as hello, kit.web(1) as web:

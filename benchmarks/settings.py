@@ -1,4 +1,4 @@
-"""The portal's settings on a database of the benchmark's own, with the measured pages beside the real ones."""
+"""The portal's settings on a database of the benchmark's own."""
 
 import atexit
 import os
@@ -25,7 +25,7 @@ if not os.environ.get("DATABASE_URL"):
 from cluster_portal.settings import *  # noqa: F403  (the environment above must stand first)
 from cluster_portal.settings import STORAGES
 
-ROOT_URLCONF = "benchmarks.urls"
+CACHE_PAGES = False  # benchmarks measure rendering, unless they turn it on
 # Hashed names need collected files; looking them up costs both sides the same.
 STORAGES["staticfiles"] = {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}
 DATABASE_ROUTERS = ["benchmarks.sides.Router"]  # for benchmarks.directory; without its word all goes to one database
