@@ -1,7 +1,7 @@
 """What every page's frame needs. Lazy: a page that does not draw the frame asks nothing."""
 
 from contextlib import suppress
-from functools import reduce
+from functools import cache, reduce
 from operator import or_
 
 from django.conf import settings
@@ -108,7 +108,7 @@ class Portal:
         frozen = getattr(self._request, "frozen_cluster", None)
         if frozen is not None:
             return frozen
-        return next(iter(clusters()), None)
+        return next(iter(clusters().all()), None)
 
     @cached_property
     def menu(self):
@@ -123,13 +123,14 @@ class Portal:
         return self.cluster is not None and self.cluster.has_sample
 
 
+@cache
 def clusters():
-    """The one question of the frame."""
+    """The one query of the frame. Built once, because it never varies; callers evaluate a copy."""
     samples = [Exists(model.objects.filter(is_sample=True)) for model in (Section, Seat, Meeting, ActionPlan)]
     current = ProgramYear.objects.in_turn().values("year")[:1]
     rows = Cluster.objects.select_related("host_institution")
     rows = rows.annotate(has_sample=reduce(or_, samples), current_year=Subquery(current))
-    return list(rows.order_by("pk")[:1])
+    return rows.order_by("pk")[:1]
 
 
 def portal(request):

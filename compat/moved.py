@@ -3,7 +3,6 @@
 MODULES = {
     "cluster_portal.checks": "ops.checks",
     "cluster_portal.first_page": "cluster_portal.dashboard",
-    "cluster_portal.first_page.daily": "cluster_portal.dashboard.shortcuts",
     "cluster_portal.first_page.finding": "cluster_portal.dashboard.search",
     "cluster_portal.first_page.meeting": "cluster_portal.dashboard.meetings",
     "cluster_portal.first_page.views": "cluster_portal.dashboard.views",
@@ -24,6 +23,9 @@ MODULES = {
     "cluster_portal.health": "ops.health",
     "cluster_portal.kept_answers": "core.cache.page_cache",
     "cluster_portal.logs": "ops.logs",
+    "cluster_portal.management": "ops.management",
+    "cluster_portal.management.commands": "ops.management.commands",
+    "cluster_portal.management.commands.migrate": "django.core.management.commands.migrate",
     "cluster_portal.management.commands.restore": "ops.management.commands.restore",
     "cluster_portal.management.commands.setup": "ops.management.commands.setup",
     "cluster_portal.management.commands.upgrade": "ops.management.commands.upgrade",

@@ -15,7 +15,6 @@ import signal
 import socket
 import subprocess
 import sys
-import threading
 import time
 import urllib.request
 from contextlib import contextmanager, redirect_stdout
@@ -26,6 +25,7 @@ sys.path.insert(0, str(ROOT))  # this file is called by its path
 
 from core.env_file import read_text, values_in  # noqa: E402  (found by the line above)
 from core.paths import IS_INSTALLED, data_folder, settings_path  # noqa: E402  (found by the line above)
+from core.progress import progress_dots  # noqa: E402  (found by the line above)
 
 FOLDER, ENV_FILE = data_folder(), settings_path()
 STATE = FOLDER / ".run"
@@ -208,22 +208,14 @@ def prepare():
 @contextmanager
 def progress(title):
     """Print the title, a dot every few seconds while the block runs, and how long it took."""
-    terminal, finished, began = sys.stdout, threading.Event(), time.monotonic()
-
-    def dots():
-        while not finished.wait(DOT_EVERY):
-            print(".", end="", file=terminal, flush=True)
-
+    began = time.monotonic()
     print(f"  {title} ", end="", flush=True)
-    thread = threading.Thread(target=dots, daemon=True)
-    thread.start()
     ending = " failed"
     try:
-        yield
+        with progress_dots(sys.stdout, DOT_EVERY):
+            yield
         ending = f" {time.monotonic() - began:.0f} s"
     finally:
-        finished.set()
-        thread.join()
         print(ending, flush=True)
 
 

@@ -5,8 +5,8 @@ import inspect
 
 import pytest
 from allauth.account import forms as allauth_forms
-from allauth.account.internal import decorators
 from allauth.account.adapter import DefaultAccountAdapter
+from allauth.account.internal import decorators
 from django.contrib.sessions.backends.db import SessionStore
 from django.contrib.sitemaps import Sitemap
 from django.core.cache.backends.db import DatabaseCache
@@ -27,7 +27,17 @@ PRIVATE = {
     "_post_clean": ModelForm,
     "_should_delete_form": BaseFormSet,
 }
-DOCUMENTED = {"_meta", "_state", "_base_manager", "_default_manager", "_open", "_save", "_replace", "_asdict", "_fields"}
+DOCUMENTED = {
+    "_meta",
+    "_state",
+    "_base_manager",
+    "_default_manager",
+    "_open",
+    "_save",
+    "_replace",
+    "_asdict",
+    "_fields",
+}
 
 
 @pytest.mark.parametrize(("name", "owner"), PRIVATE.items())

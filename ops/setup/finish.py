@@ -3,7 +3,8 @@
 import json
 import subprocess
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +17,7 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User, canonical
 from core.paths import PROGRAM
+from core.progress import progress_dots
 from ops.setup.bootstrap import FINISH, environment_of
 from ops.upgrade import UpgradeError
 from ops.upgrade.runner import upgrade
@@ -36,7 +38,8 @@ def finish(told: dict[str, Any], say: Callable[[str], Any]) -> None:
     """Each part may be done again. Raises CommandError."""
     say(_("Preparing the database. This takes a minute."))
     try:
-        with override(settings.LANGUAGE_CODE):  # what it stores must not depend on the operator's language
+        # What it stores must not depend on the operator's language.
+        with override(settings.LANGUAGE_CODE), progress():
             upgrade(lambda _line: None)
     except UpgradeError as error:
         raise CommandError(str(error)) from error
@@ -46,6 +49,19 @@ def finish(told: dict[str, Any], say: Callable[[str], Any]) -> None:
     if told["cluster"]:
         call_command("load_cluster", told["cluster"], verbosity=0)
         say(f"  ✓ {_('The cluster has been loaded.')}")
+
+
+@contextmanager
+def progress() -> Iterator[None]:
+    """A line of dots on a terminal; nothing in a log."""
+    if not sys.stdout.isatty():
+        yield
+        return
+    try:
+        with progress_dots(sys.stdout):
+            yield
+    finally:
+        sys.stdout.write("\n")
 
 
 @transaction.atomic
