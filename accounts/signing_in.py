@@ -27,7 +27,10 @@ class SignInView(LoginView):
         return self.render_to_response(self.get_context_data(form=form, by_password=True))
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return super().get_context_data(sample_accounts=offered_accounts(self.request), **kwargs)
+        context: dict[str, Any] = super().get_context_data(sample_accounts=offered_accounts(self.request), **kwargs)
+        if context["sample_accounts"]:  # the focus would scroll the page past them
+            context["form"].fields["login"].widget.attrs.pop("autofocus", None)
+        return context
 
     def sign_in_sample(self, key: str) -> HttpResponse:
         """An account that may not open the admin goes to its own page instead."""
@@ -36,7 +39,7 @@ class SignInView(LoginView):
             raise PermissionDenied
         target = self.get_success_url()
         if target and not user.is_staff and target.startswith(reverse("admin:index")):
-            target = None
+            target = reverse("accounts:home")
         return perform_login(self.request, user, redirect_url=target)
 
 

@@ -97,6 +97,7 @@ def load_cluster(path, *, with_sample=False, live=False):
 
 
 def is_empty():
+    """Whether the database holds nothing that anybody entered or loaded."""
     return not (Cluster.objects.exists() or User.objects.exists() or StateChange.objects.exists())
 
 

@@ -1,6 +1,7 @@
 """What ``make run`` starts is ended with it, in whatever way it ends."""
 
 import os
+import re
 import select
 import signal
 import socket
@@ -11,6 +12,9 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from django.core.management import call_command
+
+from post.models import Message
 
 DEPLOY = Path(__file__).resolve().parent.parent / "deploy"
 SLEEPER = "import os, time; os.fork(); os.write(1, b'%d\\n' % os.getpid()); time.sleep(60)"
@@ -142,3 +146,24 @@ def free_port_nobody_serves():
     with socket.socket() as door:
         door.bind(("127.0.0.1", 0))
         yield door.getsockname()[1]
+
+
+def test_a_step_of_the_start_says_how_it_ended(demo, capsys):
+    with demo.progress("First"):
+        pass
+    with pytest.raises(OSError, match="full"), demo.progress("Second"):
+        raise OSError("The disk is full.")
+
+    assert re.fullmatch(r"  First \.* \d+ s\n  Second \.* failed\n", capsys.readouterr().out)
+
+
+@pytest.mark.django_db
+def test_messages_that_are_due_at_the_start_go_to_a_file(demo, settings, tmp_path, monkeypatch, capsys):
+    settings.EMAIL_BACKEND = "django.core.mail.backends.console.EmailBackend"
+    monkeypatch.setattr(demo, "STATE", tmp_path)
+    monkeypatch.setattr(demo, "MESSAGES", tmp_path / "messages.txt")
+    Message.objects.create(key="sample", channel=Message.Channel.MAIL, to="a@sample.example", subject="Reminder")
+
+    demo.send_due_messages(call_command)
+
+    assert ("Subject: Reminder" in demo.MESSAGES.read_text(), capsys.readouterr().out) == (True, "")

@@ -7,7 +7,7 @@ from persian import jalali
 
 MOST_YEARS = 10  # of a programme: the constraint on ``Cluster.years``
 WEEKEND = (3, 4)  # Thursday and Friday
-QUARTERS = (3, 6, 9, 12)
+MONTHS, QUARTERS, HALF_YEARS = tuple(range(1, 13)), (3, 6, 9, 12), (6, 12)
 WEEK = dt.timedelta(days=7)
 
 
@@ -41,8 +41,8 @@ def closing_day(year: int) -> dt.date:
 
 
 def report_days(year: int, today: dt.date) -> dict[int, dt.date]:
-    """The last day of each reported month that is over: every month of the current year, quarters of earlier ones."""
-    months = range(1, 13) if year == jalali.year_of(today) else QUARTERS
+    """The last day of each reported month that is over. Earlier years have fewer reports, which keeps loading quick."""
+    months = {0: MONTHS, 1: QUARTERS}.get(jalali.year_of(today) - year, HALF_YEARS)
     ends = jalali.month_ends(year)
     return {month: ends[month - 1] for month in months if ends[month - 1] < today}
 

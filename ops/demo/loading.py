@@ -51,7 +51,7 @@ def read_demo(data: list[DataFile], context: Context) -> Demo:
 def run_steps(demo: Demo) -> None:
     pre_create_historical_record.connect(backdate_history)
     try:
-        with translation.override(settings.LANGUAGE_CODE):
+        with translation.override(settings.LANGUAGE_CODE), demo.content:  # a refusal names that file
             for number in demo.years[:-1]:
                 year = open_sample_year(demo, number)
                 for yearly_step in steps.EACH_YEAR:

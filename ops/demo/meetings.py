@@ -5,18 +5,18 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from django.db.models import Max
-
 from actionplans import services as plan_services
 from actionplans.models import Funding, PlanProposal
 from council import services
 from council.models import ActionItem, AgendaItem, Decision, Meeting, ProgramYear, Seat
+from council.services.tabling import next_number
 from editions.models import YearEdition
 from editions.services.publishing import propose_edition
 from ops.demo import dates
 from ops.demo.context import Demo
 from ops.demo.progress import BEHIND, pace_of
 from persian import jalali
+from post.models import Message
 
 State, Kind = Meeting.State, AgendaItem.Kind
 QUARTERLY_MONTHS = (4, 7, 10)
@@ -25,11 +25,9 @@ PUBLISHED_AFTER, ACTION_DUE_AFTER = dt.timedelta(days=3), dt.timedelta(days=110)
 
 
 def new_meeting(demo: Demo, day: dt.date) -> Meeting:
-    """A draft at the place of the meeting before it."""
     year = ProgramYear.objects.get(year=jalali.year_of(day))
-    number = (Meeting.objects.filter(year=year).aggregate(last=Max("number"))["last"] or 0) + 1
-    place = Meeting.objects.order_by("-held_on").values("place", "place_en")[0]
-    meeting = Meeting(year=year, number=number, held_on=day, starts_at=dt.time(10), is_sample=True, **place)
+    place = demo.pair("place", "place")
+    meeting = Meeting(year=year, number=next_number(year), held_on=day, starts_at=dt.time(10), is_sample=True, **place)
     demo.loading.save(demo.content, meeting)
     return meeting
 
@@ -140,3 +138,11 @@ def call_next_meeting(demo: Demo) -> None:
         propose(demo, meeting, "working group")
         add_item(demo, meeting, Kind.OPINION, "drafts", year=demo.years[-1])
     services.move_meeting(meeting=meeting, state=State.CALLED, by=demo.user("facilitator"))
+
+
+def fail_one_invitation(demo: Demo) -> None:
+    """Work for the administrator, who can resend it."""
+    invitation = Message.objects.filter(to=demo.user("supervisor").email, state=Message.State.WAITING)
+    error = " / ".join(demo.pair("error", "mailbox full").values())
+    newest = list(invitation.order_by("-pk").values_list("pk", flat=True)[:1])
+    Message.objects.filter(pk__in=newest).update(state=Message.State.FAILED, attempts=1, last_error=error)

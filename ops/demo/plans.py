@@ -14,7 +14,7 @@ from filing.services import record_change
 from ops.demo import dates
 from ops.demo.context import Demo, pick
 from ops.demo.progress import pace_of
-from persian import clock, jalali
+from persian import jalali
 
 INSTALMENTS = {2: 20, 5: 25, 8: 25, 11: 25}  # percent of a commitment, by month
 
@@ -83,7 +83,7 @@ def funding_of(demo: Demo, year: ProgramYear, place: Place, row: dict[str, Any])
         row,
         institution=demo.loading.institution(place.at("institution"), row["institution"]),
         pledged=demo.price(row["amount"], year.year),
-        pledged_on=clock.now().date(),
+        pledged_on=jalali.today(),
     )
     return funding
 

@@ -40,7 +40,7 @@ def percent_done(activity: Activity, day: dt.date, pace: Fraction) -> int:
     towards the end of a month.
     """
     year, month, _day = jalali.to_jalali(day)
-    lead = 33 - 2 * month + pick(0, 9, year, activity.plan.number, activity.number)
+    lead = 33 - 3 * month // 2 + pick(0, 9, year, activity.plan.number, activity.number)
     elapsed = Fraction((day - activity.start).days + lead, (activity.finish - activity.start).days + 1)
     ends_the_year = jalali.to_jalali(activity.finish)[1] == 12
     most = min(100, 10 * pick(8, 11, year, activity.plan.number)) if ends_the_year else 100  # not all gets done
@@ -97,7 +97,7 @@ def evidence_of(demo: Demo, plan: ActionPlan, day: dt.date, percents: dict[Activ
 
 
 def visit_plans(demo: Demo, year: ProgramYear, plans: list[ActionPlan]) -> SupervisionVisit:
-    behind = next(plan for plan in plans if pace_of(demo, plan) < ON_TIME)
+    behind = next(plan for plan in plans if pace_of(demo, plan) == BEHIND)
     findings = demo.pair("findings", "visit", plan=behind.number)
     visit: SupervisionVisit = services.record_visit(
         year=year, visited_on=jalali.today(), plans=plans, by=demo.user("supervisor"), **findings
@@ -106,11 +106,11 @@ def visit_plans(demo: Demo, year: ProgramYear, plans: list[ActionPlan]) -> Super
 
 
 def read_indicators(demo: Demo, year: ProgramYear) -> None:
-    """Every quarter of the current year, and at the end of an earlier one."""
+    """Every quarter of the current year, and twice in an earlier one."""
     is_current = year.year == jalali.year_of(demo.today)
     indicators = list(Indicator.objects.filter(plan__year=year).select_related("plan__year"))
     for month, day in dates.report_days(year.year, demo.today).items():
-        if month in (dates.QUARTERS if is_current else (6, 12)):
+        if month in (dates.QUARTERS if is_current else dates.HALF_YEARS):
             with demo.on(day + RECORDED_AFTER, hour=9):
                 readings = [read_indicator(demo, indicator, day, month) for indicator in indicators]
             with demo.on(day + VERIFIED_AFTER, hour=12):

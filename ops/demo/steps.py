@@ -32,4 +32,5 @@ TODAY: list[Callable[[Demo], None]] = [
     market.decide_old_cases,
     handover.move_duties_on,
     meetings.call_next_meeting,
+    meetings.fail_one_invitation,
 ]

@@ -1,0 +1,114 @@
+"""One click signs in a sample account: in the demo's own process and database, from this machine, and nowhere else."""
+
+import threading
+
+import pytest
+from django.contrib.auth import get_user
+from django.test import Client
+
+from accounts import demo_sign_in
+from accounts.loading import load_accounts
+from accounts.models import User
+from council.models import Cluster
+from filing.services import record_change
+
+pytestmark = pytest.mark.django_db
+PAGE = "/en/accounts/login/"
+
+
+def record(event):
+    record_change(Cluster(), by=None, old="", new=event)
+
+
+@pytest.fixture
+def client(settings, groups, monkeypatch):
+    """A browser on the machine of a portal with DEMO=1 and the sample accounts."""
+    settings.DEMO, settings.STAFF_SECOND_FACTOR = True, False
+    settings.ALLOWED_HOSTS = ["localhost", "portal.example"]
+    monkeypatch.setattr(demo_sign_in, "started_by_demo", threading.Event())
+    load_accounts()
+    return Client(headers={"Host": "localhost:8000"})
+
+
+@pytest.fixture
+def demo(client):
+    record(demo_sign_in.DEMO_CREATED)
+    demo_sign_in.enable("127.0.0.1:8000")
+
+
+def assert_not_offered(client, account="facilitator", **request):
+    assert f'name="sample_account" value="{account}"' not in client.get(PAGE, **request).text
+    assert client.post(PAGE, {"sample_account": account}, **request).status_code == 403
+    assert not get_user(client).is_authenticated
+
+
+@pytest.mark.parametrize("account", demo_sign_in.ROLES)
+def test_each_account_is_listed_and_one_click_leads_to_a_page_it_may_open(client, demo, account):
+    page = client.get("/en/admin/", follow=True)
+    assert f'name="sample_account" value="{account}"' in page.text
+    assert "autofocus" not in page.text
+
+    response = client.post(PAGE, {"sample_account": account, "next": "/en/admin/"}, follow=True)
+
+    landing = "/en/accounts/" if account in ("firm", "buyer") else "/en/admin/"
+    assert (response.status_code, response.redirect_chain[0][0]) == (200, landing)
+    assert get_user(client).email == f"{account}@sample.example"
+
+
+def test_the_click_never_leads_to_another_site(client, demo):
+    response = client.post(PAGE, {"sample_account": "staff", "next": "https://elsewhere.example/"})
+
+    assert response.url == "/en/admin/"
+
+
+def test_the_demo_setting_alone_does_not_switch_it_on(client):
+    record(demo_sign_in.DEMO_CREATED)
+
+    assert_not_offered(client)
+
+
+@pytest.mark.parametrize("bind", ["192.0.2.1:8000", "[::]:8000", ":8000", "portal.example:8000", ""])
+def test_a_server_that_listens_beyond_the_loopback_address_does_not_offer_it(client, bind):
+    record(demo_sign_in.DEMO_CREATED)
+    demo_sign_in.enable(bind)
+
+    assert_not_offered(client)
+
+
+def test_a_database_that_the_demo_did_not_create_does_not_offer_it(client):
+    demo_sign_in.enable("127.0.0.1:8000")
+
+    assert_not_offered(client)
+
+
+def test_it_ends_when_the_sample_is_removed_even_if_the_accounts_come_back(client, demo):
+    record(demo_sign_in.DEMO_REMOVED)
+
+    assert_not_offered(client)
+
+
+@pytest.mark.parametrize(
+    "request_",
+    [{"REMOTE_ADDR": "192.0.2.7"}, {"HTTP_HOST": "portal.example"}, {"HTTP_X_FORWARDED_FOR": "192.0.2.7"}],
+)
+def test_a_visitor_from_elsewhere_is_not_offered_it(client, demo, request_):
+    assert_not_offered(client, **request_)
+
+
+@pytest.mark.parametrize("change", [{"is_sample": False}, {"is_active": False}])
+def test_only_active_sample_accounts_are_offered(client, demo, change):
+    User.objects.filter(email="admin@sample.example").update(**change)
+
+    assert_not_offered(client, "admin")
+
+
+def test_switching_the_sign_in_page_to_english_leads_to_the_english_admin(client):
+    persian = client.get("/admin/actionplans/actionplan/?q=3", follow=True)
+    english = client.get("/en/admin/", follow=True)
+
+    assert 'href="/en/accounts/login/?next=/en/admin/actionplans/actionplan/%3Fq%3D3"' in persian.text
+    assert 'href="/accounts/login/?next=/admin/"' in english.text
+
+
+def test_a_target_that_is_no_address_stays_as_it_is(client):
+    assert 'href="/accounts/login/?next=//%5B"' in client.get(PAGE, {"next": "//["}).text

@@ -1,0 +1,89 @@
+"""The live demo's calendar and its progress curve, on every day of many years."""
+
+import datetime as dt
+from fractions import Fraction
+from types import SimpleNamespace
+
+import pytest
+
+from actionplans.arithmetic import planned_share, status_of
+from actionplans.facts import Status
+from actionplans.models import ActionPlan
+from council.loading import DataFile
+from council.models import ProgramYear
+from ops.demo import content, dates
+from ops.demo.plans import activity_of
+from ops.demo.progress import ON_TIME, percent_done
+from persian.jalali import to_gregorian, to_jalali, year_bounds, year_of
+from tests.reports.build_files import KHUZESTAN
+
+
+def days_of(first_year, last_year):
+    first, last = year_bounds(first_year)[0], year_bounds(last_year)[1]
+    return [first + dt.timedelta(days=number) for number in range((last - first).days + 1)]
+
+
+@pytest.mark.parametrize(
+    ("today", "years"),
+    [
+        ((1403, 12, 30), []),
+        ((1404, 1, 1), [1404, 1405]),
+        ((1405, 12, 29), [1404, 1405, 1406]),
+        ((1409, 12, 29), [1404, 1405, 1406, 1407, 1408, 1409, 1410]),
+        ((1410, 1, 1), [1405, 1406, 1407, 1408, 1409, 1410, 1411]),
+    ],
+)
+def test_the_years_reach_next_year_and_fit_a_programme_of_ten(today, years):
+    assert dates.years_to_add(1403, 3, to_gregorian(*today)) == years
+
+
+def test_on_every_day_last_month_is_reported_in_a_year_that_is_still_open():
+    for today in days_of(1405, 1413):
+        end = dates.last_month_end(today)
+        year, month, _day = to_jalali(end)
+
+        assert list(dates.report_days(year, today).items())[-1] == (month, end), today
+        assert today < dates.closing_day(year), today
+
+
+def test_on_every_day_the_next_meeting_is_on_a_working_day_next_week_in_a_year_of_the_programme():
+    for today in days_of(1404, 1413):
+        day = dates.next_week(today)
+
+        assert (day.weekday() in dates.WEEKEND, 7 <= (day - today).days <= 9) == (False, True), today
+        assert year_of(day) in dates.years_to_add(1403, 3, today), today
+
+
+def test_a_row_moves_by_whole_years_and_30_esfand_becomes_the_29th():
+    row = {"opens": to_gregorian(1403, 12, 30), "closes": to_gregorian(1404, 1, 10), "title": "kept"}
+
+    assert dates.moved_to(1405, row, "opens", "closes") == {
+        "opens": to_gregorian(1405, 12, 29),
+        "closes": to_gregorian(1406, 1, 10),
+        "title": "kept",
+    }
+
+
+def status_on(today, activities):
+    reported = dates.last_month_end(today)
+    planned = verified = Fraction(0)
+    for row in activities:
+        schedule = SimpleNamespace(start=row.start, finish=row.finish, is_milestone=False)
+        planned += Fraction(row.weight) * planned_share(schedule, today)
+        if year_of(reported) == year_of(today):
+            verified += Fraction(row.weight) * percent_done(row, reported, ON_TIME) / 100
+    return status_of(stopped_on=None, day=today, planned=planned, verified=verified)
+
+
+@pytest.mark.parametrize("number", [1405, 1406, 1408])
+def test_plans_that_are_on_time_never_look_behind_although_reports_end_with_last_month(number):
+    year, plans = ProgramYear(year=number), []
+    for row in DataFile(KHUZESTAN / content.LIVE_FILE, content.LIVE).content["plan"]:
+        plans.append([activity_of(year, activity) for activity in row["activity"]])
+        for position, activity in enumerate(plans[-1], 1):
+            activity.plan, activity.number = ActionPlan(year=year, number=row["number"]), position
+
+    statuses = {today: [status_on(today, plan) for plan in plans] for today in days_of(number, number)}
+
+    assert [to_jalali(day) for day, found in statuses.items() if Status.BEHIND in found] == []
+    assert [to_jalali(day) for day, found in statuses.items() if found.count(Status.AT_RISK) > 3] == []
