@@ -95,7 +95,7 @@ RUN_THE_IDEAS = (
 )
 RUN_THE_FIRMS = _all("members.network", "members.networkmember", "members.jointaction", "members.reviewreason") | {
     "members.review_firm", "members.add_firmreview", "members.open_returnround", "members.add_returnround",
-    "members.change_returnround", "members.import_firm", "members.export_firm",
+    "members.change_returnround", "members.import_firm", "members.export_firm", "members.add_firmreturn",
 }  # fmt: skip
 RUN_THE_COUNCIL = _all(
     "council.meeting", "council.agendaitem", "council.remark", "council.attendance", "council.institution",
@@ -181,7 +181,7 @@ ROLES = {
     | _all("handover.networkofficer")
     | {"handover.confirm_criterion", "handover.read_pack", "handover.view_roletransfer"}
     | _all("members.capability")
-    | {"members.approve_firm", "members.suspend_firm", "members.change_firm"}
+    | {"members.approve_firm", "members.suspend_firm", "members.add_firm", "members.change_firm"}
     | _all("council.section", "council.seat", "council.councilrule", "council.mailrule", "council.programyear")
     | {"actionplans.unlock_month", "council.change_cluster", "council.change_sitepage"}
     | WORD_THE_SEARCH

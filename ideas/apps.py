@@ -15,7 +15,7 @@ class IdeasConfig(AppConfig):
         from council.panels import decision_panels, proposal_panels
         from filing import access
         from filing.audit import labels
-        from ideas import kinds, links, queues
+        from ideas import kinds, links, merging, queues
         from ideas.firm_desk.panel import firm_panel
         from ideas.firm_desk.panel import ideas as ideas_of_firm
         from ideas.models import IdeaAttachment
@@ -42,3 +42,4 @@ class IdeasConfig(AppConfig):
         waiting.register(24, queues.waiting_items)
         waiting.register_desks(50, queues.desks)
         export.register("ideas", ideas_of_firm)
+        merging.register_rules()

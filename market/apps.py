@@ -7,9 +7,10 @@ class MarketConfig(AppConfig):
     verbose_name = _("Market")
 
     def ready(self):
-        from market import registration
+        from market import merging, registration
 
         registration.register_findings()
         registration.register_cases()
         registration.register_requests()
         registration.register_privacy()
+        merging.register_rules()

@@ -17,6 +17,7 @@ class MembersConfig(AppConfig):
         from members.desk.returns import desk_panel
         from members.directory import confirming
         from members.exchange import firms, lists
+        from members.merging.own_rules import register_rules
         from members.models import FirmDocument
         from members.notices import returns
         from members.panels import desk_panels
@@ -27,6 +28,7 @@ class MembersConfig(AppConfig):
         from members.services.drafts import forget_drafts
         from members.services.imports import forget_files, run_waiting
         from members.services.snapshots import publish_due_snapshots
+        from members.staff.overview import register_parts
         from members.start import firm_parts
         from post.tasks import clock
 
@@ -51,3 +53,5 @@ class MembersConfig(AppConfig):
         waiting.register_desks(30, desks)
         on_start.register(10, firm_parts)
         desk_panels.register(10, desk_panel)
+        register_rules()
+        register_parts()

@@ -1,6 +1,7 @@
 """What the firms' room knows of a person beside the user's row, and how it is taken out.
 
 What a firm did and reported stays: it is the firm's. Its contact lines go where they are this person's.
+An individual producer of this person's name is the person, and is erased whole.
 """
 
 from django.db.models import Q
@@ -10,7 +11,10 @@ from accounts.drafts import delete_drafts
 from accounts.models import pseudonym_address
 from accounts.personal_data import addresses_of, blank_letters
 from members.exchange.firms import FIRMS
+from members.matching import match_key
 from members.models import Enquiry, ExportJob, Firm, RegistrationDraft, Representative, RepresentativeInvitation
+from members.services.duplicates import name_keys
+from members.services.erasure import erase_record
 from members.services.exports import take_back
 from post.models import Message
 
@@ -33,7 +37,11 @@ def erase_person(user):
         blank_letters(Message.objects.filter(key=f"firm-invitation/{pk}"))
     representations = Representative.objects.filter(user=user)
     if representations.exists():
-        erase_contacts(user, addresses, Firm.objects.filter(pk__in=representations.values("firm_id")))
+        own = representations.values("firm_id")
+        for producer in Firm.objects.filter(pk__in=own, legal_kind=Firm.LegalKind.PRODUCER):
+            if match_key(user.full_name) in name_keys(producer):
+                erase_record(producer)
+        erase_contacts(user, addresses, Firm.objects.filter(Q(pk__in=own) | Q(merged_into__in=own)))
         take_back(ExportJob.objects.filter(kind=FIRMS))
     representations.update(position="", removal_reason="")
     representations.current().update(left_at=timezone.now())

@@ -13,7 +13,6 @@ from council.loading.removal import delete_with_history
 from council.models import ProgramYear, Section
 from filing.services import record_change
 from members.aggregates import cell_of
-from members.matching import match_key
 from members.models import (
     Capability,
     Enquiry,
@@ -29,6 +28,7 @@ from members.models import (
     ReturnRound,
     ReviewReason,
 )
+from members.models.firm import NO_PRODUCERS, allows_producers
 from members.services.directory import publish_firms
 from members.services.growth import grown_anew
 from members.services.returns import CLOSED, FILED, OPEN, names_of, summed_anew
@@ -52,9 +52,10 @@ LISTS = {
 }
 FIRM = (
     files.columns(
-        Firm, "tracking_code name name_en? national_id? licence_number? guild? founded? city postal_code? size"
+        Firm, "tracking_code name name_en? national_id? licence_number? guild? founded? city? postal_code? size?"
     )
     | files.columns(Firm, "about? about_en? website? public_phone? contact_person? contact_email? is_listed?")
+    | files.columns(Firm, "contact_phone?")
     | files.columns(Firm, "active_since? confirmed_until?")
     | {
         "key": files.text,
@@ -181,19 +182,29 @@ def load_firms(rows, loading):
     loading.context.made[Firm._meta.verbose_name_plural] += len(firms)
 
 
+def legal_kind_of(row):
+    if "national_id" in row:
+        return Firm.LegalKind.COMPANY
+    return Firm.LegalKind.GUILD if "licence_number" in row else Firm.LegalKind.PRODUCER
+
+
 def made_firm(place, row, loading):
+    """A producer is listed only where the file says so."""
+    is_listed = row.get("is_listed", legal_kind_of(row) != Firm.LegalKind.PRODUCER)
     shown = dict.fromkeys(Firm.BY_ONE_CHOICE, True) | {"shows_phone": "public_phone" in row}
     shown |= dict.fromkeys(row.get("hides", []), False)
     firm = made(
         Firm,
-        {"state": State.ACTIVE, "is_listed": True} | shown | row,
+        {"state": State.ACTIVE, "is_listed": is_listed} | shown | row,
         slug=row["key"],
-        legal_kind=Firm.LegalKind.COMPANY if "national_id" in row else Firm.LegalKind.GUILD,
+        legal_kind=legal_kind_of(row),
         applied_at=noon(row["applied_on"]),
-        match_key=match_key(row["name"]),
         is_sample=True,
     )
     firm.file_key = row["key"]
+    firm.set_match_keys()
+    if firm.is_producer and not allows_producers():
+        raise place.refuse(NO_PRODUCERS)
     if row["key"] in loading.firms:
         raise place.at("key").refuse(_("This key appears twice."))
     with place:

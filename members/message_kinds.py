@@ -72,6 +72,7 @@ def is_still_removed(message: Message) -> bool:
 
 REVIEW = kinds.register("members.review", _("Membership decision"), check=goes_to_the_firm)
 COLLEAGUES = kinds.register("members.colleagues", _("Change to a firm’s representatives"), check=goes_to_the_firm)
+FROM_STAFF = kinds.register("members.from_staff", _("Message to one member"), check=goes_to_the_firm)
 REMOVED = kinds.register("members.removed", _("Removal from a firm"), check=is_still_removed)
 INVITATION = kinds.register("members.invitation", _("Invitation to represent a firm"), check=invitation_is_open)
 CONFIRMATION = kinds.register("members.confirmation", _("Profile confirmation request"), check=profile_is_unconfirmed)

@@ -156,7 +156,7 @@ def _contact_person(firm: Firm, people: list[User]) -> list[Recipient]:
     email, mobile = (
         "" if address in personal else address for address in (firm.contact_email, _usable(firm.contact_mobile))
     )
-    if firm.is_sample or not (email or mobile):
+    if firm.is_sample or firm.state == Firm.State.MERGED or not (email or mobile):
         return []
     return [Recipient(None, firm.contact_person or firm.name, email, mobile, firm.language)]
 

@@ -137,7 +137,7 @@ def returns_due(firms: list[Firm]) -> list[Ask]:
         )
         for row in rounds
         for firm in firms
-        if is_active(firm) and firm.active_since <= row.year.end and (firm.pk, row.year_id) not in filed
+        if is_active(firm) and firm.was_member_on(row.year.end) and (firm.pk, row.year_id) not in filed
     ]
 
 

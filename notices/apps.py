@@ -12,7 +12,7 @@ class NoticesConfig(AppConfig):
         from members.desk import export
         from members.panels import desk_panels
         from members.start import firms_on_start
-        from notices import erasing
+        from notices import erasing, merging
         from notices.buying.services import follow_memberships, tell_askers
         from notices.buying.views import purchases_to_note
         from notices.desk.views import desks, own_pages
@@ -40,3 +40,4 @@ class NoticesConfig(AppConfig):
         address_changes.register("followers", following.move_follower)
         export.register("answers_to_notices", erasing.answers_of)
         export.register("calls_to_buy", erasing.calls_of)
+        merging.register_rules()

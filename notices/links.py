@@ -60,4 +60,4 @@ def stop_token(firm: Firm) -> str:
 
 def find_stopping(token: str) -> Firm | None:
     key = STOP.key(token)
-    return Firm.objects.filter(pk=key).first() if key else None
+    return Firm.objects.surviving(pk=key) if key else None

@@ -105,7 +105,7 @@ def rounded(share):
 
 def active_firms(plan, first, last):
     """Member firms on the last day, as known now; the same for every plan."""
-    return how_many(Firm.objects.filter(state=Firm.State.ACTIVE, active_since__lte=last), different="pk")
+    return how_many(Firm.objects.members_on(last), different="pk")
 
 
 def jobs(plan, first, last):
@@ -169,7 +169,7 @@ def of_answers(plan, first, last):
 
 def of_sizes(plan, first, last):
     """By the size that the directory shows: two readings must not reveal the size of a new firm that hides it."""
-    firms = Firm.objects.filter(state=Firm.State.ACTIVE, active_since__lte=last).order_by()
+    firms = Firm.objects.members_on(last).order_by()
     rows = sorted(firms.values_list(Coalesce("entry__size", Value(""))).annotate(firms=Count("pk")))
     labels = dict(Firm.Size.choices) | {"": pgettext("figure", "hidden")}
     return [_("Size"), _("Firms")], [[str(labels[size]), count] for size, count in rows]

@@ -17,7 +17,7 @@ class TrainingsConfig(AppConfig):
         from members.exchange import lists
         from members.panels import desk_panels
         from members.start import firms_on_start
-        from trainings import queues, start
+        from trainings import merging, queues, start
         from trainings.admin import export
         from trainings.asking.panels import feedback_panel
         from trainings.firm_desk.views import firm_panel
@@ -50,3 +50,4 @@ class TrainingsConfig(AppConfig):
         on_start.register(40, jobs_panels.outcomes_owed)
         waiting.register(22, queues.waiting_items)
         waiting.register_desks(40, queues.desks)
+        merging.register_rules()

@@ -43,6 +43,7 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
         "host_institution",
         ("first_year", "years", "reported_years"),
         ("reported_section_count", "handover_due_year"),
+        "allows_producers",
         ("office_phone", "office_email"),
         ("office_address", "office_address_en"),
         ("office_hours", "office_hours_en"),

@@ -43,6 +43,7 @@ INTRODUCTION = files.columns(Cluster, "headline? headline_en? purpose? purpose_e
 CLUSTER = files.columns(Cluster, "name name_en? province province_en? first_year years handover_due_year?") | {
     "host_institution?": files.text,
     "section_count?": files.whole,
+    "allows_producers?": files.yes,
 }
 SCHEMA = {
     "source?": files.columns(Source, "title title_en? number published_on agency"),

@@ -31,6 +31,12 @@ class Cluster(models.Model):
     reported_years = models.PositiveSmallIntegerField(_("programme years, as reported"), null=True, blank=True)
     reported_section_count = models.PositiveSmallIntegerField(_("sectors, as reported"), null=True, blank=True)
     handover_due_year = models.PositiveSmallIntegerField(_("handover year"), null=True, blank=True)
+    allows_producers = models.BooleanField(
+        _("individual producers and freelancers can be members"),
+        default=False,
+        db_default=False,
+        help_text=_("They need only a name and a mobile number. Nothing about them is public without their consent."),
+    )
     office_phone = PhoneField(_("secretariat phone number"), max_length=30, blank=True, db_default="")
     office_email = EmailField(_("secretariat email address"), blank=True, db_default="")
     office_address = NormalisedCharField(_("secretariat address"), max_length=300, blank=True, db_default="")

@@ -23,7 +23,7 @@ def stop_token(firm):
 def find_firm(token):
     """The firm behind an unsubscribe link; None for a forged one."""
     key = UNSUBSCRIBE.key(token)
-    return Firm.objects.filter(pk=key).first() if key else None
+    return Firm.objects.surviving(pk=key) if key else None
 
 
 def legacy_claim(token, salt):

@@ -1,77 +1,25 @@
-"""Firms as staff read them: everything in one form. What changes a firm goes through the review desk."""
+"""The list of members. A member's own page is ``members.staff``; the fieldsets show its earlier versions."""
 
 from django.contrib import admin
-from django.db.models import Exists, OuterRef, Q
-from django.urls import path, reverse
-from django.utils.html import format_html
+from django.db.models import Q
+from django.http import Http404
+from django.urls import path
 from django.utils.translation import gettext_lazy as _
 
 from core.admin.admin import column
 from council.admin.base import ReadableHistoryAdmin, TypedAdmin
-from filing.admin import ReadOnlyAdmin, ReadOnlyInline
+from filing.admin import ReadOnlyAdmin
 from members.exchange.admin import ExportFirmsMixin
 from members.matching import match_key
-from members.models import Firm, FirmChange, FirmDocument, FirmReview, Representative
+from members.models import Firm
 from members.reviewing import colleagues, views
-from members.services.colleagues import STAFF_PERMISSION
+from members.services.duplicates import spellings
+from members.staff import merge_views
+from members.staff import views as member
+from persian.contacts import mobile_of
 from persian.identifiers import canonical_code
 from persian.jalali import format_day, format_moment
 from persian.text import normalise
-
-
-class RepresentativeInline(ReadOnlyInline):
-    model = Representative
-    fields = readonly_fields = ["user", "position", "shown_since", "shown_until", "removal_reason", "shown_action"]
-
-    shown_since = column(_("since"), "joined_at", format_moment, order=None)
-    shown_until = column(_("until"), "left_at", format_moment, order=None)
-
-    def get_queryset(self, request):
-        restorable = Representative.objects.restorable().filter(pk=OuterRef("pk"))
-        return super().get_queryset(request).select_related("user").annotate(is_restorable=Exists(restorable))
-
-    def get_fields(self, request, obj=None):
-        return self.fields if request.user.has_perm(STAFF_PERMISSION) else self.fields[:-1]
-
-    @admin.display(description=_("action"))
-    def shown_action(self, row):
-        if row.pk is None or not (row.is_current or row.is_restorable):
-            return ""
-        act = "remove" if row.is_current else "restore"
-        url = reverse("admin:members_representative", args=[row.pk, act])
-        return format_html('<a href="{}">{}</a>', url, colleagues.ACTIONS[act][1])
-
-
-class DocumentInline(ReadOnlyInline):
-    model = FirmDocument
-    fields = readonly_fields = ["kind", "shown_file", "added_by", "shown_added", "shown_removed"]
-
-    @admin.display(description=_("file"))
-    def shown_file(self, row):
-        return format_html('<a href="{}"><bdi>{}</bdi></a>', reverse("filing:file", args=[row.file_id]), row.file)
-
-    shown_added = column(_("added at"), "added_at", format_moment, order=None)
-    shown_removed = column(_("withdrawn at"), "removed_at", format_moment, order=None)
-
-
-class ReviewInline(ReadOnlyInline):
-    model = FirmReview
-    fields = readonly_fields = ["shown_at", "act", "by", "message", "note"]
-
-    shown_at = column(_("at"), "at", format_moment, order=None)
-
-
-class ChangeInline(ReadOnlyInline):
-    model = FirmChange
-    fields = readonly_fields = ["shown_link", "shown_asked", "asked_by", "decided_by", "message"]
-
-    @admin.display(description=_("status"))
-    def shown_link(self, row):
-        return format_html(
-            '<a href="{}">{}</a>', reverse("admin:members_change_review", args=[row.pk]), row.get_state_display()
-        )
-
-    shown_asked = column(_("asked at"), "asked_at", format_moment, order=None)
 
 
 @admin.register(Firm)
@@ -79,9 +27,8 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
     list_display = ["name", "state", "city", "size", "shown_since", "shown_until", "tracking_code"]
     list_filter = ["state", "sections", "size", "legal_kind", "city"]
     search_fields = ["name"]
-    search_help_text = _("Name in any spelling, tracking code, national ID or licence number")
+    search_help_text = _("Name in any spelling, mobile number, tracking code, national ID or licence number")
     show_full_result_count = False
-    inlines = [DocumentInline, RepresentativeInline, ReviewInline, ChangeInline]
     readonly_fields = ["state", "tracking_code", "shown_applied", "shown_since", "shown_until", "shown_founded"]
     fieldsets = [
         (
@@ -104,12 +51,23 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
         path("review/", views.review_queue, name="members_review_queue"),
         path("<int:pk>/review/", views.firm_review, name="members_review"),
         path("<int:pk>/standing/<slug:act>/", views.firm_standing, name="members_firm_standing"),
+        path("<int:pk>/action/<slug:name>/", member.member_action, name="members_firm_action"),
+        path("<int:pk>/survey/<int:year>/", member.member_survey, name="members_firm_survey"),
+        path("<int:pk>/merge/", merge_views.merge_page, name="members_firm_merge"),
         path("people/<int:pk>/<slug:act>/", colleagues.change_representative, name="members_representative"),
         path("changes/<int:pk>/", views.change_review, name="members_change_review"),
     ]
 
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user)
+
+    def add_view(self, request, form_url="", extra_context=None):
+        return member.member_add(request)
+
+    def change_view(self, request, object_id, form_url="", extra_context=None):
+        if not (object_id.isascii() and object_id.isdecimal() and len(object_id) < 19):
+            raise Http404
+        return member.member_page(request, int(object_id))
 
     def get_search_results(self, request, queryset, search_term):
         """Names are equal but for their spelling (ك/ک, ZWNJ, «شرکت»); codes in any digits."""
@@ -119,6 +77,8 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
         code = canonical_code(term) or ""
         found = Q(match_key__contains=match_key(term)) if match_key(term) else Q(pk__in=[])
         found |= Q(tracking_code=term.upper()) | Q(national_id=code) | Q(licence_number=code)
+        if mobile := mobile_of(term):
+            found |= Q(contact_phone__in=spellings(mobile))
         if term.isascii():
             found |= Q(name_en__icontains=term)
         return queryset.filter(found), False

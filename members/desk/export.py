@@ -22,7 +22,7 @@ PLAIN = (
     "tracking_code", "state", "slug", *Firm.TOLD, "language", "round", "applied_at", "active_since", "confirmed_until",
     "created_at",
 )  # fmt: skip
-RETURN = ("staff", "women", "graduates", "sales_band", "exports", "local_sales", "filed_at")
+RETURN = ("staff", "women", "graduates", "sales_band", "exports", "local_sales", "filed_at", "channel")
 
 
 def register(name, part):
@@ -110,6 +110,7 @@ def facts(firm, documents):
         "reviews": rows(firm.reviews, "round", "act", "message", "at"),
         "changes": rows(firm.changes, "before", "after", "reason", "state", "asked_at", "decided_at", "message"),
         "returns": rows(firm.returns, "year__year", *RETURN),
+        "gaps_in_membership": rows(firm.gaps, "left_on", "rejoined_on"),
         "networks": rows(firm.networks, "network__name", "joined_on", "left_on"),
     }
 

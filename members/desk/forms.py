@@ -102,7 +102,16 @@ class ReviewedForm(forms.ModelForm):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["legal_kind"].choices = Firm.LegalKind.choices
+        self.fields["legal_kind"].choices = Firm.legal_kinds(self.instance)
+        self.fields["city"].required = self["legal_kind"].value() != Firm.LegalKind.PRODUCER
+
+    def add_error(self, field, error):
+        """The model may object to the mobile number, which this form lacks or has refused already."""
+        if "contact_phone" in getattr(error, "error_dict", ()) and "contact_phone" not in self.cleaned_data:
+            others = {name: found for name, found in error.error_dict.items() if name != "contact_phone"}
+            missing = {} if "contact_phone" in self.fields else {"legal_kind": error.error_dict["contact_phone"]}
+            error = forms.ValidationError(others | missing)
+        super().add_error(field, error)
 
     def clean_national_id(self):
         return self.cleaned_data["national_id"] or None

@@ -89,11 +89,19 @@ def desk_join(request, link):
     holder = get_user_model().objects.find(invitation.contact) if is_new else None
     if holder and opens(invitation.contact, holder):
         return render(request, "members/desk/join.html", context | {"must_sign_in": True})
-    form = JoinForm(posted(request), is_new=is_new)
+    form = JoinForm(posted(request), is_new=is_new, initial={"full_name": invited_name(invitation)})
     if request.method == "POST" and form.is_valid() and join(request, invitation, form):
         messages.success(request, _("You now represent %(firm)s.") % {"firm": invitation.firm})
         return redirect("members:desk_firm", invitation.firm.tracking_code)
     return render(request, "members/desk/join.html", context | {"form": form}, status=REFUSED if form.errors else 200)
+
+
+def invited_name(invitation):
+    """The name of the firm's contact, if that is who was invited."""
+    firm = invitation.firm
+    if invitation.contact not in (firm.contact_mobile, firm.contact_email):
+        return ""
+    return firm.contact_person or (firm.name if firm.is_producer else "")
 
 
 def join(request, invitation, form):

@@ -55,7 +55,7 @@ class ReturnForm(forms.Form):
     def clean(self):
         """What can be seen from the answers alone, all at once: the model's own rules, said at the fields."""
         data = super().clean()
-        figures = {name: data.get(name) for name in self.fields if name != "seen_version"}
+        figures = {name: data.get(name) for name in FIGURES}
         try:
             FirmReturn(**{name: value for name, value in figures.items() if value not in (None, "")}).clean()
         except forms.ValidationError as refusal:
@@ -96,7 +96,7 @@ def desk_returns(firm):
 
 
 def was_member(firm, year):
-    return firm.active_since is not None and firm.active_since <= year.end
+    return firm.was_member_on(year.end)
 
 
 def return_url(firm, return_round):

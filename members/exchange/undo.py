@@ -14,7 +14,6 @@ from filing.services import record_changes
 from members.exchange.columns import LISTS
 from members.exchange.rows import Row
 from members.exchange.standing import is_undone, is_untouched
-from members.matching import match_key
 from members.models import Firm, FirmReview
 from spreadsheets.importing.undo import Undo, dependents, in_chunks, lock_rows
 
@@ -77,7 +76,7 @@ def close_applications(firms: list[Firm], by: Any, reason: str) -> None:
 
 def restore(firms: list[Firm], changed: dict[str, Any], by: Any) -> None:
     versions = Firm.history.in_bulk([changed[str(firm.pk)]["version"] for firm in firms])
-    names = {"match_key", "row_version", "sort_text"}
+    names = {"match_key", "match_key_en", "row_version", "sort_text"}
     for firm in firms:
         former = changed[str(firm.pk)]
         for name in former["fields"] if former["version"] in versions else ():
@@ -86,6 +85,7 @@ def restore(firms: list[Firm], changed: dict[str, Any], by: Any) -> None:
         for name, ids in former["lists"].items():
             links = getattr(firm, name)
             links.set(links.model.objects.filter(pk__in=ids))
-        firm.match_key, firm.row_version = match_key(firm.name), firm.row_version + 1
+        firm.set_match_keys()
+        firm.row_version += 1
         Firm._meta.get_field("sort_text").pre_save(firm, add=False)
     bulk_update_with_history(firms, Firm, sorted(names), default_user=by)

@@ -13,9 +13,11 @@ from simple_history.models import HistoricalRecords
 
 from core.db.constraints import always, once
 from core.db.periods import in_force, is_in_force
-from council.models import Section
+from council.models import Cluster, Section
 from council.models.cluster import in_language
+from members.matching import match_key
 from members.models.capability import Capability
+from members.models.membership import MembershipGap
 from persian.contacts import mobile_of
 from persian.fields import (
     CodeField,
@@ -32,13 +34,32 @@ from persian.identifiers import check_entity_id, check_postal_code
 from persian.jalali import MAX_YEAR
 
 CONFIRMED_FOR = dt.timedelta(days=365)  # a firm's profile counts as fresh for a year after it was confirmed
+NO_PRODUCERS = _(
+    "A national ID or a licence number is needed. Individual producers can be allowed in the cluster profile."
+)
+NO_MOBILE = _("An individual producer needs a mobile number, such as 09123456789.")
+
+
+def allows_producers():
+    return Cluster.objects.filter(allows_producers=True).exists()
+
+
+def was_member_on(day):
+    """The condition that a firm had joined by that day, and was not between leaving and rejoining."""
+    gaps = MembershipGap.objects.filter(left_on__lte=day, rejoined_on__gt=day)
+    return Q(active_since__lte=day) & ~Q(pk__in=gaps.values("firm"))
+
+
+def is_private(path=""):
+    """The condition that a member's name must not be published; ``path`` leads to it, as ``firm__`` does."""
+    return Q(**{f"{path}legal_kind": Firm.LegalKind.PRODUCER, f"{path}is_listed": False})
 
 
 class FirmQuerySet(models.QuerySet):
     def visible_to(self, user):
         """Reviewers see every firm, representatives their own, everybody those that are listed."""
         if user.has_perm("members.view_firm"):
-            return self
+            return self.exclude(state=Firm.State.MERGED)
         listed = Q(entry__isnull=False)
         if not user.is_authenticated:
             return self.filter(listed)
@@ -54,14 +75,23 @@ class FirmQuerySet(models.QuerySet):
     def active(self):
         return self.filter(state=Firm.State.ACTIVE)
 
+    def members_on(self, day):
+        return self.active().filter(was_member_on(day))
+
+    def surviving(self, **lookups):
+        """The record that ``lookups`` name, or the one into which it was merged; None if there is none."""
+        found = self.model.objects.select_related("merged_into").filter(**lookups).first()
+        return found and (found.merged_into or found)
+
     def members_in(self, year):
         """Active firms that were members when the programme year ended: their return of it is asked."""
-        return self.active().filter(active_since__lte=year.end)
+        return self.members_on(year.end)
 
     def asked_for(self, year):
         """``members_in()``, and the firms that answered that year's survey before they left or were suspended."""
         answers = self.model.returns.rel.related_model.objects.filter(firm=models.OuterRef("pk"), year=year)
-        return self.filter(Q(state=Firm.State.ACTIVE) | models.Exists(answers), active_since__lte=year.end)
+        is_member = Q(state=Firm.State.ACTIVE) & was_member_on(year.end)
+        return self.filter(is_member | models.Exists(answers), active_since__lte=year.end)
 
     def with_people(self):
         """Prefetch ``people`` for staff's lists of whom to phone. Messages go by ``members.recipients``."""
@@ -79,11 +109,15 @@ class FirmQuerySet(models.QuerySet):
 
 
 class Firm(models.Model):
-    """A company or guild unit. What is here was accepted; a change of reviewed fields waits in ``FirmChange``."""
+    """A company, licensed shop or individual producer. A change of reviewed fields waits in ``FirmChange``.
+
+    A producer is a private person, known by ``name`` and the mobile number in ``contact_phone``.
+    """
 
     class LegalKind(models.TextChoices):
         COMPANY = "company", _("company (with national ID)")
         GUILD = "guild", _("licensed shop")
+        PRODUCER = "producer", _("individual producer or freelancer")
 
     class Size(models.TextChoices):
         MICRO = "micro", _("micro: under 10 people")
@@ -99,6 +133,7 @@ class Firm(models.Model):
         REJECTED = "rejected", _("rejected")
         SUSPENDED = "suspended", _("suspended")
         LEFT = "left", _("left the cluster")
+        MERGED = "merged", _("merged into another record")
 
     TRANSITIONS = {
         State.DRAFT: {State.APPLIED},
@@ -107,8 +142,11 @@ class Firm(models.Model):
         State.REJECTED: {State.APPLIED},
         State.ACTIVE: {State.SUSPENDED, State.LEFT},
         State.SUSPENDED: {State.ACTIVE, State.LEFT},
-        State.LEFT: set(),
+        State.LEFT: {State.APPLIED},
+        State.MERGED: set(),
     }
+    MEMBER_STATES = (State.ACTIVE, State.SUSPENDED)
+    IDENTIFIERS = {"national_id": LegalKind.COMPANY, "licence_number": LegalKind.GUILD, "guild": LegalKind.GUILD}
     REVIEWED_FIELDS = ("name", "name_en", "legal_kind", "national_id", "licence_number", "guild", "city", "sections")
     KEPT_FIELDS = (  # no reviewer sees them
         "about", "about_en", "website", "public_phone", "size", "founded", "address", "postal_code",
@@ -177,11 +215,16 @@ class Firm(models.Model):
     round = models.PositiveSmallIntegerField(_("application number"), default=1, editable=False)
     applied_at = models.DateTimeField(_("applied at"), null=True, blank=True, editable=False)
     active_since = models.DateField(_("member since"), null=True, blank=True, editable=False)
+    rejoined_on = models.DateField(_("rejoined on"), null=True, blank=True, editable=False)  # the end of its last gap
+    merged_into = optional_link(
+        "self", _("merged into"), on_delete=models.CASCADE, related_name="merged_records", editable=False
+    )
     confirmed_until = models.DateField(_("profile confirmed until"), null=True, blank=True, editable=False)
     language = models.CharField(
         _("message language"), max_length=2, choices=[("fa", _("Persian")), ("en", _("English"))], default="fa"
     )
     match_key = models.CharField(max_length=160, db_index=True, editable=False, default="")
+    match_key_en = models.CharField(max_length=160, db_index=True, editable=False, default="", db_default="")
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
     created_at = models.DateTimeField(_("created at"), default=timezone.now, editable=False)
@@ -197,6 +240,7 @@ class Firm(models.Model):
         indexes = [
             models.Index(fields=["state", "active_since"], name="firm_member_since"),
             models.Index(fields=["state", "confirmed_until"], name="firm_confirmed_until"),
+            models.Index(fields=["contact_phone"], name="firm_contact_phone"),
         ]
         permissions = [
             ("review_firm", _("Can review firms and request more information")),
@@ -214,7 +258,8 @@ class Firm(models.Model):
             ),
             always(
                 Q(legal_kind="company", national_id__isnull=False)
-                | Q(legal_kind="guild", licence_number__isnull=False),
+                | Q(legal_kind="guild", licence_number__isnull=False)
+                | Q(legal_kind="producer"),
                 "firm_has_its_identifier",
                 _("A company needs a national ID, and a licensed shop needs a licence number."),
             ),
@@ -233,12 +278,57 @@ class Firm(models.Model):
         """Where an SMS to the firm's contact can be sent; '' when the telephone takes none."""
         return mobile_of(self.contact_phone)
 
+    @property
+    def is_producer(self):
+        return self.legal_kind == self.LegalKind.PRODUCER
+
+    @property
+    def is_private(self):
+        """As the condition ``is_private()``."""
+        return self.is_producer and not self.is_listed
+
+    @property
+    def records(self):
+        """This record and those that were merged into it, for use inside a query."""
+        return Firm.objects.filter(Q(pk=self.pk) | Q(merged_into=self.pk)).values("pk")
+
+    @classmethod
+    def legal_kinds(cls, firm=None):
+        """The choices that the cluster allows, with the one that ``firm`` has."""
+        has_producers = (firm is not None and firm.is_producer) or allows_producers()
+        return [choice for choice in cls.LegalKind.choices if has_producers or choice[0] != cls.LegalKind.PRODUCER]
+
+    def was_member_on(self, day):
+        """As the condition ``was_member_on()``. One query, and only for a firm that has rejoined since."""
+        if self.active_since is None or self.active_since > day:
+            return False
+        is_since_last_gap = self.rejoined_on is None or self.rejoined_on <= day
+        return is_since_last_gap or not self.gaps.filter(left_on__lte=day, rejoined_on__gt=day).exists()
+
+    def set_match_keys(self):
+        """Call it whenever a name is written."""
+        self.match_key, self.match_key_en = match_key(self.name), match_key(self.name_en)
+
+    def drop_other_identifiers(self):
+        for name, kind in self.IDENTIFIERS.items():
+            if kind != self.legal_kind:
+                setattr(self, name, None if self._meta.get_field(name).null else "")
+
+    def clean_fields(self, exclude=None):
+        """A name and a mobile number are enough for a producer."""
+        if self.is_producer:
+            self.size = self.size or self.Size.MICRO
+            exclude = {*(exclude or ()), *(() if self.city else ["city"])}
+        super().clean_fields(exclude)
+
     def clean(self):
         """The other kind's identifier is not kept, so that a mistake of the first form does not stay in the row."""
         if self.legal_kind == self.LegalKind.COMPANY and not self.national_id:
             raise ValidationError({"national_id": _("Enter the company’s 11-digit national ID.")})
         if self.legal_kind == self.LegalKind.GUILD and not self.licence_number:
             raise ValidationError({"licence_number": _("Enter the business licence number.")})
+        if self.is_producer and not self.contact_mobile:
+            raise ValidationError({"contact_phone": NO_MOBILE})
 
 
 class RepresentativeQuerySet(models.QuerySet):
@@ -281,36 +371,3 @@ class Representative(models.Model):
     @property
     def is_current(self):
         return is_in_force(timezone.now(), self.joined_at, self.left_at, end_included=False)
-
-
-class InvitationQuerySet(models.QuerySet):
-    def open(self):
-        """Unused and in time, to a firm that has not left, from somebody who has not left it."""
-        inviter = Representative.objects.filter(firm=models.OuterRef("firm"), user=models.OuterRef("invited_by"))
-        return self.filter(
-            models.Exists(inviter.current()) | ~models.Exists(inviter),
-            used_at=None,
-            expires_at__gt=timezone.now(),
-            invited_by__is_active=True,
-        ).exclude(firm__state__in=[Firm.State.LEFT, Firm.State.DRAFT])
-
-
-class RepresentativeInvitation(models.Model):
-    """A colleague is invited by e-mail or mobile; the signed link may be used once, within its time."""
-
-    firm = models.ForeignKey(Firm, on_delete=models.CASCADE, related_name="invitations", verbose_name=_("firm"))
-    contact = models.CharField(_("email or mobile number"), max_length=254)
-    invited_by = user_link()
-    invited_at = models.DateTimeField(_("invited at"), default=timezone.now, editable=False)
-    expires_at = models.DateTimeField(_("open until"))
-    used_at = models.DateTimeField(_("used at"), null=True, blank=True, editable=False)
-
-    objects = InvitationQuerySet.as_manager()
-
-    class Meta:
-        verbose_name = _("representative invitation")
-        verbose_name_plural = _("representative invitations")
-        ordering = ["-pk"]
-
-    def __str__(self):
-        return self.contact

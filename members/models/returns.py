@@ -11,6 +11,7 @@ from simple_history.models import HistoricalRecords
 from core.db.constraints import always, once
 from council.models import ProgramYear
 from members.models.firm import Firm
+from members.models.membership import Channel
 from persian.fields import user_link
 
 
@@ -114,6 +115,9 @@ class FirmReturn(models.Model):
     exports = models.PositiveBigIntegerField(_("exports, in rials"), default=0)
     local_sales = models.PositiveBigIntegerField(_("sales within the province, in rials"), default=0)
     cell = models.CharField(default="", editable=False)  # sections and size when it was filed
+    channel = models.CharField(
+        _("how it was given"), max_length=9, choices=Channel.choices, blank=True, default="", db_default=""
+    )  # empty unless staff entered it
     filed_by = user_link(null=True)
     filed_at = models.DateTimeField(pgettext_lazy("market", "reported at"), default=timezone.now, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)

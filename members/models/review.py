@@ -32,6 +32,15 @@ class FirmReview(models.Model):
         REINSTATED = "reinstated", _("membership restored")
         IMPORTED = "imported", _("imported")
         JOINED = "joined", _("applicant added to the existing firm")
+        ADDED = "added", _("added by staff")
+        EDITED = "edited", _("details changed by staff")
+        CONSENT = "consent", _("consent recorded by staff")
+        SURVEY = "survey", _("annual survey entered by staff")
+        REJOIN_ASKED = "rejoin_asked", _("applied to rejoin")
+        REJOINED = "rejoined", _("rejoined the cluster")
+        MERGED = "merged", _("duplicate record merged")
+
+    CLERICAL = (Act.EDITED, Act.CONSENT)  # staff typed something: these decide nothing about an application
 
     firm = models.ForeignKey(Firm, on_delete=models.PROTECT, related_name="reviews", verbose_name=_("firm"))
     round = models.PositiveSmallIntegerField(_("application number"))

@@ -28,6 +28,12 @@ SUBJECTS = {
     Act.RESUMED: gettext_lazy("The membership of %(firm)s has been reactivated"),
     Act.LEFT: gettext_lazy("%(firm)s has left the cluster"),
     Act.REINSTATED: gettext_lazy("The membership of %(firm)s has been restored"),
+    Act.ADDED: gettext_lazy("%(firm)s was added as a member of the cluster"),
+    Act.EDITED: gettext_lazy("The secretariat changed the details of %(firm)s"),
+    Act.CONSENT: gettext_lazy("The secretariat recorded what may be published about %(firm)s"),
+    Act.SURVEY: gettext_lazy("The secretariat entered the annual survey of %(firm)s"),
+    Act.REJOINED: gettext_lazy("%(firm)s is a member of the cluster again"),
+    Act.MERGED: gettext_lazy("Two records of %(firm)s were merged"),
 }
 
 
@@ -99,16 +105,17 @@ def tell_of_joining(review: FirmReview, firm: Firm, *, joined: list[Representati
             )
 
 
-def send_invitation(invitation: RepresentativeInvitation, token: str) -> Message:
+def send_invitation(invitation: RepresentativeInvitation, token: str, *, is_takeover: bool = False) -> Message:
     """The signed link with which a colleague becomes a representative, in the language of the firm."""
     firm = invitation.firm
     with translation.override(firm.language):
         return send_letter(
             invitation.contact,
-            "members/email/invitation",
+            "members/email/takeover" if is_takeover else "members/email/invitation",
             {
                 "firm": firm,
                 "inviter": invitation.invited_by,
+                "cluster": Cluster.objects.first() if is_takeover else None,
                 "url": absolute("members:desk_join", token),
                 "until": format_day(localdate(invitation.expires_at)),
             },

@@ -7,7 +7,7 @@ from django.utils.translation import pgettext_lazy
 from filing.versions import RowVersionField
 from members.checklist import CHECKS, OTHER_FIRM, RIGHT, SAME_FIRM, found
 from members.models import ReviewReason
-from members.services.duplicates import STANDING
+from members.services.duplicates import TO_SETTLE
 from persian.forms import NormalisedCharField
 
 APPROVE, ASK, REJECT, JOIN, PASS_ON = "approve", "ask", "reject", "join", "pass_on"
@@ -73,7 +73,7 @@ class ReviewForm(forms.Form):
     def __init__(self, *args, firm, look_alikes, last=None, may_decide=False, **kwargs):
         super().__init__(*args, **kwargs)
         self.firm, self.look_alikes = firm, look_alikes
-        standing = [other for other in look_alikes if other.state in STANDING]
+        standing = [other for other in look_alikes if other.state in TO_SETTLE]
         checked = last.checklist if last else []
         self.add_choices("check", CHECKS, FOUND, found(checked, "check"))
         codes = [other.tracking_code for other in look_alikes]
@@ -116,7 +116,7 @@ class ReviewForm(forms.Form):
     def find_same(self, data):
         """``other``: the one look-alike that was marked as the same firm."""
         same = [row for row in self.look_alikes if data.get(f"look_alike-{row.tracking_code}") == SAME_FIRM]
-        same = [row for row in same if row.state in STANDING]
+        same = [row for row in same if row.state in TO_SETTLE]
         if len(same) == 1:
             data["other"] = same[0]
         else:

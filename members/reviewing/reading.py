@@ -2,10 +2,9 @@
 
 from dataclasses import dataclass
 
-from django.utils.translation import gettext as _
-
 from members.models import Firm, FirmChange, FirmDocument
 from members.reviewing.forms import FOUND, LABELS, OTHER
+from members.services.duplicates import likeness
 
 IMAGES = ("image/png", "image/jpeg")
 
@@ -53,7 +52,7 @@ def documents_of(firm, asked):
 
 def check_rows(firm, form, people):
     """Each check with what the firm wrote and the box to say what was found."""
-    identifier = firm.national_id if firm.legal_kind == Firm.LegalKind.COMPANY else firm.licence_number
+    identifier = firm.contact_phone if firm.is_producer else firm.national_id or firm.licence_number
     written = {
         "identifier": [firm.get_legal_kind_display(), identifier, firm.guild],
         "name": [firm.name, firm.name_en],
@@ -68,15 +67,6 @@ def check_rows(firm, form, people):
 def look_alike_rows(firm, form):
     """Each firm that may be the same one, with what makes it so."""
     return [(other, likeness(firm, other), form[f"look_alike-{other.tracking_code}"]) for other in form.look_alikes]
-
-
-def likeness(firm, other):
-    same = [
-        (_("the same national ID"), firm.national_id and firm.national_id == other.national_id),
-        (_("the same licence number"), firm.licence_number and firm.licence_number == other.licence_number),
-        (_("the same name, spelt differently"), firm.match_key == other.match_key),
-    ]
-    return [words for words, is_so in same if is_so]
 
 
 def checklist_words(review):

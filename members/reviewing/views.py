@@ -19,7 +19,7 @@ from members.models import Firm, FirmChange, FirmReview
 from members.notices.representatives import outcome_of
 from members.reviewing import reading
 from members.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, ChangeForm, ReviewForm, StandingForm
-from members.services import changes, joining, leaving, review
+from members.services import changes, joining, leaving, rejoining, review
 from members.services.duplicates import possible_duplicates
 
 TITLE = pgettext_lazy("members", "Applications")
@@ -53,6 +53,7 @@ STANDING = {
         gettext_lazy("End the firm’s membership"),
         gettext_lazy("The firm has left the cluster."),
     ),
+    "rejoin": (rejoining.rejoin_firm, gettext_lazy("Rejoin"), gettext_lazy("The firm is a member again.")),
     "reinstate": (
         leaving.reinstate_firm,
         gettext_lazy("Restore membership"),
@@ -111,7 +112,8 @@ def firm_review(request, pk):
     except ValidationError as refusal:
         form.add_error(None, refusal)
         return page(request, firm, form, status=REFUSED)
-    messages.success(request, DONE[form.cleaned_data["verdict"]] % {"firm": firm})
+    done = DONE[APPROVE if decision.act == FirmReview.Act.REJOINED else form.cleaned_data["verdict"]]
+    messages.success(request, done % {"firm": firm})
     if form.cleaned_data["verdict"] != PASS_ON:
         outcome_of(decision).report(request)
     return redirect("admin:members_review", place.after) if place and place.after else redirect(QUEUE)
@@ -220,6 +222,7 @@ def firm_standing(request, pk, act):
     service, title, done = STANDING[act]
     firm = get_object_or_404(Firm, pk=pk)
     form = StandingForm(posted(request))
+    form.fields["reason"].required = act != "rejoin"
     if request.method == "POST" and form.is_valid():
         with refusal_in(form, at_fields=True):
             decision = service(firm=firm, by=request.user, reason=form.cleaned_data["reason"])

@@ -7,7 +7,6 @@ from django.utils.translation import gettext as _
 
 from council.models import Section
 from filing.services import record_change
-from members.matching import match_key
 from members.models import Firm, FirmChange, FirmReview
 from members.notices.representatives import tell_representatives
 from members.services.directory import publish_firm
@@ -112,7 +111,7 @@ def apply(firm, after):
     """Write the accepted values to a locked firm; other firms may have taken the identifier: ValidationError."""
     for name in set(after) - {"sections"}:
         setattr(firm, name, after[name] or (None if firm._meta.get_field(name).null else ""))
-    firm.match_key = match_key(firm.name)
+    firm.set_match_keys()
     firm.row_version += 1
     firm.full_clean()
     firm.save()

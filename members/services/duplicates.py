@@ -1,23 +1,48 @@
-"""Firms that may be one: shown to reviewers, never to applicants."""
+"""Firms that may be one: shown to staff, never to applicants."""
 
 from django.db.models import Q
+from django.utils.translation import gettext as _
 
 from members.models import Firm
 
 State = Firm.State
 STANDING = (State.APPLIED, State.MORE_INFORMATION, State.ACTIVE, State.SUSPENDED)
+TO_SETTLE = (*STANDING, State.LEFT)  # a former member that applies again gets its old record back
 
 
 def standing_duplicates(firm):
-    """Those that must be settled before the firm is approved; who was rejected, or has left, is in nobody's way."""
-    return possible_duplicates(firm).filter(state__in=STANDING)
+    """Those that must be settled before the firm is approved; a rejected application is in nobody's way."""
+    return possible_duplicates(firm).filter(state__in=TO_SETTLE)
 
 
 def possible_duplicates(firm):
-    """Other firms that were sent, with the same identifier or a name that is equal but for its spelling. One query."""
-    same = Q(match_key=firm.match_key) if firm.match_key else Q(pk__in=[])
+    """Other records with the same identifier or mobile number, or a name that differs only in spelling. One query."""
+    same = Q(match_key__in=name_keys(firm)) | Q(match_key_en__in=name_keys(firm))
     if firm.national_id:
         same |= Q(national_id=firm.national_id)
     if firm.licence_number:
         same |= Q(licence_number=firm.licence_number)
-    return Firm.objects.filter(same).exclude(pk=firm.pk).exclude(state=Firm.State.DRAFT).order_by("pk")
+    if firm.contact_mobile:
+        same |= Q(contact_phone__in=spellings(firm.contact_mobile))
+    others = Firm.objects.filter(same).exclude(state__in=[State.DRAFT, State.MERGED]).order_by("pk")
+    return others.exclude(pk=firm.pk) if firm.pk else others
+
+
+def name_keys(firm):
+    return {firm.match_key, firm.match_key_en} - {""}
+
+
+def spellings(mobile):
+    """How ``contact_phone`` may hold the mobile number ``+98912…``."""
+    return [mobile, f"0{mobile.removeprefix('+98')}"]
+
+
+def likeness(firm, other):
+    """Why two records may be one firm, in words."""
+    same = [
+        (_("the same national ID"), firm.national_id and firm.national_id == other.national_id),
+        (_("the same licence number"), firm.licence_number and firm.licence_number == other.licence_number),
+        (_("the same mobile number"), firm.contact_mobile and firm.contact_mobile == other.contact_mobile),
+        (_("the same name, spelt differently"), name_keys(firm) & name_keys(other)),
+    ]
+    return [words for words, is_so in same if is_so]

@@ -19,7 +19,6 @@ from members.exchange.checking import check_file
 from members.exchange.columns import LIST, LISTS
 from members.exchange.preview import findings_of, preview_of
 from members.exchange.undo import UndoFirms, former_values
-from members.matching import match_key
 from members.models import Firm, FirmReview, ImportJob
 from members.models.firm import CONFIRMED_FOR
 from members.services.directory import publish_firms
@@ -156,7 +155,7 @@ def write_new(job, rows):
         firm = row.firm
         firm.tracking_code = new_code()
         firm.slug = firm.tracking_code.lower()
-        firm.match_key = match_key(firm.name)
+        firm.set_match_keys()
         firm.state, firm.applied_at = Firm.State.APPLIED, now
     firms = Firm.objects.bulk_create([row.firm for row in rows])
     begin_histories(firms, by=job.by)
@@ -175,11 +174,11 @@ def write_changed(job, rows):
         for name in row.given:
             if name not in LISTS:
                 setattr(row.there, name, getattr(row.firm, name))
-        row.there.match_key = match_key(row.there.name)
+        row.there.set_match_keys()
         row.there.row_version += 1
     if rows:
         firms = [row.there for row in rows]
-        written = [*names, "match_key", "row_version", "sort_text"]
+        written = [*names, "match_key", "match_key_en", "row_version", "sort_text"]
         for firm in firms:
             Firm._meta.get_field("sort_text").pre_save(firm, add=False)
         bulk_update_with_history(firms, Firm, written, batch_size=AT_A_TIME, default_user=job.by)

@@ -9,7 +9,8 @@ from accounts.models import User
 from filing.services import record_change
 from members.models import Firm, FirmReview, Representative
 from members.notices.representatives import tell_of_joining
-from members.services.duplicates import standing_duplicates
+from members.services.duplicates import STANDING, standing_duplicates
+from members.services.rejoining import rejoin_by_application
 from members.services.review import hold_for_review, refuse_own
 from members.services.states import move_firm
 
@@ -20,13 +21,17 @@ def join_same_firm(
 ) -> FirmReview:
     """Whoever sent the application ``firm`` acts for ``other`` from now on; they and the people of ``other`` are told.
 
+    If ``other`` is a former member, it rejoins.
     Raises ValidationError as every verdict does, and when ``other`` is no look-alike that stands.
     """
+    if other.state == Firm.State.LEFT:
+        facts = {"message": message, "note": note}
+        return rejoin_by_application(firm=firm, other=other, by=by, seen=seen, checklist=checklist, **facts)
     pair = Firm.objects.select_for_update(of=("self",)).filter(pk__in=[firm.pk, other.pk]).order_by("pk")
     list(pair)  # in one order, so that nobody waits in a circle
     firm = hold_for_review(firm, by=by, seen=seen)
     refuse_own(other, by)
-    same = standing_duplicates(firm).filter(pk=other.pk).first()
+    same = standing_duplicates(firm).filter(pk=other.pk, state__in=STANDING).first()
     if same is None:
         raise ValidationError(
             _("“%(firm)s” no longer matches this application. Please check again.") % {"firm": other}, code="gone"

@@ -12,6 +12,8 @@ from members.services.review import refuse_own, require_reason, same_identifier,
 from members.services.states import lock_firm, move_firm
 from persian.jalali import today
 
+Act = FirmReview.Act
+
 
 @transaction.atomic
 def leave_cluster(*, firm, by, reason=""):
@@ -35,8 +37,7 @@ def reinstate_firm(*, firm, by, reason):
         )
     require_reason(reason)
     refuse_registered_again(firm)
-    last = firm.reviews.filter(act__in=[FirmReview.Act.SUSPENDED, FirmReview.Act.RESUMED]).last()
-    state = Firm.State.SUSPENDED if last and last.act == FirmReview.Act.SUSPENDED else Firm.State.ACTIVE
+    state = state_before_leaving(firm)
     firm.active_since = firm.active_since or today()
     firm.confirmed_until = firm.confirmed_until or today() + CONFIRMED_FOR
     try:
@@ -48,8 +49,18 @@ def reinstate_firm(*, firm, by, reason):
     return told(review)
 
 
+def state_before_leaving(firm):
+    """A merge records in its ``reasons`` the state that came of it."""
+    for step in firm.reviews.filter(act__in=[Act.SUSPENDED, Act.RESUMED, Act.REJOINED, Act.MERGED]).reverse():
+        if step.act != Act.MERGED:
+            return Firm.State.SUSPENDED if step.act == Act.SUSPENDED else Firm.State.ACTIVE
+        if step.reasons[0] in Firm.MEMBER_STATES:
+            return step.reasons[0]
+    return Firm.State.ACTIVE
+
+
 def refuse_registered_again(firm):
     """The database refuses a second member with one national ID, but not a second shop with one licence."""
-    members = Firm.objects.filter(state__in=[Firm.State.ACTIVE, Firm.State.SUSPENDED])
+    members = Firm.objects.filter(state__in=Firm.MEMBER_STATES).exclude(pk=firm.pk)
     if firm.licence_number and members.filter(licence_number=firm.licence_number, guild=firm.guild).exists():
         raise ValidationError(_("Another member has this licence number."), code="same_identifier")

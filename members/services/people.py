@@ -24,7 +24,7 @@ from persian.digits import localised
 OPEN_FOR = dt.timedelta(days=14)
 SALT = "members.representative"
 MOST_OPEN, MOST_A_DAY = 5, 10  # invitations of one firm: the portal is no way to write to strangers
-CLOSED = (Firm.State.LEFT, Firm.State.DRAFT)
+CLOSED = (Firm.State.LEFT, Firm.State.DRAFT, Firm.State.MERGED)
 
 
 def invitation_by_key(key):
@@ -75,7 +75,7 @@ def open_invitations(firm):
 
 
 @transaction.atomic
-def invite_representative(*, firm, contact, by):
+def invite_representative(*, firm, contact, by, is_takeover=False):
     """Send a link that makes its reader a representative, once, within 14 days. Raises ValidationError."""
     firm = lock_firm(firm)
     if firm.state in CLOSED:
@@ -100,7 +100,7 @@ def invite_representative(*, firm, contact, by):
     invitation = RepresentativeInvitation.objects.create(
         firm=firm, contact=contact, invited_by=by, expires_at=timezone.now() + OPEN_FOR
     )
-    send_invitation(invitation, token_of(invitation))
+    send_invitation(invitation, token_of(invitation), is_takeover=is_takeover)
     return invitation
 
 

@@ -6,7 +6,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from filing.services import record_change
-from members.matching import match_key
 from members.models import Firm
 from members.services.directory import publish_firm
 from members.services.states import lock_firm
@@ -63,7 +62,7 @@ def agree(firm, consents, *, by, why, is_on=True):
 @transaction.atomic
 def save_profile(form):
     """Save a valid versioned form of a firm, and its directory entry. Raises RowChanged: then nothing was saved."""
-    form.instance.match_key = match_key(form.instance.name)
+    form.instance.set_match_keys()
     firm = form.save()
     publish_firm(firm)
     return firm

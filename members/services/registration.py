@@ -15,7 +15,6 @@ from council.documents.addresses import absolute
 from council.models import Cluster
 from members import message_kinds as kinds
 from members.codes import new_code
-from members.matching import match_key
 from members.models import Firm, FirmDocument, FirmReview, RegistrationDraft
 from members.recipients import represents
 from members.services.drafts import StepChanged
@@ -171,11 +170,8 @@ def write_firm(firm, values):
     for name in FIELDS:
         if name in values:  # what no step asks is told at the firm's own desk
             setattr(firm, name, values[name])
-    if firm.legal_kind == Firm.LegalKind.COMPANY:
-        firm.licence_number, firm.guild = None, ""
-    else:
-        firm.national_id = None
-    firm.match_key = match_key(firm.name)
+    firm.drop_other_identifiers()
+    firm.set_match_keys()
     firm.full_clean()
     save_firm(firm)
     firm.sections.set(values["sections"])

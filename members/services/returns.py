@@ -56,6 +56,9 @@ def require_member(firm, year):
         text = _("The firm joined on %(day)s. The %(year)s survey is only for firms that were members that year.")
         facts = {"day": format_day(firm.active_since), "year": localised(year.year)}
         raise ValidationError(text % facts, code="not_member")
+    if not firm.was_member_on(year.end):
+        text = _("The firm was not a member at the end of %(year)s, so that year’s survey does not apply to it.")
+        raise ValidationError(text % {"year": localised(year.year)}, code="not_member")
 
 
 def require_open(return_round):
@@ -113,12 +116,12 @@ def close_round(*, return_round, by, closed_on=None):
 
 
 @transaction.atomic
-def file_return(*, firm, return_round, figures, by, seen_version=None, at=None):
+def file_return(*, firm, return_round, figures, by, seen_version=None, at=None, channel=""):
     """File a firm's figures of the round's year, or correct them; gives the row and whether anything changed.
 
     ``figures`` by field name: people as numbers, money in whole rials. ``seen_version``: the version of the return that
     the person saw, None when there was none. The same figures again change nothing. The round's private sums follow
-    at once; the public ones wait for a snapshot.
+    at once; the public ones wait for a snapshot. ``channel``: how the answers reached the staff who enter them.
 
     Raises ReturnChangedError when a colleague filed meanwhile, ValidationError by field when a figure
     cannot be, or when the round is closed or the firm is not active or was no member in that year.
@@ -137,7 +140,9 @@ def file_return(*, firm, return_round, figures, by, seen_version=None, at=None):
         sums = moved(sums, filed.cell, measured(filed), -1)
         count_growth(filed, around, return_round, following, -1)
     sections = list(firm.sections.all())
-    filed = write_return(filed or FirmReturn(firm=firm, year=return_round.year), figures, sections, by=by, at=at)
+    filed = filed or FirmReturn(firm=firm, year=return_round.year)
+    filed.channel = channel
+    filed = write_return(filed, figures, sections, by=by, at=at)
     return_round.sums = moved(sums, filed.cell, measured(filed), 1)
     return_round.sections |= names_of(sections)
     count_growth(filed, around, return_round, following, 1)

@@ -10,6 +10,7 @@ from members.models.firm import CONFIRMED_FOR
 from members.notices.representatives import tell_representatives
 from members.services.directory import publish_firm
 from members.services.duplicates import standing_duplicates
+from members.services.membership import close_gap
 from members.services.states import lock_firm, move_firm
 from persian.jalali import format_moment, today
 
@@ -62,13 +63,13 @@ def refuse_second_judgement(firm, by):
         )
 
 
-def require_everything_checked(firm, checklist):
-    """Every check right, every look-alike that stands another firm. Raises ValidationError."""
+def require_everything_checked(firm, checklist, same=None):
+    """Every check right, every look-alike but ``same`` another firm. Raises ValidationError."""
     checks, others = found(checklist, "check"), found(checklist, "look_alike")
     if any(checks.get(check) != RIGHT for check in CHECKS):
         raise ValidationError(_("A firm can be approved only when every check is marked “correct”."), code="unchecked")
     for other in standing_duplicates(firm):
-        if others.get(other.tracking_code) != OTHER_FIRM:
+        if other != same and others.get(other.tracking_code) != OTHER_FIRM:
             raise ValidationError(
                 _("Mark “%(firm)s” as a different firm, or choose the decision “Same firm”.") % {"firm": other},
                 code="look_alike",
@@ -126,12 +127,13 @@ def approve_firm(*, firm, by, seen, message="", note="", checklist=()):
     firm = hold_for_review(firm, by=by, seen=seen)
     refuse_second_judgement(firm, by)
     require_everything_checked(firm, checklist)
+    act = Act.REJOINED if close_gap(firm) else Act.APPROVED
     firm.active_since = firm.active_since or today()  # an imported firm may have been a member before
     firm.confirmed_until = today() + CONFIRMED_FOR
     try:
         with transaction.atomic():
             review = move_firm(
-                firm, state=State.ACTIVE, act=Act.APPROVED, by=by, message=message, note=note, checklist=checklist
+                firm, state=State.ACTIVE, act=act, by=by, message=message, note=note, checklist=checklist
             )
     except IntegrityError as error:
         raise same_identifier() from error

@@ -21,11 +21,12 @@ def move_firm(firm, *, state, act, by, message="", note="", reasons=(), checklis
 
     The reason stands in the book without the letter's text. Raises ValidationError when the step is not allowed.
     """
-    if act != FirmReview.Act.REINSTATED:  # the one way back from a final state
+    if act not in (FirmReview.Act.REINSTATED, FirmReview.Act.REJOINED):  # staff bring a former member straight back
         require_step(firm, state)
     old, firm.state = firm.state, state
     firm.row_version += 1
-    firm.save(update_fields=["state", "row_version", "applied_at", "active_since", "confirmed_until", "round"])
+    days = ["applied_at", "active_since", "rejoined_on", "confirmed_until"]
+    firm.save(update_fields=["state", "row_version", "round", *days])
     record_change(firm, by=by, old=old, new=state, why=note or ", ".join(reasons))
     return FirmReview.objects.create(
         firm=firm,

@@ -20,6 +20,7 @@ NEEDS_REST = {
     "market.0007_state_purchases",
     "market.0012_former_members_and_corrections",
     "members.0010_growth_of_the_same_firms",
+    "members.0030_producers_gaps_and_merges",
     "post.0005_returned_letters",
     "post.0006_sms_gateways",
     "search.0006_everyday_words",

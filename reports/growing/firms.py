@@ -23,6 +23,7 @@ from reports.growing.names import mixed
 from reports.growing.pouring import Book, next_key, pour, write_lines
 
 NAMED = ["id", "name", "name_en", "slug", "tracking_code", "national_id", "licence_number", "match_key", "sort_text"]
+NAMED += ["match_key_en"]
 ENTERED = ["firm_id", "name", "name_en", "slug", "name_key", "search_text", "sort_text", "search_order"]
 OWN_SERIAL = 10_000_000  # national IDs of the sample begin with 99, which no register gives out; these are the copies'
 LONGEST_NAME, LONGEST_KEY, LONGEST_ORDER = 160, 330, 300
@@ -73,7 +74,7 @@ def pour_firms(copies: list[Copy]) -> None:
         for one in copies:
             like = one.like
             named = one.name, one.name_en, one.slug, random_code(3), national_id(one), f"99{one.pk}"
-            own = *named, match_key(one.name), sort_key(one.name)[:LONGEST_ORDER]
+            own = *named, match_key(one.name), sort_key(one.name)[:LONGEST_ORDER], match_key(one.name_en)
             yield one.pk, *own, *(getattr(like, name) for name in rest)
 
     pour(Firm, [*NAMED, *rest], rows())

@@ -6,9 +6,8 @@ from copy import copy
 
 from django.utils import timezone
 
-from council.models import Section
+from council.models import Cluster, Section
 from members.codes import new_code
-from members.matching import match_key
 from members.models import Capability, DirectoryEntry, Firm, FirmReturn, Representative, ReturnRound
 from members.services.counts import add_to_counts
 from members.services.directory import cells_of, entry_of, is_overdue, may_be_listed, publish_firm, save_entries
@@ -52,12 +51,12 @@ def firm(name=None, state=Firm.State.ACTIVE, sections=(), capabilities=(), **fie
         "state": state,
         "applied_at": timezone.now(),
     } | SHOWN
-    if fields.get("legal_kind") != Firm.LegalKind.GUILD:
+    if fields.get("legal_kind", Firm.LegalKind.COMPANY) == Firm.LegalKind.COMPANY:
         values["national_id"] = entity_id(serial)
     if state in (Firm.State.ACTIVE, Firm.State.SUSPENDED):
         values |= {"active_since": dt.date(2024, 4, 1), "confirmed_until": dt.date(2099, 1, 1)}
     made = Firm(**values | fields)
-    made.match_key = match_key(made.name)
+    made.set_match_keys()
     made.clean_fields()  # the database refuses the rest
     made.clean()
     made.save()
@@ -67,6 +66,17 @@ def firm(name=None, state=Firm.State.ACTIVE, sections=(), capabilities=(), **fie
         link.objects.bulk_create(link(firm=made, **{row._meta.model_name: row}) for row in rows)
     publish_new(made, parts)
     return made
+
+
+def producer(name=None, **fields):
+    """An active individual producer who has agreed to nothing, with a mobile number and no account."""
+    serial = next_serial()
+    values = {"legal_kind": Firm.LegalKind.PRODUCER, "size": Firm.Size.MICRO, "contact_phone": f"0913{serial:07}"}
+    return firm(name or f"بافنده آزمایشی {serial}", **values | dict.fromkeys(SHOWN, False) | fields)
+
+
+def allow_producers():
+    Cluster.objects.filter(pk=build.cluster().pk).update(allows_producers=True)
 
 
 def publish_new(made, parts):

@@ -125,9 +125,8 @@ def test_no_firm_is_approved_while_a_look_alike_is_not_settled(client, staff, se
     assert firm.reviews.last().checklist[-1] == {"look_alike": other.tracking_code, "found": "other"}
 
 
-@pytest.mark.parametrize("state", [Firm.State.REJECTED, Firm.State.LEFT])
-def test_a_twin_that_was_rejected_or_has_left_is_in_nobody_s_way(client, staff, state):
-    build_firms.firm("رایان‌گستر", national_id="10380284790", state=state)
+def test_a_twin_that_was_rejected_is_in_nobody_s_way(client, staff):
+    build_firms.firm("رایان‌گستر", national_id="10380284790", state=Firm.State.REJECTED)
     firm = application("رایان‌گستر", national_id="10380284790")
 
     assert send(client, staff, firm, "approve").status_code == 302

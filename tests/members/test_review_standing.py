@@ -91,15 +91,15 @@ def test_a_hostile_search_finds_nothing_and_breaks_nothing(client, facilitator, 
     assert client.get(reverse("admin:members_firm_changelist"), {"q": typed[:6000]}).status_code == 200
 
 
-def test_the_form_of_a_firm_is_read_only_with_everything_in_it(client, staff, firm_a):
+def test_a_firms_page_leads_to_its_documents_and_review_and_cannot_set_its_state(client, staff, firm_a):
     firm = application("رایان‌گستر", user=firm_a)
     paper = document(firm, by=firm_a)
     client.force_login(staff)
     path = reverse("admin:members_firm_change", args=[firm.pk])
 
-    page = client.get(path).content.decode()
+    page = client.get(path, {"tab": "documents"}).content.decode()
 
     assert reverse("filing:file", args=[paper.file_id]) in page
     assert reverse("admin:members_review", args=[firm.pk]) in page
-    assert client.post(path, {"name": "دیگر", "state": "active"}).status_code == 403
-    assert Firm.objects.get().name == "رایان‌گستر"
+    assert client.post(path, {"name": "دیگر", "state": "active"}).status_code == 422
+    assert list(Firm.objects.values_list("name", "state")) == [("رایان‌گستر", "applied")]

@@ -1,0 +1,1 @@
+"""Merging two records of one firm: the rule for each relation, and which details and dates are retained."""

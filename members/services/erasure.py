@@ -1,0 +1,95 @@
+"""Erasing an individual producer, whose record is personal data. What it reported stays, under a number."""
+
+from typing import Any
+
+from django.conf import settings
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import F, Q
+from django.utils import timezone, translation
+from django.utils.translation import gettext as _
+
+from accounts.drafts import delete_papers
+from accounts.personal_data import blank_letters
+from filing.services import record_change
+from members.exchange.firms import FIRMS
+from members.models import (
+    Enquiry,
+    ExportJob,
+    Firm,
+    FirmChange,
+    FirmDocument,
+    FirmReview,
+    RegistrationDraft,
+    RepresentativeInvitation,
+)
+from members.services.changes import decide
+from members.services.directory import publish_firm
+from members.services.exports import take_back
+from members.services.states import lock_firm, move_firm
+from persian.contacts import mobile_of
+from persian.digits import localised
+from persian.text import sort_key
+from post.models import Message
+
+State = Firm.State
+BLANKED = ("name_en", "city", *(name for name in Firm.KEPT_FIELDS if name != "size"), *Firm.CONTACTS)
+
+
+def erased_slug(firm: Firm) -> str:
+    return f"removed-{firm.tracking_code.lower()}"
+
+
+def is_erasable(firm: Firm) -> bool:
+    """A member's membership is ended first, so that nobody is erased by one mistaken click."""
+    return firm.is_producer and firm.state in (State.LEFT, State.REJECTED) and firm.slug != erased_slug(firm)
+
+
+@transaction.atomic
+def erase_producer(*, firm: Firm, by: Any) -> None:
+    """Raises ValidationError unless it is a producer who has left or was rejected."""
+    firm = lock_firm(firm)
+    if not is_erasable(firm):
+        raise ValidationError(_("Only a producer who has left or was rejected can be erased."), code="wrong_state")
+    erase_record(firm, by=by)
+
+
+def erase_record(firm: Firm, *, by: Any = None) -> None:
+    """Whatever its state; a membership or an application ends without a message."""
+    firm = lock_firm(firm)
+    if firm.state in Firm.MEMBER_STATES:
+        move_firm(firm, state=State.LEFT, act=FirmReview.Act.LEFT, by=by)
+    elif firm.state in (State.APPLIED, State.MORE_INFORMATION):
+        move_firm(firm, state=State.REJECTED, act=FirmReview.Act.REJECTED, by=by)
+    for change in firm.changes.filter(state=FirmChange.State.PENDING):
+        decide(change, by=by, state=FirmChange.State.WITHDRAWN)
+    records = list(Firm.objects.filter(pk__in=firm.records))
+    _erase_messages(records)
+    firm.representatives.current().update(left_at=timezone.now())
+    firm.changes.update(before={}, after={}, reason="", message="")
+    delete_papers(FirmDocument.objects.filter(firm=firm))
+    for model in (Enquiry, RegistrationDraft, RepresentativeInvitation):
+        model.objects.filter(firm=firm).delete()
+    take_back(ExportJob.objects.filter(kind=FIRMS))
+    with translation.override(settings.LANGUAGE_CODE):
+        name = _("Removed producer %(number)s") % {"number": localised(firm.pk)}
+    values = {field: Firm._meta.get_field(field).get_default() for field in BLANKED}
+    values |= {"name": name, "sort_text": sort_key(name), "match_key": "", "match_key_en": "", "is_listed": False}
+    for record in records:
+        own = values | {"slug": erased_slug(record)}
+        Firm.objects.filter(pk=record.pk).update(**own, row_version=F("row_version") + 1)
+        Firm.history.filter(id=record.pk).update(**own)
+    publish_firm(firm)
+    record_change(firm, by=by, old="", new="personal data erased")
+
+
+def _erase_messages(records: list[Firm]) -> None:
+    ids = [record.pk for record in records]
+    invitations = RepresentativeInvitation.objects.filter(firm__in=ids).values_list("pk", flat=True)
+    about = Q(key__in=[f"firm-invitation/{pk}" for pk in invitations])
+    for pk in ids:
+        about |= Q(facts__firm=pk)
+    contacts = Firm.history.filter(id__in=ids).values_list("contact_email", "contact_phone")
+    addresses = {address for email, phone in contacts for address in (email, mobile_of(phone))}
+    blank_letters(Message.objects.filter(about))
+    Message.objects.filter(about, to__in=addresses).update(to=f"removed-producer-{ids[0]}@removed.invalid")

@@ -1,0 +1,50 @@
+"""The periods in which a firm was a member."""
+
+import datetime as dt
+from collections.abc import Iterable
+
+from django.utils.timezone import localdate
+
+from members.models import Firm, FirmReview, MembershipGap
+from persian.jalali import today
+
+Act = FirmReview.Act
+Period = tuple[dt.date, dt.date]  # the first day, and the first day after it; ``date.max`` while it lasts
+
+
+def left_day(firm: Firm) -> dt.date | None:
+    """When a former member left; None for a member, and for a firm that never was one."""
+    if firm.active_since is None or firm.state in Firm.MEMBER_STATES:
+        return None
+    last = FirmReview.objects.filter(firm__in=firm.records, act=Act.LEFT).order_by("at", "pk").last()
+    return localdate(last.at) if last else None
+
+
+def close_gap(firm: Firm) -> bool:
+    """If a locked firm that is about to be admitted was a member before, record its absence. The caller saves it."""
+    left_on = left_day(firm)
+    if left_on is None:
+        return False
+    firm.rejoined_on = max(today(), left_on)
+    MembershipGap.objects.create(firm=firm, left_on=left_on, rejoined_on=firm.rejoined_on)
+    return True
+
+
+def periods_of(firm: Firm) -> list[Period]:
+    end = dt.date.max if firm.state in Firm.MEMBER_STATES else left_day(firm)
+    if end is None:
+        return []
+    gaps = list(firm.gaps.all())
+    starts = [firm.active_since, *(gap.rejoined_on for gap in gaps)]
+    return list(zip(starts, [*(gap.left_on for gap in gaps), end], strict=True))
+
+
+def gaps_between(periods: Iterable[Period]) -> list[Period]:
+    """The times that none of these periods covers, from the first to the last."""
+    gaps: list[Period] = []
+    covered_until = None
+    for start, end in sorted(periods):
+        if covered_until and covered_until < start:
+            gaps.append((covered_until, start))
+        covered_until = max(covered_until or end, end)
+    return gaps

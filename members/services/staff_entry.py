@@ -1,0 +1,205 @@
+"""What staff type for a member: its record, its consent and its survey answers. The member is told each time."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import IntegrityError, transaction
+from django.utils import timezone, translation
+from django.utils.translation import gettext as _
+
+from accounts.models import User
+from filing.services import record_change
+from filing.versions import RowChanged
+from members.codes import new_code
+from members.models import Channel, Firm, FirmReview, Representative, RepresentativeInvitation, ReturnRound
+from members.models.firm import CONFIRMED_FOR, NO_PRODUCERS, allows_producers
+from members.services.directory import publish_firm
+from members.services.leaving import refuse_registered_again
+from members.services.people import invite_representative
+from members.services.registration import save_firm, slug_for
+from members.services.returns import file_return
+from members.services.review import refuse_own, same_identifier, told
+from members.services.states import lock_firm
+from persian.digits import localised
+from persian.jalali import today
+from post.outcome import can_reach
+
+Act, State = FirmReview.Act, Firm.State
+LISTS = ("sections", "capabilities")
+CONSENTS = ("is_listed", *Firm.CONSENTS)
+DETAILS = (*Firm.REVIEWED_FIELDS, *Firm.KEPT_FIELDS, "capabilities", *Firm.CONTACTS, "language")
+
+
+@transaction.atomic
+def add_member(*, values: Mapping[str, Any], by: User, channel: str = "") -> FirmReview:
+    """An active member from today. With ``channel`` it has agreed to be listed. Raises ValidationError."""
+    firm = Firm(tracking_code=new_code(), state=State.ACTIVE, applied_at=timezone.now(), active_since=today())
+    firm.confirmed_until = today() + CONFIRMED_FOR
+    _assign(firm, {name: value for name, value in values.items() if name in DETAILS})
+    if firm.is_producer and not allows_producers():
+        raise ValidationError(NO_PRODUCERS, code="no_producers")
+    firm.slug = slug_for("" if firm.is_producer else firm.name_en, firm.tracking_code)
+    for name in ("is_listed", *Firm.BY_ONE_CHOICE):
+        setattr(firm, name, bool(channel))
+    _save(firm, values)
+    record_change(firm, by=by, old="", new=State.ACTIVE)
+    if channel:
+        log_consent(firm, by=by, channel=channel)
+    with translation.override(firm.language):
+        message = _consent_text(firm, channel) if channel else ""
+    added = FirmReview.objects.create(firm=firm, round=firm.round, act=Act.ADDED, by=by, message=message)
+    publish_firm(firm)
+    told(added)
+    return added
+
+
+@transaction.atomic
+def edit_member(*, firm: Firm, values: Mapping[str, Any], by: User, seen: int, channel: str = "") -> list[FirmReview]:
+    """Save details and consents; returns the history entries, none if nothing differs.
+
+    A new consent needs its ``channel``. Raises RowChanged if the record is no longer at version ``seen``, and
+    ValidationError.
+    """
+    firm = lock_firm(firm)
+    refuse_own(firm, by)
+    if firm.row_version != seen:
+        raise RowChanged(str(firm))
+    if firm.state in (State.MERGED, State.DRAFT):
+        raise ValidationError(_("This record can no longer be changed."), code="wrong_state")
+    before, was_producer = _values(firm), firm.is_producer
+    _assign(firm, {name: value for name, value in values.items() if name in before})
+    after = _values(firm) | {name: set(values[name]) for name in LISTS if name in values}
+    changed = [name for name in before if before[name] != after[name]]
+    if not changed:
+        return []
+    if firm.is_producer and not was_producer and not allows_producers():
+        raise ValidationError(NO_PRODUCERS, code="no_producers")
+    if not channel and any(after[name] for name in changed if name in CONSENTS):
+        raise ValidationError({"channel": _("Say how the member gave this consent.")}, code="channel")
+    firm.row_version += 1
+    _save(firm, values)
+    _revoke_invitations_to_former_contacts(firm, before)
+    steps = []
+    if details := [name for name in changed if name in DETAILS]:
+        steps.append(_log_edit(firm, details, before, after, by=by))
+    if set(changed) & set(CONSENTS):
+        steps.append(log_consent(firm, by=by, channel=channel))
+    publish_firm(firm)
+    return [told(step) for step in steps]
+
+
+def log_consent(firm: Firm, *, by: User, channel: str) -> FirmReview:
+    """The history entry for consents that staff have just written."""
+    record_change(firm, by=by, old="", new="consent recorded")
+    with translation.override(firm.language):
+        message = _consent_text(firm, channel)
+    reasons = [channel] if channel else []
+    step: FirmReview = FirmReview.objects.create(
+        firm=firm, round=firm.round, act=Act.CONSENT, by=by, reasons=reasons, message=message
+    )
+    return step
+
+
+@transaction.atomic
+def enter_survey(
+    *, firm: Firm, return_round: ReturnRound, figures: Mapping[str, Any], by: User, channel: str, seen: int | None
+) -> FirmReview | None:
+    """Enter or correct a member's answers; None if they are the ones on record. Raises as ``file_return()``."""
+    if channel not in Channel.values:
+        raise ValidationError({"channel": _("Say how the member gave these answers.")}, code="channel")
+    facts = {"figures": figures, "by": by, "seen_version": seen, "channel": channel}
+    if not file_return(firm=firm, return_round=return_round, **facts)[1]:
+        return None
+    with translation.override(firm.language):
+        words = {"year": localised(return_round.year.year), "how": Channel(channel).label}
+        message = _("Answers for %(year)s, given %(how)s.") % words
+    step: FirmReview = FirmReview.objects.create(
+        firm=firm, round=firm.round, act=Act.SURVEY, by=by, reasons=[channel], message=message
+    )
+    told(step)
+    return step
+
+
+def takeover_address(firm: Firm) -> str:
+    """Where an invitation to the member's contact would go, by SMS if possible; '' if it cannot be sent."""
+    usable = [address for address in (firm.contact_mobile, firm.contact_email) if can_reach(address)]
+    return usable[0] if usable and firm.state == State.ACTIVE and not firm.is_sample else ""
+
+
+def without_access(firms: Any) -> Any:
+    """Those members whom nobody represents and who have no open invitation."""
+    people = Representative.objects.current().filter(user__is_active=True)
+    invited = RepresentativeInvitation.objects.open()
+    return firms.active().exclude(pk__in=people.values("firm")).exclude(pk__in=invited.values("firm"))
+
+
+@transaction.atomic
+def invite_contact(*, firm: Firm, by: User) -> RepresentativeInvitation:
+    """Invite the contact of a member without access to take over its page. Raises ValidationError."""
+    firm = lock_firm(firm)
+    if not without_access(Firm.objects.filter(pk=firm.pk)).exists():
+        raise ValidationError(_("This member has access or an open invitation already."), code="invited")
+    if not (contact := takeover_address(firm)):
+        raise ValidationError(_("This member cannot be reached by email or SMS."), code="unreachable")
+    invitation: RepresentativeInvitation = invite_representative(firm=firm, contact=contact, by=by, is_takeover=True)
+    return invitation
+
+
+def _values(firm: Firm) -> dict[str, Any]:
+    names = (*DETAILS, *CONSENTS)
+    return {name: set(getattr(firm, name).all()) if name in LISTS else getattr(firm, name) for name in names}
+
+
+def _assign(firm: Firm, values: Mapping[str, Any]) -> None:
+    for name in values.keys() - set(LISTS):
+        setattr(firm, name, values[name])
+    firm.drop_other_identifiers()
+    firm.set_match_keys()
+
+
+def _save(firm: Firm, values: Mapping[str, Any]) -> None:
+    firm.full_clean(exclude=["sort_text"])
+    if firm.state in Firm.MEMBER_STATES:
+        refuse_registered_again(firm)
+    try:
+        with transaction.atomic():
+            save_firm(firm)
+    except IntegrityError as error:
+        raise same_identifier() from error
+    for name in values.keys() & set(LISTS):
+        getattr(firm, name).set(values[name])
+
+
+def _revoke_invitations_to_former_contacts(firm: Firm, before: Mapping[str, Any]) -> None:
+    """A mistyped number belongs to a stranger, whose link must stop working."""
+    former = {Firm(contact_phone=before["contact_phone"]).contact_mobile, before["contact_email"]}
+    former -= {firm.contact_mobile, firm.contact_email}
+    firm.invitations.open().filter(contact__in=former).update(expires_at=timezone.now())
+
+
+def _labels(names: Iterable[str]) -> str:
+    return _(", ").join(str(Firm._meta.get_field(name).verbose_name) for name in names)
+
+
+def _log_edit(firm: Firm, names: list[str], before: Mapping[str, Any], after: Mapping[str, Any], by: User) -> Any:
+    """Entries cannot be erased, so they name the fields only; the values are in the firm's versions."""
+    record_change(firm, by=by, old="", new="edited by staff")
+    with translation.override(firm.language):
+        message = _("Changed: %(fields)s.") % {"fields": _labels(names)}
+        moves = [(sign, sorted(map(str, one[name] - other[name]))) for name in LISTS
+                 for sign, one, other in (("+", after, before), ("−", before, after))]  # fmt: skip
+        note = "\n".join(f"{sign} {_(', ').join(items)}" for sign, items in moves if items)
+    return FirmReview.objects.create(
+        firm=firm, round=firm.round, act=Act.EDITED, by=by, message=message, note=note[:2000]
+    )
+
+
+def _consent_text(firm: Firm, channel: str) -> str:
+    if not firm.is_listed:
+        return _("Not listed in the public directory.")
+    parts = {"sections": "shows_sections", "capabilities": "shows_capabilities"} | Firm.SHOWN_BY
+    shown = ["name", *(name for name, consent in parts.items() if getattr(firm, consent) and not name.endswith("_en"))]
+    text = _("Public: %(fields)s.") % {"fields": _labels(shown)}
+    given = _("Consent given %(how)s.") % {"how": Channel(channel).label} if channel else ""
+    return f"{given} {text}".strip()

@@ -1,0 +1,1 @@
+"""The member's page in the admin: details, consent, surveys, history, merging."""

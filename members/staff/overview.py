@@ -1,0 +1,127 @@
+"""The members app's own figures, actions and timeline entries on a member's page."""
+
+from typing import Any
+
+from django.urls import reverse
+from django.utils.text import capfirst
+from django.utils.timezone import localdate
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from members.models import Channel, Firm, FirmReturn, FirmReview, JointAction
+from members.services.membership import left_day
+from members.staff import registry
+from members.staff.actions import ACTIONS, EDIT, MERGE, is_own
+from members.staff.registry import Action, Entry, Figure, Kind
+from persian.digits import localised
+from persian.jalali import format_day
+from persian.numbers import number
+
+Act, State = FirmReview.Act, Firm.State
+MEMBERSHIP = Kind("membership", gettext_lazy("Membership"))
+NETWORKS = Kind("networks", gettext_lazy("Networks"), "members")
+JOINT_ACTIONS = Kind("joint", gettext_lazy("Joint actions"), "joint")
+SURVEYS = Kind("surveys", gettext_lazy("Annual surveys"), "reports")
+JOINING = (Act.APPROVED, Act.ADDED)
+MILESTONES = (*JOINING, Act.REJECTED, Act.SUSPENDED, Act.RESUMED, Act.LEFT, Act.REINSTATED, Act.REJOINED, Act.MERGED)
+STANDING = {
+    State.ACTIVE: [("suspend", gettext_lazy("Suspend membership")), ("leave", gettext_lazy("End membership"))],
+    State.SUSPENDED: [("resume", gettext_lazy("Lift the suspension")), ("leave", gettext_lazy("End membership"))],
+    State.LEFT: [("rejoin", gettext_lazy("Rejoin")), ("reinstate", gettext_lazy("Undo the end of the membership"))],
+}
+
+
+def directory_figure(firm: Firm, _user: Any) -> Figure:
+    if hasattr(firm, "entry"):
+        until = format_day(firm.confirmed_until) if firm.confirmed_until else ""
+        note = _("Details confirmed until %(day)s") % {"day": until} if until else ""
+        return Figure(_("Public directory"), _("Listed"), note=note)
+    if not firm.is_listed:
+        why = _("No consent has been given")
+    else:
+        why = _("The details must be confirmed") if firm.state == State.ACTIVE else _("Only active members are listed")
+    return Figure(_("Public directory"), _("Not listed"), note=why)
+
+
+def survey_figure(firm: Firm, user: Any) -> Figure | None:
+    last = FirmReturn.objects.visible_to(user).filter(firm=firm).select_related("year").first()
+    if last is None:
+        return None
+    note = _("Annual survey of %(year)s") % {"year": localised(last.year.year)}
+    return Figure(_("People employed"), number(last.staff), note=note)
+
+
+def menu_of(firm: Firm, user: Any) -> list[Action]:
+    """Only what would be accepted."""
+    found = []
+    if user.has_perm("members.review_firm") and firm.state != State.DRAFT:
+        url, is_waiting = reverse("admin:members_review", args=[firm.pk]), firm.state == State.APPLIED
+        found.append(Action(_("Review the application"), url, "check" if is_waiting else "", is_waiting))
+    if hasattr(firm, "entry"):
+        found.append(Action(_("View on site"), reverse("members:firm_detail", args=[firm.slug])))
+    if is_own(firm, user) or firm.state == State.DRAFT:
+        return found
+    for name, action in ACTIONS.items():
+        if user.has_perm(action.permission) and action.is_possible(firm):
+            found.append(Action(action.title, reverse("admin:members_firm_action", args=[firm.pk, name])))
+    if user.has_perms([EDIT, MERGE]):
+        found.append(Action(_("Merge with another record"), reverse("admin:members_firm_merge", args=[firm.pk])))
+    for act, label in STANDING.get(firm.state, ()) if user.has_perm("members.suspend_firm") else ():
+        found.append(Action(label, reverse("admin:members_firm_standing", args=[firm.pk, act])))
+    return found
+
+
+def membership_entries(firm: Firm, _user: Any) -> list[Entry]:
+    steps = list(FirmReview.objects.filter(firm__in=firm.records, act__in=MILESTONES).select_related("by"))
+    gaps = {gap.rejoined_on: gap for gap in firm.gaps.all()} if firm.rejoined_on else {}
+    found = []
+    for step in reversed(steps):
+        day, detail = localdate(step.at), [str(step.by)] if step.by else []
+        if step.act in (*JOINING, Act.REJOINED) and (gap := gaps.pop(day, None)):
+            days = {"first": format_day(gap.left_on), "last": format_day(gap.rejoined_on)}
+            detail.insert(0, _("Not a member from %(first)s to %(last)s") % days)
+        title = _("Joined the cluster") if step.act == Act.APPROVED else capfirst(step.get_act_display())
+        found.append(Entry(MEMBERSHIP, day, title, " · ".join(detail)))
+    return found
+
+
+def network_entries(firm: Firm, _user: Any) -> list[Entry]:
+    """With what its networks did while it belonged to them and to the cluster."""
+    periods, found = list(firm.networks.select_related("network")), []
+    for row in periods:
+        url, name = reverse("members:network_detail", args=[row.network.key]), {"network": row.network}
+        found.append(Entry(NETWORKS, row.joined_on, _("Joined “%(network)s”") % name, url=url))
+        found += [Entry(NETWORKS, row.left_on, _("Left “%(network)s”") % name, url=url)] if row.left_on else []
+    left_on, gaps = left_day(firm), list(firm.gaps.all()) if firm.rejoined_on else []
+    for action in JointAction.objects.filter(network__in=[row.network_id for row in periods]).select_related("network"):
+        day, own = action.done_on, [row for row in periods if row.network_id == action.network_id]
+        is_away = (left_on and left_on <= day) or any(gap.left_on <= day < gap.rejoined_on for gap in gaps)
+        if not is_away and any(row.joined_on <= day <= (row.left_on or day) for row in own):
+            url = reverse("members:network_detail", args=[action.network.key])
+            found.append(Entry(JOINT_ACTIONS, day, str(action), str(action.network), url))
+    return found
+
+
+def entered_text(channel: str) -> str:
+    return _("Entered by staff; given %(how)s") % {"how": Channel(channel).label} if channel else ""
+
+
+def survey_entries(firm: Firm, user: Any) -> list[Entry]:
+    return [
+        Entry(
+            SURVEYS,
+            localdate(row.filed_at),
+            _("Annual survey of %(year)s") % {"year": localised(row.year.year)},
+            entered_text(row.channel),
+            reverse("admin:members_firm_change", args=[firm.pk]) + "?tab=surveys",
+        )
+        for row in FirmReturn.objects.visible_to(user).filter(firm=firm).select_related("year")
+    ]
+
+
+def register_parts() -> None:
+    registry.figures.register(80, survey_figure)
+    registry.figures.register(90, directory_figure)
+    registry.timeline.register(70, network_entries)
+    registry.timeline.register(80, survey_entries)
+    registry.timeline.register(90, membership_entries)

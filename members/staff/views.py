@@ -1,0 +1,186 @@
+"""A member's page in the admin, adding a member, and entering its survey answers."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied, ValidationError
+from django.http import Http404, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from accounts.closed_forms import closed_form
+from core.admin.pages import REFUSED, for_who_may, framed
+from core.forms.errors import refusal_in
+from filing.versions import TRIES, RowChanged
+from members.desk.returns import shown
+from members.models import Firm, FirmReturn, ReturnRound
+from members.notices.representatives import outcome_of
+from members.reviewing.views import posted
+from members.services import staff_entry
+from members.services.returns import ReturnChangedError, require_member, require_open
+from members.staff import registry, tabs
+from members.staff.actions import ACTIONS, EDIT, is_own
+from members.staff.forms import AddMemberForm, EditMemberForm, StaffSurveyForm
+from members.staff.overview import menu_of
+from persian.digits import localised
+from persian.jalali import format_day, year_of
+from post.outcome import Outcome
+from spreadsheets.export.spreadsheets import csv_response
+
+State = Firm.State
+TABS = {
+    "": (gettext_lazy("Overview"), "members.view_firm", tabs.overview),
+    "documents": (gettext_lazy("Documents"), "members.review_firm", tabs.documents),
+    "surveys": (gettext_lazy("Annual surveys"), "members.view_firmreturn", tabs.surveys),
+    "history": (gettext_lazy("History"), "members.view_firm", tabs.history),
+}
+TONES = {State.ACTIVE: "ok", State.APPLIED: "run", State.MORE_INFORMATION: "run", State.SUSPENDED: "risk"}
+frame = framed(Firm)
+
+
+def page_of(firm: Firm) -> str:
+    return reverse("admin:members_firm_change", args=[firm.pk])
+
+
+@for_who_may("members.view_firm")
+def member_page(request: Any, pk: int) -> HttpResponse:
+    firm = get_object_or_404(Firm.objects.select_related("entry", "merged_into"), pk=pk)
+    if firm.merged_into and request.method == "POST":
+        return closed_form(request, _("This record was merged into another one."), back=page_of(firm.merged_into))
+    if firm.merged_into:
+        return redirect(page_of(firm.merged_into))
+    if request.GET.get("export") == "timeline":
+        return timeline_file(request, firm)
+    may_edit = request.user.has_perm(EDIT) and firm.state != State.DRAFT and not is_own(firm, request.user)
+    if request.method != "POST":
+        return show(request, firm, may_edit=may_edit)
+    if not may_edit:
+        raise PermissionDenied
+    for _try in range(TRIES):
+        form = EditMemberForm(request.POST, instance=Firm.objects.get(pk=pk))
+        try:
+            if form.is_valid() and save(request, form):
+                return redirect(page_of(firm))
+        except RowChanged:
+            continue
+        break
+    return show(request, firm, may_edit=True, form=form)
+
+
+def save(request: Any, form: EditMemberForm) -> bool:
+    """False, with the reason in the form, when it was refused. Raises RowChanged."""
+    facts = {"values": form.values(), "channel": form.cleaned_data["channel"], "seen": form.current_version}
+    with refusal_in(form, at_fields=True):
+        steps = staff_entry.edit_member(firm=form.instance, by=request.user, **facts)
+        messages.success(request, _("Saved.") if steps else _("Nothing was changed."))
+        if steps:
+            sum(map(outcome_of, steps), Outcome()).report(request)
+        return True
+    return False
+
+
+def show(request: Any, firm: Firm, *, may_edit: bool, form: EditMemberForm | None = None) -> HttpResponse:
+    allowed = {key: tab for key, tab in TABS.items() if request.user.has_perm(tab[1])}
+    tab = request.GET.get("tab", "") if form is None and request.GET.get("tab") in allowed else ""
+    actions = [*registry.actions.of(firm, request.user), *menu_of(firm, request.user)]
+    context = frame(
+        request,
+        title=str(firm),
+        firm=firm,
+        tone=TONES.get(firm.state, "stop"),
+        other_name=firm.name_en if str(firm) == firm.name else firm.name,
+        since=year_of(firm.active_since) if firm.active_since and firm.state in Firm.MEMBER_STATES else None,
+        buttons=[action for action in actions if action.icon],
+        more_actions=[action for action in actions if not action.icon],
+        figures=registry.figures.of(firm, request.user),
+        member_tabs=[(key, found[0]) for key, found in allowed.items()],
+        tab=tab,
+        tab_template=f"admin/members/member/{tab or 'overview'}.html",
+        may_edit=may_edit,
+        form=form or (None if tab else EditMemberForm(instance=firm)),
+        **allowed[tab][2](request, firm),
+    )
+    return render(request, "admin/members/member/page.html", context, status=REFUSED if form else 200)
+
+
+def timeline_file(request: Any, firm: Firm) -> HttpResponse:
+    head = [_("Date"), _("Type"), _("Title"), _("Details"), _("Notes")]
+    rows = [
+        [format_day(one.day, "numeric"), *map(str, (one.kind.label, one.title, one.detail, one.remark))]
+        for one in tabs.entries_of(firm, request.user)
+    ]
+    response: HttpResponse = csv_response(f"timeline-{firm.tracking_code}", head, rows)
+    return response
+
+
+@for_who_may("members.add_firm")
+def member_add(request: Any) -> HttpResponse:
+    form = AddMemberForm(posted(request))
+    if form.is_valid():
+        with refusal_in(form, at_fields=True):
+            step = staff_entry.add_member(values=form.values(), by=request.user, channel=form.cleaned_data["channel"])
+            messages.success(request, _("%(firm)s was added as a member.") % {"firm": step.firm})
+            outcome_of(step).report(request)
+            return redirect(request.path if "another" in request.POST else page_of(step.firm))
+    context = frame(request, title=_("Add a member"), form=form)
+    return render(request, "admin/members/member/add.html", context, status=REFUSED if form.errors else 200)
+
+
+@for_who_may("members.view_firm")
+def member_action(request: Any, pk: int, name: str) -> HttpResponse:
+    if name not in ACTIONS:
+        raise Http404
+    action, firm = ACTIONS[name], get_object_or_404(Firm, pk=pk)
+    if not request.user.has_perm(action.permission) or is_own(firm, request.user):
+        raise PermissionDenied
+    form = action.form(posted(request), firm)
+    if not action.is_possible(firm):
+        return closed_form(request, _("This is not possible for this member now."), back=page_of(firm), form=form)
+    if form.is_valid():
+        with refusal_in(form):
+            action.run(request, firm, form.cleaned_data)
+            return redirect(page_of(firm))
+    context = frame(request, title=action.title, firm=firm, action=action, form=form)
+    return render(request, "admin/members/member/action.html", context, status=REFUSED if form.errors else 200)
+
+
+@for_who_may("members.add_firmreturn")
+def member_survey(request: Any, pk: int, year: int) -> HttpResponse:
+    """``?from=survey`` leads back to the list of those who have not answered."""
+    firm = get_object_or_404(Firm, pk=pk)
+    survey = get_object_or_404(ReturnRound.objects.select_related("year"), year__year=year)
+    filed = FirmReturn.objects.filter(firm=firm, year=survey.year_id).first()
+    form = StaffSurveyForm(posted(request), initial=shown(filed) | {"channel": filed.channel if filed else ""})
+    back = f"{page_of(firm)}?tab=surveys"
+    if request.GET.get("from") == "survey":
+        back = reverse("admin:members_returnround_change", args=[survey.pk])
+    try:
+        require_open(survey)
+        require_member(firm, survey.year)
+    except ValidationError as refusal:
+        return closed_form(request, refusal.messages[0], back=back, form=form)
+    if form.is_valid() and enter(request, firm, survey, form):
+        return redirect(back)
+    title = _("Annual survey of %(year)s") % {"year": localised(year)}
+    context = frame(request, title=title, firm=firm, form=form, filed=filed, back=back)
+    return render(request, "admin/members/member/survey.html", context, status=REFUSED if form.errors else 200)
+
+
+def enter(request: Any, firm: Firm, survey: ReturnRound, form: Any) -> bool:
+    facts = {"channel": form.cleaned_data["channel"], "seen": form.cleaned_data["seen_version"]}
+    try:
+        step = staff_entry.enter_survey(
+            firm=firm, return_round=survey, figures=form.figures(), by=request.user, **facts
+        )
+    except ValidationError as refusal:
+        if isinstance(refusal, ReturnChangedError):
+            form.data = form.data.copy()
+            form.data["seen_version"] = refusal.theirs.row_version
+        form.take(refusal)
+        return False
+    messages.success(request, _("The answers were saved.") if step else _("Nothing was changed."))
+    if step:
+        outcome_of(step).report(request)
+    return True
