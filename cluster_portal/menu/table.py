@@ -34,7 +34,9 @@ PLANS = Group(
         view(_("Automatic indicators"), "admin:actionplans_live", "actionplans.add_indicatorreading"),
     ),
     Entry(
-        view(_("Verify progress"), "admin:actionplans_verify_desk", "actionplans.verify_progress"),
+        view(
+            pgettext_lazy("actionplans", "Verification"), "admin:actionplans_verify_desk", "actionplans.verify_progress"
+        ),
         rows(_("Verifications"), "actionplans.verification", _("The supervisor’s verdicts on progress appear here.")),
         title=pgettext_lazy("menu", "Verification"),
     ),

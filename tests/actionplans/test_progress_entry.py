@@ -64,7 +64,7 @@ def test_a_forbidden_file_refuses_the_whole_entry_and_names_the_file(activity, f
     errors = refusal(record, activity, facilitator, files=[SimpleUploadedFile("x.exe", b"MZ")])
 
     assert list(errors) == ["files"]
-    assert errors["files"][0].startswith("x.exe: This kind of file is not accepted.")
+    assert errors["files"][0].startswith("x.exe: This file type is not accepted.")
     assert (ProgressEntry.objects.count(), StoredFile.objects.count()) == (0, 0)
 
 

@@ -83,7 +83,7 @@ def test_a_year_starts_with_its_plans_and_takes_each_step_once(facilitator):
     [plan] = build_plans.approved(year, "100", by=facilitator)
 
     assert refusal(services.start_year, year=year, by=facilitator) == [
-        "The year 1403 cannot change from “in planning” to “running”."
+        "The year 1403 cannot change from “in planning” to “in progress”."
     ]
     services.approve_year(year=year, by=facilitator)
     services.start_year(year=year, by=facilitator)
@@ -91,7 +91,7 @@ def test_a_year_starts_with_its_plans_and_takes_each_step_once(facilitator):
 
     assert plan.state == ActionPlan.State.RUNNING
     assert refusal(services.approve_year, year=year, by=facilitator) == [
-        "The year 1403 cannot change from “running” to “approved”."
+        "The year 1403 cannot change from “in progress” to “approved”."
     ]
 
 
@@ -212,17 +212,17 @@ def test_an_amendment_moves_drops_and_adds_activities(facilitator):
 @pytest.mark.parametrize(
     ("payload", "message"),
     [
-        ({"activities": [{"number": 1, "weight": "99.99"}]}, "sum to 99.99"),
+        ({"activities": [{"number": 1, "weight": "99.99"}]}, "add up to 99.99"),
         ({"activities": [{"number": 7, "weight": "100"}]}, "no activity 7"),
-        ({"activities": [{"number": 1, "colour": "red"}]}, "not understood: colour"),
-        ({"activities": [{"number": 1, "finish": "2025-03-21"}]}, "outside the programme year 1403"),
+        ({"activities": [{"number": 1, "colour": "red"}]}, "not recognised: colour"),
+        ({"activities": [{"number": 1, "finish": "2025-03-21"}]}, "outside programme year 1403"),
         ({"activities": [{"number": 1, "finish": "2024-02-31"}]}, "2024-02-31"),
         ({"activities": []}, "has no activities"),
-        ({"activities": ["x"]}, "not understood: x"),
-        ({"targets": "x"}, "not understood: x"),
+        ({"activities": ["x"]}, "not recognised: x"),
+        ({"targets": "x"}, "not recognised: x"),
         ({"targets": {"9": "1"}}, "no indicator 9"),
         ({"weight": "101"}, "less than or equal to 100"),
-        ({"nonsense": 1}, "not understood: nonsense"),
+        ({"nonsense": 1}, "not recognised: nonsense"),
     ],
 )
 def test_a_bad_amendment_is_refused_in_words(facilitator, payload, message):

@@ -86,8 +86,8 @@ def test_a_cluster_is_stored_and_removed_in_the_language_of_the_portal(run, sett
     note_language(remove_sample, "remove_sample", remove_sample.remove_sample)
 
     assert "action plans" in run("en_US.UTF-8", "load_cluster", str(path), "--sample")
-    assert run("en_US.UTF-8", "grow").startswith("After ")
-    assert run("en_US.UTF-8", "remove_sample", "--yes").startswith("The sample is removed: 2 plans")
+    assert run("en_US.UTF-8", "grow").startswith("Finished in ")
+    assert run("en_US.UTF-8", "remove_sample", "--yes").startswith("Sample data removed: 2 plans")
     assert languages == ["fa", "fa", "fa"]
 
 

@@ -44,12 +44,12 @@ def test_the_english_file_says_what_the_minutes_say(client):
         ("Heading 1", "Signatures of those present"),
     ]
     facts, attendance, to_do, signatures = (word.rows(place) for place in range(4))
-    assert ["Day", "15 May 2024"] in facts
+    assert ["Date", "15 May 2024"] in facts
     assert attendance[2:4] == [
         ["Ali Rezaei", "support institution", "Vocational Training", "present\nrepresented by مریم صالحی"],
-        ["Sara Amini", "cluster stakeholder", "—", "present\ncame at 10:45\nleft at 12:00"],
+        ["Sara Amini", "cluster stakeholder", "—", "present\narrived at 10:45\nleft at 12:00"],
     ]
-    assert to_do[1:] == [["1", "فهرست شرکت‌ها", "Sara Amini\ncluster actor", "20 June 2024", "open"]]
+    assert to_do[1:] == [["1", "فهرست شرکت‌ها", "Sara Amini\ncluster stakeholder", "20 June 2024", "open"]]
     assert [row[0] for row in signatures[1:]] == ["Zahra Karimi", "مریم صالحی\n(Ali Rezaei)", "Sara Amini"]
     text = word.text()
     for words in [

@@ -127,7 +127,7 @@ def test_the_headline_is_the_same_everywhere(either):
     planned, reported, verified = (shown(progress[kind]) for kind in SHARES)
     assert f"Verifiedpercent{verified}planned{planned},reported{reported}" in either.printed()
     assert f"{document['findings']['closed']}of{document['findings']['addressed']}gapsareclosed." in either.printed()
-    assert f"Readiness{shown(document['handover']['share'])}percent" in either.printed()
+    assert f"Readiness{shown(document['handover']['share'])}%" in either.printed()
     curve = ["".join(shown(row[kind]) for kind in SHARES) for row in progress["series"]]
     assert in_order(either.printed(), curve) is None
     sheet = either.sheet("Progress curve")
@@ -140,7 +140,7 @@ def test_the_host_and_partners_are_named_everywhere(files):
     summary = {(row["Part"], row["What"]): row["Value"] for row in files.sheet("Summary")}
 
     assert summary["Edition", "Host of the cluster"] == "Towns Company"
-    assert "HostoftheclusterTownsCompany" in files.printed().replace(":", "")
+    assert "ClusterhostTownsCompany" in files.printed().replace(":", "")
     assert files.sheet("Action plans")[0]["Partners"] == "مرکز رشد, The Union"
     assert "TheUnion" in files.printed()
 
@@ -155,7 +155,7 @@ def test_money_is_the_same_everywhere(either):
     summary = {row["What"]: row["Value"] for row in either.sheet("Summary") if row["Part"] == "Money, in rials"}
     assert [summary[name.title()] for name in names] == [total[name] for name in names]
     printed = ["".join(grouped(row[name]) for name in names) + row["decision"] for row in lines]
-    printed += ["Sum" + "".join(grouped(total[name]) for name in names)]
+    printed += ["Total" + "".join(grouped(total[name]) for name in names)]
     assert in_order(either.printed(), printed) is None
 
 
@@ -173,7 +173,7 @@ def test_courses_are_the_same_everywhere(either):
     assert f"5August20241403/2{''.join(map(str, counts))}" in either.printed()
     sums, grades = found["sums"], "".join(str(found["grades"][grade]) for grade in "12345")
     assert in_order(either.printed(), [f"Courses{sums['courses']}", f"Peopletrained{sums['trained']}"]) is None
-    assert f"Answers{grades}Course" in either.printed()
+    assert f"Responses{grades}Course" in either.printed()
 
 
 def test_firms_are_the_same_everywhere_and_a_hidden_cell_says_so(either):
@@ -261,7 +261,7 @@ def test_the_report_tells_notes_and_closed_gaps_in_words(files):
     with translation.override("en"):
         blocks = report_data(Reader(document, "en"), "a" * 64, "")["blocks"]
     gaps, notes = (
-        next(block["rows"] for block in blocks if block.get("head", [""])[0] == head) for head in ("Number", "About")
+        next(block["rows"] for block in blocks if block.get("head", [""])[0] == head) for head in ("Number", "Subject")
     )
 
     assert [row[-1] for row in gaps] == ["Report on indicator 1 of plan 1, 21 September 2024", "—"]

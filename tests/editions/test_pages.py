@@ -137,7 +137,7 @@ def test_the_page_names_the_host_and_whoever_only_sits_on_the_council(client):
     persian, english = (client.get(path).text for path in (TWO, f"/en{TWO}"))
 
     assert 'میزبان خوشه: <bdi class="long">شهرک‌ها</bdi>' in persian
-    assert 'Host of the cluster: <bdi class="long">Towns</bdi>' in english
+    assert 'Cluster host: <bdi class="long">Towns</bdi>' in english
     assert [name in persian for name in ("دانشگاه</bdi>", ">uni<")] == [True, False]
 
 
@@ -348,7 +348,7 @@ def test_while_the_storage_is_away_nobody_is_told_that_a_file_was_changed(client
     response = client.get(f"{TWO}snapshot.json")
 
     assert (response.status_code, "این فایل اکنون در دسترس نیست" in response.text) == (503, True)
-    with pytest.raises(CommandError, match="does not answer"):
+    with pytest.raises(CommandError, match="is not responding"):
         call_command("verify_editions")
 
 
@@ -378,7 +378,7 @@ def test_the_yearly_page_and_the_list_of_years_tell_of_editions(client, django_a
         year, index = client.get("/en/progress/1403/"), client.get("/en/progress/")
 
     (notice,) = year.context["notices"]
-    assert notice["title"].startswith("The year is closed: its figures stand in frozen edition 2, published on ")
+    assert notice["title"].startswith("This year is closed. Its figures are in version 2 of the final annual report")
     told = [(row["url"], row["is_current"]) for row in notice["editions"]]
     assert told == [(f"/en{TWO}", True), (f"/en{ONE}", False)]
     assert f'href="/en{TWO}"' in index.text

@@ -82,7 +82,7 @@ def test_a_decision_by_mail_needs_the_second_schema():
     assert not VALIDATOR.is_valid(document)
     assert SECOND.is_valid(document | {"schema": SCHEMA_2})
     with translation.override("en"):
-        assert told.votes(mail, Words()) == "4 for, 1 against, 0 abstained; by mail"
+        assert told.votes(mail, Words()) == "4 for, 1 against, 0 abstained; by correspondence"
 
 
 @pytest.mark.django_db
@@ -95,7 +95,7 @@ def test_an_edition_with_a_decision_by_mail_names_the_second_schema_and_verifies
     page = client.get("/en/progress/1403/editions/1/").text
 
     assert [error.message for error in SECOND.iter_errors(json.loads(edition.document))] == []
-    assert "4 for, 1 against, 0 abstained; by mail" in page
+    assert "4 for, 1 against, 0 abstained; by correspondence" in page
     assert "/progress/editions/schema-2.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
@@ -109,7 +109,7 @@ def test_an_edition_with_a_tie_says_who_decided_names_its_schema_and_verifies(cl
     page = client.get("/en/progress/1403/editions/1/").text
 
     assert [error.message for error in SECOND.iter_errors(json.loads(edition.document))] == []
-    assert "the chair&#x27;s vote for it decided" in page
+    assert "the chair’s casting vote was in favour" in page
     assert "/progress/editions/schema-2.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 

@@ -100,7 +100,7 @@ def test_a_changed_document_is_named_and_the_command_fails(made):
 
     assert ended.value.code == 1
     assert re.sub(r"[0-9a-f]{64}", "<hash>", out.getvalue()).splitlines() == [
-        f"{ONE}: the document was changed: its SHA-256 is <hash>, recorded is <hash>",
+        f"{ONE}: the document was changed: its SHA-256 is <hash>, but <hash> was recorded",
     ]
 
 

@@ -30,7 +30,7 @@ def test_the_figures_are_those_of_the_document(change):
     lines += [line(activity) for plan in plans for activity in plan["activities"]]
     lines += ["".join(grouped(row[name]) for name in ("pledged", "approved", "paid")) for row in money["lines"]]
     lines += ["".join(shown(row[kind]) for kind in SHARES) for row in document["progress"]["series"]]
-    lines += ["Sum" + "".join(grouped(money["total"][name]) for name in ("pledged", "approved", "paid"))]
+    lines += ["Total" + "".join(grouped(money["total"][name]) for name in ("pledged", "approved", "paid"))]
     lines += [f"Verifiedpercent{shown(document['progress']['verified'])}planned"]
     lines += [f"{document['findings']['closed']}of{document['findings']['addressed']}gapsareclosed."]
     assert [line for line in lines if line not in printed] == []

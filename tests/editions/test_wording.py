@@ -63,7 +63,7 @@ def test_a_difference_that_no_words_fit_is_told_plainly_beside_the_others():
         new["trainings"]["sums"]["trained"] = 170
 
     assert rows(other, names=("what", "figure", "kind")) == [
-        ("Trainings", "People trained", ""),
+        ("Courses", "People trained", ""),
         (
             "handover/criteria/registered/scored_on",
             "",

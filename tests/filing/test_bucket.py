@@ -206,7 +206,7 @@ def test_a_restore_brings_back_to_the_bucket_what_is_lost_or_damaged_there(bucke
     [
         ("/srv/uploads", "key", "is not a valid storage"),
         ("s3://uploads?endpont=https://s3.example", "key", "is not a valid storage"),
-        ("s3://uploads?endpoint=s3.example", "key", "no address"),
+        ("s3://uploads?endpoint=s3.example", "key", "not a valid URL"),
         ("s3://uploads?endpoint=https://s3.example", "", "MEDIA_STORAGE_KEY"),
     ],
 )

@@ -102,7 +102,7 @@ def test_a_finding_is_rejected_only_with_a_reason(facilitator):
 
 def test_what_was_rejected_is_not_accepted_afterwards(facilitator):
     row = make.finding(State.REJECTED)
-    assert "«rejected» and cannot become «accepted»" in refusal(services.accept_finding, finding=row, by=facilitator)
+    assert "“rejected” and cannot be changed to “accepted”" in refusal(services.accept_finding, finding=row, by=facilitator)
 
 
 def test_what_plans_remedy_is_not_rejected(facilitator):
@@ -112,7 +112,7 @@ def test_what_plans_remedy_is_not_rejected(facilitator):
 
 def test_nothing_is_accepted_twice(facilitator):
     row = make.finding(State.ACCEPTED)
-    assert "cannot become «accepted»" in refusal(services.accept_finding, finding=row, by=facilitator)
+    assert "cannot be changed to “accepted”" in refusal(services.accept_finding, finding=row, by=facilitator)
 
 
 # Plans ---------------------------------------------------------------------------------------------------------------

@@ -82,7 +82,7 @@ def test_nobody_waits_until_another_has_the_same_form(production):
     ("name", "value", "words"),
     [
         ("SITE_URL", "http://portal.example", "Set SITE_URL"),
-        ("SITE_URL", "https://other.example", "ALLOWED_HOSTS lacks other.example"),
+        ("SITE_URL", "https://other.example", "ALLOWED_HOSTS does not include other.example"),
         ("BEHIND_PROXY", False, "Set BEHIND_PROXY=1"),
         ("INSECURE", True, "DEBUG, DEMO and PLAIN_HTTP"),
         ("MEDIA_ROOT", "/srv/my portal", "Choose another name"),

@@ -60,8 +60,8 @@ def test_all_questions_lead_to_a_portal_that_serves(tmp_path):
         )
 
     assert (done.returncode, done.stderr) == (0, ""), done.stdout
-    assert "Nobody answers on port 1: check the port" in done.stdout
-    assert "The SMS provider does not take the name or the key" in done.stdout
+    assert "No response on port 1. Check the port" in done.stdout
+    assert "The SMS provider rejected the username or key" in done.stdout
     assert [to for to, _text in mail.letters] == ["me@example.ir"]
     assert [asked[0] for asked in provider.asked[-2:]] == ["/right/verify/lookup.json", "/right/sms/send.json"]
     assert PASSWORD not in done.stdout
@@ -97,11 +97,11 @@ def test_at_a_terminal_secrets_are_not_shown_and_ctrl_c_loses_nothing(tmp_path):
                 ("such as mail.example.ir: ", "127.0.0.1"),
                 ("port [587]: ", "۱"),
                 ("encryption [1]: ", "3"),
-                ("user name: ", "portal"),
+                ("username: ", "portal"),
                 ("password: ", "seven-green-hills"),
                 ("Sender’s email address: ", "portal@example.ir"),
                 ("goes to [portal@example.ir]: ", ""),
-                ("What now? [2]: ", ""),
+                ("What would you like to do? [2]: ", ""),
             ]:
                 terminal.read_to(question)
                 terminal.type(answer)
@@ -148,7 +148,7 @@ def test_a_script_is_told_by_the_exit_status_and_nothing_is_written(tmp_path, mo
     monkeypatch.setattr(bootstrap, "given", {})
     for more, fault in [
         ([], "--admin-name is missing"),
-        (["--site", "no name"], "--site: Write the name of the site"),
+        (["--site", "no name"], "--site: Enter the site’s domain name"),
     ]:
         said = StringIO()
         with pytest.raises(SystemExit) as ended:

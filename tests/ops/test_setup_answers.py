@@ -88,8 +88,8 @@ def letter(port, security="none", user="", host="127.0.0.1"):
         ),
         ({"EHLO": "250 here"}, "none", "portal", "does not accept passwords over this connection"),
         ({"MAIL": "530 5.7.0 Authentication required"}, "none", "", "requires encryption, or a username and password"),
-        ({"MAIL": "553 5.7.1 not yours"}, "none", "", "sends no messages from portal@example.ir"),
-        ({"RCPT": "550 5.1.1 nobody"}, "none", "", "takes no message to me@example.ir"),
+        ({"MAIL": "553 5.7.1 not yours"}, "none", "", "will not send from portal@example.ir"),
+        ({"RCPT": "550 5.1.1 nobody"}, "none", "", "will not accept messages for me@example.ir"),
         ({"RCPT": "550 5.4.5 Daily sending limit exceeded"}, "none", "", "is not accepting more messages right now"),
     ],
 )
@@ -114,13 +114,13 @@ def test_a_mail_server_that_says_nothing_is_given_up(settings):
             Kavenegar,
             {"return": {"status": 200}, "entries": [{"messageid": 5, "status": 5}]},
             {"return": {"status": 418}},
-            "The SMS account is empty: top it up. (418)",
+            "The SMS account has no credit. Top it up. (418)",
         ),
         (
             Melipayamak,
             {"Value": "7362514839201746", "RetStatus": 1},
             {"Value": "-4", "RetStatus": 1},
-            "The template for one-time codes does not fit or is not approved: correct SMS_CODE_TEMPLATE. (-4)",
+            "The template for one-time codes is invalid or not approved. Correct SMS_CODE_TEMPLATE. (-4)",
         ),
     ],
 )
@@ -148,7 +148,7 @@ def test_a_line_that_refuses_links_is_reported_and_the_setup_goes_on(monkeypatch
         monkeypatch.setattr(Melipayamak, "address", provider.url)
         said = send_test_sms(values, to="+989123456789", site="https://cluster.example")
 
-    assert said.endswith("will wait: This SMS line may not send links: ask the provider. (14)")
+    assert said.endswith("stay queued: This SMS line is not allowed to send links. Contact the provider. (14)")
     assert provider.asked[1][1]["text"].endswith(" https://cluster.example/")
 
 

@@ -104,7 +104,7 @@ def test_a_dropped_message_says_why(client, staff):
         ("limit of the provider: SMTPDataError: (554, b'daily quota')", "limit of the provider: SMTPDataError 554"),
         (
             "Refused: The SMS provider does not take this number. (411)",
-            "The SMS provider does not take this number. (411)",
+            "The SMS provider does not accept this number. (411)",
         ),
         ("karun@example.org: refused", ""),
     ],

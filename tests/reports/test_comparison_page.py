@@ -74,7 +74,7 @@ def test_a_running_year_says_that_it_is_not_over(client, years, time_machine):
     time_machine.move_to(dt.datetime(2024, 11, 1, 8, 0, tzinfo=dt.UTC))
 
     assert (
-        "1403 is not over: its figures are of 1 November 2024" in client.get("/en/progress/compare/").content.decode()
+        "1403 is still in progress. Its figures are as of 1 November 2024" in client.get("/en/progress/compare/").content.decode()
     )
 
 
@@ -102,7 +102,7 @@ def test_a_published_edition_takes_the_place_of_live_figures(client, years, monk
 
     assert cells(client, "/en/progress/compare/")["Verified"][1] == "41.3"
     assert '<a class="small" href="/progress/1402/editions/1/">Edition 1</a>' in page.content.decode()
-    note = "1402: the figures, also those of money, are those of Edition 1 up to "
+    note = "1402: all figures, including financial ones, come from Version 1 as of "
     assert (note in page.text, "Paid to date" in page.text) == (True, False)
 
 

@@ -25,7 +25,7 @@ def refusal(path):
 
 
 FACTS = [
-    ("years = 3 ", "yearz = 3 ", ["cluster.yearz: This key is unknown.", "cluster.years: This key is missing."]),
+    ("years = 3 ", "yearz = 3 ", ["cluster.yearz: Unknown key.", "cluster.years: This key is missing."]),
     ('key = "tvto"\n', "", ["institution[2].key: This key is missing."]),
     ("years = 3 ", 'years = "three" ', ["cluster.years: Expected a whole number."]),
     ("years = 3 ", "years = true ", ["cluster.years: Expected a whole number."]),
@@ -61,8 +61,8 @@ FACTS = [
         ["meeting[0].state: A meeting reported by a source must be published."],
     ),
     ('title = "تصویب نُه', 'title = "' + "ا" * 301 + '"\n# "', ["meeting[0].agenda[3].title: "]),
-    ('number = "32075"', 'number = "99"', ["source: There is no such file"]),
-    ('topic = "market"', 'topic = "market"\nwho = 1', ["statement[5].who: This key is unknown."]),
+    ('number = "32075"', 'number = "99"', ["source: The file does not exist"]),
+    ('topic = "market"', 'topic = "market"\nwho = 1', ["statement[5].who: Unknown key."]),
     ("[source]", "[[source]]", ["source: Expected a table of keys and values."]),
     ("first_year = 1401", "first_year = 140", ["cluster.first_year: "]),
 ]
@@ -76,7 +76,7 @@ def test_bad_facts_are_refused_whole(tmp_path, old, new, lines):
     told = refusal(path)
 
     assert len(told) == len(lines)
-    assert [line.partition(", ")[0] for line in told] == ["news-99.fa.txt: There is no such file"] or all(
+    assert [line.partition(", ")[0] for line in told] == ["news-99.fa.txt: The file does not exist"] or all(
         line.startswith(f"reported.toml, {wanted}") for line, wanted in zip(told, lines, strict=True)
     )
 
@@ -86,7 +86,7 @@ def test_a_syntax_error_names_its_line_and_what_to_write(tmp_path):
     replace(path, 'number = "32075"', 'number = = "32075"')
 
     example = 'Write a key, an equals sign and a value, such as name = "…", or start a comment with #.'
-    assert refusal(path) == [f"Line 6 of reported.toml: {example}"]
+    assert refusal(path) == [f"Line 7 of reported.toml: {example}"]
 
 
 def test_a_file_that_is_no_text_is_refused(tmp_path):
@@ -107,7 +107,7 @@ def test_the_refusal_is_persian_and_the_command_fails(tmp_path):
     with translation.override("fa"), pytest.raises(CommandError) as caught:
         call_command("load_cluster", str(path))
 
-    place = "سطر ۳۳ از reported.toml، institution[2].key"
+    place = "سطر ۳۴ از reported.toml، institution[2].key"
     assert str(caught.value) == f'چیزی بارگذاری نشد.\n{place}: این کلید نیامده است. بنویسید key = "…".'
 
 

@@ -10,9 +10,9 @@ from tests.reports.build_files import SMALL_SAMPLE, replace
 from tests.reports.counted import rows
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts")]
-SUMS = "weights of the approved plans sum to 99.50; they must sum to 100."
+SUMS = "weights of the approved plans add up to 99.50. They must add up to 100."
 DECISION = "meeting[0].agenda[0].decision[0]"
-EVIDENCE = "progress[0].entries[0].evidence[0].file: There is no such file"
+EVIDENCE = "progress[0].entries[0].evidence[0].file: The file does not exist"
 OUTSIDE = "The date is outside programme year 1403."
 HEAD = "number = 2\nheld_on"
 SAMPLES = [
@@ -21,8 +21,8 @@ SAMPLES = [
     ("year = 1403\n", "", ["year: This key is missing."]),
     ("year = 1403\n", "year = 1420\n", ["year: 1420 is not one of this cluster’s programme years."]),
     ('lead = "tvto"', 'lead = "nobody"', ["plan[1].lead: There is no institution with the key “nobody”."]),
-    ('"70.00"', '"69.99"', ["plan[0].activity: The activity weights of 1. برنامه یک sum to 99.99; they must"]),
-    ("weight = 60", "weight = 59.5", [f"plan: From 9 June 2024 the {SUMS}"]),
+    ('"70.00"', '"69.99"', ["plan[0].activity: The activity weights for 1. برنامه یک add up to 99.99. They must"]),
+    ("weight = 60", "weight = 59.5", [f"plan: From 9 June 2024, the {SUMS}"]),
     ("weight = 60", 'weight = "sixty"', ["plan[0].weight: Expected a number."]),
     ("weight = 60", 'weight = "NaN"', ["plan[0].weight: Expected a number."]),
     (
@@ -54,7 +54,7 @@ SAMPLES = [
     ('key = "actor"', 'key = "chair"', ["seat[1].key: This key appears twice."]),
     ('role = "actor"', 'role = "actor"\naccount = "nobody"', ["seat[1].account: There is no sample account “nobody”."]),
     ('lead = "tvto"', 'lead = "tvto"\nsections = [4]', ["plan[1].sections[0]: There is no sector numbered 4."]),
-    ("[[rule]]", "[source]\n[[rule]]", ["source: This key is unknown."]),
+    ("[[rule]]", "[source]\n[[rule]]", ["source: Unknown key."]),
 ]
 
 

@@ -318,7 +318,7 @@ def test_visits_stand_in_the_story_the_reports_and_a_list_of_their_own(client, s
     assert ("کارگاه برپا بود.", f"#visit-{visit.pk}") in story.links()
     assert link in page.one("li", id=f"entry-{made.waiting.pk}").links()
     assert link not in page.one("li", id=f"entry-{made.verified.pk}").links()
-    assert "at the visit on 26 July 2024" in section(client.get(f"/en{PLAN}"), "activities").text
+    assert "during the visit on 26 July 2024" in section(client.get(f"/en{PLAN}"), "activities").text
 
 
 def test_a_return_at_a_visit_says_so_in_the_story(client, supervisor):

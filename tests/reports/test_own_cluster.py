@@ -44,7 +44,7 @@ def test_the_template_loads_and_brings_nothing_of_another_cluster(tmp_path, lang
     call_command("load_cluster", str(path), verbosity=0)
 
     assert len(unfilled) == 6  # name and region of the cluster, three sections, the host
-    assert all("Write your own text in place of ‹" in line for line in unfilled)
+    assert all("Replace ‹" in line for line in unfilled)
 
     this_year = jalali.year_of(jalali.today())
     assert [year.year for year in ProgramYear.objects.order_by("year")] == [this_year, this_year + 1, this_year + 2]
@@ -86,7 +86,7 @@ def test_an_empty_cluster_has_name_region_and_sections_to_be_named(tmp_path, cli
     assert (cluster.name, cluster.province, cluster.reported_section_count) == ('خوشه "ما"', "یزد", 3)
     for address in ("/en/", "/en/council/"):
         page = client.get(address).content.decode()
-        assert "3 linked sections" in page, address
+        assert "3 related sectors" in page, address
         assert "They have not been named yet." in page, address
         assert "source" not in re.sub(r"<[^>]*>", " ", page[page.index("<main") : page.index("</main")]), address
 
@@ -156,13 +156,13 @@ def test_one_run_tells_every_mistake_with_its_line_and_what_to_write(tmp_path):
     told = refusal(written(tmp_path, WRONG))
 
     assert told == [
-        'Line 1, cluster.name: This key is missing. Write name = "…".',
+        'Line 1, cluster.name: This key is missing. Use name = "…".',
         "Line 2, cluster.nam: Unknown key. Did you mean “name”?",
         'Line 3: Put the text in quotation marks: province = "یزد".',
         "Line 5, cluster.years: Expected a whole number.",
         'Line 8: The text has no closing quotation mark, or has one inside it. Write it like this: name = "…".',
         "Line 10: “kind” appears twice. Remove one of them.",
-        "Line 14, institution[1].kind: Only one of these can stand here: " + ", ".join(Institution.Kind.values) + ".",
+        "Line 14, institution[1].kind: Expected one of: " + ", ".join(Institution.Kind.values) + ".",
         "Line 15: A closing bracket or quotation mark is missing.",
         "Line 18: Write section headers like [cluster] or [[institution]].",
     ]

@@ -67,7 +67,7 @@ def test_another_day_is_shown_at_the_desk_and_told_once(client, course):
     assert [letter.to for letter in letters] == [row.learner.address for row in people]
     assert latecomer.learner.address not in {letter.to for letter in letters}
     assert line in letters[0].body
-    assert f"Instead of {day(7):%A}" in letters[1].body
+    assert f"Changed from {day(7):%A}" in letters[1].body
     assert format_day(day(9)) in letters[2].body
 
 

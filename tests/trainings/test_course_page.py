@@ -59,7 +59,7 @@ def test_the_page_says_everything_before_one_enrols(client, course):
 def test_in_english_names_days_and_money_are_english(client, course):
     found = facts(page_of(client, course, "/en"))
 
-    assert (found["Days"], found["Fee"], found["Hours"]) == ("30 September 2026", "1,500,000 rials", "16")
+    assert (found["Dates"], found["Fee"], found["Hours"]) == ("30 September 2026", "1,500,000 rials", "16")
 
 
 def test_the_address_of_the_online_class_is_in_no_public_page(client, course):

@@ -78,7 +78,7 @@ class SeriesForm(forms.Form):
         choices=[(day, WEEKDAYS[day]) for day in WEEK],
         widget=forms.CheckboxSelectMultiple,
     )
-    first_on = JalaliDateField(label=_("From day"))
+    first_on = JalaliDateField(label=_("Start date"))
     count = WholeNumberField(label=_("Number of sessions"), min_value=1, max_value=MOST)
     starts_at = LocalTimeField(label=_("From"))
     ends_at = LocalTimeField(label=_("To"))

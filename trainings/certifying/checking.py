@@ -101,7 +101,7 @@ def fact_rows(words):
         (_("Course"), words["course"]),
         (_("Kind"), words["kind"]),
         (_("Duration"), words["hours"]),
-        (_("Held by"), words["provider"]),
+        (_("Provider"), words["provider"]),
         (pgettext("trainings", "Dates"), words["held"]),
         (_("Attendance"), words["attended"]),
         (_("Cluster"), words["cluster"]),

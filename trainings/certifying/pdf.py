@@ -51,7 +51,7 @@ def labels():
         "completed": _("has completed the course"),
         "kind": _("Kind"),
         "hours": _("Duration"),
-        "provider": _("Held by"),
+        "provider": _("Provider"),
         "held": pgettext("trainings", "Dates"),
         "attended": _("Attendance"),
         "issued_on": _("Issued on"),

@@ -52,7 +52,7 @@ def labels():
 
 def facts_of(session):
     course = session.course
-    yield _("Held by"), str(course.provider)
+    yield _("Provider"), str(course.provider)
     yield _("Location"), session.place or course.shown_place
     yield _("Teacher"), session.teacher or course.teacher
 

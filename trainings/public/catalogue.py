@@ -127,7 +127,7 @@ def lists(asked, counts, sections):
         ],
         "month": [(month, month_words(month)) for month in sorted(counts["month"], reverse=True)],
     }
-    labels = {"kind": _("Kind"), "provider": _("Held by"), "city": _("City"), "month": _("Start month")}
+    labels = {"kind": _("Kind"), "provider": _("Provider"), "city": _("City"), "month": _("Start month")}
     found = [(name, label, options(values[name], name, asked, counts)) for name, label in labels.items()]
     of_sections = [(str(row.order), str(row), str(row.order) == asked.section) for row in sections]
     return [*found, ("section", _("Sector"), of_sections)] if sections else found
