@@ -102,7 +102,9 @@ def test_a_finding_is_rejected_only_with_a_reason(facilitator):
 
 def test_what_was_rejected_is_not_accepted_afterwards(facilitator):
     row = make.finding(State.REJECTED)
-    assert "“rejected” and cannot be changed to “accepted”" in refusal(services.accept_finding, finding=row, by=facilitator)
+    assert "“rejected” and cannot be changed to “accepted”" in refusal(
+        services.accept_finding, finding=row, by=facilitator
+    )
 
 
 def test_what_plans_remedy_is_not_rejected(facilitator):

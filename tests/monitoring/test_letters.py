@@ -90,7 +90,10 @@ def test_each_reads_it_in_their_language(healthy, minutes):
 
     minutes(5, is_worker_alive=False)
 
-    assert sorted(subjects()) == ["The portal needs attention: Background worker", "درگاه به شما نیاز دارد: کارگر درگاه"]
+    assert sorted(subjects()) == [
+        "The portal needs attention: Background worker",
+        "درگاه به شما نیاز دارد: کارگر درگاه",
+    ]
     body = next(letter.body for letter in mail.outbox if letter.to == ["english@example.org"])
     assert "Action: Codes, messages and reminders are not being sent. Restart the background worker;" in body
 

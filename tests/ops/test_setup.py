@@ -100,7 +100,7 @@ def test_at_a_terminal_secrets_are_not_shown_and_ctrl_c_loses_nothing(tmp_path):
                 ("username: ", "portal"),
                 ("password: ", "seven-green-hills"),
                 ("Sender’s email address: ", "portal@example.ir"),
-                ("goes to [portal@example.ir]: ", ""),
+                ("test email [portal@example.ir]: ", ""),
                 ("What would you like to do? [2]: ", ""),
             ]:
                 terminal.read_to(question)

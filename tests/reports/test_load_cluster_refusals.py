@@ -13,6 +13,7 @@ from tests.reports import build_files
 from tests.reports.build_files import replace
 
 pytestmark = pytest.mark.django_db
+NO_SOURCE_FILE = "news-99.fa.txt: The file does not exist or cannot be read."
 
 
 def refusal(path):
@@ -76,7 +77,7 @@ def test_bad_facts_are_refused_whole(tmp_path, old, new, lines):
     told = refusal(path)
 
     assert len(told) == len(lines)
-    assert [line.partition(", ")[0] for line in told] == ["news-99.fa.txt: The file does not exist"] or all(
+    assert [line.partition(", ")[0] for line in told] == [NO_SOURCE_FILE] or all(
         line.startswith(f"reported.toml, {wanted}") for line, wanted in zip(told, lines, strict=True)
     )
 

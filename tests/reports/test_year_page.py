@@ -194,7 +194,8 @@ def test_a_year_without_anything_says_what_will_appear(client):
 
     notice = shown(response).one("div", class_="notice")
     assert notice.text == (
-        "No action plans have been published for this year yet. Plans appear here as soon as the steering council approves them."
+        "No action plans have been published for this year yet. "
+        "Plans appear here as soon as the steering council approves them."
     )
     assert sections(response) == ["decisions"]
 
