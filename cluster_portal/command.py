@@ -1,4 +1,4 @@
-"""``cluster-portal``, the command of the installed package: demo, web server, and all that ``manage.py`` can do.
+"""The ``cluster-portal`` command of the installed package: the demo, the web server and all management commands.
 
 What the portal keeps lies in the folder where it is called. ``--folder`` names another: then it is as if it had been
 called there.

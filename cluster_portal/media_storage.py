@@ -1,4 +1,4 @@
-"""Which storage holds the uploads: read by the settings, before anything of Django is there."""
+"""Choose the storage backend for uploads from ``MEDIA_STORAGE_URL``. Imported by the settings, before Django is set up."""
 
 import sys
 from importlib.util import find_spec

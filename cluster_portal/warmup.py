@@ -1,6 +1,7 @@
-"""What the first visitor of each process would wait for is done once, before the processes are forked.
+"""Warm-up before gunicorn forks, so that workers start fast and share memory.
 
-Each takes from then on what lies in memory: URL patterns, templates, the figures of the year.
+Rendering the heaviest pages once loads URL patterns, templates and the year's figures; ``gc.freeze()`` then keeps the
+garbage collector from touching, and so copying, that memory.
 """
 
 import gc

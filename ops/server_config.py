@@ -1,4 +1,4 @@
-"""The files of nginx and systemd for this machine: ``deploy/server/`` filled with the portal's own settings.
+"""Generate the nginx and systemd configuration from the templates in ``deploy/server/`` and the settings.
 
 Nothing here is asked for twice: names, folders, the greatest upload and the number of proxies are read where the portal
 itself reads them, and the address of the web process where gunicorn reads it.

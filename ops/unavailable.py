@@ -1,5 +1,4 @@
-"""What visitors get while the database is away, busy or being upgraded: at once, in both languages, with the time to
-come again.
+"""The 503 page, in both languages and with Retry-After, while the database is down, busy or being upgraded.
 
 ``server_error`` answers whatever nobody caught; a refusal of the database is no fault of the page, so it is a 503. Its
 transaction was rolled back, so the page may promise that nothing was written.

@@ -1,4 +1,4 @@
-"""The one file of a backup: a tar of the settings, the uploads, the database, and at its end the manifest.
+"""The backup archive format: a tar of the settings, the uploads and the database, ending with a manifest.
 
 It is written and read from front to back, so that it may be larger than the memory and may be sealed with a key.
 """

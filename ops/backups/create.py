@@ -1,4 +1,4 @@
-"""Making a backup while the portal runs."""
+"""Create a backup while the portal is running."""
 
 import datetime as dt
 from collections.abc import Iterator

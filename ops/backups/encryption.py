@@ -1,4 +1,4 @@
-"""A file under a key: written and read as a stream, block by block, so that memory does not grow with its size.
+"""Backup encryption, streamed block by block so that memory use stays constant.
 
 scrypt makes the key of each file from the typed one and random salt. AES-256-GCM seals every block with its number and
 with whether it is the last, so that no block can be changed, moved or cut off unseen.

@@ -1,4 +1,4 @@
-"""Files that are complete or not there, readable by their owner only, in folders where one process works at a time."""
+"""Atomic, owner-only file writes and folder locks for backups."""
 
 import fcntl
 import os

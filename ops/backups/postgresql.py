@@ -1,4 +1,4 @@
-"""PostgreSQL: its own programs write and read the copy; the loaded database changes names with the living one."""
+"""PostgreSQL backup and restore with pg_dump and pg_restore; the restored database is swapped in by renaming."""
 
 import os
 import re

@@ -1,4 +1,4 @@
-"""The way back: everything is checked and loaded beside the living data before one step puts it in their place."""
+"""Restore a backup: verify and load it beside the live data, then swap it in with one step."""
 
 import re
 from collections import defaultdict

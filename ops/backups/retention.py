@@ -1,4 +1,4 @@
-"""The folder of the backups: their names, the newest one, and which of them stay."""
+"""Backup retention: file names, the latest backup, and which old ones are deleted."""
 
 import datetime as dt
 import re

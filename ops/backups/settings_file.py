@@ -1,4 +1,4 @@
-"""The portal's ``.env``: into the backup, and back. Nothing here reads Django's settings, which may be missing yet."""
+"""Back up and restore the ``.env`` file. Does not read Django's settings, which may not exist yet."""
 
 import os
 import re

@@ -1,4 +1,4 @@
-"""SQLite: a copy of one moment while others write, and a database that takes the place of the living one."""
+"""SQLite backup and restore: an online snapshot, and replacing the live database."""
 
 import gzip
 import shutil

@@ -1,4 +1,4 @@
-"""Who is told that something is wrong, in which words, and on which ways: one must work whatever else is dead."""
+"""Alerts: recipients, wording and delivery channels, one of which must work whatever else is down."""
 
 import datetime as dt
 import hashlib

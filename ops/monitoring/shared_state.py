@@ -1,4 +1,4 @@
-"""Small notes that the processes of this machine share without the database: errors of the day, what was told.
+"""Monitoring state in small files that processes share, so that it works while the database is down.
 
 They lie beside the uploads, which all of them may write to. A note has its whole length from the beginning and is
 written in place, so that a full disk does not keep it from being written; where that disk takes nothing at all, it is

@@ -1,4 +1,4 @@
-"""How the portal stands, for people at the desk and for Prometheus."""
+"""The admin status page and the Prometheus ``/metrics`` endpoint."""
 
 from typing import Any
 

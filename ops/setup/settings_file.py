@@ -1,4 +1,4 @@
-"""The ``.env``: read for what is offered, shown without its secrets, changed line by line with a copy kept."""
+"""Setup: read the ``.env`` file, show it without secrets, and update it line by line after saving a copy."""
 
 import re
 import secrets

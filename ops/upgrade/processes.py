@@ -1,4 +1,4 @@
-"""Web and worker begin anew with the code that lies here now: systemd sees to it, else a person."""
+"""Restart the web and worker processes after an upgrade: through systemd, else by telling the operator."""
 
 import os
 import shutil

@@ -1,4 +1,4 @@
-"""The way from one release to the next, and back to where it was when a step fails."""
+"""Run the upgrade steps, and roll back when one fails."""
 
 import fcntl
 import os

@@ -1,4 +1,4 @@
-"""What an upgrade does. Each step gives in a few words what it did; all may be done again."""
+"""The upgrade steps. Each is idempotent and returns a short summary."""
 
 from collections.abc import Callable
 from io import StringIO

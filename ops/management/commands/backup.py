@@ -1,3 +1,5 @@
+"""``manage.py backup``: create a backup."""
+
 from typing import Any
 
 from django.core.files.storage import default_storage

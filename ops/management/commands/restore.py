@@ -1,3 +1,5 @@
+"""``manage.py restore``: restore a backup."""
+
 import time
 from argparse import SUPPRESS, ArgumentParser
 from collections.abc import Iterator

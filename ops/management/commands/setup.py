@@ -1,3 +1,5 @@
+"""``manage.py setup``: the first-run setup wizard."""
+
 import json
 import sys
 from argparse import SUPPRESS, ArgumentParser, RawDescriptionHelpFormatter

@@ -1,3 +1,5 @@
+"""``manage.py upgrade``: back up, migrate and verify after installing a new release."""
+
 from argparse import ArgumentParser
 from typing import Any
 

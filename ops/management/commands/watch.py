@@ -1,4 +1,4 @@
-"""The watcher: one look, then it ends; the machine's own clock calls it every minute."""
+"""``manage.py watch``: run the monitor's health checks once and send alerts. A timer calls it every minute."""
 
 from typing import Any
 

@@ -1,3 +1,5 @@
+"""``manage.py write_server_files``: generate the nginx and systemd configuration."""
+
 import shutil
 import subprocess
 from argparse import ArgumentParser
