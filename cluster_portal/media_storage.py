@@ -1,4 +1,4 @@
-"""Choose the storage backend for uploads from ``MEDIA_STORAGE_URL``. Imported by the settings, before Django is set up."""
+"""Choose the storage backend for uploads from ``MEDIA_STORAGE_URL``. The settings import it before Django starts."""
 
 import sys
 from importlib.util import find_spec
