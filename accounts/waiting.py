@@ -33,7 +33,7 @@ class WaitingItem:
 
 @dataclass(frozen=True)
 class Desk:
-    """A page of daily work, offered first on the index to those who may use it."""
+    """A link to a page where someone works."""
 
     title: str
     url: str
@@ -101,7 +101,7 @@ def register(order, provider):
 
 
 def register_desks(order, provider):
-    """``provider(user)`` gives a list of ``Desk``; shown by ``order``, without a query. As ``register``."""
+    """``provider(user)`` gives a list of ``Desk`` without a query: links below the groups of the admin sidebar."""
     _desks.append((order, provider))
 
 

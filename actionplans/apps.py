@@ -16,7 +16,7 @@ class ActionplansConfig(AppConfig):
         from actionplans.leading.start import word_awaited
         from actionplans.models import Evidence, LeadReport, Payment, SupervisionVisit
         from actionplans.planning import queues as planning
-        from actionplans.queues import desks, waiting_items
+        from actionplans.queues import waiting_items
         from actionplans.services import accept_fundings, run_plan_proposals
         from actionplans.services.redating import follow_date
         from actionplans.services.undoing import undo_fundings, undo_plans
@@ -48,7 +48,6 @@ class ActionplansConfig(AppConfig):
         access.register("visits", lambda user: SupervisionVisit.objects.with_file_for(user).values("file_id"))
         on_start.register(40, word_awaited)
         waiting.register(20, waiting_items)
-        waiting.register_desks(20, desks)
         waiting.register(22, planning.waiting_items)
         waiting.register(22, planning.next_steps)
         waiting.register(25, visits.waiting_items)

@@ -7,9 +7,8 @@ from django.db.models import Count, Exists, OuterRef
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
 
-from accounts.waiting import Desk, Kind, WaitingItem
+from accounts.waiting import Kind, WaitingItem
 from actionplans.figures import default_day
 from actionplans.models import Activity, Funding, IndicatorReading, LeadReport, ProgressEntry
 from actionplans.working_years import years_at_work
@@ -88,22 +87,6 @@ def items_by_year(years, counts, *, title, url, hint="", urgent=False, kind=Kind
             kind=kind,
         )
         for year in busy
-    ]
-
-
-def desks(user):
-    """Where progress is recorded, verified and closed; each desk opens the running year by itself. No query of rows."""
-    offered = [
-        (("add_actionplan",), _("Year planning"), "admin:actionplans_planning"),
-        (("record_progress",), _("Record progress"), "admin:actionplans_progress_desk"),
-        (("verify_progress",), pgettext("actionplans", "Verification"), "admin:actionplans_verify_desk"),
-        (("add_indicatorreading",), _("Automatic indicators"), "admin:actionplans_live"),
-        (("lock_month", "unlock_month"), _("Monthly close"), "admin:actionplans_month_locks"),
-    ]
-    return [
-        Desk(title, reverse(name))
-        for permissions, title, name in offered
-        if any(user.has_perm(f"actionplans.{permission}") for permission in permissions)
     ]
 
 

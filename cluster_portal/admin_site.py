@@ -1,4 +1,4 @@
-"""The desk of staff: Django's admin with our own sign-in page and an index of what waits for you."""
+"""Django's admin site with the portal's sign-in, menu and dashboard."""
 
 from functools import wraps
 
@@ -14,31 +14,6 @@ from django.views.i18n import JavaScriptCatalog
 
 from core.admin.autocomplete import Offering
 from core.admin.django_words import OF_THE_SCRIPTS
-
-WEEK_ORDER = [
-    "actionplans", "council", "members", "trainings", "market", "ideas", "handover",
-    "editions", "search", "post", "filing", "accounts", "auth",
-]  # fmt: skip
-ROOM_ORDER = {
-    "actionplans": [
-        "ActionPlan", "Activity", "Indicator", "ProgressEntry", "IndicatorReading", "Evidence", "Verification",
-        "SupervisionVisit", "Funding", "Payment", "Baseline", "MonthLock",
-    ],
-    "members": ["Firm", "ReturnRound", "Network", "ImportJob", "ExportJob", "Capability", "ReviewReason"],
-    "trainings": ["Course", "Enrolment", "Learner"],
-    "market": ["Finding", "Need", "ProcurementCase", "CaseFigures", "CaseReason"],
-    "ideas": ["Idea", "IdeaCall"],
-    "handover": ["Criterion", "Assessment", "AssessmentEvidence", "Duty", "NetworkOfficer", "HandoverClosing"],
-    "council": [
-        "Meeting", "AgendaItem", "Decision", "Seat", "ActionItem", "Institution", "Agreement", "SeatElection",
-        "CouncilRule", "ProgramYear", "Section", "Cluster", "Source", "Statement",
-    ],
-}  # fmt: skip
-
-
-def place(name, order):
-    """Where a name stands; those that are not named come last."""
-    return order.index(name) if name in order else len(order)
 
 
 def without_nul(asked):
@@ -64,7 +39,7 @@ class ScriptWords(JavaScriptCatalog):
 class PortalAdminSite(admin.AdminSite):
     site_title = _("Cluster admin")
     site_header = _("Cluster admin")
-    index_title = _("Needs your attention")
+    index_title = _("Dashboard")
     enable_nav_sidebar = False
 
     def index(self, request, extra_context=None):
@@ -91,6 +66,7 @@ class PortalAdminSite(admin.AdminSite):
         """The rooms' desks stand beside Django's own pages."""
         from actionplans.desks.urls import desk_urls  # noqa: PLC0415  (models load after the site)
         from cluster_portal.dashboard.search import find  # noqa: PLC0415  (models load after the site)
+        from cluster_portal.dashboard.views import setup  # noqa: PLC0415  (models load after the site)
         from cluster_portal.data_review import review  # noqa: PLC0415  (models load after the site)
         from cluster_portal.help import help_urls  # noqa: PLC0415  (models load after the site)
         from cluster_portal.menu.views import badges  # noqa: PLC0415  (models load after the site)
@@ -101,23 +77,13 @@ class PortalAdminSite(admin.AdminSite):
         own.append(path("records-to-review/", self.admin_view(review), name="data_review"))
         own.append(path("badges/", self.admin_view(badges), name="badges"))
         own.append(path("status-report/", self.admin_view(status_report), name="status_report"))
+        own.append(path("setup/", self.admin_view(setup), name="setup"))
         return [*own, *help_urls(self), *watch_urls(self), *desk_urls(self), *super().get_urls()]
 
     def get_app_list(self, request, app_label=None):
-        """The rooms, counted up once somebody looks: every page of the desk is given them, hardly any shows them.
-
-        The first page looks twice: for the rooms, and for the names that its box of search offers.
-        """
-        known = vars(request).setdefault("rooms_of_desk", {})
-        return known.setdefault(app_label, SimpleLazyObject(lambda: self.rooms(request, app_label)))
-
-    def rooms(self, request, app_label=None):
-        """The rooms, and what lies in each, in the order of the week's work, not of the alphabet."""
-        apps = super().get_app_list(request, app_label)
-        for app in apps:
-            order = ROOM_ORDER.get(app["app_label"], [])
-            app["models"].sort(key=lambda model, order=order: place(model["object_name"], order))
-        return sorted(apps, key=lambda app: place(app["app_label"], WEEK_ORDER))
+        """Lazy, because Django hands it to every page and only the index of an app shows it."""
+        build = super().get_app_list
+        return SimpleLazyObject(lambda: build(request, app_label))
 
     def autocomplete_view(self, request):
         return Offering.as_view(admin_site=self)(request)

@@ -1,4 +1,4 @@
-"""The year's work in short pages, for everybody with a desk. Each desk links to the page that is about it."""
+"""The admin's help: short guides in both languages. A page's Help link opens the guide about it."""
 
 from django.contrib import admin
 from django.http import Http404
@@ -9,6 +9,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 PAGES = {
+    "setup": gettext_lazy("Setup guide"),
+    "navigation": gettext_lazy("Finding your way around"),
+    "roles": gettext_lazy("Who does what"),
     "year": gettext_lazy("The annual cycle"),
     "planning": gettext_lazy("Planning a year"),
     "figures": gettext_lazy("Planned, reported, verified"),
@@ -46,6 +49,7 @@ def help_page(request, name):
     context = frame(
         request,
         title=PAGES[name],
+        is_setup_guide=name == "setup",
         body=f"admin/help/{get_language()}/{name}.html",
         previous=link(names[place - 1]) if place else None,
         following=link(names[place + 1]) if place + 1 < len(names) else None,
@@ -62,7 +66,7 @@ def frame(request, **context):
 
 
 def help_urls(site):
-    """Below ``/admin/help/``, behind the desk's own door."""
+    """Below ``/admin/help/``, for staff only."""
     return [
         path("help/", site.admin_view(help_index), name="help"),
         path("help/<slug:name>/", site.admin_view(help_page), name="help_page"),

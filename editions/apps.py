@@ -42,4 +42,3 @@ class EditionsConfig(AppConfig):
         table_words.register(views.words_for_meeting)
         clock.register_work(gettext_noop("freezing of editions"), freezing_jobs.run_waiting)
         waiting.register(28, kinds.waiting_items)
-        waiting.register_desks(65, kinds.desks)

@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.waiting import WaitingItem, desks_of
+from accounts.waiting import WaitingItem
 from council.effects import Kind
 from council.models import Decision, ProgramYear
 from editions.models import YearEdition
@@ -65,8 +65,3 @@ def waiting_items(user):
             )
         )
     return items
-
-
-def desks(user):
-    """Where editions are made. No query of rows."""
-    return desks_of(user, ("editions.freeze_edition", _("Annual reports"), "admin:editions_years"))

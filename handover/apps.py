@@ -40,7 +40,6 @@ class HandoverConfig(AppConfig):
         decision_panels.register(40, panels.decision_handover)
         proposal_panels.register(40, panels.proposal_handover)
         waiting.register(27, queues.waiting_items)
-        waiting.register_desks(60, queues.desks)
         on_start.register(50, duties_to_accept)
         waiting.register_own_pages(50, queues.own_pages)
         waiting.register_people(queues.officers)

@@ -3,7 +3,7 @@
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from accounts.waiting import Desk, Kind, WaitingItem, desks_of
+from accounts.waiting import Desk, Kind, WaitingItem
 from handover.admin.criteria import stale_criteria
 from handover.admin.duties import overdue_duties, returned_duties
 from handover.models import Duty, NetworkOfficer
@@ -66,16 +66,6 @@ def receiver_items(user):
     hint = _("Handed over to your network.")
     title, url = _("Handover tasks awaiting your acceptance"), reverse("handover:desk")
     return [WaitingItem(count, title, url, hint, urgent=True, kind=Kind.PERSON)]
-
-
-def desks(user):
-    """Where the hand-over's work is done. No query of rows."""
-    return desks_of(
-        user,
-        (ASSESS, _("Assess the handover"), "admin:handover_assess_list"),
-        (TRANSFER, _("Handover tasks"), "admin:handover_board"),
-        ("handover.read_pack", _("Handover export"), "admin:handover_pack"),
-    )
 
 
 def own_pages(user):

@@ -40,6 +40,5 @@ class IdeasConfig(AppConfig):
         desk_panels.register(40, firm_panel)
         on_start.register(35, questions_asked)
         waiting.register(24, queues.waiting_items)
-        waiting.register_desks(50, queues.desks)
         export.register("ideas", ideas_of_firm)
         merging.register_rules()

@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.waiting import Kind, Queue, WaitingItem, desks_of, items_of
+from accounts.waiting import Kind, Queue, WaitingItem, items_of
 from ideas.models import Idea, IdeaScore
 from ideas.services.scoring import FEWEST
 
@@ -75,12 +75,3 @@ def waiting_items(user):
         url = reverse("ideas:scoring_list")
         items.append(WaitingItem(count, _("Ideas for you to score"), url, hint, kind=Kind.PERSON))
     return items
-
-
-def desks(user):
-    """The list of ideas for who runs them, the scorers' desk. No query of rows."""
-    return desks_of(
-        user,
-        ("ideas.screen_idea", _("Ideas"), "admin:ideas_idea_changelist"),
-        ("ideas.score_idea", _("Ideas to score"), "ideas:scoring_list"),
-    )

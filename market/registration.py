@@ -37,7 +37,6 @@ def register_findings() -> None:
     redating.register("findings", finding_sync.follow_date)
     clock.register(gettext_noop("findings and their plans"), finding_sync.sync_findings)
     waiting.register(23, finding_queues.waiting_items)
-    waiting.register_desks(45, finding_queues.desks)
 
 
 def register_cases() -> None:
@@ -45,7 +44,6 @@ def register_cases() -> None:
     clock.register(gettext_noop("figures of cases"), publish_nightly)
     desk_panels.register(40, cases_own.firm_panel)
     waiting.register(24, case_queues.waiting_items)
-    waiting.register_desks(46, case_queues.desks)
     waiting.register_own_pages(20, cases_own.own_pages)
     export.register("cases", firm_export.cases)
 
@@ -58,7 +56,6 @@ def register_requests() -> None:
     desk_panels.register(30, needs_panel)
     on_start.register(20, questions_to)
     waiting.register(30, needs.waiting_items)
-    waiting.register_desks(50, needs.desks)
     waiting.register_own_pages(10, needs.own_pages)
     export.register("answers_to_needs", firm_export.answers)
     export.register("joint_answers_to_needs", firm_export.joint_answers)

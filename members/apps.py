@@ -21,7 +21,7 @@ class MembersConfig(AppConfig):
         from members.models import FirmDocument
         from members.notices import returns
         from members.panels import desk_panels
-        from members.queues import desks, waiting_items
+        from members.queues import waiting_items
         from members.return_queues import waiting_items as return_items
         from members.services import exports
         from members.services.directory import republishing
@@ -50,7 +50,6 @@ class MembersConfig(AppConfig):
         section_changes.register("directory", lambda ids: republishing(sections__in=ids))
         waiting.register(15, waiting_items)
         waiting.register(27, return_items)
-        waiting.register_desks(30, desks)
         on_start.register(10, firm_parts)
         desk_panels.register(10, desk_panel)
         register_rules()

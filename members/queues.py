@@ -2,9 +2,8 @@
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
 
-from accounts.waiting import Kind, WaitingItem, desks_of
+from accounts.waiting import Kind, WaitingItem
 from members.directory.confirming import firms_to_ring
 from members.models import Firm, FirmChange, FirmReview
 from persian.jalali import format_moment
@@ -54,8 +53,3 @@ def profiles_item():
         f"{reverse('admin:members_review_queue')}#h-to_ring",
         hint,
     )
-
-
-def desks(user):
-    """The review desk, for reviewers. No query of rows."""
-    return desks_of(user, ("members.review_firm", pgettext("members", "Applications"), "admin:members_review_queue"))

@@ -16,4 +16,3 @@ class OpsConfig(AppConfig):
         loading.register(live_demo, last=True)
         clock.register(gettext_noop("look whether the watcher looks"), dashboard.watch_the_watcher)
         waiting.register(95, dashboard.waiting_items)
-        waiting.register_desks(95, dashboard.desks)

@@ -49,5 +49,4 @@ class TrainingsConfig(AppConfig):
         firms_on_start.register(30, jobs_panels.firm_parts)
         on_start.register(40, jobs_panels.outcomes_owed)
         waiting.register(22, queues.waiting_items)
-        waiting.register_desks(40, queues.desks)
         merging.register_rules()

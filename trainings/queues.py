@@ -3,10 +3,9 @@
 import datetime as dt
 
 from django.db.models import Exists, F, OuterRef, Q
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.waiting import Kind, Queue, desks_of, items_of
+from accounts.waiting import Kind, Queue, items_of
 from persian.jalali import today
 from trainings.models import Certificate, Course, Enrolment
 from trainings.services.attendance import courses_with_gaps
@@ -75,8 +74,3 @@ QUEUES = {
 def waiting_items(user):
     """The queues of this room, for who runs the courses. A query each."""
     return items_of(QUEUES, user, "admin:trainings_course_changelist")
-
-
-def desks(user):
-    """The list of courses, for who runs them. No query of rows."""
-    return desks_of(user, (ANNOUNCE, _("Courses"), "admin:trainings_course_changelist"))

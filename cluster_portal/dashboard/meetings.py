@@ -1,6 +1,6 @@
-"""Dashboard cards for council meetings, each with its next step."""
+"""The dashboard's card of the next council meeting: when it is, what it still needs, and one button."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any
 
 from django.urls import reverse
@@ -12,76 +12,41 @@ from council.models import ActionItem, Invitation, Meeting
 from council.papers import missing_papers, next_meeting
 from ideas.models import Idea
 from persian.digits import localised
-from persian.jalali import format_day, today
+from persian.jalali import day_and_month, format_day, today
 from persian.numbers import number
 
 State = Meeting.State
-SEPARATOR = " · "
 
 
 @dataclass(frozen=True)
 class MeetingCard:
-    """``first`` is what matters most, ``more`` the rest; ``is_next_step``: the button is this person's next step."""
+    """``day`` is empty while no meeting is scheduled; ``state`` says what is missing, or who has replied."""
 
-    title: str
-    first: str
-    more: str
+    day: str
+    when: str
+    about: str
+    state: str
     url: str
     button: str
-    is_next_step: bool
 
 
-def meeting_cards(user: Any, language: str) -> list[MeetingCard]:
-    """The next meeting, and minutes that wait; one of them is the next step. None for who reads nothing of the council.
-
-    Minutes come first, because until they are published nobody outside reads what was decided, but not on the day of a
-    meeting: many councils confirm the last minutes at the next one. Thirteen queries at most.
-    """
+def meeting_card(user: Any) -> MeetingCard | None:
+    """None for a user who may not read meetings."""
     if not user.has_perm("council.view_meeting"):
-        return []
-    written, meeting = user.has_perm("council.publish_meeting") and minutes_that_wait(), next_meeting()
-    cards = [minutes_card(written)] if written else []
-    if meeting is not None:
-        cards.insert(0 if meeting.held_on == today() else 1, coming_card(meeting, user, language))
-    first, *others = cards or [no_meeting_card(user)]
-    return [first, *(replace(card, is_next_step=False) for card in others)]
+        return None
+    meeting, calls = next_meeting(), user.has_perm("council.call_meeting")
+    return coming_card(meeting, calls=calls) if meeting else no_meeting_card(calls=calls)
 
 
-def minutes_that_wait() -> Meeting | None:
-    """The oldest meeting whose minutes are neither confirmed nor published. One query."""
-    written = Meeting.objects.filter(state__in=[State.HELD, State.CONFIRMED]).select_related("year")
-    return written.order_by("held_on", "pk").first()
-
-
-def minutes_card(meeting: Meeting) -> MeetingCard:
-    is_confirmed = meeting.state == State.CONFIRMED
-    return MeetingCard(
-        title=f"{name_of(meeting)}{_(', ')}{format_day(meeting.held_on)}",
-        first=_("The minutes are waiting to be published.")
-        if is_confirmed
-        else _("The minutes are waiting to be finalised."),
-        more=_("The public cannot see them until then."),
-        url=board_of(meeting),
-        button=_("Review and publish") if is_confirmed else _("Review and finalise"),
-        is_next_step=True,
-    )
-
-
-def no_meeting_card(user: Any) -> MeetingCard:
-    calls = user.has_perm("council.call_meeting")
+def no_meeting_card(*, calls: bool) -> MeetingCard:
     last = Meeting.objects.filter(held_on__lt=today()).exclude(state=State.CANCELLED).order_by("-held_on").first()
-    said = [_("The last meeting was on %(day)s.") % {"day": format_day(last.held_on)}] if last else []
-    if calls:
-        said += what_goes_on_its_agenda()
-    else:
-        said.append(_("The date and agenda will appear here when the secretary invites you."))
     return MeetingCard(
-        title=_("Next council meeting"),
-        first=_("No meeting scheduled."),
-        more=" ".join(said),
-        url=reverse("admin:council_meeting_add") if calls else own_desk(user),
-        button=_("Prepare a meeting") if calls else _("My council dashboard"),
-        is_next_step=calls,
+        day="",
+        when=_("No meeting scheduled."),
+        about=_("The last meeting was on %(day)s.") % {"day": format_day(last.held_on)} if last else "",
+        state=" ".join(what_goes_on_its_agenda()) if calls else "",
+        url=reverse("admin:council_meeting_add") if calls else "",
+        button=_("Prepare a meeting") if calls else "",
     )
 
 
@@ -97,25 +62,26 @@ def what_goes_on_its_agenda() -> list[str]:
     return [_("For the agenda: %(what)s.") % {"what": _(" and ").join(said)}] if said else []
 
 
-def coming_card(meeting: Meeting, user: Any, language: str) -> MeetingCard:
-    calls, is_today = user.has_perm("council.call_meeting"), meeting.held_on == today()
-    lacks = missing_papers(meeting) if calls else []
-    items = meeting.agenda.count()
-    said = [ngettext("%(count)s item on the agenda", "%(count)s items on the agenda", items) % {"count": number(items)}]
-    if meeting.state == State.CALLED:
-        said.append(answers_to(meeting))
-    first = lacks[0] if lacks else _("Everything is ready.") if calls else ""
-    if is_today and calls:
-        first = said_of_quorum(meeting)
-    button = _("Start the meeting") if is_today else _("Continue preparing")
+def coming_card(meeting: Meeting, *, calls: bool) -> MeetingCard:
+    is_today, items = meeting.held_on == today(), meeting.agenda.count()
+    name = _("Meeting %(number)s") % {"number": localised(meeting.number)}
+    agenda = ngettext("%(count)s item on the agenda", "%(count)s items on the agenda", items) % {"count": number(items)}
     return MeetingCard(
-        title=f"{name_of(meeting)}{_(', ')}{when(meeting, language)}",
-        first=first,
-        more=SEPARATOR.join(said),
-        url=board_of(meeting) if calls else own_desk(user),
-        button=button if calls else _("My council dashboard"),
-        is_next_step=calls,
+        day=" ".join(day_and_month(meeting.held_on)),
+        when=when(meeting),
+        about=f"{name}: {agenda}",
+        state=state_of(meeting) if calls else "",
+        url=reverse("admin:council_meeting_board", args=[meeting.pk]),
+        button=_("Start the meeting") if is_today and calls else _("Open agenda"),
     )
+
+
+def state_of(meeting: Meeting) -> str:
+    if meeting.held_on == today():
+        return said_of_quorum(meeting)
+    if lacks := missing_papers(meeting):
+        return str(lacks[0])
+    return answers_to(meeting) if meeting.state == State.CALLED else _("Everything is ready.")
 
 
 def answers_to(meeting: Meeting) -> str:
@@ -140,22 +106,10 @@ def said_of_quorum(meeting: Meeting) -> str:
     }
 
 
-def name_of(meeting: Meeting) -> str:
-    return _("Meeting %(number)s") % {"number": localised(meeting.number)}
-
-
-def when(meeting: Meeting, language: str) -> str:
-    """«امروز، ساعت ۱۰:۰۰» or «چهارشنبه ۹ دی ۱۴۰۵، ساعت ۱۰:۰۰»."""
-    day = _("today") if meeting.held_on == today() else format_day(meeting.held_on, "full", language)
+def when(meeting: Meeting) -> str:
+    """For example “in 20 days at 09:00”."""
+    days = (meeting.held_on - today()).days
+    day = ngettext("in %(count)s day", "in %(count)s days", days) % {"count": number(days)} if days else _("today")
     if meeting.starts_at is None:
         return day
     return _("%(day)s at %(time)s") % {"day": day, "time": localised(f"{meeting.starts_at:%H:%M}")}
-
-
-def board_of(meeting: Meeting) -> str:
-    return reverse("admin:council_meeting_board", args=[meeting.pk])
-
-
-def own_desk(user: Any) -> str:
-    """The member's own desk, or the list of meetings for who has a desk of staff only."""
-    return reverse("council:desk" if user.has_perm("council.add_comment") else "admin:council_meeting_changelist")

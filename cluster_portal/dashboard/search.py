@@ -1,9 +1,13 @@
-"""Admin-wide search: a list's name opens that list, and any other query searches the rows."""
+"""The admin's search box: it finds pages of the menu, numbered records such as "plan 3", and rows of every list."""
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from typing import Any
 
+from django.apps import apps
 from django.contrib import admin
+from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -11,70 +15,97 @@ from django.utils.http import urlencode
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from cluster_portal.menu.sidebar import Menu, Tab
+from persian.digits import localised, to_latin
 from persian.text import normalise, search_key
 
-LONGEST = 100  # signs
+LONGEST = 100  # characters
 SHORTEST = 2
 SHOWN = 5  # rows of a list; the list itself shows the others
+# Records that are numbered within their year, and how people ask for them in either language.
+NUMBER = r"\s*(?:no\.?|number|#|شماره)?\s*(?P<number>[0-9]{1,3})(?:[^0-9]{1,8}(?P<year>1[34][0-9]{2}))?"
+NUMBERED = {
+    "actionplans.actionplan": re.compile(rf"(?:(?:action )?plan|برنامه(?: عمل)?){NUMBER}", re.IGNORECASE),
+    "council.meeting": re.compile(rf"(?:meeting|نشست|جلسه){NUMBER}", re.IGNORECASE),
+}
 
 
 @dataclass(frozen=True)
 class FoundRow:
     title: str
     url: str
+    detail: str = ""
 
 
 @dataclass(frozen=True)
 class FoundIn:
-    """Rows of one list; ``more`` leads to that list, searched for the same."""
+    """Rows of one list; ``more`` leads to that list with the same search."""
 
     title: str
     rows: list[FoundRow]
     more: str
 
 
-def lists_of(request: HttpRequest) -> list[FoundRow]:
-    """Every list that this person may read, by the names that stand on the first page. No query of rows."""
-    rooms = admin.site.get_app_list(request)
-    return [
-        FoundRow(str(one["name"]), one["admin_url"]) for room in rooms for one in room["models"] if one["admin_url"]
-    ]
-
-
 @require_safe
 def find(request: HttpRequest) -> HttpResponse:
-    """The exact name of a list leads straight there. One query for each list that can be searched."""
+    """The exact name of a page leads straight to it. One query for each list that can be searched."""
     asked = normalise(request.GET.get("q", ""), one_line=True)[:LONGEST]
-    lists = lists_of(request)
-    exact = next((one for one in lists if search_key(one.title) == search_key(asked)), None)
-    if asked and exact:
-        return redirect(exact.url)
+    context = admin.site.each_context(request)
     is_long_enough = len(asked) >= SHORTEST
-    context = admin.site.each_context(request) | {
-        "title": _("Find"),
+    pages = pages_named(context["menu"], asked) if is_long_enough else []
+    if exact := next((page for page in pages if search_key(page.title) == search_key(asked)), None):
+        return redirect(exact.url)
+    context |= {
+        "title": _("Search"),
         "asked": asked,
-        "looked_for": asked,  # in the box itself, which stands on every page of the desk
+        "looked_for": asked,  # for the box in the header; other pages use "asked" for things of their own
         "is_too_short": bool(asked) and not is_long_enough,
-        "lists": [one for one in lists if is_long_enough and search_key(asked) in search_key(one.title)],
-        "found": list(found_rows(request, asked)) if is_long_enough else [],
-        "all_lists": lists,
+        "lists": pages,
+        "found": list(found_rows(request, context["menu"], asked)) if is_long_enough else [],
     }
     return render(request, "admin/find.html", context)
 
 
-def found_rows(request: HttpRequest, asked: str) -> Iterator[FoundIn]:
-    """By each list's own search, among the rows that this person may see there."""
-    for room in admin.site.get_app_list(request):
-        for one in room["models"]:
-            site_of_rows = admin.site.get_model_admin(one["model"])
-            if not (one["admin_url"] and site_of_rows.get_search_fields(request)):
-                continue
-            rows, may_repeat = site_of_rows.get_search_results(request, site_of_rows.get_queryset(request), asked)
-            first = list((rows.distinct() if may_repeat else rows)[: SHOWN + 1])
-            if name_found := getattr(site_of_rows, "name_found", None):
-                name_found(first)
-            if first:
-                page = f"admin:{one['model']._meta.app_label}_{one['model']._meta.model_name}_change"
-                found = [FoundRow(str(row), reverse(page, args=[row.pk])) for row in first[:SHOWN]]
-                more = f"{one['admin_url']}?{urlencode({'q': asked})}" if len(first) > SHOWN else ""
-                yield FoundIn(str(one["name"]), found, more)
+def pages_named(menu: Menu, asked: str) -> list[FoundRow]:
+    """Pages whose own name, or that of the entry they open, contains the text."""
+    found = []
+    for place in menu.places:
+        names = [place.tab.title, *([place.link.title] if place.tab is place.link.tabs[0] else [])]
+        name = next((str(name) for name in names if search_key(asked) in search_key(str(name))), None)
+        if name:
+            found.append(FoundRow(name, place.tab.url, str(place.section.title)))
+    return found
+
+
+def found_rows(request: HttpRequest, menu: Menu, asked: str) -> Iterator[FoundIn]:
+    """By each list's own search, among the rows that the user may see there. A numbered record is searched alone."""
+    numbered = {model: match for model, pattern in NUMBERED.items() if (match := pattern.fullmatch(to_latin(asked)))}
+    for tab in (place.tab for place in menu.places if place.tab.page.model):
+        if numbered and tab.page.model not in numbered:
+            continue
+        owner = admin.site.get_model_admin(apps.get_model(tab.page.model))
+        if match := numbered.get(tab.page.model):
+            yield from _listed(tab, owner, _with_number(owner.get_queryset(request), match), more="")
+        elif owner.get_search_fields(request):
+            rows, may_repeat = owner.get_search_results(request, owner.get_queryset(request), asked)
+            more = f"{tab.url}?{urlencode({'q': asked})}"
+            yield from _listed(tab, owner, rows.distinct() if may_repeat else rows, more=more)
+
+
+def _with_number(rows: QuerySet[Any], match: re.Match[str]) -> QuerySet[Any]:
+    of_year = {"year__year": int(match["year"])} if match["year"] else {}
+    return rows.filter(number=int(match["number"]), **of_year).order_by("-year__year")
+
+
+def _listed(tab: Tab, owner: Any, rows: QuerySet[Any], *, more: str) -> Iterator[FoundIn]:
+    has_year = tab.page.model in NUMBERED
+    first = list((rows.select_related("year") if has_year else rows)[: SHOWN + 1])
+    if name_found := getattr(owner, "name_found", None):
+        name_found(first)
+    page = f"admin:{tab.page.model.replace('.', '_')}_change"
+    found = [
+        FoundRow(str(row), reverse(page, args=[row.pk]), localised(row.year.year) if has_year else "")
+        for row in first[:SHOWN]
+    ]
+    if found:
+        yield FoundIn(str(tab.title), found, more if len(first) > SHOWN else "")

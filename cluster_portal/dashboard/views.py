@@ -1,28 +1,65 @@
-"""The template context of the admin dashboard."""
+"""The context of the dashboard, and the page of the setup checklist."""
 
 from typing import Any
 
-from django.http import HttpRequest
-from django.utils.translation import get_language
+from django.contrib import admin
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
 
 from accounts import waiting
 from accounts.waiting import Kind
-from cluster_portal.dashboard.meetings import meeting_cards
-from cluster_portal.dashboard.search import lists_of
-from cluster_portal.dashboard.years import year_lines
+from cluster_portal.dashboard.checklist import HIDDEN, Checklist, checklist_for
+from cluster_portal.dashboard.meetings import meeting_card
+from cluster_portal.dashboard.recent import recent_actions
+from cluster_portal.dashboard.years import budget_of, year_summaries
+from cluster_portal.menu.items import adding, view
+from cluster_portal.menu.sidebar import Menu
+from core.admin.pages import read_or_write
+
+ADD_MEMBER = adding(_("Add member"), "members.firm")
+DAILY_WORK = [
+    view(_("Record progress"), "admin:actionplans_progress_desk", "actionplans.record_progress"),
+    view(_("Verify progress"), "admin:actionplans_verify_desk", "actionplans.verify_progress"),
+]
 
 
 def context_of(request: HttpRequest) -> dict[str, Any]:
-    """Queues in which nothing waits are not shown; ``waiting`` holds all."""
-    user, items = request.user, waiting.items_for(request.user)
-    full = {kind: [item for item in items if item.count and item.kind == kind] for kind in Kind}
+    """``waiting`` holds every queue; the page shows those that are not empty."""
+    user, menu = request.user, Menu(request)
+    items, years, checklist = waiting.items_for(user), year_summaries(user), _checklist(request, menu)
+    pending = {kind: [item for item in items if item.count and item.kind == kind] for kind in Kind}
+    is_unfinished = checklist.next is not None
     return {
-        "meetings": meeting_cards(user, get_language()),
-        "years": year_lines(user),
-        "people": full[Kind.PERSON],
-        "late": full[Kind.LATE],
-        "rest": full[Kind.REST],
+        "menu": menu,
+        "badges": menu.badges(items),
+        "checklist": checklist if is_unfinished else None,
+        "is_setup": is_unfinished and not years and not request.session.get(HIDDEN),
+        "add_member": ADD_MEMBER if ADD_MEMBER.is_open_to(request) else None,
+        "daily_work": next((page for page in DAILY_WORK if page.is_open_to(request)), None),
+        "years": years,
+        "budget": budget_of(years[0].year, user) if years else None,
+        "meeting": meeting_card(user),
         "waiting": items,
-        "desks": waiting.desks_for(user),
-        "list_names": [one.title for one in lists_of(request)],
+        "people": pending[Kind.PERSON],
+        "late": pending[Kind.LATE],
+        "for_meetings": [item for item in pending[Kind.MEETING] if item.is_task],
+        "rest": pending[Kind.REST],
+        "recent": recent_actions(user),
     }
+
+
+@read_or_write
+def setup(request: HttpRequest) -> HttpResponse:
+    """The checklist on a page of its own. POST hides it from the dashboard until the next sign-in."""
+    if request.method == "POST":
+        request.session[HIDDEN] = True
+        return redirect("admin:index")
+    context = admin.site.each_context(request)
+    context |= {"title": gettext("Set up your cluster"), "checklist": _checklist(request, context["menu"])}
+    return render(request, "admin/dashboard/setup.html", context)
+
+
+def _checklist(request: HttpRequest, menu: Menu) -> Checklist:
+    return checklist_for(request, {place.tab.page.view for place in menu.places})

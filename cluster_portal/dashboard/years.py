@@ -1,50 +1,100 @@
-"""Dashboard summary of each running year's progress."""
+"""Progress and budget of the years that the dashboard shows."""
 
 from dataclasses import dataclass
+from decimal import ROUND_HALF_UP, Decimal
 from typing import Any
 
-from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
-from actionplans.figures import progress_of_years
+from actionplans.facts import Status
+from actionplans.figures import PlanProgress, YearProgress, default_day, progress_of_years
+from actionplans.money import Sums, year_money
+from actionplans.standing import word_of
+from actionplans.working_years import running_years
 from council.models import ProgramYear
-from persian.numbers import points_between
-from reports.pages.cards import bar
+from persian.numbers import BILLION, MILLION, number, points_between, rial_in_words
+from persian.pairs import in_language
 
-DESKS = [
-    ("actionplans.record_progress", "admin:actionplans_progress_desk", _("Record progress")),
-    ("actionplans.verify_progress", "admin:actionplans_verify_desk", pgettext_lazy("actionplans", "Verification")),
-]
+STATUSES = {
+    Status.STOPPED: ("stop", _("Stopped")),
+    Status.DONE: ("done", _("Completed")),
+    Status.NOT_STARTED: ("draft", _("Not started")),
+    Status.ON_TRACK: ("ok", _("On track")),
+    Status.AT_RISK: ("risk", _("At risk")),
+    Status.BEHIND: ("late", _("Behind schedule")),
+}
 
 
 @dataclass(frozen=True)
-class YearLine:
-    """``verified`` in percent, or None if nothing is; ``behind`` in points; ``url`` is this person's desk."""
+class PlanLine:
+    """``figures`` is None for a plan that the council has not approved; ``look`` is the class of its status."""
 
-    year: int
-    verified: Any
-    behind: Any
-    bar: dict[str, str]
-    url: str
-    button: str
+    plan: Any
+    figures: Any
+    look: str
+    status: str
+
+    @property
+    def title(self) -> str:
+        return in_language(self.plan.title, self.plan.title_en)
 
 
-def year_lines(user: Any) -> list[YearLine]:
-    """For who records or verifies progress. Four queries at most, however many years run."""
-    desk = next((desk for desk in DESKS if user.has_perm(desk[0])), None)
-    years = desk and list(ProgramYear.objects.filter(state=ProgramYear.State.RUNNING).order_by("year"))
-    if not (desk and years):
+@dataclass(frozen=True)
+class YearSummary:
+    """``behind`` is in percentage points, and negative when the year is ahead of its plan."""
+
+    year: ProgramYear
+    figures: Any
+    behind: Decimal
+    plans: list[PlanLine]
+
+
+@dataclass(frozen=True)
+class Budget:
+    """``approved`` is in words, and ``paid`` a number in the same unit; ``share`` is the percentage paid."""
+
+    paid: str
+    approved: str
+    share: Decimal
+    institutions: int
+
+
+def year_summaries(user: Any) -> list[YearSummary]:
+    """The running years, newest first; between years, the last one that the council approved."""
+    if not user.has_perm("actionplans.view_actionplan"):
         return []
-    _permission, page, button = desk
-    return [
-        YearLine(
-            year=progress.year.year,
-            verified=progress.figures.verified if progress.figures.has_verification else None,
-            behind=points_between(progress.figures.planned, progress.figures.verified),
-            bar=bar(progress.figures),
-            url=f"{reverse(page)}?year={progress.year.year}",
-            button=str(button),
-        )
-        for progress in progress_of_years(years, user=user)
-    ]
+    years = running_years() or list(ProgramYear.objects.exclude(state=ProgramYear.State.PLANNING).order_by("-year")[:1])
+    found = progress_of_years(years, user=user) if years else []
+    return [_summary(progress) for progress in found if any(row.figures for row in progress.plans)]
+
+
+def budget_of(year: ProgramYear, user: Any) -> Budget | None:
+    """None while no funding is approved."""
+    lines = [line for line in year_money(year, user=user, day=default_day(year)) if line.approved]
+    if not lines:
+        return None
+    sums = Sums.of(lines)
+    return Budget(
+        paid=_in_unit_of(sums.paid, sums.approved),
+        approved=rial_in_words(sums.approved),
+        share=Decimal(100 * sums.paid) / sums.approved,
+        institutions=len({line.funding.institution_id for line in lines}),
+    )
+
+
+def _in_unit_of(amount: int, total: int) -> str:
+    unit = BILLION if total >= BILLION else MILLION if total >= MILLION else 1
+    return number((Decimal(amount) / unit).quantize(Decimal("0.01"), rounding=ROUND_HALF_UP))
+
+
+def _summary(progress: YearProgress) -> YearSummary:
+    figures = progress.figures
+    behind = points_between(figures.planned, figures.verified)
+    return YearSummary(progress.year, figures, behind, [_line(row) for row in progress.plans])
+
+
+def _line(row: PlanProgress) -> PlanLine:
+    if row.figures is None:
+        return PlanLine(row.plan, None, "draft", row.plan.get_state_display())
+    look, status = STATUSES[row.figures.status]
+    return PlanLine(row.plan, row.figures, look, word_of(row.plan, row.figures, row.day) or str(status))

@@ -24,10 +24,12 @@ class Page:
     model: str = ""
     hint: Text = ""
     also: tuple[str, ...] = ()
+    adds: bool = False
 
     def is_open_to(self, request: HttpRequest) -> bool:
         if self.model:
-            return admin.site.get_model_admin(apps.get_model(self.model)).has_view_or_change_permission(request)
+            owner = admin.site.get_model_admin(apps.get_model(self.model))
+            return owner.has_add_permission(request) if self.adds else owner.has_view_or_change_permission(request)
         return not self.permissions or any(map(request.user.has_perm, self.permissions))
 
 
@@ -49,6 +51,11 @@ class Group:
 def rows(title: Text, model: str, hint: Text = "", also: tuple[str, ...] = ()) -> Page:
     """The change list of ``model``, given as "app_label.modelname"."""
     return Page(title, f"admin:{model.replace('.', '_')}_changelist", model=model, hint=hint, also=also)
+
+
+def adding(title: Text, model: str) -> Page:
+    """The form that adds a row of ``model``."""
+    return Page(title, f"admin:{model.replace('.', '_')}_add", model=model, adds=True)
 
 
 def view(title: Text, name: str, *permissions: str, also: tuple[str, ...] = ()) -> Page:

@@ -13,6 +13,7 @@ from django.contrib.admin.views.main import ChangeList
 from django.core.paginator import Paginator
 from django.db import models
 from django.db.models.functions import Coalesce, NullIf
+from django.shortcuts import redirect
 from django.urls import path
 from django.utils.html import format_html
 from django.utils.timezone import localdate
@@ -86,6 +87,7 @@ class ListedAdmin(admin.ModelAdmin):
     own_pages: Any = ()
     never: Any = ()
     fixed: Any = ()
+    is_single = False  # the table has one row at most, so its list opens that row
     paginator = KeysFirst
 
     def get_urls(self):
@@ -107,7 +109,29 @@ class ListedAdmin(admin.ModelAdmin):
 
     def get_list_display(self, request):
         """Codes are read from left to right in a Persian list too; an English one shows English names."""
-        return [as_read(self.model, name) for name in super().get_list_display(request)]
+        names = self._without_unused_sample(request, super().get_list_display(request))
+        return [sample_tag if name == "is_sample" else as_read(self.model, name) for name in names]
+
+    def get_list_filter(self, request):
+        return self._without_unused_sample(request, super().get_list_filter(request))
+
+    def _without_unused_sample(self, request, names):
+        """A list without sample rows has no "Sample" column or filter. One query for each request."""
+        if "is_sample" not in names:
+            return names
+        known = vars(request).setdefault("models_with_sample", {})
+        if self.model not in known:
+            known[self.model] = self.opts.default_manager.filter(is_sample=True).exists()
+        return [name for name in names if known[self.model] or name != "is_sample"]
+
+    def changelist_view(self, request, extra_context=None):
+        if self.is_single and request.method == "GET" and self.has_view_or_change_permission(request):
+            page = f"admin:{self.opts.app_label}_{self.opts.model_name}"
+            if row := self.get_queryset(request).first():
+                return redirect(f"{page}_change", row.pk)
+            if self.has_add_permission(request):
+                return redirect(f"{page}_add")
+        return super().changelist_view(request, extra_context)
 
     def get_list_display_links(self, request, list_display):
         """They name columns that ``get_list_display`` may have replaced."""
@@ -132,6 +156,11 @@ class ListedAdmin(admin.ModelAdmin):
             rows, _may_repeat = super().get_search_results(request, queryset.order_by(), spelling)
             found |= models.Q(pk__in=rows.values("pk"))
         return queryset.filter(found), False
+
+
+@admin.display(description=_("sample"), ordering="is_sample")
+def sample_tag(row):
+    return format_html('<span class="tag">{}</span>', gettext("Sample")) if row.is_sample else ""
 
 
 def as_read(model, name):

@@ -55,6 +55,7 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
     ]
     readonly_fields = ["reported_years", "shown_picture"]
     never = ("delete",)
+    is_single = True
 
     def has_add_permission(self, request):
         return super().has_add_permission(request) and not Cluster.objects.exists()

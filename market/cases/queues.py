@@ -4,7 +4,7 @@ from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext as _
 
-from accounts.waiting import Kind, WaitingItem, desks_of
+from accounts.waiting import Kind, WaitingItem
 from market.models import ProcurementCase
 
 State = ProcurementCase.State
@@ -31,8 +31,3 @@ def item(state, title, hint):
 
 def cases_in(state):
     return f"{reverse('admin:market_procurementcase_changelist')}?{urlencode({'state__exact': state})}"
-
-
-def desks(user):
-    """The list of cases, for who checks them. No query of rows."""
-    return desks_of(user, ("market.check_case", _("Outside purchases"), "admin:market_procurementcase_changelist"))

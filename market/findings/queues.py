@@ -1,9 +1,8 @@
 """What waits among the findings; each number leads to exactly that list."""
 
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.waiting import Kind, Queue, desks_of, items_of
+from accounts.waiting import Kind, Queue, items_of
 from market.models import Finding
 from market.services.proofs import ready_to_close
 
@@ -45,8 +44,3 @@ QUEUES = {
 def waiting_items(user):
     """The queues of this room, for who judges findings. A query each."""
     return items_of(QUEUES, user, "admin:market_finding_changelist")
-
-
-def desks(user):
-    """The list of findings, for who writes them. No query of rows."""
-    return desks_of(user, (JUDGE, _("Market gaps"), "admin:market_finding_changelist"))

@@ -35,11 +35,6 @@ def waiting_items(user):
     return [WaitingItem(count, _("Buyer requests with no outcome recorded"), url, hint, kind=Kind.LATE)]
 
 
-def desks(user):
-    """The page of those who post for buyers. No query of rows."""
-    return [Desk(_("Buyer requests"), reverse("market:need_desk_list"))] if user.has_perm(POST) else []
-
-
 def own_pages(user):
     """The same page for who acts for a buyer. One query."""
     if InstitutionAgent.objects.institutions_of(user).exists():

@@ -29,7 +29,7 @@ from notices.audience import counted_replies, number_coming
 from notices.desk.forms import CancelForm, DoorForm, NoticeForm
 from notices.desk.reporting import reach_context, report, report_new
 from notices.desk.sheet import sheet_pdf
-from notices.models import READ, SEND, Notice, own_senders
+from notices.models import READ, Notice, own_senders
 from notices.senders import senders_of
 from notices.states import is_current
 from persian.digits import localised
@@ -170,11 +170,6 @@ def own_notice(request: Any, pk: int) -> Notice:
 
 def show(request: HttpRequest, name: str, *, status: int = 200, **context: Any) -> HttpResponse:
     return render(request, f"notices/{name}.html", context | {"room": "members"}, status=status)
-
-
-def desks(user: Any) -> list[Desk]:
-    """The page of the office. No query of rows."""
-    return [Desk(_("New message"), reverse("notices:list"))] if user.has_perm(SEND) else []
 
 
 def own_pages(user: Any) -> list[Desk]:

@@ -5,18 +5,13 @@ from typing import Any
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from accounts.waiting import Desk, Kind, WaitingItem
+from accounts.waiting import Kind, WaitingItem
 from ops.monitoring.health_checks import backup, errors, mail_server, slow_pages, watcher
 from ops.monitoring.incidents import notice
 from ops.monitoring.machine import disks, site, web_server
 from ops.monitoring.nightly import nightly_results
 
 MAY_LOOK = "post.view_setaside"  # who reads what the clock could not do
-
-
-def desks(user: Any) -> list[Desk]:
-    """No query."""
-    return [Desk(_("System status"), reverse("admin:watch"))] if user.has_perm(MAY_LOOK) else []
 
 
 def waiting_items(user: Any) -> list[WaitingItem]:
