@@ -7,6 +7,7 @@ from copy import copy
 from dataclasses import dataclass, field, replace
 from http.cookies import SimpleCookie
 
+from django.contrib import messages
 from django.contrib.auth.backends import ModelBackend
 from django.contrib.sessions.backends.db import SessionStore
 from django.db import transaction
@@ -16,6 +17,7 @@ from django.utils import translation
 
 from accounts.models import User
 from tests.asked_of import AskedOf, would_reply
+from tests.dead_ends import DeadEnds
 from tests.walking import links_of
 
 LETTER = {200: "o", 302: ">", 400: "b", 403: "x", 404: "n", 405: "m", 409: "c", 422: "r"}
@@ -55,6 +57,7 @@ class Answer:
     replies: dict | None = None  # of the person, before the portal decided (``AskedOf``)
     looked_at_parameters: bool = True
     fault: str = ""
+    refusal: str = ""  # the error message with which it sends the visitor elsewhere
 
     @property
     def text(self):
@@ -72,11 +75,11 @@ class Visitor:
             self.person = remember(person, patch)
         self.client, self.cookies = client, {name: one.value for name, one in client.cookies.items()}
 
-    def ask(self, method, path):
+    def ask(self, method, path, data=None):
         self.client.cookies = SimpleCookie(self.cookies)
         self.asked_of.begin()
         with transaction.atomic():
-            response = getattr(self.client, method)(path)
+            response = getattr(self.client, method)(path, data)
             content = b"".join(response.streaming_content) if response.streaming else response.content
             transaction.set_rollback(True)
         request, session = response.wsgi_request, getattr(response.wsgi_request, "session", None)
@@ -95,7 +98,13 @@ class Visitor:
             replies=replies,
             looked_at_parameters="GET" in vars(request),
             fault=repr(response.exc_info[1]) if response.status_code >= 500 and response.exc_info else "",
+            refusal=refusal_of(response),
         )
+
+
+def refusal_of(response):
+    said = messages.get_messages(response.wsgi_request) if response.status_code == 302 else []
+    return " ".join(str(message) for message in said if message.level == messages.ERROR)
 
 
 def remember(person, patch):
@@ -171,6 +180,7 @@ class Crawl:
         self.role, self.visitor, self.drawing, self.look = role, visitor, drawing, look
         self.letters, self.wrong, self.asked = {}, [], {}
         self._leads, self._waiting = {}, []
+        self.dead_ends = DeadEnds(self)
         drawing.begin = visitor.asked_of.end
 
     def open(self, name, path):
@@ -229,6 +239,7 @@ class Crawl:
 
     def read(self, name, answer):
         self.asked[answer.path] = answer
+        self.dead_ends.note(name, answer)
         self._waiting += [(path, linked, answer.path) for path, linked in answer.links]
         self.wrong += [f"{self.role} at {answer.path} ({name}): {fault}" for fault in self.look(name, answer)]
 

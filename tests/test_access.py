@@ -2,7 +2,7 @@
 
 It is held against ``access_table.txt``. The same answers say whether links lead everywhere (``walking_rules.py``),
 whether a page gives away what is confidential, and whether it holds what its security policy refuses
-(``page_faults.py``).
+(``page_faults.py``), and whether a link or button of the admin leads to a refusal (``dead_ends.py``).
 
 An address without a row fails; so does a row without an address. After a wished change the table is written anew by
 ``python -m pytest tests/test_access.py --write-access``, and the difference is read before it is committed.
@@ -107,7 +107,7 @@ def test_each_role_meets_what_it_should_and_nothing_else(client, db, shared_cast
         wrong += [f"{role}: no link leads to {name}" for name in unreached(may, crawl.reached())]
     if role in OUTSIDERS:
         read_what_is_public(crawl, world | confidential, OUTSIDERS[role])
-    if wrong := [*wrong, *crawl.wrong]:
+    if wrong := [*wrong, *crawl.wrong, *crawl.dead_ends.found()]:
         pytest.fail("\n".join(wrong), pytrace=False)
 
 

@@ -36,7 +36,7 @@ BY_LETTER = {
     "trainings:stop",
 }
 AFTER_AN_ACT = {"account_inactive", "account_password_reset_completed", "admin:password_change_done"}
-FOR_MACHINES = re.compile(r"api-v1:|sitemap|robots$|security_txt$|healthz$|readyz$|admin:jsi18n$|reports:\w+_picture$")
+FOR_MACHINES = re.compile(r"api-v1:|sitemap|robots$|security_txt$|healthz$|readyz$|admin:(jsi18n|badges)$|reports:\w+_picture$")
 # Links that show once there is more than the world of these tests holds: another year, sums of firms, many calls. The
 # walk over a stored release meets them (tests/releases).
 WITH_MORE_ROWS = {
@@ -59,7 +59,9 @@ STORY_ON_THE_DESK = re.compile(r"admin:(ideas_idea|market_procurementcase|\w+job
 OTHER_DOOR = {"account_login", "account_request_login_code", "account_reset_password"}
 # Linked only while an agenda item is unfinished, or while there is a record to review.
 WHEN_NEEDED = {"admin:council_agendaitem_move", "admin:data_review"}
-EXPECTED = BY_LETTER | AFTER_AN_ACT | WITH_MORE_ROWS | OTHER_DOOR | WHEN_NEEDED
+# Django's index of one app: the menu replaced it, and saved addresses still open it.
+REPLACED = {"admin:app_list"}
+EXPECTED = REPLACED | BY_LETTER | AFTER_AN_ACT | WITH_MORE_ROWS | OTHER_DOOR | WHEN_NEEDED
 
 
 def unreached(may, reached):

@@ -51,34 +51,6 @@ def test_each_queue_counts_what_its_list_shows(client, facilitator, plan):
     assert lists == [[4], [1], [3]]
 
 
-def test_everyone_is_offered_the_desks_that_they_may_use(client, cast, django_assert_num_queries):
-    offered = {}
-    for name, user in cast.items():
-        if user and user.is_staff:
-            client.force_login(user)
-            offered[name] = [str(desk.url) for desk in client.get("/admin/").context["desks"]]
-
-    record, verify, counts, months = (
-        f"/admin/actionplans/{desk}/" for desk in ("progress", "verify", "counts", "months")
-    )
-    member, firms, courses = "/council/desk/", "/admin/members/firm/review/", "/admin/trainings/course/"
-    market = ["/admin/market/finding/", "/admin/market/procurementcase/", "/market/needs/mine/"]
-    ideas, scoring = "/admin/ideas/idea/", "/ideas/scoring/"
-    assess, duties, pack = (
-        f"/admin/handover/{desk}/" for desk in ("criterion/assess", "duty/board", "roletransfer/pack")
-    )
-    notices, editions, watch = "/notices/", "/admin/editions/yearedition/years/", "/admin/watch/"
-    plans = "/admin/actionplans/actionplan/planning/"
-    run = [plans, record, counts, months, firms, courses, *market, ideas, scoring, duties]
-    assert offered == {
-        "council_member": [member, scoring],
-        "supervisor": [member, verify, scoring, assess],
-        "facilitator": [*run, notices, editions, watch],
-        "staff": [*run, pack, notices, editions, watch],
-        "administrator": [pack, watch],
-    }
-
-
 def test_the_supervisor_sees_what_waits_for_a_verdict(supervisor, plan):
     [item] = queues.waiting_items(supervisor)
 

@@ -8,9 +8,13 @@ class Hand:
         self.page, self.count = page, 0
 
     def press(self, words, within="body"):
-        """A link or a button, by its words; its page is open afterwards."""
+        """A link or a button, by its words; its page is open afterwards. The admin's sidebar is tried last."""
         self.count += 1
         part = self.page.locator(within)
+        if within == "body" and self.page.locator("#nav-sidebar").count():
+            main = self.page.locator("main")
+            if main.get_by_role("link", name=words).or_(main.get_by_role("button", name=words)).count():
+                part = main
         target = part.get_by_role("link", name=words).or_(part.get_by_role("button", name=words)).first
         with self.page.expect_navigation():
             target.click()

@@ -122,7 +122,7 @@ def test_the_oldest_thing_that_waits_is_one_tap_away(desk_of, person_in):
 
     for role, oldest in (("supervisor", "گزارش نخست"), ("facilitator", back.title)):
         desk = desk_of(role)
-        waits = desk.page.locator(".asks a").first
+        waits = desk.page.locator("#todo a").first
         with desk.page.expect_navigation():
             waits.click()
         assert oldest in desk.page.locator("article, .sheet tbody tr:not(.planrow)").first.inner_text()

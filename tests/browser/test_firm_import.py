@@ -82,8 +82,8 @@ def test_a_list_of_persian_windows_comes_in_with_its_telephones_whole(visit, cli
     browser.sign_in(client, person_in("facilitator"))
     page = browser.page
     page.goto("/admin/")
-    page.get_by_text("همه فهرست‌ها و میزها").click()
-    page.locator("a[href$='/members/importjob/']:visible").first.click()
+    page.locator("#nav-sidebar summary", has_text="اعضا").click()
+    page.get_by_role("link", name="همه اعضا").click()
     page.locator("a[href$='/importjob/add/']").first.click()
 
     send(page, content, "firms.csv")

@@ -28,7 +28,7 @@ def test_the_office_invites_a_section_and_sees_who_came(visit, facilitator, look
     browser.sign_in(Client(), facilitator)
     desk = browser.page
     desk.goto("/admin/")
-    desk.locator("summary").last.click()
+    desk.locator("#nav-sidebar summary", has_text="پیام‌ها").click()
     press(desk, "a[href='/notices/']")
     press(desk, "a[href='/notices/new/']")
     desk.select_option("#id_audience", label="نرم‌افزار")

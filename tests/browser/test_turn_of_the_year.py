@@ -70,7 +70,7 @@ def test_the_turn_of_a_year_loses_nothing(old_year, desk_of):
 
 
 def plan_the_next_year(desk):
-    desk.press("برنامه‌ریزی سال")
+    desk.press("برنامه‌ریزی سالانه")
     desk.press("باز کردن سال ۱۴۰۴")
     desk.press("بردن به سال ۱۴۰۴")
     desk.press("ذخیره و پیشنهاد به شورا")
@@ -153,7 +153,7 @@ def start_the_next_year(desk):
 def report(desk, year, figures):
     """The last day of the year; what is late says why."""
     desk.page.goto("/admin/")
-    desk.press("ثبت پیشرفت", f".yearline:has(#year-{year})")
+    desk.press("ثبت پیشرفت", f"#year-{year}" if desk.page.locator("[id^=year-]").count() > 1 else ".page-head")
     activities = Activity.objects.filter(plan__year__year=year).order_by("plan__number", "number")
     for activity, figure in zip(activities, figures, strict=False):
         desk.write(f"#a{activity.pk}-percent", figure)

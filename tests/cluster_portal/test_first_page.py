@@ -1,10 +1,10 @@
-"""The desk's first page: the next meeting with one button, the running years, what waits; and one box for all lists."""
+"""The dashboard: key figures, the next meeting, plans, pending work and recent actions; and the search box."""
 
 import datetime as dt
 import re
+from decimal import Decimal
 
 import pytest
-from django.template.loader import render_to_string
 from django.urls import reverse
 
 from accounts import waiting
@@ -15,7 +15,7 @@ from tests import build
 from tests.members import build_firms
 
 pytestmark = pytest.mark.django_db
-ROW = re.compile(r'<span class="asks__n">(.*?)</span>\s*<div>\s*<h3><a href="(.*?)">(.*?)</a>')
+ROW = re.compile(r'<a href="([^"]*)"[^>]*>\s*<span class="count">(.*?)</span>\s*<span>(.*?)</span>')
 
 
 def first_page(client, user):
@@ -24,9 +24,13 @@ def first_page(client, user):
 
 
 def card(client, user):
-    """First words, rest, button and where it leads."""
-    [found] = first_page(client, user).context["meetings"]
-    return found.first, found.more, found.button, found.url
+    """What it is about, its state, its button and where that leads."""
+    found = first_page(client, user).context["meeting"]
+    return found.about, found.state, found.button, found.url
+
+
+def words(page, start, end):
+    return " ".join(re.sub(r"<[^>]+>", " ", page.text.partition(start)[2].partition(end)[0]).split())
 
 
 def test_queues_stand_by_why_they_matter_and_an_empty_one_does_not_show(client, facilitator, monkeypatch):
@@ -35,15 +39,18 @@ def test_queues_stand_by_why_they_matter_and_an_empty_one_does_not_show(client, 
         WaitingItem(2, "late duties", "/admin/late/", kind=Kind.LATE),
         WaitingItem(0, "late activities", "/admin/none/", kind=Kind.LATE),
         WaitingItem(3, "findings to close", "/admin/findings/"),
-        WaitingItem(1, "next meeting", "/admin/meeting/", kind=Kind.MEETING),
+        WaitingItem(1, "next meeting", "/admin/meeting/", is_task=False, kind=Kind.MEETING),
+        WaitingItem(4, "minutes", "/admin/minutes/", kind=Kind.MEETING),
     ]
     monkeypatch.setattr(waiting, "_providers", [(1, lambda user: items)])
 
     page = first_page(client, facilitator)
 
     assert ROW.findall(page.text) == [
-        ("۷", "/admin/ideas/", "ideas to screen"),
-        ("۲", "/admin/late/", "late duties"),
+        ("/admin/ideas/", "۷", "ideas to screen"),
+        ("/admin/late/", "۲", "late duties"),
+        ("/admin/minutes/", "۴", "minutes"),
+        ("/admin/findings/", "۳", "findings to close"),
     ]
     assert "the oldest: a shop" in page.text
     assert [item.title for item in page.context["rest"]] == ["findings to close"]
@@ -57,71 +64,72 @@ def test_who_has_nothing_to_do_reads_so(client, council_member, monkeypatch):
     assert "چیزی در انتظار شما نیست." in first_page(client, council_member).text
 
 
-def test_the_card_follows_a_meeting_from_its_preparation_to_its_minutes(client, facilitator, council_member):
-    assert card(client, facilitator) == ("در تقویم نیست.", "", "آماده کردن نشست", reverse("admin:council_meeting_add"))
+def test_the_card_follows_a_meeting_from_its_preparation_to_its_day(client, facilitator, council_member):
+    assert card(client, facilitator) == ("", "", "آماده کردن نشست", reverse("admin:council_meeting_add"))
+    assert card(client, council_member) == ("", "", "", "")
 
     build.rule()
     seat = build.seat(email="member@example.org")
-    day = today() + dt.timedelta(days=1)
-    meeting = build.meeting(state="draft", held_on=day, starts_at=dt.time(10), place="")
+    meeting = build.meeting(state="draft", held_on=today() + dt.timedelta(days=2), starts_at=dt.time(10), place="")
     build.agenda_item(meeting, kind="report")
-    board = reverse("admin:council_meeting_board", args=[meeting.pk])
-    assert card(client, facilitator) == ("مکان نشست تعیین نشده است.", "۱ بند در دستور", "ادامه آماده‌سازی", board)
-    assert card(client, council_member) == ("", "۱ بند در دستور", "میز من در شورا", reverse("council:desk"))
+    about, board = "نشست ۱: ۱ بند در دستور", reverse("admin:council_meeting_board", args=[meeting.pk])
+    assert card(client, facilitator) == (about, "مکان نشست تعیین نشده است.", "دستور جلسه", board)
+    assert card(client, council_member) == (about, "", "دستور جلسه", board)
+    assert "۲ روز دیگر، ساعت ۱۰:۰۰" in first_page(client, facilitator).text
 
     meeting.place = "استانداری"
     meeting.save()
     services.move_meeting(meeting=meeting, state="called", by=facilitator)
-    assert card(client, facilitator)[:2] == ("همه چیز آماده است.", "۱ بند در دستور · ۰ از ۱ نفر پاسخ داده‌اند")
+    assert card(client, facilitator)[1] == "۰ از ۱ نفر پاسخ داده‌اند"
 
     seat.invitations.update(answer="coming", meeting=meeting)
     type(meeting).objects.update(held_on=today())
-    assert card(client, facilitator) == (
-        "۱ نفر گفته‌اند که می‌آیند؛ حد نصاب ۱ نفر است.",
-        "۱ بند در دستور · ۱ از ۱ نفر پاسخ داده‌اند",
-        "آغاز نشست",
-        board,
-    )
-
-    type(meeting).objects.update(state="held")
-    assert card(client, facilitator)[2:] == ("خواندن و تأیید", board)
-    type(meeting).objects.update(state="confirmed")
-    assert card(client, facilitator)[2:] == ("خواندن و انتشار", board)
+    assert card(client, facilitator)[1:] == ("۱ نفر گفته‌اند که می‌آیند؛ حد نصاب ۱ نفر است.", "آغاز نشست", board)
 
 
-def test_minutes_that_wait_hide_no_meeting_to_come(client, facilitator):
+def test_minutes_that_wait_are_a_task_beside_the_meeting_to_come(client, facilitator):
     build.rule()
-    build.meeting(1, state="held")
+    held = build.meeting(1, state="held")
     coming = build.meeting(2, state="called", held_on=today() + dt.timedelta(days=9))
 
-    def buttons():
-        cards = first_page(client, facilitator).context["meetings"]
-        return [(card.button, card.is_next_step) for card in cards]
+    page = first_page(client, facilitator)
 
-    assert buttons() == [("خواندن و تأیید", True), ("ادامه آماده‌سازی", False)]
-    type(coming).objects.filter(pk=coming.pk).update(held_on=today())
-    assert buttons() == [("آغاز نشست", True), ("خواندن و تأیید", False)]
+    assert page.context["meeting"].url == reverse("admin:council_meeting_board", args=[coming.pk])
+    [url] = [url for url, _count, _title in ROW.findall(page.text) if url.endswith("state__exact=held")]
+    assert list(client.get(url).context["cl"].result_list) == [held]
 
 
-def test_each_running_year_has_a_line_that_leads_to_ones_own_desk(client, facilitator, supervisor):
-    plan = build.plan()
-    build.activity(plan)
-    build.approve(plan)
-
-    [line] = first_page(client, facilitator).context["years"]
-    assert (line.year, line.url) == (1403, f"{reverse('admin:actionplans_progress_desk')}?year=1403")
-    [line] = first_page(client, supervisor).context["years"]
-    assert line.url == f"{reverse('admin:actionplans_verify_desk')}?year=1403"
-
-
-def test_every_page_of_the_desk_begins_with_the_links_of_every_day(client, facilitator, supervisor):
+def test_the_figures_and_plans_are_those_of_the_running_year(client, facilitator, supervisor):
+    plan = build.plan(title_en="Skills")
+    activity = build.activity(plan)
+    decision = build.approve(plan).decision
+    build.entry(activity, Decimal(60), verified=Decimal(40))
+    funding = build.funding(plan, pledged=2 * 10**9, approved=2 * 10**9, decision=decision)
+    build.payment(funding, amount=5 * 10**8)
     client.force_login(facilitator)
-    links = client.get(reverse("admin:council_decision_changelist")).context["daily_links"]
-    assert [link.title for link in links] == ["امروز", "ثبت پیشرفت", "نشست‌ها", "بنگاه‌ها", "دوره‌ها", "ایده‌ها"]
 
-    client.force_login(supervisor)
-    page = client.get(reverse("admin:actionplans_visit_record"))
-    assert [link.title for link in page.context["daily_links"] if link.is_here] == ["ثبت بازدید"]
+    page = client.get("/en/admin/")
+
+    assert words(page, '<div class="module figures">', '<div id="next-meeting">') == (
+        "Verified progress, 1403 40.0% 60 points behind plan Planned by today: 100.0% "
+        "Budget paid 0.5 of 2 billion rials 25.0% of the funding approved from 1 institution"
+    )
+    assert words(page, "<tbody>", "</tbody>") == "1 Skills 40.0% Behind schedule"
+    assert page.context["daily_work"].view == "admin:actionplans_progress_desk"
+    assert first_page(client, supervisor).context["daily_work"].view == "admin:actionplans_verify_desk"
+
+
+def test_recent_actions_of_others_show_only_to_readers_of_the_audit_log(client, facilitator, staff, supervisor):
+    build.rule()
+    meeting = build.meeting(state="draft", held_on=today() + dt.timedelta(days=2))
+    services.move_meeting(meeting=meeting, state="cancelled", by=facilitator, why="تعطیلی")
+
+    def recent(user):
+        return [(action.by, bool(action.url)) for action in first_page(client, user).context["recent"]]
+
+    assert recent(staff) == [(facilitator, True)]
+    assert recent(facilitator) == [(facilitator, False)]
+    assert recent(supervisor) == []
 
 
 def find(client, asked):
@@ -135,13 +143,34 @@ def test_the_name_of_a_list_opens_it_in_any_spelling(client, facilitator):
         assert find(client, asked).url == reverse("admin:council_decision_changelist")
 
 
+@pytest.mark.parametrize("asked", ["plan 3", "Action plan #3", "برنامه ۳", "برنامه عمل شماره ۳"])
+def test_a_plan_is_found_by_its_number_newest_year_first(client, supervisor, asked):
+    older, newer = (build.plan(3, year=build.year(year)) for year in (1402, 1403))
+    build.plan(13, title=asked)
+    client.force_login(supervisor)
+
+    def found(text):
+        return [(row.url, row.detail) for part in find(client, text).context["found"] for row in part.rows]
+
+    first, second = (reverse("admin:actionplans_actionplan_change", args=[plan.pk]) for plan in (newer, older))
+    assert found(asked) == [(first, "۱۴۰۳"), (second, "۱۴۰۲")]
+    assert found(f"{asked} سال ۱۴۰۲") == [(second, "۱۴۰۲")]
+
+
+def test_pages_are_found_by_their_names_in_the_menu_if_one_may_open_them(client, facilitator, supervisor):
+    client.force_login(facilitator)
+    assert client.get("/en/admin/find/?q=year+planning").url == "/en/admin/actionplans/actionplan/planning/"
+    client.force_login(supervisor)
+    assert client.get("/en/admin/find/?q=year+planning").context["lists"] == []
+
+
 def test_a_word_finds_rows_of_all_lists_that_one_may_read(client, facilitator, supervisor):
     firm = build_firms.firm(name="کاروان داده")
     build.plan(title="کاروان مهارت")
     client.force_login(facilitator)
 
     found = {part.title: part.rows for part in find(client, "كاروان").context["found"]}
-    assert found["بنگاه‌ها"][0].url == reverse("admin:members_firm_change", args=[firm.pk])
+    assert found["اعضا"][0].url == reverse("admin:members_firm_change", args=[firm.pk])
     assert [row.title for row in found["برنامه‌های عمل"]] == ["۱. کاروان مهارت"]
 
     client.force_login(supervisor)
@@ -171,7 +200,7 @@ def test_a_member_of_the_council_lands_on_the_members_desk(council_member, facil
     assert waiting.landing_for(facilitator) == waiting.landing_for(supervisor) == reverse("admin:index")
 
 
-def test_the_box_of_all_lists_holds_nothing_of_the_page_under_it():
-    """Several pages call something of theirs «asked»."""
-    assert 'value=""' in render_to_string("admin/daily.html", {"asked": ["Sara has scored"]})
-    assert 'value="Karun"' in render_to_string("admin/daily.html", {"looked_for": "Karun"})
+def test_the_search_box_keeps_what_was_typed(client, facilitator):
+    client.force_login(facilitator)
+
+    assert 'value="Karun"' in find(client, "Karun").text

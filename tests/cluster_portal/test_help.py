@@ -1,4 +1,4 @@
-"""The help: fifteen pages in both languages, behind the desk's door, linked from the desks that they are about."""
+"""The help: guides in both languages, for staff only, linked from the pages that they are about."""
 
 import re
 
@@ -25,7 +25,6 @@ def test_each_page_is_there_in_both_languages(client, facilitator, name):
     persian = text_of(client.get(f"/admin/help/{name}/"))
     english = text_of(client.get(f"/en/admin/help/{name}/"))
 
-    assert len(PAGES) == 18
     assert re.findall("[0-9]", persian.replace("SHA-256", "").replace("F9", "")) == []
     assert re.findall("[آ-ی]", english) == []
     assert min(len(persian), len(english)) > 300
@@ -33,7 +32,7 @@ def test_each_page_is_there_in_both_languages(client, facilitator, name):
 
 def test_the_pages_follow_each_other(client, facilitator):
     client.force_login(facilitator)
-    seen, address = [], "/admin/help/year/"
+    seen, address = [], "/admin/help/setup/"
     while address:
         page = client.get(address)
         seen.append(address.split("/")[-2])

@@ -6,7 +6,7 @@ from django.contrib.auth.models import AnonymousUser
 from django.test import Client
 
 from accounts.personal_data import pseudonymise_user
-from accounts.waiting import desks_for, items_for
+from accounts.waiting import items_for
 from council.models import Decision
 from council.services import adopt_decision
 from filing.models import StoredFile
@@ -222,7 +222,6 @@ def test_what_waits_leads_to_exactly_that_list(client, facilitator, council_memb
     assert lacking.pk
     [item] = [item for item in items_for(council_member) if "ideas" in item.url]
     assert (item.count, item.url) == (1, "/ideas/scoring/")
-    assert [row.url for row in desks_for(council_member) if "ideas" in row.url] == ["/ideas/scoring/"]
 
 
 @pytest.mark.parametrize("count", [1, 3, 12])

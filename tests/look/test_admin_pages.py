@@ -39,19 +39,3 @@ def test_a_form_that_only_the_superuser_opens_has_nothing_inline_and_adds_once(d
 def test_a_user_form_and_its_history_have_nothing_inline(desk, superuser):
     for act in ("change", "history", "delete"):
         assert REFUSED.findall(desk.get(reverse(f"admin:accounts_user_{act}", args=[superuser.pk])).text) == []
-
-
-def test_the_rooms_and_what_lies_in_them_stand_in_the_order_of_the_week(desk):
-    apps = {app["app_label"]: [model["object_name"] for model in app["models"]] for app in admin_apps(desk)}
-
-    assert list(apps)[:3] == ["actionplans", "council", "members"]
-    assert apps["actionplans"] == [
-        "ActionPlan", "Activity", "Indicator", "ProgressEntry", "IndicatorReading", "Evidence", "Verification",
-        "SupervisionVisit", "Funding", "Payment", "Baseline", "MonthLock",
-    ]  # fmt: skip
-    assert apps["members"] == ["Firm", "ReturnRound", "Network", "ImportJob", "ExportJob", "Capability", "ReviewReason"]
-    assert apps["council"][:4] == ["Meeting", "AgendaItem", "Decision", "Seat"]
-
-
-def admin_apps(desk):
-    return desk.get(reverse("admin:index")).context["app_list"]

@@ -5,7 +5,7 @@ import datetime as dt
 import pytest
 from django.urls import reverse
 
-from accounts.waiting import desks_for, items_for
+from accounts.waiting import items_for
 from council.models import Meeting, Section
 from filing.audit.labels import number_of
 from filing.models import StateChange
@@ -262,7 +262,6 @@ def test_the_queues_lead_to_exactly_their_lists(client, facilitator, supervisor)
         for item in items
     ]
     assert found == [(1, [waits.number], False), (1, [ready.number], False), (1, [doubt.number], True)]
-    assert [desk.url for desk in desks_for(facilitator) if "finding" in desk.url] == [LIST]
     assert [item for item in items_for(supervisor) if item.url.startswith(LIST)] == []
     assert client.get(f"{LIST}?waits=x").status_code in (200, 302)
 

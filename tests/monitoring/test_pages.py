@@ -17,7 +17,7 @@ TOKEN = "long-and-random"
 
 def test_staff_come_from_the_first_page_to_what_is_wrong_and_what_to_do(client, healthy, clock, staff):
     client.force_login(staff)
-    assert '<a href="/admin/watch/">آیا همه‌چیز کار می‌کند؟</a>' in client.get("/admin/").text
+    assert '<a href="/admin/watch/">' in client.get("/admin/").text
     clock.shift(240)
 
     persian, english = client.get("/admin/watch/"), client.get("/en/admin/watch/")

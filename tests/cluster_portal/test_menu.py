@@ -1,0 +1,155 @@
+"""The admin's frame: the sidebar by role, tabs, badges, the header, and the look that all lists share."""
+
+import re
+from collections import Counter
+
+import pytest
+from django.contrib import admin
+from django.urls import reverse
+
+from accounts import waiting
+from accounts.waiting import Kind, WaitingItem
+from cluster_portal.menu.table import GROUPS
+from tests import build
+from tests.crawling import Crawl, Drawing, Visitor
+from tests.dead_ends import DeadEnds
+
+pytestmark = pytest.mark.django_db
+
+
+def opened(client, user, path):
+    client.force_login(user)
+    return client.get(path)
+
+
+def sidebar(page):
+    return {str(part.title): [str(link.title) for link in part.links] for part in page.context["menu"].sections}
+
+
+def tabs(page):
+    bar = page.text.partition('<nav class="tabs"')[2].partition("</nav>")[0]
+    return [
+        (title.strip(), bool(here)) for here, title in re.findall(r'"\s*(aria-current="page")?\s*>([^<]+)</a>', bar)
+    ]
+
+
+def test_every_list_is_in_the_menu_once():
+    listed = Counter(page.model for group in GROUPS for entry in group.entries for page in entry.pages if page.model)
+
+    assert listed == Counter(model._meta.label_lower for model in admin.site._registry)
+
+
+def test_each_role_sees_only_the_groups_and_pages_that_it_may_open(client, cast):
+    roles = ["council_member", "supervisor", "facilitator", "staff", "administrator"]
+    seen = {role: sidebar(opened(client, cast[role], "/en/admin/help/")) for role in roles}
+
+    def roles_with(group, entry):
+        return [role for role in roles if entry in seen[role].get(group, [])]
+
+    assert list(seen["staff"]) == [
+        "Action plans", "Council", "Members", "Courses", "Market", "Reports", "Messages", "Settings",
+    ]  # fmt: skip
+    assert seen["staff"]["Action plans"] == [
+        "All plans", "Year planning", "Record progress", "Verification", "Supervision visits", "Budget", "Ideas",
+    ]  # fmt: skip
+    assert roles_with("Action plans", "All plans") == roles
+    assert roles_with("Action plans", "Record progress") == ["facilitator", "staff"]
+    assert roles_with("Action plans", "Progress reports") == ["council_member", "supervisor", "administrator"]
+    assert roles_with("Members", "Applications") == ["facilitator", "staff"]
+    assert roles_with("Settings", "Users and roles") == ["administrator"]
+
+
+def test_secondary_lists_are_tabs_and_a_record_keeps_its_place_in_the_sidebar(client, facilitator):
+    seat = build.seat()
+
+    listed = opened(client, facilitator, "/en/admin/council/seatelection/")
+    record = client.get(f"/en/admin/council/seat/{seat.pk}/change/")
+
+    assert tabs(listed) == [("Seats", False), ("Appointments", True)]
+    assert tabs(record) == []
+    for page in (listed, record):
+        assert re.findall(r'aria-current="page">\s*<span>(.*?)</span>', page.text) == ["Seats"]
+
+
+def test_badges_count_awaited_replies_on_their_entry_and_group(client, staff, monkeypatch):
+    items = [
+        WaitingItem(2, "applications", "/en/admin/members/firm/review/#h-firms", kind=Kind.PERSON),
+        WaitingItem(3, "changes", "/en/admin/members/firm/review/#h-changes", kind=Kind.PERSON),
+        WaitingItem(0, "ideas", "/en/admin/ideas/idea/?waits=new", kind=Kind.PERSON),
+        WaitingItem(9, "late", "/en/admin/council/actionitem/?due=late", kind=Kind.LATE),
+    ]
+    monkeypatch.setattr(waiting, "_providers", [(1, lambda user: items)])
+    expected = {"members": "5", "admin:members_review_queue": "5"}
+
+    dashboard = opened(client, staff, "/en/admin/").text
+
+    assert dict(re.findall(r'data-badge="([^"]+)">(\d+)<', dashboard)) == expected
+    assert client.get("/en/admin/badges/").json() == expected
+    assert 'data-badges="/en/admin/badges/"' in client.get("/en/admin/help/").text
+
+
+def test_the_header_leads_to_the_site_and_to_this_page_in_the_other_language(client, supervisor):
+    page = opened(client, supervisor, "/admin/council/decision/?q=x").text
+    always_visible = page.partition('id="user-tools"')[2].partition("<details")[0]
+
+    assert re.findall(r'href="([^"]+)"', always_visible) == ["/", "/en/admin/council/decision/?q=x"]
+
+
+def test_the_list_of_the_one_cluster_opens_it(client, staff):
+    cluster = build.cluster()
+
+    answer = opened(client, staff, "/admin/council/cluster/")
+
+    assert answer.url == reverse("admin:council_cluster_change", args=[cluster.pk])
+
+
+def test_the_sample_column_and_filter_show_only_beside_sample_rows(client, staff):
+    build.institution()
+
+    def shown():
+        page = opened(client, staff, "/en/admin/council/institution/").text
+        return "column-sample_tag" in page, 'data-filter-title="sample"' in page
+
+    assert shown() == (False, False)
+    build.institution(key="sample", name="نهاد نمونه", is_sample=True)
+    assert shown() == (True, True)
+
+
+def test_an_empty_list_offers_the_first_step_to_those_who_can_take_it(client, facilitator, supervisor):
+    def offered(user, path):
+        state = (
+            opened(client, user, f"/en/admin/{path}").text.partition('<div class="empty">')[2].partition("</div>")[0]
+        )
+        return re.search("<b>(.*?)</b>", state)[1], re.findall(r'href="([^"]+)"', state)
+
+    assert offered(facilitator, "council/agreement/") == ("Nothing here yet", ["/en/admin/council/agreement/add/"])
+    assert offered(supervisor, "council/agreement/") == ("Nothing here yet", [])
+    assert offered(supervisor, "council/agendaitem/") == ("Nothing here yet", ["/en/admin/council/meeting/"])
+    assert offered(facilitator, "council/agreement/?q=x") == ("No results", ["?"])
+
+
+def test_the_status_report_is_offered_for_each_year_that_has_begun(client, supervisor):
+    build.approve(build.activity(build.plan()).plan)
+    build.year(1404, ordinal=4, state="planning", approved_on=None)
+
+    page = opened(client, supervisor, "/admin/status-report/").text
+
+    files = [reverse(f"editions:state_{kind}", args=[1403]) for kind in ("pdf", "word", "workbook")]
+    assert re.findall(r'class="button small" href="([^"]+)"', page) == files
+
+
+def test_the_crawl_sees_a_link_and_a_button_that_are_refused(client, supervisor, monkeypatch):
+    """Negative control of ``tests/dead_ends.py``."""
+    crawl = Crawl("supervisor", Visitor(client, supervisor, monkeypatch), Drawing(monkeypatch), lambda *_given: [])
+    page, users = crawl.visitor.ask("get", "/admin/help/"), "/admin/accounts/user/"
+    page.links = [(users, "admin:accounts_user_changelist")]
+    page.content = f'<main><form method="post" action="{users}"><button>Go</button></form></main>'.encode()
+    crawl.letters["admin:accounts_user_changelist"] = "xx"
+    dead_ends = DeadEnds(crawl)
+
+    dead_ends.note("admin:help", page)
+
+    assert dead_ends.found() == [
+        f"supervisor at /admin/help/: the link to {users} is refused: is forbidden",
+        f"supervisor at /admin/help/: the button  to {users} is refused: is forbidden",
+    ]
