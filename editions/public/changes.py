@@ -113,7 +113,7 @@ def change_row(change, titles, words):
 
 def figure_words(change, words):
     if change.path[-2:-1] == ("grades",):
-        return _("Answers with grade %(grade)s of 5") % {"grade": words.digits(change.field)}
+        return _("Responses rated %(grade)s out of 5") % {"grade": words.digits(change.field)}
     return FIELDS.get(change.field, change.field)
 
 
@@ -282,7 +282,7 @@ class Titles:
         if "size" in row:
             return label("size", row["size"])
         if "section" in row:
-            return _("without a section")
+            return _("no sector")
         return SECTIONS.get(change.section, change.section)
 
 

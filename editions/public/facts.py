@@ -106,7 +106,7 @@ def firms(found, words):
         "total": total
         and {key: words.figure(total[key]) for key in PEOPLE} | {key: amount(total[key]) for key in MONEY},
         "sections": [
-            table_row(_("without a section") if row["section"] is None else name(row["section"], words), row, words)
+            table_row(_("no sector") if row["section"] is None else name(row["section"], words), row, words)
             for row in found["sections"]
         ],
         "sizes": [table_row(label("size", row["size"]), row, words) for row in found["sizes"]],

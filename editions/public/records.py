@@ -9,7 +9,7 @@ from editions.public.values import anchor, date, name, percent
 from editions.told import RETURNED, VERIFIED, actor, institution_names, is_returned, last_verdict
 
 TOLD = (
-    ("fall_reason", gettext_lazy("Why it fell")),
+    ("fall_reason", gettext_lazy("Reason for the decrease")),
     ("obstacle", gettext_lazy("Obstacle")),
     ("corrective_action", gettext_lazy("Corrective action")),
 )

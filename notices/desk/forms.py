@@ -86,7 +86,7 @@ def circles() -> list[Any]:
     """All members, then sections, networks and capabilities by their names. Three queries."""
     found: list[Any] = [(ALL, _("All members"))]
     for name, title, rows in (
-        ("section", _("Sections"), Section.objects.all()),
+        ("section", _("Sectors"), Section.objects.all()),
         ("to_network", _("Networks"), Network.objects.in_force(today())),
         ("capability", _("Firms with the capability"), Capability.objects.all()),
     ):

@@ -67,7 +67,7 @@ YEARS = Table(
 # Sections --------------------------------------------------------------------
 SECTIONS = Table(
     name="sections",
-    title=gettext_noop("Sections"),
+    title=gettext_noop("Sectors"),
     about=gettext_noop("The cluster’s interconnected sectors. Other tables refer to them by number."),
     key=(Part("order", ORDINAL, 1, gettext_noop("The sector number.")),),
     fields=(

@@ -73,7 +73,7 @@ QUESTIONS = {
     "sms": Question(
         _("How should SMS messages be sent?"),
         choices={
-            "none": _("not yet: people use e-mail addresses"),
+            "none": _("not yet: use email addresses only"),
             "kavenegar": _("Kavenegar"),
             "melipayamak": _("Melipayamak"),
             "own": _("your own class"),

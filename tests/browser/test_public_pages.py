@@ -70,7 +70,7 @@ def test_a_visitor_goes_back_in_time_and_follows_a_figure_without_script(visit, 
     page.get_by_label("وضعیت در تاریخ").fill("۱۴۰۳/۰۳/۰۵")
     page.keyboard.press("Enter")
     assert page.locator("#figures .answer__fig b").inner_text() == "۹٫۰"
-    page.get_by_role("link", name="این عدد چگونه به دست آمد؟").click()
+    page.get_by_role("link", name="این رقم چگونه محاسبه می‌شود؟").click()
     page.locator("#made").get_by_role("link").first.click()
     assert page.locator("#figures b").first.inner_text() == "۱۵٫۰"
     activity = page.locator("#activity-1")

@@ -143,7 +143,7 @@ def follow_the_figure(page):
     page.goto("/progress/1403/")
     headline = page.locator("#figures").inner_text()
     assert "۵٫۵" in headline
-    page.get_by_role("link", name="این عدد چگونه به دست آمد؟").click()
+    page.get_by_role("link", name="این رقم چگونه محاسبه می‌شود؟").click()
     page.locator("#made table tbody tr", has_text="واگذاری").get_by_role("link").first.click()
     page.wait_for_url(re.compile(r"/progress/1403/plans/9/"))
     activity = page.locator("#activities li", has_text="تدوین برنامه").first

@@ -136,8 +136,8 @@ def test_live_edits_leave_the_page_as_it_was(client):
 def test_the_page_names_the_host_and_whoever_only_sits_on_the_council(client):
     persian, english = (client.get(path).text for path in (TWO, f"/en{TWO}"))
 
-    assert 'میزبان خوشه: <bdi class="long">شهرک‌ها</bdi>' in persian
-    assert 'Cluster host: <bdi class="long">Towns</bdi>' in english
+    assert 'به میزبانی <bdi class="long">شهرک‌ها</bdi>' in persian
+    assert 'Hosted by <bdi class="long">Towns</bdi>' in english
     assert [name in persian for name in ("دانشگاه</bdi>", ">uni<")] == [True, False]
 
 

@@ -95,7 +95,7 @@ def test_each_reads_it_in_their_language(healthy, minutes):
         "درگاه به شما نیاز دارد: کارگر درگاه",
     ]
     body = next(letter.body for letter in mail.outbox if letter.to == ["english@example.org"])
-    assert "Action: Codes, messages and reminders are not being sent. Restart the background worker;" in body
+    assert "What to do: Codes, messages and reminders are not being sent. Restart the background worker;" in body
 
 
 def test_a_dead_mail_server_is_told_by_the_second_one(healthy, minutes, settings, web):

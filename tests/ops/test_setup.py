@@ -109,7 +109,7 @@ def test_at_a_terminal_secrets_are_not_shown_and_ctrl_c_loses_nothing(tmp_path):
             terminal.type("\x03", end="")
             # Python does not hear what comes between a question and its wait for the answer.
             assert "Your answers have been saved and will be suggested when you run" in terminal.read_to(
-                "offered.", again="\x03"
+                "command again.", again="\x03"
             )
             assert terminal.process.wait(60) == 130
         assert "seven-green-hills" not in terminal.shown

@@ -52,8 +52,7 @@ def test_what_is_not_known_and_not_comparable_is_said(client, years):
     text = client.get("/en/progress/compare/").content.decode()
 
     assert (
-        "1401: A source reports that plans were approved, but their progress is not recorded. So it has no percent"
-        in text
+        "1401: A source reports that plans were approved, but their progress is not recorded. No percentage is" in text
     )
     assert "how large the workload was" in text
     assert "and are not adjusted for inflation" in text
@@ -103,7 +102,7 @@ def test_a_published_edition_takes_the_place_of_live_figures(client, years, monk
 
     assert cells(client, "/en/progress/compare/")["Verified"][1] == "41.3"
     assert '<a class="small" href="/progress/1402/editions/1/">Edition 1</a>' in page.content.decode()
-    note = "1402: all figures, including financial ones, come from Version 1 as of "
+    note = "1402: all figures, including financial ones, come from Edition 1 as of "
     assert (note in page.text, "Paid to date" in page.text) == (True, False)
 
 

@@ -26,7 +26,7 @@ def test_a_figure_can_be_followed_to_report_verifier_decision_and_minutes(client
 
     answer = home.one("section", id="figures")
     headline = answer.one("p", class_="answer__fig").one("b").text
-    year_sum = section(client.get(link(answer, "این عدد چگونه به دست آمد؟")), "made")
+    year_sum = section(client.get(link(answer, "این رقم چگونه محاسبه می‌شود؟")), "made")
     plan_address = link(year_sum, "برنامه یکم")
     plan = client.get(plan_address)
     activity = section(plan, "activity-1")

@@ -22,7 +22,7 @@ def test_the_answer_is_the_verified_figure_of_the_day_and_who_verified_it(client
     assert [node.text for node in answer.one("p", class_="trio").all("span")] == [
         "طبق برنامه باید ۶۰٫۰", "گزارش‌شده ۲۴٫۰",
     ]  # fmt: skip
-    assert answer.links() == [("مشاور-ناظر فنی", "#method"), ("این عدد چگونه به دست آمد؟", f"{PLANS}#made")]
+    assert answer.links() == [("مشاور-ناظر فنی", "#method"), ("این رقم چگونه محاسبه می‌شود؟", f"{PLANS}#made")]
 
 
 def test_the_plans_stand_once_the_furthest_behind_first_with_reason_and_share(client):

@@ -67,7 +67,7 @@ def plan_facts(plan, reader):
     yield _("Objective"), reader.said(plan["objective"])
     yield _("Lead"), reader.said(plan["lead"]["name"]) if plan["lead"] else ""
     yield _("Partners"), reader.listed(reader.institution_of(key) for key in plan["partners"])
-    yield _("Sections"), reader.listed(reader.text(section) for section in plan["sections"])
+    yield _("Sectors"), reader.listed(reader.text(section) for section in plan["sections"])
     yield _("Pillar"), reader.label("pillar", plan["pillar"])
     yield _("Status"), ["s", plan["status"], reader.status(plan["status"])]
     yield _("Approved by decision"), reader.number(plan["approved_by"])
@@ -105,7 +105,7 @@ def report_table(plan, reader):
     yield table(
         [
             _("Report"),
-            _("Figures for"),
+            _("Figures as of"),
             _("Reported"),
             _("Recorded by"),
             _("Verified"),
@@ -144,7 +144,7 @@ def indicator_table(plan, reader):
         return
     yield words(["b", _("Indicators")])
     yield table(
-        [_("Indicator"), _("Unit"), _("Set out from"), _("Target"), _("Reported"), _("Verified")],
+        [_("Indicator"), _("Unit"), _("Starting value"), _("Target"), _("Reported"), _("Verified")],
         [3, 1.4, 0, 0, 1.2, 1.2],
         [indicator_line(row, reader) for row in plan["indicators"]],
     )
