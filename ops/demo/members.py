@@ -53,7 +53,7 @@ def grown(demo: Demo, row: FirmReturn, year: ProgramYear) -> dict[str, Any]:
     }
     for name in ("exports", "local_sales"):
         figures[name] = getattr(row, name) and round(getattr(row, name) * prices // 100, -6)
-    sales, bands = (figures["exports"] or 0) + (figures["local_sales"] or 0), FirmReturn.SalesBand.values
+    sales, bands = (figures["exports"] or 0) + (figures["local_sales"] or 0), list(FirmReturn.SalesBand)
     larger = bands[bands.index(row.sales_band) :]
     return figures | {"sales_band": next(band for band in larger if sales <= FirmReturn.MOST_SALES.get(band, sales))}
 
