@@ -87,6 +87,7 @@ KINDS = {
     Kind.WHOLE: _("whole number"),
     Kind.RIALS: _("whole number, in rials"),
     Kind.SHARE: _("decimal string, as a percentage"),
+    Kind.DECIMAL: _("decimal string with two places"),
     Kind.DAY: _("date, ISO 8601"),
     Kind.JALALI: _("Jalali date"),
     Kind.TIME: _("time, 24-hour clock"),

@@ -20,6 +20,7 @@ from persian.numbers import rounded_percent
 from persian.text import plain
 
 DAY_PATTERN = r"^[0-9]{4}-[0-9]{2}-[0-9]{2}$"
+DECIMAL_PATTERN = r"^-?[0-9]{1,18}\.[0-9]{2}$"
 SHARE_PATTERN = r"^-?[0-9]{1,5}\.[0-9]{2}$"
 
 
@@ -31,6 +32,7 @@ class Kind(StrEnum):
     WHOLE = "whole"
     RIALS = "rials"
     SHARE = "share"
+    DECIMAL = "decimal"
     DAY = "day"
     JALALI = "jalali"
     TIME = "time"
@@ -45,6 +47,7 @@ IN_JSON = {
     Kind.WHOLE: int,
     Kind.RIALS: int,
     Kind.SHARE: Annotated[str, StringConstraints(pattern=SHARE_PATTERN)],
+    Kind.DECIMAL: Annotated[str, StringConstraints(pattern=DECIMAL_PATTERN)],
     Kind.DAY: Annotated[str, WithJsonSchema({"type": "string", "format": "date"})],
     Kind.JALALI: Annotated[str, StringConstraints(pattern=DAY_PATTERN)],
     Kind.TIME: Annotated[str, StringConstraints(pattern=r"^[0-9]{2}:[0-9]{2}$")],
@@ -108,6 +111,10 @@ def share(name, means, example="0.00", **more):
     return Field(name, Kind.SHARE, means, example, **more)
 
 
+def decimal(name: str, means: str, example: str = "0.00", **more: Any) -> Field:
+    return Field(name, Kind.DECIMAL, means, example, **more)
+
+
 def flag(name, means, example=False, **more):
     return Field(name, Kind.FLAG, means, example, **more)
 
@@ -161,7 +168,7 @@ def value_of(field, row):
         return value.strftime("%H:%M")
     if field.kind == Kind.SHARE:
         return str(rounded_percent(value, 2))
-    return value
+    return f"{value:.2f}" if field.kind == Kind.DECIMAL else value
 
 
 def optional(means, example, default=None):

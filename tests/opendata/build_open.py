@@ -2,12 +2,13 @@
 
 import datetime as dt
 
+from actionplans.models import Funding, IndicatorReading, Payment, PaymentReversal, Verification
 from members.services.directory import publish_firm
 from persian.jalali import today
 from tests import build
 from tests.market import build_findings
 from tests.members import build_firms
-from tests.reports.build_year import evidence, small_year
+from tests.reports.build_year import day, evidence, small_year
 from tests.trainings import build_jobs, build_trainings
 
 SECRET_PHONE = "09161234567"
@@ -18,6 +19,7 @@ def open_world():
     """``small_year`` with firms, a course, findings and what is kept back; every row by name."""
     made = small_year()
     evidence(made.verified, made.facilitator)
+    indicators_and_money(made)
     section = build_firms.section()
     branch = build_firms.capability("software", "نرم‌افزار")
     leaf = build_firms.capability("web", "وب", branch)
@@ -37,6 +39,7 @@ def open_world():
     made.told = build_findings.finding("accepted", origin="firm", source_text="گفته محرمانه بنگاه")
     build_findings.finding("identified", title="هنوز پذیرفته نشده")
     made.draft = build.plan(7, title="پیش‌نویس محرمانه", year=made.one.year)
+    build.indicator(made.draft, title="شاخص پیش‌نویس")
     build.activity(made.draft, title="کار پیش‌نویس")
     build.meeting(9, state="draft", place="جلسه پنهان", year=made.one.year)
     made.secret = build.adopted_decision(
@@ -46,6 +49,26 @@ def open_world():
         confidential_until=today() + dt.timedelta(days=9),
     )
     return made
+
+
+def indicators_and_money(made):
+    """Plan 1 gets an indicator read three times, and 7 of 9 million rials approved, of which 3.5 million are paid."""
+    made.indicator = build.indicator(made.one, baseline_value=11, target=137)
+    read = [
+        IndicatorReading.objects.create(indicator=made.indicator, as_of=on, value=value, recorded_by=made.facilitator)
+        for on, value in [(day(4, 1), 58), (day(5, 1), 73), (day(5, 1), 999)]
+    ]
+    Verification.objects.create(reading=read[0], verdict="verified", value=53, reason="کمتر", by=made.supervisor)
+    Verification.objects.create(reading=read[2], verdict="returned", reason="اشتباه", by=made.supervisor)
+    budget = {"plan": made.one, "institution": made.one.lead, "pledged": 9_000_000}
+    Funding.objects.create(**budget).delete()
+    Funding.objects.create(**budget, subject="تعهد پیش‌نویس")
+    made.funding = Funding.objects.create(**budget, approved=7_000_000, decision=made.decision)
+    made.payments = [
+        Payment.objects.create(funding=made.funding, amount=amount, paid_on=day(4, 1), recorded_by=made.facilitator)
+        for amount in (1_200_000, 800_000, 2_300_000)
+    ]
+    PaymentReversal.objects.create(payment=made.payments[1], reason="دو بار ثبت شد", by=made.facilitator)
 
 
 def hide(firm):
