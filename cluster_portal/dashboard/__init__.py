@@ -1,1 +1,1 @@
-"""The admin dashboard: key figures, plans, pending work, the setup checklist, and search over all lists."""
+"""The admin dashboard: the next meeting, running years, pending tasks and the admin-wide search."""

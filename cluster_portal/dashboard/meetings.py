@@ -1,4 +1,4 @@
-"""The dashboard's card of the next council meeting: when it is, what it still needs, and one button."""
+"""Dashboard cards for council meetings, each with its next step."""
 
 from dataclasses import dataclass
 from typing import Any

@@ -1,4 +1,4 @@
-"""The admin's search box: it finds pages of the menu, numbered records such as "plan 3", and rows of every list."""
+"""Admin-wide search: a list's name opens that list, and any other query searches the rows."""
 
 import re
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""The context of the dashboard, and the page of the setup checklist."""
+"""The template context of the admin dashboard."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Progress and budget of the years that the dashboard shows."""
+"""Dashboard summary of each running year's progress."""
 
 from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal

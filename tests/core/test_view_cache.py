@@ -84,10 +84,11 @@ def test_the_second_signed_in_reader_gets_the_page_without_rendering_it():
     small_year()
     first, second = reader("first"), reader("second")
 
-    rendered, cached = first.get(YEAR), second.get(YEAR)
+    for address in ("/", YEAR, f"{YEAR}plans/1/", "/members/"):
+        rendered, cached = first.get(address), second.get(address)
 
-    assert (bool(rendered.templates), cached.templates, cached.content) == (True, [], rendered.content)
-    assert "private" in cached["Cache-Control"]
+        assert (bool(rendered.templates), cached.templates, cached.content) == (True, [], rendered.content), address
+        assert "private" in cached["Cache-Control"]
 
 
 @pytest.mark.engines
