@@ -117,4 +117,4 @@ def test_the_page_of_a_table_names_fields_filters_and_rules(client, name, django
 def test_the_dictionary_writes_its_numbers_in_the_language_of_the_page(client):
     persian, english = client.get("/open-data/").text, client.get("/en/open-data/").text
 
-    assert ("حداکثر ۱۰۰" in persian, "حداکثر 100" in persian, "100 at most" in english) == (True, False, True)
+    assert ("حداکثر ۱۰۰" in persian, "حداکثر 100" in persian, "up to 100" in english) == (True, False, True)
