@@ -5,7 +5,7 @@ from typing import Any
 from django.contrib import admin
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from accounts import waiting
@@ -21,7 +21,7 @@ from core.admin.pages import read_or_write
 ADD_MEMBER = adding(_("Add member"), "members.firm")
 DAILY_WORK = [
     view(_("Record progress"), "admin:actionplans_progress_desk", "actionplans.record_progress"),
-    view(_("Verify progress"), "admin:actionplans_verify_desk", "actionplans.verify_progress"),
+    view(pgettext_lazy("actionplans", "Verification"), "admin:actionplans_verify_desk", "actionplans.verify_progress"),
 ]
 
 

@@ -127,7 +127,7 @@ def test_at_a_terminal_secrets_are_not_shown_and_ctrl_c_loses_nothing(tmp_path):
             again.type(str(mail.port))
             again.read_to("encryption [3]: ")
             again.type("")
-            again.read_to("user name [portal]: ")
+            again.read_to("username [portal]: ")
             again.type("-")
             again.read_to("[portal@example.ir]: ")
             again.type("")
