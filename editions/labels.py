@@ -11,11 +11,13 @@ from council.models import Seat
 from editions.models import EditionNote
 from market.models import Finding
 from members.models import Firm
+from reports.pages.status import FINAL_WORDS
 from reports.pages.words import STATUS_WORDS
 from trainings.models import Course
 
 LABELS = {
     "status": {status.value: word for status, word in STATUS_WORDS.items()},
+    "final status": {status.value: word for status, word in FINAL_WORDS.items()},
     "pillar": dict(ActionPlan.Pillar.choices),
     "money": dict(Funding.Kind.choices),
     "course": dict(Course.Kind.choices),
@@ -28,6 +30,15 @@ LABELS = {
     "level": dict(Indicator.Level.choices),
     "direction": dict(Indicator.Direction.choices),
 }
+
+
+def covers_whole_year(document):
+    return document["edition"]["as_of"] >= document["year"]["end"]
+
+
+def status_label(document, value):
+    """A plan's status; in a report on a whole year nothing is still “on track”."""
+    return label("final status" if covers_whole_year(document) else "status", value)
 
 
 def label(kind, value):

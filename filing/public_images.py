@@ -15,14 +15,13 @@ from django.shortcuts import get_object_or_404
 from django.utils.cache import patch_cache_control
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
-from PIL import Image
 
 from filing.file_types import true_name, true_type
 from filing.models import StoredFile
-from filing.pictures import JPEG, PNG, reencoded
-from filing.uploads import keep_file, refuse_large, safe_name
+from filing.uploads import checked_content, keep_file, refuse_large, safe_name
 
 BROWSER_CACHE_SECONDS = 24 * 60 * 60
+PNG, JPEG = "image/png", "image/jpeg"
 JPEG_QUALITY = 82
 _sources: dict[str, Callable[[], QuerySet[Any, Any]]] = {}
 
@@ -49,13 +48,15 @@ def store_image(upload: UploadedFile, *, by: Any, longest_side: int, is_sample: 
         raise refusal from error
     if content_type not in {PNG, JPEG}:
         raise refusal
-    content = scaled_down(reencoded(content, content_type), longest_side)
+    content = scaled_down(checked_content(content, content_type), longest_side)
     name = safe_name(true_name(name, content_type))
     stored: StoredFile = keep_file(content, name, content_type, by=by, is_sample=is_sample)
     return stored
 
 
 def scaled_down(content: bytes, longest_side: int) -> bytes:
+    from PIL import Image  # noqa: PLC0415  (slow to import, and only uploads need it)
+
     image = Image.open(io.BytesIO(content), formats=["PNG", "JPEG"])
     if max(image.size) <= longest_side:
         return content

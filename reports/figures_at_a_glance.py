@@ -9,7 +9,8 @@ from actionplans.figures import plan_progress, year_progress
 from actionplans.models import ActionPlan
 from council.documents.addresses import absolute
 from council.models import ProgramYear
-from reports.pages.words import STATUS_WORDS, Words, geometry, year_title
+from reports.pages.status import is_final, status_word
+from reports.pages.words import Words, geometry, year_title
 
 NOBODY = AnonymousUser()
 KINDS = ("planned", "reported", "verified")
@@ -70,6 +71,7 @@ def plan_glance(year, number):
     if plan is None:
         return None
     words, progress = Words(), plan_progress(plan)
+    final = is_final(plan.year.end, progress.day)
     return glance(
         progress.figures,
         words,
@@ -78,7 +80,7 @@ def plan_glance(year, number):
         % {"number": words.digits(plan.number), "year": words.digits(plan.year.year)},
         name=words.plain(plan.title, plan.title_en),
         address=absolute("reports:plan_detail", plan.year.year, plan.number),
-        status=str(STATUS_WORDS[progress.figures.status]) if progress.figures else "",
+        status=status_word(progress.figures.status, final=final) if progress.figures else "",
         is_sample=plan.is_sample,
         is_persian=words.is_english and not plan.title_en,
     )

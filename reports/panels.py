@@ -14,6 +14,7 @@ from persian.jalali import today
 from persian.numbers import rial
 from reports.changes import adopted_changes, proposed_changes
 from reports.pages.money import institution_money as money_by_year
+from reports.pages.status import awaits_closing, year_state
 from reports.pages.words import Words
 
 ACTS = [PlanProposal.Act.APPROVE, PlanProposal.Act.AMEND, PlanProposal.Act.STOP]
@@ -119,13 +120,14 @@ def institution_plans(institution, user):
 
 
 def plan_line(plan, words):
+    has_run_out = plan.is_in_progress and awaits_closing(plan.year)
     return {
         "key": plan.pk,
         "url": reverse("reports:plan_detail", args=[plan.year.year, plan.number]),
         "number": words.digits(plan.number),
         "year": words.digits(plan.year.year),
         "name": words.name(plan.title, plan.title_en),
-        "state": plan.get_state_display(),
+        "state": year_state(plan.year) if has_run_out else plan.get_state_display(),
         "coming_stop": plan.coming_stop,
         "is_sample": plan.is_sample,
     }

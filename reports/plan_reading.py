@@ -73,7 +73,7 @@ class PlanRows:
 
 
 def read_plan(year, number, *, user, day=None, everything=False):
-    """The rows of a plan's page, None when there is no such plan for this user. 26 queries; one if none.
+    """The rows of a plan's page, None when there is no such plan for this user. At most 26 queries.
 
     At most ``REPORTS_SHOWN`` newest reports and those that count on the day are read, unless ``everything`` is asked.
     """
@@ -81,14 +81,15 @@ def read_plan(year, number, *, user, day=None, everything=False):
     if plan is None:
         return None
     progress = plan_progress(plan, day=day)
-    entry_count = plan_entries(plan).count()
-    entries = read_entries(plan, progress, everything or entry_count <= REPORTS_SHOWN)
+    entries, entry_count = read_entries(plan, progress, everything)
     readings = list(IndicatorReading.objects.filter(indicator__plan=plan).order_by("-as_of", "-pk"))
     shown = ReportsShown(plan, entries, readings)
     verdicts = read_verdicts(shown)
     people = {row.recorded_by_id for row in [*entries, *readings]}
     people |= {verdict.by_id for rows in verdicts.values() for verdict in rows}
-    seats = read_seats(people)
+    seats, evidence = read_seats(people), read_evidence(shown)
+    visits = SupervisionVisit.objects.visible_to(user).filter(pk__in=plan.visits.values("pk")).select_related("file")
+    agenda, statements = read_origin(plan)
     return PlanRows(
         progress=progress,
         siblings=read_siblings(year, user),
@@ -104,29 +105,38 @@ def read_plan(year, number, *, user, day=None, everything=False):
         indicators=list(plan.indicators.order_by("number")),
         readings=readings,
         verdicts=verdicts,
-        evidence=read_evidence(shown),
-        open_files=set(shown.of(Evidence.objects.visible_to(user)).values_list("pk", flat=True)),
+        evidence=evidence,
+        open_files=among(Evidence.objects.visible_to(user), [row.pk for rows in evidence.values() for row in rows]),
         seats=seats,
         past_names=names.of_seats([seat.pk for rows in seats.values() for seat in rows]),
         groups=read_groups(people),
-        agenda=list(
-            AgendaItem.objects.filter(meeting__year=year, meeting__source__isnull=False)
-            .select_related("meeting__source")
-            .order_by("meeting__number", "order", "pk")
-        ),
-        statements=list(Statement.objects.select_related("source").order_by("source", "order")),
-        visits=list(
-            SupervisionVisit.objects.visible_to(user).filter(pk__in=plan.visits.values("pk")).select_related("file")
-        ),
-        open_visit_files=set(
-            plan.visits.filter(pk__in=SupervisionVisit.objects.with_file_for(user), file__isnull=False).values_list(
-                "pk", flat=True
-            )
-        ),
+        agenda=agenda,
+        statements=statements,
+        visits=list(visits),
+        open_visit_files=among(SupervisionVisit.objects.with_file_for(user), [row.pk for row in visits if row.file_id]),
         findings=read_findings(plan, user),
         money=plan_money(plan, user=user, day=progress.day),
         ideas=list(plan.ideas.public().only("pk", "title", "plan").order_by("pk")),
     )
+
+
+def among(queryset, keys):
+    """Those of the keys that the queryset has. No query without keys."""
+    found = set()
+    for start in range(0, len(keys), MOST_KEYS):
+        found.update(queryset.filter(pk__in=keys[start : start + MOST_KEYS]).values_list("pk", flat=True))
+    return found
+
+
+def read_origin(plan):
+    """The reported agenda of the plan's year and the source's statements, as far as the plan is based on them."""
+    is_statement = plan.from_source.startswith("statement ")
+    if not is_statement and not plan.from_source.startswith("meeting.agenda["):
+        return [], []
+    agenda = AgendaItem.objects.filter(meeting__year=plan.year, meeting__source__isnull=False)
+    agenda = agenda.select_related("meeting__source").order_by("meeting__number", "order", "pk")
+    statements = Statement.objects.select_related("source").order_by("source", "order")
+    return list(agenda), list(statements) if is_statement else []
 
 
 def find_plan(year, number, user):
@@ -166,16 +176,18 @@ def plan_entries(plan):
 def read_entries(plan, progress, everything):
     """The newest reports, and however old they are those that make the page's figures or say why an activity is late.
 
-    One query.
+    Gives them and how many there are in all. One query, and two more where some are left out.
     """
     entries = plan_entries(plan).select_related("activity").order_by("-as_of", "-pk")
-    if everything:
-        return list(entries)
+    first = list(entries if everything else entries[: REPORTS_SHOWN + 1])
+    if everything or len(first) <= REPORTS_SHOWN:
+        return first, len(first)
     newest = plan_entries(plan).order_by("-as_of", "-pk").values("pk")[:REPORTS_SHOWN]
     counting = set()
     for row in progress.figures.activities if progress.figures else []:
         counting |= {entry.id for entry in (row.reported_entry, row.verified_entry) if entry}
-    return list(entries.filter(Q(pk__in=newest) | Q(pk__in=counting) | Q(pk__in=newest_reasons(plan, progress.day))))
+    shown = entries.filter(Q(pk__in=newest) | Q(pk__in=counting) | Q(pk__in=newest_reasons(plan, progress.day)))
+    return list(shown), entries.count()
 
 
 def newest_reasons(plan, day):

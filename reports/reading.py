@@ -12,17 +12,14 @@ from actionplans.figures import YearProgress, default_day, year_progress
 from actionplans.models import Activity, ProgressEntry
 from actionplans.money import Line, day_of_money, year_money
 from core.db.pagination import how_many
-from council.models import Decision, Meeting, ProgramYear, Section
+from council.models import Decision, ProgramYear
 from members.models import Firm
-from persian.jalali import today
 from reports.measures import TRAINED
 from reports.people_counts import add_people
 from reports.year_counts import counted_years, with_registered_counts
-from trainings.jobs.public import newest_vacancies
-from trainings.models import Certificate, Course, Enrolment, Vacancy
-from trainings.public.standing import next_courses
+from trainings.models import Certificate, Course, Enrolment
 
-DECISIONS_SHOWN = 12
+DECISIONS_SHOWN = 3
 LATE = {Status.AT_RISK, Status.BEHIND, Status.STOPPED}
 
 
@@ -51,18 +48,6 @@ class YearRows:
     @property
     def money_is_of_today(self):
         return self.day == default_day(self.year)
-
-
-@dataclass
-class HomeRows:
-    """The home page; ``year_rows`` is None while the programme has no year."""
-
-    years: list[ProgramYear]
-    year_rows: YearRows | None
-    sections: list[Section]
-    meeting: Meeting | None
-    courses: list[Course]
-    vacancies: list[Vacancy]
 
 
 @dataclass
@@ -146,38 +131,13 @@ def read_year_page(year, years, *, user, day=None):
     return rows
 
 
-def read_home(*, user):
-    """The rows of the home page, which tells neither what a year counts nor why plans are late. Nine queries; five
-    without any year.
-    """
-    years = read_years(user)
-    current = ProgramYear.objects.visible_to(user).current()
-    current = next((year for year in years if year == current), None)  # the one that has its returns with it
-    return HomeRows(
-        years=years,
-        year_rows=YearRows(year_progress(current, user=user), years, read_decisions(current, user))
-        if current
-        else None,
-        sections=list(Section.objects.all()),
-        meeting=next_meeting(user),
-        courses=next_courses(),
-        vacancies=newest_vacancies(),
-    )
-
-
-def next_meeting(user):
-    """The next meeting that the council is called to. One query."""
-    called = Meeting.objects.visible_to(user).filter(state=Meeting.State.CALLED, held_on__gte=today())
-    return called.select_related("year").order_by("held_on", "pk").first()
-
-
 def is_late(figures):
     """Whether a plan belongs to «what slipped»: less is verified than planned, and its status says so."""
     return figures is not None and figures.status in LATE and figures.variance < 0
 
 
 def read_decisions(year, user):
-    """The newest adopted decisions of a year, one more than are shown, and every reported one. One query."""
+    """The newest adopted decisions of a year, and every reported one. One query."""
     return newest_decisions(user, year.pk)
 
 
@@ -193,7 +153,7 @@ def newest_decisions(user, year):
         .order_by("-adopted_on", "-number")
     )
     rows = (
-        adopted.filter(Q(pk__in=adopted.values("pk")[: DECISIONS_SHOWN + 1]) | Q(source__isnull=False))
+        adopted.filter(Q(pk__in=adopted.values("pk")[: DECISIONS_SHOWN]) | Q(source__isnull=False))
         .select_related("agenda_item__meeting", "source")
         .only(
             "number", "text", "text_en", "state", "adopted_on", "confidential_until", "is_sample",

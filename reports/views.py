@@ -11,11 +11,12 @@ from actionplans import money
 from actionplans.figures import default_day
 from actionplans.money import day_of_money
 from core.cache.caching import public_page
-from council.models import Section
+from council.models import ProgramYear, Section
 from reports import pages, reading, sections
 from reports.comparing import read_comparison
 from reports.days import DayRefusedError, asked_day
 from reports.exports import firms_csv_response, money_csv_response, year_csv_response
+from reports.home_reading import read_home
 from reports.plan_reading import read_plan
 from trainings.models import Course
 
@@ -25,7 +26,7 @@ COURSES_ON_A_PAGE = 50
 @require_safe
 @public_page
 def home(request):
-    return render(request, "reports/home.html", pages.home_context(reading.read_home(user=request.user)))
+    return render(request, "reports/home.html", pages.home_context(read_home(user=request.user)))
 
 
 @require_safe
@@ -134,7 +135,7 @@ def section_detail(request, order):
 @require_safe
 @public_page
 def plan_detail(request, year, number):
-    _years, programme_year = find_year(request, year)
+    programme_year = get_object_or_404(ProgramYear.objects.visible_to(request.user), year=year)
     try:
         day = asked_day(programme_year, request.GET.get("as_of"))
     except DayRefusedError as refusal:

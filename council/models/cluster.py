@@ -92,6 +92,8 @@ class Cluster(models.Model):
 
     shown_address = shown("office_address")
     shown_hours = shown("office_hours")
+    shown_headline = shown("headline")
+    shown_purpose = shown("purpose")
 
     @property
     def signature(self):

@@ -110,7 +110,7 @@
     let y(share) = share / 100 * tall
     for level in it.grid {
       place(top + left, dy: y(100 - level.at), line(length: 100%, stroke: hairline))
-      place(top + left, dx: if is-persian { size.width - 22pt } else { 0pt }, dy: y(100 - level.at) - 9pt, box(width: 22pt, text(size: 7pt, fill: muted, level.word)))
+      place(top + left, dy: y(100 - level.at) - 9pt, text(size: 7pt, fill: muted, level.word))
     }
     for month in it.months {
       place(top + left, dx: x(month.at) - 25pt, dy: tall + 5pt, box(width: 50pt, align(center, text(size: 7pt, fill: muted, month.name))))

@@ -4,7 +4,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from council.models.decision import closed_words
-from editions.labels import label
+from editions.labels import label, status_label
 from editions.told import actor, date_of, institution_names, name_of, report_words, votes
 from persian.jalali import format_day
 from persian.pairs import PERSIAN
@@ -75,7 +75,7 @@ class Reader:
         return export_label(label(kind, value))
 
     def status(self, value):
-        return label("status", value)
+        return status_label(self.document, value)
 
     def who(self, facts):
         """The seat with its institution, or the role."""

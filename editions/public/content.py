@@ -6,14 +6,13 @@ from decimal import Decimal
 
 from django.utils.translation import gettext as _
 
-from editions.labels import label
+from core.charts.bars import meter
+from editions.labels import covers_whole_year, label, status_label
 from editions.public.facts import facts
 from editions.public.records import Reports
 from editions.public.values import anchor, date, decision, exact, name, percent
 from editions.told import late_plans
-from persian.jalali import month_ends
-from reports.pages import charts
-from reports.pages.words import geometry
+from reports.pages.progress_chart import ProgressChart
 from reports.pages.year import plans_title
 
 KINDS = ("planned", "reported", "verified")
@@ -44,7 +43,10 @@ def content(document, words):
     reports = Reports(document, words)
     context = {
         "sample": document["edition"]["is_sample"],
-        "plans": [plan_row(plan, reports, words) for plan in document["plans"]],
+        "plans": [
+            plan_row(plan, reports, words) | {"status_word": status_label(document, plan["status"])}
+            for plan in document["plans"]
+        ],
         "plans_title": plans_title(len(document["plans"]), words),
         "behind": behind(document, words),
         **facts(document, words),
@@ -64,21 +66,20 @@ def roll_up(document, words):
         "hero": {
             **shown,
             "gap": words.gap(exact(progress["verified"]), exact(progress["planned"])),
-            "bar": {kind: geometry(exact(progress[kind])) for kind in KINDS},
+            "bar": bar(progress, thick=True),
         },
         "on_track": {
+            "is_final": covers_whole_year(document),
             "value": words.figure(sum(counts.get(status, 0) for status in GOOD)),
             "of": _("of %(count)s plans") % {"count": words.figure(sum(counts.values()))},
         },
-        "curve": charts.curve(span, as_of, points(progress["series"]), month_ends(span.year), words),
-        "curve_title": _("Progress curve for %(year)s up to %(day)s")
-        % {"year": words.digits(span.year), "day": words.short_day(as_of)},
-        "curve_text": _(
-            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the table "
-            "below the chart."
-        )
-        % shown,
+        "curve": ProgressChart(span, as_of, points(progress["series"]), words).context(),
     }
+
+
+def bar(figures, *, thick=False):
+    planned, reported, verified = (exact(figures[kind]) for kind in KINDS)
+    return meter(verified, pending=reported, target=planned, thick=thick)
 
 
 def points(series):
@@ -97,9 +98,8 @@ def plan_row(plan, reports, words):
         "weight": words.figure(exact(plan["weight"])),
         **{kind: percent(plan[kind], words) for kind in KINDS},
         "variance": words.variance(exact(plan["verified"]), exact(plan["planned"])),
-        "bar": {kind: geometry(exact(plan[kind]) or 0) for kind in KINDS},
+        "bar": bar(plan),
         "status": plan["status"],
-        "status_word": label("status", plan["status"]),
         "approved_by": decision(plan["approved_by"], words),
         "stopped_by": decision(plan["stopped_by"], words),
         "baselines": [
@@ -146,7 +146,7 @@ def behind(document, words):
             "number": words.digits(plan["number"]),
             "name": name(plan["title"], words),
             "status": plan["status"],
-            "status_word": label("status", plan["status"]),
+            "status_word": status_label(document, plan["status"]),
             "variance": words.variance(exact(plan["verified"]), exact(plan["planned"])),
             "reason": words.persian(said.reason),
             "action": words.persian(said.action),

@@ -5,18 +5,18 @@ from dataclasses import dataclass, field
 from django.core.paginator import Paginator
 from django.db.models import Prefetch
 from django.shortcuts import render
-from django.utils.translation import get_language
+from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from core.cache.caching import public_page
+from core.charts.plot import Plot
 from council.models import Statement
 from handover.models import Assessment, AssessmentEvidence, Criterion, Duty, HandoverClosing
 from handover.standing import lacks_of, missing_of, readiness_of, share_of
 from persian.jalali import format_day, to_jalali, today
-from persian.numbers import number, percent
+from persian.numbers import number, percent, with_percent_sign
 
 MOST = 36  # points; beyond, the last of each month stays
-SIDE, TOP, HEIGHT = 4, 16, 150
 GRID = (0, 50, 100)
 
 
@@ -37,40 +37,26 @@ def by_month(points):
 
 
 def trend(points, day):
-    """The drawing in percent of the width and pixels of the height; None before the first assessment."""
+    """The line chart and its table; None before the first assessment."""
     if not points:
         return None
-    is_rtl = get_language() == "fa"
-    first = points[0][0]
-    days = max((day - first).days, 1)
-
-    def x_of(at):
-        x = SIDE + (100 - 2 * SIDE) * (at - first).days / days
-        return 100 - x if is_rtl else x
-
-    placed = [(x_of(at), 100 - float(share)) for at, share in points]
-    placed.append((x_of(day), placed[-1][1]))  # what was found stays true until somebody looks again
-    return {
-        "line": " ".join(f"{x:.1f},{y:.1f}" for x, y in placed),
-        "dots": [{"x": f"{x:.1f}", "y": f"{TOP + HEIGHT * y / 100:.1f}"} for x, y in placed[:-1]],
-        "grid": [{"y": f"{TOP + HEIGHT * (1 - value / 100):.1f}", "word": number(value)} for value in GRID],
-        "grid_x": f"{x_of(first):.1f}",
-        "grid_anchor": "end" if is_rtl else "start",
-        "ends": ends(x_of, first, day, is_rtl),
-        "rows": [{"day": format_day(at), "share": percent(share)} for at, share in points],
-        "top": TOP,
-        "height": HEIGHT,
-        "foot": TOP + HEIGHT + 20,
-    }
-
-
-def ends(x_of, first, day, is_rtl):
-    """The first and the last day below the line, inside the drawing."""
-    start, end = ("end", "start") if is_rtl else ("start", "end")
-    found = [{"x": f"{x_of(first):.1f}", "anchor": start, "word": format_day(first)}]
+    first, plot = points[0][0], Plot()
+    placed = [(100 * (at - first).days / max((day - first).days, 1), share) for at, share in points]
+    plot.y_axis(_("Readiness for handover"), GRID, lambda value: with_percent_sign(number(value)))
+    plot.text(0, 0, format_day(first), dy=22, anchor="start")
     if day > first:
-        found.append({"x": f"{x_of(day):.1f}", "anchor": end, "word": format_day(day)})
-    return found
+        plot.text(100, 0, format_day(day), dy=22, anchor="end")
+    latest = points[-1][1]
+    with plot.group("main"):
+        plot.line([*placed, (100, latest)])  # what was found stays true until somebody looks again
+        for x, share in placed:
+            plot.dot(x, share)
+        plot.text(100, latest, with_percent_sign(percent(latest)), dy=-10, anchor="end", css="label")
+    description = _("Weighted score as a percentage after each assessment date. The figures are in the table below.")
+    return {
+        "svg": plot.render(description, small=True),
+        "rows": [{"day": format_day(at), "share": percent(share)} for at, share in points],
+    }
 
 
 STATUS = {"planned": "not_started", "shadowing": "at_risk", "transferred": "at_risk", "accepted": "done"}

@@ -8,10 +8,11 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from actionplans.arithmetic import FULL, ActivityFacts, ActivityFigures, PlanFigures, status_of
+from actionplans.arithmetic import FULL, ActivityFacts, ActivityFigures, PlanFigures, Status, status_of
 from actionplans.models import ProgressEntry
 from reports.pages import charts, sums
 from reports.pages.records import state_of
+from reports.pages.status import is_final, status_word
 from reports.pages.words import Words, product, sentence, status_key
 from reports.plan_reading import PlanRows
 from reports.reading import LATE
@@ -28,8 +29,22 @@ def activities(rows: PlanRows, figures: PlanFigures, entries: list[Block], words
     told = by_activity(rows, entries)
     axis = charts.Axis(rows.plan.year, words)
     parts = [activity(axis, row, told.pop(row.facts.activity, []), rows.day, words) for row in figures.activities]
+    final = is_final(rows.plan.year.end, rows.day)
     made = sums.sum_table(parts, {kind: getattr(figures, kind) for kind in sums.KINDS}, words)
+    for row in made["rows"]:
+        row.update(activity_words(row, final=final))
     return made | {"dropped": [entry for reports in told.values() for entry in reports]}
+
+
+def activity_words(row: Block, *, final: bool) -> Block:
+    """What the template says of an activity once its share is known; ``lines`` are the rows of its table."""
+    names = {"planned": _("Planned"), "reported": _("Reported"), "verified": _("Verified")}
+    return {
+        "word": status_word(Status[row["status"].upper()], final=final) if row["status"] else "",
+        "points": _("%(share)s of %(weight)s") % {"share": row["verified"]["share"], "weight": row["weight"]},
+        "caption": _("weight %(weight)s · %(dates)s") % row,
+        "lines": [(name, row["percents"][kind], row["entries"].get(kind), row[kind]) for kind, name in names.items()],
+    }
 
 
 def by_activity(rows: PlanRows, entries: list[Block]) -> dict[Any, list[Block]]:
@@ -45,6 +60,7 @@ def activity(axis: charts.Axis, row: ActivityFigures, reports: list[Block], day:
     facts = row.facts
     drawn, dates = charts.activity_bars(axis, row, day), running(facts, words)
     verified = words.percent(row.verified if row.verified is not None else 0)
+    counting = {"reported": row.reported_entry, "verified": row.verified_entry}
     return drawn | {
         "anchor": f"activity-{facts.number}",
         "number": words.digits(facts.number),
@@ -55,8 +71,8 @@ def activity(axis: charts.Axis, row: ActivityFigures, reports: list[Block], day:
         "is_over": is_over(row, day),
         "reports": reports,
         "percents": {kind: words.percent(getattr(row, kind)) for kind in sums.KINDS},
-        "reported_entry": row.reported_entry.id if row.reported_entry else "",
-        "verified_entry": row.verified_entry.id if row.verified_entry else "",
+        "percent": words.share(row.verified),
+        "entries": {kind: f"#entry-{entry.id}" for kind, entry in counting.items() if entry},
         "weight": facts.weight,
         "planned": row.planned,
         "reported": row.reported,

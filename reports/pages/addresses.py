@@ -76,18 +76,18 @@ def as_of_form(year, day, words, last=None):
     last = last or default_day(year)
     ruler = [
         {
-            "word": words.month(number),
+            "word": words.month_end(end),
             "url": f"?as_of={format_day(end, 'iso')}" if end <= last else "",
             "now": end == day,
             "past": day is not None and end <= day,
         }
-        for number, end in enumerate(month_ends(year.year), 1)
+        for end in month_ends(year.year)
     ]
     return {
         "value": typed(day, words) if day else "",
         "example": typed(month_bounds(year.year, 6)[1], words),
         "ruler": ruler,
-        "year": words.digits(year.year),
+        "year": words.year_name(year.year),
     }
 
 

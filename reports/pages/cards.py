@@ -1,4 +1,4 @@
-"""A plan as a card: number, title, lead, the three-layer bar, status, what is due next."""
+"""Plans in order of number, each with its lead and what is due next."""
 
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
@@ -7,43 +7,22 @@ from django.utils.translation import ngettext
 from actionplans.arithmetic import Status
 from actionplans.standing import word_of
 from reports.pages.addresses import decision_url
-from reports.pages.words import geometry, status_key
+from reports.pages.plan_list import plan_row
+from reports.pages.words import geometry
 
 
 def plan_cards(progress, addresses, words):
-    """One card per plan that the reader may see; a plan without baseline is a draft and has no figures."""
-    return [
-        card(row, addresses, words) if row.figures is not None else draft_card(row, addresses, words)
-        for row in progress.plans
-    ]
+    """One row of ``reports/plan_list.html`` per plan that the reader may see."""
+    return [plan_row(row, addresses, words) | details(row, words) for row in progress.plans]
 
 
-def card(row, addresses, words):
+def details(row, words):
     plan, figures = row.plan, row.figures
-    return {
-        "number": words.digits(plan.number),
-        "weight": words.figure(figures.weight),
-        "name": words.name(plan.title, plan.title_en),
-        "url": addresses.plan(plan.number),
-        "lead": words.name(plan.lead.name, plan.lead.name_en) if plan.lead else "",
-        "status": status_key(figures.status),
-        "word": word_of(plan, figures, row.day),
-        "bar": bar(figures),
-        "next": next_line(row, words),
-        "figures": words.percents(figures),
-    }
-
-
-def draft_card(row, addresses, words):
-    plan = row.plan
-    return {
-        "number": words.digits(plan.number),
-        "weight": words.figure(plan.weight),
-        "name": words.name(plan.title, plan.title_en),
-        "url": addresses.plan(plan.number),
-        "lead": words.name(plan.lead.name, plan.lead.name_en) if plan.lead else "",
-        "draft": plan.get_state_display(),
-    }
+    lead = words.name(plan.lead.name, plan.lead.name_en) if plan.lead else ""
+    if figures is None:
+        return {"lead": lead}
+    closed = word_of(plan, figures, row.day)
+    return {"lead": lead, "next": next_line(row, words)} | ({"word": closed} if closed else {})
 
 
 def bar(figures):

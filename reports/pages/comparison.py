@@ -6,9 +6,10 @@ from django.utils.translation import pgettext
 from actionplans.arithmetic import Status
 from persian.jalali import month_ends, today
 from persian.numbers import rial, rial_in_words
-from reports.pages import charts
 from reports.pages.addresses import Addresses
-from reports.pages.words import STATUS_WORDS, Words, sentence, status_key
+from reports.pages.progress_chart import ProgressChart
+from reports.pages.status import is_final, status_word, year_state
+from reports.pages.words import Words, sentence, status_key
 from reports.pages.year import ORDER
 
 UNKNOWN = "—"
@@ -18,14 +19,15 @@ FIT = 3  # years that a telephone shows side by side
 def comparison_context(rows):
     """The context of ``reports/comparison.html``."""
     words = Words()
+    panels = [panel(row, words) for row in rows]
     return {
-        "room": "progress",
+        "room": "results",
         "sample": any(row.is_sample for row in rows),
         "years": [column(row, words) for row in rows],
         "look": f"tbl {'' if len(rows) > FIT else 'keep '}compare",
         "groups": with_years(groups(rows, words), rows, words),
-        "panels": [panel(row, words) for row in rows],
-        "chart_text": chart_text(rows, words),
+        "panels": panels,
+        "chart_text": "; ".join(f"{one['title']}: {one['text']}".rstrip(".") for one in panels) + ".",
         "months": months(rows, words),
         "notes": notes(rows, words),
     }
@@ -33,9 +35,9 @@ def comparison_context(rows):
 
 def column(row, words):
     return {
-        "year": words.digits(row.year.year),
+        "year": words.year_name(row.year.year),
         "url": Addresses(row.year, None).path,
-        "state": sentence(str(row.year.get_state_display())),
+        "state": sentence(year_state(row.year)),
         "day": words.day(row.day) if row.planned is not None else "",
         "is_sample": row.is_sample,
         "edition": row.edition,
@@ -91,7 +93,7 @@ def paid_words(rows):
 
 def with_years(found, rows, words):
     """Each cell with its year, which a narrow screen writes before it."""
-    years = [words.digits(row.year.year) for row in rows]
+    years = [words.year_name(row.year.year) for row in rows]
     for group in found:
         for row in group["lines"]:
             row["cells"] = [
@@ -120,23 +122,22 @@ def plan_lines(rows, words):
     for status in ORDER:
         if any(row.statuses.get(status) for row in rows):
             cells = [words.figure(row.statuses.get(status, 0)) if row.statuses else UNKNOWN for row in rows]
-            lines.append(line(STATUS_WORDS[Status(status)], cells, status_key(status)))
+            finals = sorted({is_final(row.year.end, row.day) for row in rows if row.statuses.get(status)})
+            names = dict.fromkeys(status_word(Status(status), final=final) for final in finals)
+            lines.append(line(" / ".join(names), cells, status_key(status)))
     return lines
 
 
 def panel(row, words):
-    """The small curve of one year; ``planned`` is empty where nothing is known."""
-    name = _("Year %(year)s") % {"year": words.digits(row.year.year)}
-    found = {"id": row.year.year, "title": name, "planned": "", "verified": "", "text": "", "area": ""}
+    """The small chart of one year under its finding; only a text where nothing is known."""
+    found = {"title": words.year_name(row.year.year), "url": Addresses(row.year, None).path}
     if not row.series:
         return found | {"text": no_curve(row)}
-    axis = charts.Axis(row.year, words)
-    seen = [point for point in row.series if point.verified is not None]
+    chart = ProgressChart(row.year, row.day, row.series, words)
     values = {"verified": words.percent(row.verified), "planned": words.percent(row.planned)}
     return found | {
-        "planned": charts.line(axis, [(point.day, point.planned) for point in row.series]),
-        "verified": charts.line(axis, [(point.day, point.verified) for point in seen]),
-        "area": charts.area(axis, seen),
+        "heading": chart.heading(),
+        "svg": chart.small(),
         "text": _("%(verified)s%% verified, %(planned)s%% planned") % values,
     }
 
@@ -147,12 +148,6 @@ def no_curve(row):
     if row.plans:
         return _("The year has not been approved yet, so there is no overall figure for its plans.")
     return _("No action plans have been published for this year yet.")
-
-
-def chart_text(rows, words):
-    """What the small curves show, in one sentence for each year."""
-    parts = [f"{part['title']}: {part['text']}" for part in (panel(row, words) for row in rows)]
-    return "; ".join(part.rstrip(".") for part in parts) + "."
 
 
 def months(rows, words):
@@ -175,7 +170,7 @@ def notes(rows, words):
     found = []
     now = today()
     for row in rows:
-        name = words.digits(row.year.year)
+        name = words.year_name(row.year.year)
         if not row.series:
             text = _("%(year)s: %(why)s No percentage is shown for it here.")
             found.append(text % {"year": name, "why": no_curve(row)})

@@ -171,7 +171,7 @@ def firms_context(rows):
     return {
         "room": "progress",
         "sample": bool(block and block["sample"]),
-        "year": words.digits(year.year),
+        "year": words.year_name(year.year),
         "year_url": Addresses(year, None).path,
         "firms": block,
         "asked": asked(rows, return_round, words),
@@ -197,7 +197,7 @@ def totals_row(year, words):
     found = tables_of(year)
     total = found.total if found else None
     return {
-        "year": words.digits(year.year),
+        "year": words.year_name(year.year),
         "url": Addresses(year, None).firms(),
         "cells": [words.figure(getattr(total, name) if total else None) for name in PEOPLE],
         "exports": words.figure(total.exports if total else None),

@@ -3,65 +3,54 @@
 from django.urls import reverse
 from django.utils.translation import ngettext
 
-from actionplans.standing import word_of
+from reports.pages import home_blocks
 from reports.pages.addresses import Addresses, as_of_form
-from reports.pages.firms import year_firms
-from reports.pages.words import Words, sentence, status_key
-from reports.pages.year import counts, decisions, plans_title, year_frame
-from reports.pages.year_detail import firm_facts
+from reports.pages.plan_list import plan_row
+from reports.pages.status import year_state
+from reports.pages.words import Words, sentence
+from reports.pages.year import decisions, plans_summary, year_frame
 from reports.pages.year_notices import notices_of
 
 
 def home_context(rows):
     """The context of ``reports/home.html``. No query."""
-    words = Words()
-    context = {
+    words, year_rows = Words(), rows.year_rows
+    facts, listings = home_blocks.key_figures(rows, words), home_blocks.listings(rows, words)
+    current = current_year(year_rows, words) if year_rows else None
+    samples = [
+        current and current["sample"],
+        rows.meeting and rows.meeting.is_sample,
+        *(fact["sample"] for fact in facts),
+        *(row["is_sample"] for listing in listings for row in listing["rows"]),
+        *(row.is_sample for row in [*rows.sections, *rows.partners]),
+    ]
+    return {
         "room": "home",
-        "sample": any(section.is_sample for section in rows.sections),
-        "years": year_cards(rows.years, rows.year_rows.year if rows.year_rows else None, words),
-        "sections": sections(rows, words),
+        "sample": any(samples),
+        "facts": facts,
+        "current": current,
+        "years": year_cards(rows.years, year_rows.year if year_rows else None, words),
+        "listings": listings,
         "meeting": rows.meeting,
-        "courses": rows.courses,
-        "vacancies": rows.vacancies,
+        "partners": home_blocks.partners(rows.partners, words),
+        "sections": sections(rows, words),
         "sections_sample": any(section.is_sample for section in rows.sections),
     }
-    if rows.year_rows:
-        year, addresses = current_year(rows.year_rows, words), Addresses(rows.year_rows.year, rows.year_rows.day)
-        context["sample"] = context["sample"] or year["sample"]
-        context["current"] = year
-        context["current_url"] = addresses.progress()
-        context["made_url"] = addresses.plans("#made")
-        context["reported"] = reported(rows.year_rows.year, words)
-        context["day"] = words.day(rows.year_rows.day)
-        context["facts"] = list(firm_facts(year_firms(rows.year_rows.year, rows.years, words)))
-        context["sample"] = context["sample"] or any(fact["sample"] for fact in context["facts"])
-    return context
 
 
 def current_year(rows, words):
-    """What the home page draws of the year, and no more."""
-    frame, told = year_frame(rows, words), decisions(rows, words)
-    standing = counts(rows.progress)
+    """What the home page shows of the year: its verdict, its plans with the furthest first, its latest decision."""
+    frame, addresses = year_frame(rows, words), Addresses(rows.year, rows.day)
+    decision = next(iter(decisions(rows, words)), None)
+    plans = sorted(rows.progress.plans, key=lambda row: -row.figures.verified if row.figures else 1)
     return frame | {
-        "sample": frame["sample_plans"] or rows.year.is_sample or told["sample"],
-        "decisions": told,
-        "plans": [plan_line(row, Addresses(rows.year, rows.day), words) for row in rows.progress.plans],
-        "plans_title": plans_title(len(rows.progress.plans), words),
-        "standing": sentence(words.plans_by_status(standing)) + "." if standing else "",
+        "sample": frame["sample_plans"] or rows.year.is_sample or (decision and decision["is_sample"]),
+        "url": addresses.progress(),
+        "day": words.day(rows.day),
+        "decision": decision,
+        "plans": [plan_row(row, addresses, words) for row in plans],
+        "standing": plans_summary(rows, words) if "hero" in frame else "",
     }
-
-
-def plan_line(row, addresses, words):
-    """A plan by name, with its status; a draft, which staff alone sees, has none."""
-    plan = row.plan
-    line = {
-        "number": words.digits(plan.number),
-        "name": words.name(plan.title, plan.title_en),
-        "url": addresses.plan(plan.number),
-    }
-    if row.figures is None:
-        return line | {"draft": plan.get_state_display()}
-    return line | {"status": status_key(row.figures.status), "word": word_of(plan, row.figures, row.day)}
 
 
 def index_context(years):
@@ -78,10 +67,11 @@ def index_context(years):
 def year_cards(years, current, words):
     return [
         {
-            "year": words.digits(year.year),
+            "year": words.year_name(year.year),
+            "jalali": words.digits(year.year),
             "url": Addresses(year, None).path,
             "ordinal": words.nth_year(year.ordinal),
-            "state": sentence(str(year.get_state_display())),
+            "state": sentence(year_state(year)),
             "now": current is not None and year.pk == current.pk,
             "reported": reported(year, words),
         }
@@ -105,6 +95,7 @@ def sections(rows, words):
         {
             "name": words.name(section.name, section.name_en),
             "url": reverse("reports:section_detail", args=[section.order]),
+            "is_sample": section.is_sample,
             "market": words.name(section.market, section.market_en) if section.market else "",
         }
         for section in rows.sections

@@ -4,6 +4,8 @@ from collections import defaultdict
 
 from django.utils.translation import gettext as _
 
+from actionplans.models import Indicator
+from core.charts.bars import meter
 from reports.pages.evidence import evidence_of
 from reports.pages.records import RETURNED, recorded, state_of, verified_figure, view
 
@@ -34,7 +36,13 @@ def indicator_row(indicator, target, readings, rows, people, words):
     upto = [reading for reading in readings if reading.as_of <= rows.day and not is_returned(reading, rows)]
     newest = upto[0] if upto else None
     verified = next((found for reading in upto if (found := verified_value(reading, rows)) is not None), None)
+    reported = newest.value if newest else None
+    scale = max(value for value in (target, verified, reported, 0) if value is not None)
+    is_lower_better = indicator.direction == Indicator.Direction.DOWN
     return {
+        "bar": meter(verified, scale=scale, pending=reported, target=target, thick=True),
+        "has_value": verified is not None,
+        "is_met": verified is not None and (verified <= target if is_lower_better else verified >= target),
         "number": words.digits(indicator.number),
         "name": words.name(indicator.title, indicator.title_en),
         "level": indicator.get_level_display(),
@@ -43,7 +51,7 @@ def indicator_row(indicator, target, readings, rows, people, words):
         "start": words.figure(indicator.baseline_value),
         "start_on": words.day(indicator.baseline_on) if indicator.baseline_on else "",
         "target": words.figure(target),
-        "reported": words.figure(newest.value if newest else None),
+        "reported": words.figure(reported),
         "verified": words.figure(verified),
         "day": words.short_day(newest.as_of) if newest else "",
         "readings": [reading_row(reading, rows, people, words) for reading in readings],
@@ -61,10 +69,12 @@ def verified_value(reading, rows):
 def reading_row(reading, rows, people, words):
     verdicts = rows.verdicts.get(("reading", reading.pk), [])
     return {
-        "pk": reading.pk,
+        "anchor": f"reading-{reading.pk}",
+        "is_reading": True,
+        "notes": (),
         "day": words.day(reading.as_of),
         "value": words.figure(reading.value),
-        "note": words.persian(reading.note),
+        "narrative": words.persian(reading.note),
         "by": recorded(reading, people, words),
         "views": [reading_view(reading, verdict, people, words) for verdict in verdicts],
         "evidence": evidence_of(("reading", reading.pk), rows, words),

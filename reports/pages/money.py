@@ -3,16 +3,22 @@
 Tables carry whole rials; headlines say millions and billions, with the exact amount beside them.
 """
 
+from decimal import ROUND_HALF_UP, Decimal
+
 from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from actionplans.models import Funding
 from actionplans.money import Sums, grouped
-from persian.numbers import rial, rial_in_words
+from core.charts.bars import meter
+from persian.numbers import BILLION, MILLION, rial, rial_in_words, with_percent_sign
 from reports.pages.addresses import Addresses, decision_url
-from reports.pages.words import Words, geometry
+from reports.pages.words import Words
 from reports.pages.year_notices import workbooks_of_day
 
 HUNDRED = 100
+CENT = Decimal("0.01")
 
 
 def institution_url(institution, anchor=""):
@@ -33,7 +39,7 @@ def year_money(rows, addresses, words):
         "day": words.day(rows.money_day),
         "is_of_today": rows.money_is_of_today,
         "headline": headline(total, words),
-        "bar": bar(total, total.pledged),
+        "bar": bar(total, total.pledged, thick=True),
         "institutions": [
             amounts(Sums.of(group), words)
             | {
@@ -63,7 +69,7 @@ def money_context(rows):
     money = year_money(rows, addresses, words)
     return {
         "room": "progress",
-        "year": words.digits(rows.year.year),
+        "year": words.year_name(rows.year.year),
         "year_url": addresses.progress(),
         "here": addresses.money(),
         "sample": money is not None and money["sample"],
@@ -104,10 +110,34 @@ def amounts(sums, words):
     }
 
 
-def bar(sums, widest):
-    """Three parts from zero, in percent of the widest: pledged, approved of it, paid of that."""
-    parts = {"pledged": sums.pledged, "approved": sums.approved, "paid": sums.paid}
-    return {name: geometry(HUNDRED * amount / widest) for name, amount in parts.items() if amount}
+def bar(sums, widest, *, thick=False):
+    """Three parts from zero, on the scale of the widest: pledged, approved of it, paid of that."""
+    return meter(sums.paid, scale=widest, pending=sums.approved, track=sums.pledged, thick=thick)
+
+
+def unit_for(amount):
+    """(rials, name) of the unit in which an amount is easiest to read."""
+    if amount >= BILLION:
+        return BILLION, pgettext("unit", "billion rials")
+    return (MILLION, pgettext("unit", "million rials")) if amount >= MILLION else (1, pgettext("unit", "rials"))
+
+
+def in_unit(amount, unit, words):
+    """To two decimals; a small amount gets as many as it needs, so that it does not read as zero."""
+    exact = Decimal(amount) / unit
+    return words.figure(exact.quantize(CENT, ROUND_HALF_UP) or exact)
+
+
+def paid_of_pledged(total, words):
+    """The headline of ``reports/money_answer.html``."""
+    unit, name = unit_for(total.paid)
+    paid = with_percent_sign(words.percent(HUNDRED * total.paid / total.pledged if total.pledged else None))
+    return {
+        "paid": in_unit(total.paid, unit, words),
+        "unit": _("%(unit)s paid") % {"unit": name},
+        "of": _("%(share)s of the %(amount)s pledged") % {"share": paid, "amount": rial_in_words(total.pledged)},
+        "bar": meter(total.paid, scale=total.pledged, thick=True),
+    }
 
 
 def plan_money(rows, words):
@@ -116,11 +146,8 @@ def plan_money(rows, words):
     if not lines:
         return None
     total = Sums.of(lines)
-    return {
+    return paid_of_pledged(total, words) | {
         "day": words.day(rows.money_day),
-        "paid": rial_in_words(total.paid),
-        "pledged": rial_in_words(total.pledged),
-        "bar": bar(total, total.pledged),
         "rows": [commitment(line, words) for line in lines],
         "total": amounts(total, words),
         "payments": [payment_row(payment, words) for payment in payments],

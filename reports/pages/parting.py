@@ -6,8 +6,8 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
 from actionplans.arithmetic import planned_percent
-from reports.pages import charts
 from reports.pages.addresses import decision_url
+from reports.pages.progress_chart import ProgressChart
 
 
 def parted_curve(rows, words):
@@ -15,38 +15,26 @@ def parted_curve(rows, words):
 
     A plan with one baseline has one planned line, as the year has. No query.
     """
-    progress = rows.progress
-    drawn = charts.curve(rows.plan.year, rows.day, progress.series, progress.year_facts.month_ends, words)
-    earlier = earlier_lines(rows, words)
-    for row, point in zip(drawn["rows"], progress.series, strict=True):
-        row["earlier"] = [words.percent(planned_percent(baseline, point.day)) for baseline, _line in earlier]
-    return drawn | {"of_plan": True, "earlier": [line for _baseline, line in earlier]}
+    plan, earlier = rows.plan, earlier_lines(rows, words)
+    chart = ProgressChart(plan.year, rows.day, rows.progress.series, words, of_plan=True)
+    stop = (plan.stopped_on, _("Stopped")) if plan.stopped_on else None
+    return chart.context(earlier=[line["values"] for line in earlier], event=stop) | {"earlier": earlier}
 
 
 def earlier_lines(rows, words):
-    """(baseline, line) of each plan that a later decision replaced, oldest first: the whole year as it was planned."""
+    """Each schedule that a later decision replaced, oldest first: the whole year as it was planned."""
     ordered = sorted(rows.progress.facts.baselines, key=lambda baseline: baseline.version)
-    decisions = {baseline.version: baseline.decision for baseline in rows.baselines}
-    axis = charts.Axis(rows.plan.year, words, inset=charts.SIDE)
-    lines = []
-    for baseline, following in pairwise(ordered):
-        if baseline.activities == following.activities:
-            continue  # only the plan's weight changed: both lines are one
-        points = [(point.day, planned_percent(baseline, point.day)) for point in rows.progress.series]
-        decision = decisions[following.version]
-        lines.append(
-            (
-                baseline,
-                {
-                    "points": charts.line(axis, points),
-                    "name": _("Planned before %(day)s") % {"day": words.day(following.in_force_on)},
-                    "decision": format_html(
-                        _('changed by <a href="{url}">decision {number}</a>'),
-                        url=decision_url(decision.number),
-                        number=words.code(decision.number),
-                    ),
-                    "x": charts.geometry(axis.end_of(following.in_force_on)),
-                },
-            )
-        )
-    return lines
+    decisions = {baseline.version: baseline.decision.number for baseline in rows.baselines}
+    return [
+        {
+            "values": [planned_percent(baseline, point.day) for point in rows.progress.series],
+            "name": _("Planned before %(day)s") % {"day": words.day(following.in_force_on)},
+            "decision": format_html(
+                _('changed by <a href="{url}">decision {number}</a>'),
+                url=decision_url(decisions[following.version]),
+                number=words.code(decisions[following.version]),
+            ),
+        }
+        for baseline, following in pairwise(ordered)
+        if baseline.activities != following.activities  # else only the plan's weight changed: both lines are one
+    ]

@@ -10,12 +10,14 @@ from reports.pages import charts
 from reports.pages.activities import activities, late
 from reports.pages.addresses import Addresses, as_of_form, decision_url, meeting_number, meeting_url, open_graph
 from reports.pages.badge import plan_embedding
-from reports.pages.cards import bar, next_line
+from reports.pages.cards import next_line
 from reports.pages.findings import finding_rows
 from reports.pages.indicators import indicator_rows
 from reports.pages.money import plan_money
 from reports.pages.parting import parted_curve
+from reports.pages.plan_list import verdict
 from reports.pages.records import entry_rows
+from reports.pages.status import is_final, status_word
 from reports.pages.story import story
 from reports.pages.visits import visit_rows
 from reports.pages.words import Words, sentence, status_key
@@ -34,7 +36,7 @@ def plan_context(rows):
         "plan": plan,
         "topic": f"plan-{plan.year.year}-{plan.number}" if plan.is_in_progress else "",
         "number": words.digits(plan.number),
-        "year": words.digits(plan.year.year),
+        "year": words.year_name(plan.year.year),
         "year_url": addresses.progress(),
         "here": addresses.here(plan.number),
         "title": words.name(plan.title, plan.title_en),
@@ -65,7 +67,7 @@ def above(rows, words):
     parts = [
         _("Action plan %(number)s of %(count)s")
         % {"number": words.digits(rows.plan.number), "count": words.figure(len(rows.siblings))},
-        _("year %(year)s") % {"year": words.digits(rows.plan.year.year)},
+        _("year %(year)s") % {"year": words.year_name(rows.plan.year.year)},
     ]
     if rows.progress.figures:
         parts.append(_("weight %(weight)s of 100") % {"weight": words.figure(rows.progress.figures.weight)})
@@ -112,17 +114,10 @@ def figures(rows, addresses, people, words):
     return {
         "asked": as_of_form(rows.plan.year, rows.day, words),
         "curve": parted_curve(rows, words),
-        "curve_title": _("Progress chart for plan %(number)s up to %(day)s")
-        % {"number": words.digits(rows.plan.number), "day": words.short_day(rows.day)},
-        "curve_text": _(
-            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the table "
-            "below the chart."
-        )
-        % words.percents(made),
         "status": status_key(made.status),
-        "status_word": word_of(rows.plan, made, rows.day),
-        "hero": words.percents(made) | {"bar": bar(made)},
-        "gap": sentence(words.gap(made.verified, made.planned)),
+        "status_word": word_of(rows.plan, made, rows.day)
+        or status_word(made.status, final=is_final(rows.plan.year.end, rows.day)),
+        "hero": verdict(made, words),
         "who": verifier(rows, people, addresses, words),
         "known": known_note(progress, words),
         "short_day": words.short_day(rows.day),

@@ -18,7 +18,8 @@ def entry_rows(rows, people, words):
         verdicts = rows.verdicts.get(("entry", entry.pk), [])
         shown.append(
             {
-                "pk": entry.pk,
+                "anchor": f"entry-{entry.pk}",
+                "is_reading": False,
                 "activity": words.name(entry.activity.title, entry.activity.title_en),
                 "day": words.short_day(entry.as_of),
                 "iso": entry.as_of.isoformat(),
@@ -79,7 +80,7 @@ def entry_view(entry, verdict, people, words):
 
 def view(verdict, word, people, words):
     return {
-        "state": "returned" if verdict.verdict == RETURNED else "done",
+        "state": "ret" if verdict.verdict == RETURNED else "done",
         "word": word,
         "who": people.who(verdict.by_id, verdict.at),
         "day": words.day(timezone.localdate(verdict.at)),

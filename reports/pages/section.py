@@ -37,12 +37,12 @@ def section_context(rows: SectionRows) -> dict[str, Any]:
         "plans": [
             {
                 "number": words.digits(plan.number),
-                "name": words.name(plan.title, plan.title_en),
+                "name": words.name(plan.short_title or plan.title, plan.short_title_en or plan.title_en),
                 "url": Addresses(plan.year, None).plan(plan.number),
+                "is_sample": plan.is_sample,
             }
             for plan in rows.plans.rows
         ],
-        "plans_sample": any(plan.is_sample for plan in rows.plans.rows),
         "findings": rows.findings.rows,
     }
 
@@ -61,7 +61,7 @@ def figures(rows: SectionRows, words: Words) -> list[dict[str, Any]]:
     ]
     order = {"section": rows.section.order}
     found = [
-        fact("", words.figure(count), title(count), "", f"{reverse(page)}?{urlencode(order)}", sample=False)
+        fact("", words.figure(count), title(count), "", f"{reverse(page)}?{urlencode(order)}", sample=None)
         for count, title, page in counts
         if count
     ]
@@ -69,8 +69,8 @@ def figures(rows: SectionRows, words: Words) -> list[dict[str, Any]]:
         year = rows.plans.rows[0].year
         title = ngettext("plan for %(year)s", "plans for %(year)s", rows.plans.count)
         url = f"{Addresses(year, None).path}plans/?{urlencode(order)}"
-        year_words = {"year": words.digits(year.year)}
-        found.append(fact("", words.figure(rows.plans.count), title % year_words, "", url, sample=False))
+        year_words = {"year": words.year_name(year.year)}
+        found.append(fact("", words.figure(rows.plans.count), title % year_words, "", url, sample=None))
     return [*found, *employed(rows, words)]
 
 
@@ -79,7 +79,7 @@ def employed(rows: SectionRows, words: Words) -> list[dict[str, Any]]:
     for year in reversed(rows.years):
         if sums := shown_sums(year, rows.section.pk):
             title = _("people employed in %(filed)s") % {"filed": firms_words(sums.firms, words)}
-            note = _("as reported by firms for %(year)s") % {"year": words.digits(year.year)}
+            note = _("as reported by firms for %(year)s") % {"year": words.year_name(year.year)}
             sample = bool(tables_of(year).has_sample)
             return [fact("", words.figure(sums.staff), title, note, Addresses(year, None).firms(), sample=sample)]
     return []

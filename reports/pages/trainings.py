@@ -76,7 +76,7 @@ def trainings_context(year, courses, opinions):
     addresses = Addresses(year, None)
     return {
         "room": "progress",
-        "year": words.digits(year.year),
+        "year": words.year_name(year.year),
         "year_url": addresses.path,
         "sample": bool(year.sample_courses),
         "trainings": year_trainings(year, words),

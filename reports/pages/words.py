@@ -9,8 +9,8 @@ from django.utils.translation import gettext as _
 
 from actionplans.arithmetic import Status
 from persian.digits import localised
-from persian.jalali import format_day, month_end_name, titled_year, year_of
-from persian.numbers import number, percent, points_between
+from persian.jalali import day_and_month, format_day, month_end_name, titled_year, to_jalali, year_name, year_of
+from persian.numbers import number, percent, points_between, with_percent_sign
 from persian.pairs import persian_mark
 
 STATUS_WORDS = {
@@ -73,6 +73,10 @@ class Words:
         """With one decimal, rounded only here; a dash when there is nothing."""
         return percent(value, self.language)
 
+    def share(self, value):
+        """A percent with its sign: “81.8%”, “100%”."""
+        return with_percent_sign(self.figure(100) if value == 100 else self.percent(value), self.language)
+
     def percents(self, figures):
         """The three percents of a plan or a year; a dash where nothing was recorded, which is not the same as zero."""
         return {
@@ -108,8 +112,20 @@ class Words:
         return format_day(day, "daymonth" if year_of(day) == self.year else "long", self.language)
 
     def month(self, month):
-        """By its end, which charts and lists stand for."""
+        """A Jalali month by its own name."""
         return month_end_name(month, self.language)
+
+    def month_end(self, day, *, long=False):
+        """The last day of a Jalali month: «مرداد»; in English its true date, “21 Aug” or “21 August”."""
+        if not self.is_english:
+            return self.month(to_jalali(day)[1])
+        return self.day(day).rpartition(" ")[0] if long else " ".join(self.day_and_month(day))
+
+    def day_and_month(self, day):
+        return day_and_month(day, self.language)
+
+    def year_name(self, year):
+        return year_name(year, self.language)
 
     def plain(self, persian, english=""):
         """A text of two languages for an attribute or a file: English where it is read and there is one."""
@@ -167,9 +183,23 @@ class Words:
             return _("%(points)s points behind schedule") % {"points": shown}
         return _("%(points)s points ahead of schedule") % {"points": shown}
 
-    def plans_by_status(self, counts):
+    def plans_by_status(self, counts, *, final=False):
         """«one is completed, three are on track and one is stopped» from pairs (status, how many)."""
-        return self.listed([plans_with(status, amount) % {"count": self.count(amount)} for status, amount in counts])
+        phrase = plans_that_ended if final else plans_with
+        return self.listed([phrase(status, amount) % {"count": self.count(amount)} for status, amount in counts])
+
+
+def plans_that_ended(status, amount):
+    """As ``plans_with``, for a year that is over."""
+    match status:
+        case Status.ON_TRACK:
+            return ngettext("%(count)s is almost complete", "%(count)s are almost complete", amount)
+        case Status.AT_RISK:
+            return ngettext("%(count)s fell short", "%(count)s fell short", amount)
+        case Status.BEHIND:
+            return ngettext("%(count)s fell far short", "%(count)s fell far short", amount)
+        case _other:
+            return plans_with(status, amount)
 
 
 def plans_with(status, amount):

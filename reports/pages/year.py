@@ -5,10 +5,12 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from actionplans.arithmetic import Status
-from reports.pages.addresses import Addresses, decision_url, meeting_number, meeting_url, open_graph, source_url
+from actionplans.figures import default_day
+from reports.pages.addresses import decision_url, open_graph, source_url
 from reports.pages.firms import has_sums
-from reports.pages.sums import KINDS
-from reports.pages.words import geometry, sentence, year_title
+from reports.pages.plan_list import verdict
+from reports.pages.status import is_final, year_state
+from reports.pages.words import sentence
 from reports.pages.year_notices import files_of_day
 from reports.reading import DECISIONS_SHOWN
 
@@ -21,13 +23,13 @@ def year_frame(rows, words):
     context = {
         "room": "progress",
         "sample_plans": any(row.plan.is_sample for row in progress.plans),
-        "year": words.digits(year),
+        "year": words.year_name(year),
         "head": head(rows, words),
         "feed": reverse("reports:year_feed", args=[year]),
         "open_graph": open_graph("reports:year_picture", year),
     }
     if progress.figures.has_roll_up and progress.figures.plans:
-        context["hero"] = hero(progress.figures, words)
+        context["hero"] = verdict(progress.figures, words)
     elif not progress.plans:
         context["nothing"] = nothing_yet(rows, words)
     return context
@@ -39,13 +41,24 @@ def head(rows, words):
     numbers = {row.plan.approved_by.number for row in rows.progress.plans if row.plan.approved_by_id}
     source = reported_source(rows)
     return {
-        "title": year_title(year.year),
-        "chip": sentence(year.get_state_display()),
+        "title": _("Progress in %(year)s") % {"year": words.year_name(year.year)},
+        "subtitle": subtitle(rows, words),
         "ordinal": words.figure(year.ordinal),
         "source": source,
         "decisions": [{"url": decision_url(number), "number": words.code(number)} for number in sorted(numbers)],
         "lead": summary(rows, words) if figures.has_roll_up and figures.plans else "",
     }
+
+
+def subtitle(rows, words):
+    """«Iranian year 1403. Ended, not yet closed.» Persian readers know the year, and learn its place instead."""
+    year = rows.year
+    first = _("Iranian year %(year)s.") % {"year": year.year}
+    if not words.is_english:
+        first = _("%(nth_year)s of the programme.") % {"nth_year": words.nth_year(year.ordinal)}
+    if rows.day != default_day(year):
+        return f"{first} " + _("Figures as of %(day)s.") % {"day": words.day(rows.day)}
+    return f"{first} {sentence(year_state(year))}."
 
 
 def reported_source(rows):
@@ -70,11 +83,14 @@ def summary(rows, words):
         "verified": words.percent(figures.verified),
         "planned": words.percent(figures.planned),
     }
-    plans = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", len(figures.plans))
-    return f"{progress} " + plans % {
-        "count": words.count(len(figures.plans)),
-        "list": words.plans_by_status(counts(rows.progress)),
-    }
+    return f"{progress} {plans_summary(rows, words)}"
+
+
+def plans_summary(rows, words):
+    count = len(rows.progress.figures.plans)
+    text = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", count)
+    statuses = words.plans_by_status(counts(rows.progress), final=is_final(rows.year.end, rows.day))
+    return text % {"count": words.count(count), "list": statuses}
 
 
 def counts(progress):
@@ -101,48 +117,20 @@ def known_note(progress, words):
     return f"{text} {sentence(more % {'count': words.count(later)})}"
 
 
-def hero(figures, words):
-    return words.percents(figures) | {
-        "is_unverified": not figures.has_verification,
-        "gap": words.gap(figures.verified, figures.planned),
-        "bar": {kind: geometry(getattr(figures, kind)) for kind in KINDS},
-    }
-
-
 def decisions(rows, words):
-    year = rows.year.year
-    shown = rows.decisions[:DECISIONS_SHOWN]
-    return {
-        "rows": [
-            {
-                "number": words.code(decision.number),
-                "url": decision_url(decision.number),
-                "text": words.decision(decision),
-                "day": words.short_day(decision.adopted_on),
-                "iso": decision.adopted_on.isoformat(),
-                "meeting_url": meeting_url(year, decision.agenda_item.meeting),
-                "meeting": meeting_number(decision.agenda_item.meeting, words),
-                "source": decision.source,
-                "source_url": source_url(year, decision),
-                "is_sample": decision.is_sample,
-            }
-            for decision in shown
-        ],
-        "more": len(rows.decisions) > DECISIONS_SHOWN,
-        "sample": any(decision.is_sample for decision in shown),
-    }
-
-
-def neighbours(rows, words):
-    """The programme's other years for the rail."""
+    """The latest decisions. One that a source reported bears the source's label, and needs no other."""
     return [
         {
-            "url": Addresses(year, None).path,
-            "word": _("Year %(year)s (%(state)s)")
-            % {"year": words.digits(year.year), "state": year.get_state_display()},
+            "number": words.code(decision.number),
+            "url": decision_url(decision.number),
+            "text": words.decision(decision),
+            "day": words.day(decision.adopted_on),
+            "iso": decision.adopted_on.isoformat(),
+            "source": decision.source,
+            "source_url": source_url(rows.year.year, decision),
+            "is_sample": decision.is_sample or (None if decision.source_id else False),
         }
-        for year in reversed(rows.years)
-        if year.pk != rows.year.pk
+        for decision in rows.decisions[:DECISIONS_SHOWN]
     ]
 
 

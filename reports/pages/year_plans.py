@@ -12,8 +12,10 @@ from reports.pages import charts, sums
 from reports.pages.addresses import Addresses, as_of_form, decision_url
 from reports.pages.badge import year_embedding
 from reports.pages.cards import plan_cards
+from reports.pages.progress_chart import ProgressChart
+from reports.pages.status import is_final, status_word
 from reports.pages.words import Words, geometry, status_key
-from reports.pages.year import known_note, plans_title, year_frame
+from reports.pages.year import known_note, plans_summary, plans_title, year_frame
 from reports.reading import YearRows, is_late
 from reports.sections import SectionPlans
 
@@ -40,7 +42,7 @@ def year_plans_context(rows: YearRows, section: SectionPlans | None = None) -> d
         "embedding": year_embedding(rows.year),
     }
     if progress.figures.has_roll_up and in_force and section is None:
-        context |= roll_up(rows, in_force, addresses, words)
+        context |= roll_up(rows, addresses, words)
     return context
 
 
@@ -48,34 +50,26 @@ def only(progress: YearProgress, section: SectionPlans) -> YearProgress:
     return replace(progress, plans=tuple(row for row in progress.plans if row.plan.pk in section.keys))
 
 
-def roll_up(rows: YearRows, in_force: list[Any], addresses: Addresses, words: Words) -> dict[str, Any]:
+def roll_up(rows: YearRows, addresses: Addresses, words: Words) -> dict[str, Any]:
     """What only an approved year has: the curve, and how the number is made."""
     progress, figures = rows.progress, rows.progress.figures
-    good = progress.count(Status.DONE, Status.ON_TRACK)
     totals = {"planned": figures.planned, "reported": figures.reported, "verified": figures.verified}
     return {
-        "tally": tally(progress, good, len(in_force), words),
-        "curve": charts.curve(rows.year, rows.day, progress.series, progress.facts.month_ends, words),
-        "curve_title": _("Progress curve for %(year)s up to %(day)s")
-        % {"year": words.digits(rows.year.year), "day": words.short_day(rows.day)},
-        "curve_text": _(
-            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the table "
-            "below the chart."
-        )
-        % {kind: words.percent(total) for kind, total in totals.items()},
+        "tally": plans_summary(rows, words),
+        "curve": year_chart(rows, words),
         "made": sums.sum_table(sums.plan_parts(progress, words, addresses.plan), totals, words),
     }
 
 
-def tally(progress: YearProgress, good: int, total: int, words: Words) -> str:
-    """«1 completed + 3 on track = 4 of 9 plans»: the sum behind the second headline figure."""
-    return format_html(
-        _("Completed {done} + on track {on_track} = {good} of {total} plans"),
-        done=words.figure(progress.count(Status.DONE)),
-        on_track=words.figure(progress.count(Status.ON_TRACK)),
-        good=words.figure(good),
-        total=words.figure(total),
-    )
+def year_chart(rows: YearRows, words: Words) -> dict[str, Any]:
+    """The year's chart, with a note where the council first stopped a plan."""
+    stops = [(row.plan.stopped_on, row.plan.number) for row in rows.progress.plans if row.plan.stopped_on]
+    event = None
+    if stops:
+        day, number = min(stops)
+        event = (day, _("Plan %(number)s stopped") % {"number": words.digits(number)})
+    chart: dict[str, Any] = ProgressChart(rows.year, rows.day, rows.progress.series, words).context(event=event)
+    return chart
 
 
 def gantt(in_force: list[Any], rows: YearRows, words: Words) -> dict[str, Any] | None:
@@ -117,13 +111,20 @@ def slipped(rows: YearRows, addresses: Addresses, words: Words) -> list[dict[str
 
 
 def slipped_row(row: Any, told: dict[str, Any] | None, addresses: Addresses, words: Words) -> dict[str, Any]:
-    stopped_by = row.plan.stopped_by if row.figures.status == Status.STOPPED else None
-    return {
+    return reasons(row, told, addresses, words) | {
         "number": words.digits(row.plan.number),
         "name": words.name(row.plan.title, row.plan.title_en),
         "url": addresses.plan(row.plan.number),
         "status": status_key(row.figures.status),
+        "word": status_word(row.figures.status, final=is_final(row.plan.year.end, row.day)),
         "variance": words.variance(row.figures.verified, row.figures.planned),
+    }
+
+
+def reasons(row: Any, told: dict[str, Any] | None, addresses: Addresses, words: Words) -> dict[str, Any]:
+    """Why a plan is late: its latest report that names an obstacle, and the decision that stopped it."""
+    stopped_by = row.plan.stopped_by if row.figures.status == Status.STOPPED else None
+    return {
         "obstacle": words.text(told["obstacle"], told["obstacle_en"]) if told else "",
         "remedy": words.text(told["corrective_action"], told["corrective_action_en"]) if told else "",
         "entry": addresses.plan(row.plan.number, f"#entry-{told['pk']}") if told else "",

@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from actionplans.arithmetic import Status
+from editions.labels import covers_whole_year
 from editions.outputs.checking import check_address, check_lines
 from editions.outputs.report import drawing
 from editions.outputs.report.cells import code, figure
@@ -13,7 +14,6 @@ from editions.outputs.report.parts import heading, table, words
 from editions.told import not_recorded
 from persian.jalali import titled_year
 from persian.numbers import largest_remainder, rial_in_words, rounded_percent
-from reports.pages.words import STATUS_WORDS
 from reports.pages.year import ORDER
 from trainings.certifying.pdf import qr_code
 
@@ -85,7 +85,8 @@ def work_tiles(reader):
         yield [_("Verified percent"), shown.percent(progress["verified"]), text]
     good = sum(progress["plans_by_status"].get(status.value, 0) for status in (Status.DONE, Status.ON_TRACK))
     of = _("of %(count)s plans") % {"count": shown.figure(len(document["plans"]))}
-    yield [_("Plans completed or on track"), *told(document["plans"], shown.figure(good), of)]
+    title = _("Plans completed or almost complete") if covers_whole_year(document) else _("Plans completed or on track")
+    yield [title, *told(document["plans"], shown.figure(good), of)]
     paid = _("of %(amount)s approved") % {"amount": rial_in_words(money["approved"])}
     yield [_("Amount paid"), *told(document["money"]["lines"], rial_in_words(money["paid"]), paid)]
 
@@ -150,7 +151,7 @@ def method(reader):
         yield {"kind": "rule", "name": name, "text": text}
     yield words(_("A plan’s status is the first of these that applies, using unrounded figures:"))
     for status, text in status_rules():
-        yield {"kind": "rule", "name": ["s", status.value, str(STATUS_WORDS[status])], "text": text}
+        yield {"kind": "rule", "name": ["s", status.value, reader.status(status.value)], "text": text}
     yield words(
         _(
             "Figures are exact in the data file and rounded only for display. “—” means nothing was recorded and "

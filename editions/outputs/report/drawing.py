@@ -1,4 +1,4 @@
-"""The geometry of the charts in percent of their width and height; in Persian time runs from right to left."""
+"""The geometry of the charts in percent of their width and height; only the calendar follows the text direction."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -7,7 +7,9 @@ from django.utils.translation import gettext as _
 
 from editions.told import date_of
 from persian.jalali import month_ends
-from reports.pages.charts import DIAMOND, SIDE, Axis
+from reports.pages.charts import DIAMOND, Axis
+
+SIDE = 5  # percent of the width beside the curve, for its labels
 
 
 @dataclass(frozen=True)
@@ -18,9 +20,9 @@ class Span:
     end: date
 
 
-def axis_of(reader, inset=0):
+def span_of(reader):
     year = reader.document["year"]
-    return Axis(Span(date_of(year["start"]), date_of(year["end"])), reader.words, inset)
+    return Span(date_of(year["start"]), date_of(year["end"]))
 
 
 def months(axis, reader, letters=None):
@@ -41,7 +43,7 @@ def curve(reader):
     series = reader.document["progress"]["series"]
     if not series:
         return None
-    axis = axis_of(reader, SIDE)
+    axis = Axis(span_of(reader), inset=SIDE)
     shown = {kind: reader.words.percent(series[-1][kind]) for kind in ("planned", "reported", "verified")}
     return {
         "kind": "curve",
@@ -50,7 +52,10 @@ def curve(reader):
             "below the chart."
         )
         % shown,
-        "months": months(axis, reader, 3 if reader.words.is_english else None),
+        "months": [
+            {"name": reader.words.month_end(end), "at": axis.end_of(end)}
+            for end in month_ends(reader.document["year"]["year"])
+        ],
         "grid": [{"at": value, "word": reader.words.figure(value)} for value in (0, 25, 50, 75, 100)],
         "start": axis.at(0),
         "lines": [
@@ -79,7 +84,7 @@ def bars(reader):
     plans = [plan for plan in reader.document["plans"] if plan["activities"]]
     if not plans:
         return None
-    axis = axis_of(reader)
+    axis = Axis(span_of(reader), reader.words)
     return {
         "kind": "bars",
         "alt": _("Plan timeline: each plan’s start and end dates and verified share, as shown in the tables."),

@@ -1,0 +1,76 @@
+"""Reading the rows of the home page, in a number of queries that does not depend on the number of rows."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.db.models import Count, Exists, OuterRef, Q
+from django.utils import timezone
+
+from actionplans.figures import year_progress
+from actionplans.money import year_money
+from council.models import Cluster, Institution, Meeting, ProgramYear, Seat, Section
+from market.models import Need
+from members.models import Firm
+from persian.jalali import today
+from reports.courses_kept import KEPT, Reach
+from reports.reading import YearRows, read_decisions, read_years
+from reports.sections import SHOWN, Part, first_of
+from trainings.jobs.public import offered
+from trainings.models import Course, Vacancy
+from trainings.public.standing import next_courses
+
+PARTNERS_SHOWN = 9
+
+
+@dataclass
+class HomeRows:
+    """``year_rows`` and ``reach`` are None while the programme has no year."""
+
+    years: list[ProgramYear]
+    year_rows: YearRows | None
+    reach: Reach | None
+    members: dict[str, int]
+    sections: list[Section]
+    meeting: Meeting | None
+    partners: list[Institution]
+    needs: Part
+    courses: list[Course]
+    vacancies: list[Vacancy]
+
+
+def read_home(*, user: Any) -> HomeRows:
+    years = read_years(user)
+    current = ProgramYear.objects.visible_to(user).current()
+    current = next((year for year in years if year == current), None)  # the one that has its survey with it
+    return HomeRows(
+        years=years,
+        year_rows=read_current_year(current, years, user) if current else None,
+        reach=KEPT.of([current])[0] if current else None,
+        members=Firm.objects.active().aggregate(all=Count("pk"), samples=Count("pk", filter=Q(is_sample=True))),
+        sections=list(Section.objects.all()),
+        meeting=next_meeting(user),
+        partners=read_partners(),
+        needs=first_of(Need.objects.open_at(timezone.now()).order_by("deadline", "pk")),
+        courses=next_courses(),
+        vacancies=list(offered().order_by("last_day", "pk")[:SHOWN]),
+    )
+
+
+def read_current_year(year: ProgramYear, years: list[ProgramYear], user: Any) -> YearRows:
+    progress = year_progress(year, user=user)
+    return YearRows(progress, years, read_decisions(year, user), money=year_money(year, user=user, day=progress.day))
+
+
+def next_meeting(user: Any) -> Meeting | None:
+    """The next meeting that the council has been invited to."""
+    called = Meeting.objects.visible_to(user).filter(state=Meeting.State.CALLED, held_on__gte=today())
+    found: Meeting | None = called.select_related("year").order_by("held_on", "pk").first()
+    return found
+
+
+def read_partners() -> list[Institution]:
+    """The host, then the support institutions and those with a seat on the council."""
+    seated = Exists(Seat.objects.in_force(today()).filter(institution=OuterRef("pk")))
+    rows = Institution.objects.annotate(is_host=Exists(Cluster.objects.filter(host_institution=OuterRef("pk"))))
+    rows = rows.filter(Q(is_host=True) | Q(is_support_institution=True) | seated)
+    return list(rows.order_by("-is_host", "sort_text", "pk")[:PARTNERS_SHOWN])

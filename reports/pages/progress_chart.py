@@ -1,0 +1,209 @@
+"""The chart of planned, reported and verified progress through a year, its heading and its table."""
+
+import datetime as dt
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import Any
+
+from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
+
+from core.charts.plot import Plot, Point
+from persian.jalali import month_ends
+from persian.numbers import points_between, with_percent_sign
+from reports.pages.charts import Axis
+from reports.pages.status import is_final
+from reports.pages.words import Words
+
+STYLES = {"planned": "context", "reported": "second", "verified": "main"}
+WIDE_HEIGHT, NARROW_HEIGHT = 336, 208  # pixels, as in charts.css
+WIDE_GAP, NARROW_GAP = 21, 30  # pixels between labels of one line, and of two
+NOTE_MARGIN = 14  # percent of the width that a note keeps from the edge and from the labels
+NOTE_LENGTH = 22  # percent of the height
+
+
+@dataclass(frozen=True)
+class ProgressChart:
+    """``year`` has ``year``, ``start`` and ``end``; each point of ``series`` has a day and the three percentages."""
+
+    year: Any
+    day: dt.date
+    series: Sequence[Any]
+    words: Words
+    of_plan: bool = False
+
+    def context(self, *, earlier: Sequence[Sequence[Any]] = (), event: tuple[dt.date, str] | None = None) -> Any:
+        """For ``reports/curve.html``. ``earlier``: superseded planned values, point by point; ``event``: one note."""
+        return {
+            "heading": self.heading(),
+            "svg": self.large(earlier, event),
+            "rows": self.table(earlier),
+            "of_plan": self.of_plan,
+        }
+
+    @property
+    def known(self) -> list[Any]:
+        return [point for point in self.series if point.verified is not None]
+
+    def has(self, kind: str) -> bool:
+        """Whether anything was recorded: a line that never leaves zero is missing data, and is not drawn."""
+        return kind == "planned" or any(getattr(point, kind) for point in self.series)
+
+    def x(self, day: dt.date) -> float:
+        return float(100 * Axis(self.year).share(day))
+
+    def points(self, kind: str) -> list[Point]:
+        values = ((point.day, getattr(point, kind)) for point in self.series)
+        return [(0, 0), *((self.x(day), value) for day, value in values if value is not None)]
+
+    def behind_since(self) -> Any:
+        """The point from which less was verified than planned, up to the chart's day; None if that is not so."""
+        since = None
+        for point in reversed(self.known):
+            if points_between(point.verified, point.planned) >= 0:
+                break
+            since = point
+        return since
+
+    def heading(self) -> str:
+        """The chart's finding, good or bad."""
+        if not self.has("verified"):
+            return _("No work has been verified yet")
+        last, since, final = self.known[-1], self.behind_since(), is_final(self.year.end, self.day)
+        apart = points_between(last.verified, last.planned)
+        values = {"points": self.words.percent(abs(apart))}
+        if last.verified == 100:
+            return _("All planned work is done and verified")
+        if since is None:
+            return _("Work is %(points)s points ahead of schedule") % values if apart else _("Work is on schedule")
+        if since is last:
+            short = _("Work ended the year %(points)s points short")
+            return (short if final else _("Work is %(points)s points behind schedule")) % values
+        values["when"] = self.words.month_end(since.day, long=True)
+        if final:
+            return _("Work was behind schedule from %(when)s and ended the year %(points)s points short") % values
+        return _("Work has been behind schedule since %(when)s and is %(points)s points short") % values
+
+    def large(self, earlier: Sequence[Sequence[Any]], event: tuple[dt.date, str] | None) -> SafeString:
+        plot = self._axes((0, 25, 50, 75, 100), every_month=True)
+        caption = _("End of each Iranian month, %(year)s") % {"year": self.words.year_name(self.year.year)}
+        plot.text(50, 0, caption, dy=44)
+        if self.day < self.year.end:
+            plot.vertical(self.x(self.day), 0, 100)
+            plot.text(self.x(self.day), 100, " ".join(self.words.day_and_month(self.day)), dy=-6, css="period")
+        with plot.group("former"):
+            for values in earlier:
+                pairs = zip(self.series, values, strict=True)
+                plot.line([(0, 0), *((self.x(point.day), value) for point, value in pairs)])
+        self._lines(plot, STYLES)
+        if self.known:
+            self._labels(plot)
+            with plot.group("wide-only"):
+                self._notes(plot, event)
+        return plot.render(self._description())
+
+    def small(self) -> SafeString:
+        """Planned and verified only, for years side by side."""
+        plot = self._axes((0, 50, 100), every_month=False)
+        self._lines(plot, ("planned", "verified"))
+        return plot.render(self._description(), small=True)
+
+    def table(self, earlier: Sequence[Sequence[Any]]) -> list[dict[str, Any]]:
+        words, ends = self.words, set(month_ends(self.year.year))
+        has_reported, has_verified = self.has("reported"), self.has("verified")
+        return [
+            {
+                "date": point.day,
+                "day": words.month_end(point.day) if point.day in ends else words.day(point.day),
+                "planned": words.percent(point.planned),
+                "earlier": [words.percent(values[index]) for values in earlier],
+                "reported": words.percent(point.reported if has_reported else None),
+                "verified": words.percent(point.verified if has_verified else None),
+                "variance": words.variance(point.verified, point.planned) if point.verified is not None else "—",
+            }
+            for index, point in enumerate(self.series)
+        ]
+
+    def _axes(self, levels: Sequence[float], *, every_month: bool) -> Plot:
+        plot = Plot()
+        title = _("Share of the plan’s work") if self.of_plan else _("Share of the year’s work")
+        plot.y_axis(title, levels, lambda value: with_percent_sign(self.words.figure(value)))
+        for number, end in enumerate(month_ends(self.year.year), 1):
+            plot.vertical(self.x(end), -1.5, 0)
+            if every_month or number % 3 == 0:
+                css = "month" if number % 3 == 0 else "month minor"
+                plot.text(self.x(end), 0, self.words.month_end(end), dy=22, css=css)
+        return plot
+
+    def _lines(self, plot: Plot, kinds: Any) -> None:
+        if self.has("verified"):
+            verified = self.points("verified")
+            plot.area([*verified, (verified[-1][0], 0)])
+            upper: list[Point] = [(self.x(one.day), max(one.planned, one.verified)) for one in self.known]
+            plot.area([*verified, *reversed(upper)], "shortfall")
+        for kind in filter(self.has, kinds):
+            with plot.group(STYLES[kind]):
+                plot.line(self.points(kind))
+                if self.known:
+                    plot.dot(self.x(self.known[-1].day), getattr(self.known[-1], kind))
+
+    def _labels(self, plot: Plot) -> None:
+        """Each line is named beside its last known point, on one line of text on a wide screen and two on a phone."""
+        last, names = self.known[-1], {"planned": _("Planned"), "reported": _("Reported"), "verified": _("Verified")}
+        kinds = sorted(filter(self.has, STYLES), key=lambda kind: -getattr(last, kind))
+        x, heights = self.x(last.day), [plot.y(getattr(last, kind)) / 100 for kind in kinds]
+        wide, narrow = offsets(heights, WIDE_HEIGHT, WIDE_GAP), offsets(heights, NARROW_HEIGHT, NARROW_GAP)
+        if self.day < self.year.end and heights[-1] < 3 / 4:  # clear of the planned line, which goes on rising
+            wide, narrow = [dy + 8 for dy in wide], [dy + 14 for dy in narrow]
+        for kind, wide_dy, narrow_dy in zip(kinds, wide, narrow, strict=True):
+            value = getattr(last, kind)
+            name, share = names[kind], self.words.share(value)
+            with plot.group(STYLES[kind]):
+                plot.text(x, value, f"{name} {share}", dx=11, dy=wide_dy + 5, anchor="start", css="label wide-only")
+                plot.text(x, value, name, dx=8, dy=narrow_dy - 3, anchor="start", css="remark narrow-only")
+                plot.text(x, value, share, dx=8, dy=narrow_dy + 11, anchor="start", css="label narrow-only")
+
+    def _notes(self, plot: Plot, event: tuple[dt.date, str] | None) -> None:
+        """Where work fell behind, above the lines, and one event below them, if there is room."""
+        since, right = self.behind_since(), self.x(self.day) - NOTE_MARGIN
+        if since and self.has("verified") and NOTE_MARGIN <= (x := self.x(since.day)) <= right:
+            beside = value_at(self.points("planned"), x + NOTE_MARGIN)
+            if (top := max(float(since.planned) + NOTE_LENGTH, beside)) <= 100 - NOTE_MARGIN:
+                plot.vertical(x, since.planned, top)
+                plot.text(x, top, _("Work falls behind"), dy=-8, css="label")
+        if event and NOTE_MARGIN <= (x := self.x(event[0])) <= right:
+            value = value_at(self.points("verified"), x)
+            if (bottom := value - NOTE_LENGTH) >= NOTE_MARGIN:
+                plot.vertical(x, bottom, value)
+                plot.text(x, bottom, event[1], dy=18, css="label plain")
+                plot.text(x, bottom, " ".join(self.words.day_and_month(event[0])), dy=35, css="remark plain")
+
+    def _description(self) -> str:
+        last = self.known[-1] if self.known else self.series[0]
+        text = _(
+            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the table "
+            "below the chart."
+        )
+        return text % {kind: self.words.percent(getattr(last, kind) if self.has(kind) else None) for kind in STYLES}
+
+
+def offsets(heights: Sequence[float], height: int, gap: int) -> list[int]:
+    """Pixels by which to move labels (at 0 to 1 from the top, in order) so that none overlaps another or the axis."""
+    wanted = [share * height for share in heights]
+    placed = list(wanted)
+    for index in range(1, len(placed)):
+        placed[index] = max(placed[index], placed[index - 1] + gap)
+    lowest = height - gap / 2
+    for index in reversed(range(len(placed))):
+        placed[index] = min(placed[index], lowest)
+        lowest = placed[index] - gap
+    return [round(place - want) for place, want in zip(placed, wanted, strict=True)]
+
+
+def value_at(points: Sequence[Point], x: float) -> float:
+    """The height of a line at ``x``; its last value beyond its end."""
+    for (left, low), (right, high) in pairwise(points):
+        if left < x <= right:
+            return float(low) + (float(high) - float(low)) * (x - left) / (right - left)
+    return float(points[-1][1])
