@@ -18,6 +18,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
 from accounts import known_browsers, letters, waits, words
+from accounts.access import can_open_admin
 from accounts.allauth_internals import ratelimit
 from accounts.kept import forms as kept_forms
 from accounts.models import canonical
@@ -141,7 +142,7 @@ class AccountAdapter(DefaultAccountAdapter):
         """Where no other page was asked for."""
         if key := kept_forms.newest(request.user.pk):
             return reverse("accounts:kept_form", args=[key])
-        return landing_for(request.user) if request.user.is_staff else reverse("accounts:home")
+        return landing_for(request.user) if can_open_admin(request.user) else reverse("accounts:home")
 
     def get_signup_redirect_url(self, request):
         return reverse("accounts:home")

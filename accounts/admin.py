@@ -6,15 +6,17 @@ from django.contrib.admin.utils import unquote
 from django.contrib.auth.admin import GroupAdmin as DjangoGroupAdmin
 from django.contrib.auth.admin import UserAdmin as DjangoUserAdmin
 from django.contrib.auth.models import Group, Permission
+from django.db.models import Case, When
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path
 from django.utils.html import format_html_join
-from django.utils.translation import gettext, ngettext
+from django.utils.translation import get_language, gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 
 from accounts import roles, services
+from accounts.access import assignable_groups
 from accounts.editing import account_words, facts_of, settle_edit
-from accounts.forms import GroupForm, PasswordByAdministratorForm, PseudonymiseForm, UserAddForm, UserChangeForm
+from accounts.forms import GroupForm, PasswordByAdministratorForm, PseudonymiseForm, UserAddForm, UserForm
 from accounts.invitations import tell_appointed
 from accounts.models import User
 from accounts.personal_data import pseudonymise_user
@@ -116,28 +118,56 @@ def pseudonymise(request, person, form):
 class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     """Users and their roles. A user is never deleted, only closed: records name who acted."""
 
-    form = UserChangeForm
+    form = UserForm
     add_form = UserAddForm
+    add_form_template = None
+    filter_horizontal = ()
     change_password_form = PasswordByAdministratorForm
-    list_display = ["full_name", "email", "mobile", "is_staff", "is_active"]
-    list_filter = ["is_staff", "is_active", RoleFilter]
+    list_display = ["full_name", "email", "mobile", "shown_roles", "is_active"]
+    list_filter = [RoleFilter, "is_staff", "is_active"]
     search_fields = ["full_name", "email", "mobile"]
     ordering = ["full_name", "pk"]
     readonly_fields = ["shown_proof", "invited_at", "last_login", "joined_at"]
     fieldsets = [
-        (None, {"fields": ["full_name", "email", "mobile", "shown_proof", "language", "password"]}),
-        (_("Role"), {"fields": ["groups", "is_staff", "is_active"]}),
+        (None, {"fields": ["full_name", "email", "mobile", "shown_proof", "language"]}),
+        (_("Role"), {"fields": ["groups", "is_active"]}),
         (_("Dates and times"), {"fields": ["invited_at", "last_login", "joined_at"]}),
     ]
     actions = ["invite_again", "remove_second_factors"]
-    add_fieldsets = [
-        (None, {"fields": ["full_name", "email", "mobile", "usable_password", "password1", "password2"]}),
-    ]
+    add_fieldsets = [(None, {"fields": ["full_name", ("email", "mobile"), "groups"]})]
     never = ("delete",)
     own_pages = [path("<int:object_id>/remove/", user_pseudonymise, name="accounts_user_pseudonymise")]
 
+    def get_queryset(self, request):
+        return super().get_queryset(request).prefetch_related("groups")
+
+    def formfield_for_manytomany(self, db_field, request, **kwargs):
+        order = Case(*(When(name=name, then=place) for place, name in enumerate(roles.WORDS)), default=len(roles.WORDS))
+        kwargs["queryset"] = assignable_groups(request.user).order_by(order, "name")
+        return super().formfield_for_manytomany(db_field, request, **kwargs)
+
+    def get_form(self, request, obj=None, **kwargs):
+        form = super().get_form(request, obj, **kwargs)
+        if "groups" in form.base_fields:
+            form.base_fields["groups"].widget.can_add_related = False
+        return form
+
+    def response_add(self, request, obj, post_url_continue=None):
+        """The form is complete, so it does not lead on to a second one as Django's does."""
+        if can_reach(obj.get_username()):
+            messages.success(request, _("An invitation is being sent to %(person)s.") % {"person": obj})
+        else:
+            Outcome(unreachable=(str(obj),)).report(request)
+        return admin.ModelAdmin.response_add(self, request, obj, post_url_continue)
+
+    @admin.display(description=_("Role"))
+    def shown_roles(self, user):
+        return gettext(", ").join(str(roles.word(group.name)) for group in user.groups.all()) or "–"
+
     def save_model(self, request, obj, form, change):
         """Saving vouches for nobody: an address that is typed here waits until its owner proves it."""
+        if not change:
+            obj.language = get_language()
         form.facts_before = facts_of(User.objects.filter(pk=obj.pk).first())
         super().save_model(request, obj, form, change)
 

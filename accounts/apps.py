@@ -8,13 +8,15 @@ class AccountsConfig(AppConfig):
     verbose_name = _("Accounts")
 
     def ready(self):
-        from accounts import addresses_to_mend, morning, queues, start, waiting
+        from accounts import addresses_to_mend, data_checks, morning, queues, start, waiting
         from accounts.retention import forget
+        from filing.data_checks import register as register_check
         from post.tasks import clock
 
         clock.register(gettext_noop("forget what signing in needs no longer"), forget)
         clock.register(addresses_to_mend.JOB, addresses_to_mend.look_again)
         clock.register(morning.JOB, morning.write_letters)
+        register_check(data_checks.CHECK)
         start.on_start.register(5, start.waits_at_the_desk)
         start.on_start.register(15, start.own_pages)
         waiting.register(90, queues.waiting_items)

@@ -8,6 +8,7 @@ from django.utils.text import get_text_list
 from django.utils.translation import gettext as _
 
 from accounts import letters, roles
+from accounts.access import follow_roles
 from accounts.invitations import tell_appointed
 from accounts.models import User
 from accounts.proof import note_new_addresses, proved_addresses, settle_addresses
@@ -35,6 +36,7 @@ def facts_of(user: User | None) -> dict[str, Any]:
 @transaction.atomic
 def settle_edit(user: User, before: dict[str, Any], by: User) -> None:
     """Write down roles and rights that were given or taken, let new addresses wait for their proof, tell the person."""
+    follow_roles(user)
     after = facts_of(user)
     given, taken = sorted(after["groups"] - before["groups"]), sorted(before["groups"] - after["groups"])
     for role in taken:

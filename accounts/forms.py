@@ -1,10 +1,10 @@
 """The user forms of administrators. The pages of the account itself have theirs in ``sign_in_forms``."""
 
 from django import forms
-from django.contrib.auth.forms import AdminPasswordChangeForm, AdminUserCreationForm
-from django.contrib.auth.forms import UserChangeForm as DjangoUserChangeForm
+from django.contrib.auth.forms import AdminPasswordChangeForm
 from django.contrib.auth.models import Group
 from django.core.exceptions import ValidationError
+from django.utils.text import capfirst
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
@@ -18,26 +18,46 @@ from persian.text import search_key
 VERBS = {"add": _("add"), "change": _("change"), "delete": _("delete"), "view": _("view")}
 
 
-class MobileHintMixin:
-    """Says how a mobile number is typed."""
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["mobile"].help_text = _("For example, 09123456789.")
-
-
-class UserAddForm(MobileHintMixin, AdminUserCreationForm):
-    class Meta:
-        model = User
-        fields = ["full_name", "email", "mobile"]
-        field_classes = {}
-
-
 class RoleField(forms.ModelMultipleChoiceField):
-    """The groups by the words that people use for them."""
+    """The roles in the user's language, each with what it is for."""
+
+    widget = forms.CheckboxSelectMultiple
 
     def label_from_instance(self, group):
-        return roles.word(group.name)
+        name = capfirst(roles.word(group.name))
+        about = roles.DESCRIPTIONS.get(group.name)
+        return f"{name}: {about}" if about else name
+
+
+class UserForm(forms.ModelForm):
+    """Name, contact and roles. Only the roles in the field's queryset can be given or removed."""
+
+    class Meta:
+        model = User
+        fields = ["full_name", "email", "mobile", "groups"]
+        field_classes = {"groups": RoleField}
+        widgets = {"groups": forms.CheckboxSelectMultiple}
+        labels = {"groups": _("Role")}
+        help_texts = {
+            "mobile": _("For example, 09123456789."),
+            "groups": _(
+                "The “council member” role stops giving access when the person’s seat ends. For someone who has never "
+                "held a seat, it lasts until you remove it."
+            ),
+        }
+
+    def clean_groups(self):
+        offered = self.fields["groups"].queryset
+        others = self.instance.groups.exclude(pk__in=offered) if self.instance.pk else []
+        return [*self.cleaned_data["groups"], *others]
+
+
+class UserAddForm(UserForm):
+    """The new user has no password: their invitation signs them in."""
+
+    def save(self, commit=True):
+        self.instance.set_unusable_password()
+        return super().save(commit)
 
 
 class PermissionField(forms.ModelMultipleChoiceField):
@@ -62,20 +82,6 @@ class GroupForm(forms.ModelForm):
         model = Group
         fields = ["name", "permissions"]
         field_classes = {"permissions": PermissionField}
-
-
-class UserChangeForm(MobileHintMixin, DjangoUserChangeForm):
-    class Meta:
-        model = User
-        fields = "__all__"
-        field_classes = {"groups": RoleField}
-        widgets = {"groups": forms.CheckboxSelectMultiple}
-        help_texts = {
-            "groups": _(
-                "The “council member” role stops giving access when the person’s seat ends. For someone who has never "
-                "held a seat, it lasts until you remove it."
-            )
-        }
 
 
 class PasswordByAdministratorForm(AdminPasswordChangeForm):

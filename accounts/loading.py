@@ -26,7 +26,7 @@ ROLE_OF = {
     "firm": roles.FIRM_REPRESENTATIVE,
     "buyer": None,  # acts for an institution, which is no group
 }
-WITHOUT_DESK = {"firm", "buyer"}  # their pages are not those of staff
+WITHOUT_DESK = {name for name, role in ROLE_OF.items() if role not in roles.ADMIN_ROLES}
 FULL_NAME = {
     "facilitator": "آرش نمونه‌کار",
     "supervisor": "سیمین نمونه‌بین",

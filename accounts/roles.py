@@ -19,6 +19,15 @@ WORDS = {
     ADMINISTRATOR: _("administrator"),
     FIRM_REPRESENTATIVE: _("firm representative"),
 }
+ADMIN_ROLES = (FACILITATOR, SUPERVISOR, STAFF, COUNCIL_MEMBER, ADMINISTRATOR)  # these open the admin
+DESCRIPTIONS = {
+    FACILITATOR: _("Drafts plans, runs meetings and reports progress."),
+    SUPERVISOR: _("Verifies the progress that others report."),
+    STAFF: _("Does what a facilitator does, and also approves members and manages seats and voting rules."),
+    COUNCIL_MEMBER: _("Reads the council’s drafts and confidential papers, and scores ideas."),
+    ADMINISTRATOR: _("Manages users and their roles."),
+    FIRM_REPRESENTATIVE: _("Manages a member’s own profile. Has no access to the admin."),
+}
 
 
 def word(group):

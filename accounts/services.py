@@ -8,6 +8,8 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts import roles
+from accounts.access import follow_roles
 from accounts.letters import notify
 from accounts.models import canonical
 from accounts.proof import proved_addresses, settle_addresses
@@ -88,4 +90,6 @@ def give_role(*, user, role, by, why=""):
         return False
     user.groups.add(group)
     record_change(user, by=by, old="", new=role, why=why)
+    if role != roles.FIRM_REPRESENTATIVE:
+        follow_roles(user)
     return True

@@ -11,6 +11,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from accounts.access import can_open_admin
 from accounts.waiting import Desk, Kind, items_for, own_pages_for
 from persian.jalali import today
 
@@ -148,7 +149,7 @@ def own_pages(user: Any) -> list[Panel]:
 
 def waits_at_the_desk(user: Any) -> list[Panel]:
     """For staff: the first of what waits, as the desk orders it; the desk has all of it. The queries of the queues."""
-    if not user.is_staff:
+    if not can_open_admin(user):
         return []
     items = [item for item in items_for(user) if item.count and item.is_task]
     waiting = sorted(items, key=lambda item: HASTE.index(item.kind))

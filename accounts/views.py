@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from accounts import invitations, known_browsers
+from accounts.access import can_open_admin
 from accounts.own_form import OwnNameForm
 from accounts.services import describe_oneself
 from accounts.sessions import begin_session
@@ -27,7 +28,7 @@ def account_home(request):
         "factors": set(factors),
         "groups": groups,
         "only_place": groups[0].place if len(groups) == 1 else None,
-        "desk": landing_for(request.user) if request.user.is_staff else "",
+        "desk": landing_for(request.user) if can_open_admin(request.user) else "",
     }
     return render(request, "accounts/home.html", context)
 
@@ -52,7 +53,7 @@ def account_invitation(request, token):
     user = invitations.accept(token) if request.method == "POST" else None
     if user is not None:
         begin_session(request, user)
-        response = redirect("admin:index" if user.is_staff else "accounts:home")
+        response = redirect("admin:index" if can_open_admin(user) else "accounts:home")
         known_browsers.remember(request, response, user)
         return response
     person, address = invitations.find_invited(token) or (None, "")

@@ -8,6 +8,8 @@ from django.contrib.admin import SimpleListFilter
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from accounts.access import can_open_admin
+
 
 class Kind(StrEnum):
     """Why a queue matters. The desk's first page shows those of a kind together."""
@@ -122,6 +124,8 @@ def register_landing(provider):
 
 def landing_for(user):
     """Where this person of the staff lands after signing in."""
+    if not can_open_admin(user):
+        return reverse("accounts:home")
     found = (provider(user) for provider in _landings)
     return next(filter(None, found), None) or reverse("admin:index")
 

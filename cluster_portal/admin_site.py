@@ -42,6 +42,11 @@ class PortalAdminSite(admin.AdminSite):
     index_title = _("Dashboard")
     enable_nav_sidebar = False
 
+    def has_permission(self, request):
+        from accounts.access import can_open_admin  # noqa: PLC0415  (models load after the site)
+
+        return can_open_admin(request.user)
+
     def index(self, request, extra_context=None):
         from cluster_portal.dashboard.views import context_of  # noqa: PLC0415  (models load after the site)
 

@@ -8,6 +8,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts import roles
+from accounts.access import follow_roles
 from accounts.editing import role_words
 from accounts.invitations import tell_appointed
 from accounts.middleware import FACTORS
@@ -16,7 +17,7 @@ from filing.services import record_change
 from handover.models import RoleTransfer
 
 TRANSFER_ROLE = "handover.transfer_role"
-DESKS = {roles.FACILITATOR, roles.STAFF, roles.SUPERVISOR, roles.COUNCIL_MEMBER, roles.ADMINISTRATOR}
+DESKS = set(roles.ADMIN_ROLES)
 APART = {roles.FACILITATOR, roles.STAFF}  # who reports; the supervisor verifies, and nobody verifies their own
 
 
@@ -102,10 +103,5 @@ def require_second_factor(arriving):
 
 def open_and_close_desks(leaving, arriving, names):
     """Whoever has a role of the desk may open it; whoever has none left may not."""
-    if DESKS & set(names) and not arriving.is_staff:
-        arriving.is_staff = True
-        arriving.save(update_fields=["is_staff"])
-    left = set(leaving.groups.values_list("name", flat=True))
-    if leaving.is_staff and not leaving.is_superuser and not left & DESKS:
-        leaving.is_staff = False
-        leaving.save(update_fields=["is_staff"])
+    follow_roles(arriving)
+    follow_roles(leaving)

@@ -159,7 +159,7 @@ def as_staff(user, administrator):
     desk = Client()
     desk.force_login(administrator)
     group = User.groups.rel.model.objects.get(name=STAFF)
-    typed = {"full_name": "ن", "email": user.email, "language": "fa", "is_active": "on", "is_staff": "on"}
+    typed = {"full_name": "ن", "email": user.email, "language": "fa", "is_active": "on"}
     desk.post(reverse("admin:accounts_user_change", args=[user.pk]), typed | {"groups": [group.pk]})
 
 
@@ -216,7 +216,7 @@ def edit(administrator, user, **typed):
     desk = Client()
     desk.force_login(administrator)
     kept = {"full_name": user.full_name, "email": user.email or "", "mobile": user.mobile or "", "language": "fa"}
-    flags = {"is_active": "on"} | ({"is_staff": "on"} if user.is_staff else {})
+    flags = {"is_active": "on"}
     groups = {"groups": [group.pk for group in user.groups.all()]}
     response = desk.post(
         reverse("admin:accounts_user_change", args=[user.pk]),
@@ -260,14 +260,14 @@ def test_a_new_user_is_invited(client, administrator):
 
 def test_every_role_and_right_that_is_given_or_taken_stands_in_the_book(administrator, facilitator, groups):
     edit(administrator, facilitator, groups=[groups["facilitator"].pk, groups["council member"].pk])
-    edit(administrator, facilitator, groups=[groups["council member"].pk], is_staff=None)
+    edit(administrator, facilitator, groups=[groups["council member"].pk])
     edit(administrator, facilitator, groups=[], is_active=None)
 
     lines = StateChange.objects.filter(model="accounts.user", object_key=str(facilitator.pk)).order_by("pk")
     assert list(lines.values_list("old", "new", "by")) == [
         ("", "council member", administrator.pk),
         ("facilitator", "role taken", administrator.pk),
-        ("desk opened", "desk closed", administrator.pk),
         ("council member", "role taken", administrator.pk),
+        ("desk opened", "desk closed", administrator.pk),
         ("account opened", "account closed", administrator.pk),
     ]
