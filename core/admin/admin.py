@@ -21,6 +21,8 @@ from django.utils.translation import get_language, gettext
 from django.utils.translation import gettext_lazy as _
 
 from core.admin.deletion import consequences_of
+from core.db.numbering import insert_with_unique
+from core.db.slugs import free_slug
 from persian.contacts import mobile_of
 from persian.digits import localised, to_latin
 from persian.direction import contact, left_to_right
@@ -82,12 +84,16 @@ class ListedAdmin(admin.ModelAdmin):
 
     ``own_pages``: ``path()`` of further pages beside the list; ``never``: of "add", "change", "delete" what nobody does
     here; ``fixed``: columns that are typed when a row is added and only read afterwards.
+    ``generated``: a key or slug that the add form does not ask for, then the fields it is made from.
+    ``numbered``: a position that the add form proposes.
     """
 
     own_pages: Any = ()
     never: Any = ()
     fixed: Any = ()
     is_single = False  # the table has one row at most, so its list opens that row
+    generated: Any = ()
+    numbered = ""
     paginator = KeysFirst
 
     def get_urls(self):
@@ -106,6 +112,26 @@ class ListedAdmin(admin.ModelAdmin):
 
     def get_readonly_fields(self, request, obj=None):
         return [*super().get_readonly_fields(request, obj), *(self.fixed if obj else ())]
+
+    def get_fieldsets(self, request, obj=None):
+        fieldsets = super().get_fieldsets(request, obj)
+        if obj is not None or not self.generated:
+            return fieldsets
+        return [(title, part | {"fields": without(part["fields"], self.generated[0])}) for title, part in fieldsets]
+
+    def get_changeform_initial_data(self, request):
+        initial = super().get_changeform_initial_data(request)
+        if self.numbered:
+            last = self.opts.base_manager.aggregate(last=models.Max(self.numbered))["last"]
+            initial.setdefault(self.numbered, (last or 0) + 1)
+        return initial
+
+    def save_model(self, request, obj, form, change):
+        if change or not self.generated:
+            super().save_model(request, obj, form, change)
+            return
+        field, *sources = self.generated
+        insert_with_unique(obj, field, lambda: free_slug(obj, field, sources))
 
     def get_list_display(self, request):
         """Codes are read from left to right in a Persian list too; an English one shows English names."""
@@ -161,6 +187,12 @@ class ListedAdmin(admin.ModelAdmin):
 @admin.display(description=_("sample"), ordering="is_sample")
 def sample_tag(row):
     return format_html('<span class="tag">{}</span>', gettext("Sample")) if row.is_sample else ""
+
+
+def without(fields, name):
+    """The lines of a fieldset without one field."""
+    lines = [(line,) if isinstance(line, str) else line for line in fields]
+    return [left for line in lines if (left := tuple(one for one in line if one != name))]
 
 
 def as_read(model, name):

@@ -13,6 +13,7 @@ from council.models import Cluster, ProgramYear, Section, Source, Statement
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from filing.public_images import image_field, store_image
 from persian.digits import localised
+from persian.jalali import today, year_of
 
 
 class ClusterForm(forms.ModelForm):
@@ -60,6 +61,9 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
     def has_add_permission(self, request):
         return super().has_add_permission(request) and not Cluster.objects.exists()
 
+    def get_changeform_initial_data(self, request):
+        return {"first_year": year_of(today())} | super().get_changeform_initial_data(request)
+
     def get_form(self, request, obj=None, **kwargs):
         form = super().get_form(request, obj, **kwargs)
         form.user = request.user
@@ -86,6 +90,7 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
 class SectionAdmin(CouncilAdmin, admin.ModelAdmin):
     list_display = ["name", "shown_order", "market", "is_sample"]
     fields = ["order", ("name", "name_en"), ("market", "market_en"), "text", "text_en"]
+    numbered = "order"
     search_fields = ["name", "name_en"]
 
     shown_order = column(_("order"), "order", localised)

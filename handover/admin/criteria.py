@@ -170,6 +170,8 @@ class CriterionAdmin(ClosingAdmin, FigureAdminMixin, CouncilAdmin):
         ("key", "order"), ("text", "text_en"), ("measure", "measure_en"), ("source", "source_en"),
         ("weight", "threshold", "must_have"), "counted",
     ]  # fmt: skip
+    generated = ("key", "text_en", "text")
+    numbered = "order"
     fixed = ["key"]
     own_pages = [
         path("defaults/", take_defaults, name="handover_defaults"),

@@ -256,6 +256,8 @@ class CaseReasonAdmin(CouncilAdmin, admin.ModelAdmin):
     list_filter = ["is_in_use"]
     search_fields = ["name", "name_en", "key"]
     fields = ["key", ("name", "name_en"), "order", "is_in_use"]
+    generated = ("key", "name_en", "name")
+    numbered = "order"
     fixed = ["key"]  # published figures and files name reasons by key
     never = ("delete",)  # cases keep their reasons: one that is not wanted any more is no longer offered
 

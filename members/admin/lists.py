@@ -20,6 +20,8 @@ class CapabilityAdmin(CouncilAdmin, admin.ModelAdmin):
     search_fields = ["name", "name_en", "key"]
     autocomplete_fields = ["parent"]
     fields = ["key", "parent", ("name", "name_en"), "other_words", "section", "order"]
+    generated = ("key", "name_en", "name")
+    numbered = "order"
     fixed = ["key"]  # the key is what loaded data and addresses call it: it never changes
 
     shown_order = column(_("order"), "order", number)
@@ -45,6 +47,7 @@ class ReviewReasonAdmin(CouncilAdmin, admin.ModelAdmin):
     list_filter = ["use", "is_in_use"]
     search_fields = ["title", "title_en", "text"]
     fields = ["key", "use", ("title", "title_en"), "text", "text_en", "is_in_use"]
+    generated = ("key", "title_en", "title")
     fixed = ["key"]  # reviews name their reasons by key
 
 
@@ -78,4 +81,5 @@ class NetworkAdmin(CouncilAdmin, VersionedAdmin, admin.ModelAdmin):
         "part_of",
     ]
     inlines = [NetworkMemberInline, JointActionInline]
+    generated = ("key", "name_en", "name")
     fixed = ["key"]  # the key is the address of the network's page: it never changes

@@ -115,14 +115,14 @@ def test_the_same_page_with_another_name_adds_another_row(desk):
     page = form_with(desk.get(address), "name") | {"kind": [Institution.Kind.choices[0][0]]}
 
     for key in ("one", "one", "two"):
-        desk.post(address, page | {"key": [key], "name": [f"اداره {key}"]})
+        desk.post(address, page | {"name": [key]})
 
     assert sorted(Institution.objects.values_list("key", flat=True)) == ["one", "two"]
 
 
 def test_a_refused_form_is_checked_anew_when_it_is_sent_again(desk):
     address = reverse("admin:council_institution_add")
-    page = form_with(desk.get(address), "name") | {"key": ["one"], "name": [""]}
+    page = form_with(desk.get(address), "name") | {"name": [""]}
 
     answers = [desk.post(address, page) for _press in range(2)]
 
