@@ -20,9 +20,10 @@ def erase_person(user):
     InstitutionAgent.objects.filter(user=user).update(position="")
     InstitutionAgent.objects.current().filter(user=user).update(left_at=timezone.now())
     EditorDraft.objects.filter(user=user).delete()
-    addresses = addresses_of(user)
+    addresses = addresses_of(user) - {"", None}
     for rows in (Seat.objects, Seat.history):
-        rows.filter(Q(user=user) | Q(user=None, email__in=addresses)).update(email="")
+        own = Q(user=user) | Q(user=None, email__in=addresses) | Q(user=None, mobile__in=addresses)
+        rows.filter(own).update(email="", mobile="")
     for address in addresses:  # release 0.2.0 named the writer only in the last line of a message to the secretariat
         blank_letters(Message.objects.filter(key__startswith="office/", kind_name="", body__endswith=f": {address}"))
 
@@ -33,12 +34,15 @@ def addresses_on_seats(user):
     Not an address that another member's seat has too: that is an office's, not the person's own.
     """
     own = [*Seat.objects.filter(user=user), *Seat.history.filter(user=user)]
-    names, addresses = {search_key(seat.person) for seat in own}, {seat.email for seat in own}
-    others = Seat.objects.filter(email__in=addresses).exclude(user=user)
-    return addresses - {seat.email for seat in others if seat.user_id or search_key(seat.person) not in names}
+    names, addresses = {search_key(seat.person) for seat in own}, contacts_of(own)
+    others = Seat.objects.filter(Q(email__in=addresses) | Q(mobile__in=addresses)).exclude(user=user)
+    return addresses - contacts_of(seat for seat in others if seat.user_id or search_key(seat.person) not in names)
+
+
+def contacts_of(seats):
+    return {address for seat in seats for address in (seat.email, seat.mobile) if address}
 
 
 def follow_address(change):
-    """A seat that was invited at the person's old email address is invited at the new one."""
-    if change.is_email:
-        change.move(Seat.objects.filter(Q(user=change.user) | Q(user=None)), "email")
+    """A seat that was invited at the person's old email address or number is invited at the new one."""
+    change.move(Seat.objects.filter(Q(user=change.user) | Q(user=None)), "email" if change.is_email else "mobile")

@@ -73,7 +73,7 @@ def owners_of(item, seats):
 def address_of(seat):
     """Of who holds the seat: for a mail, else for a short message; empty where nobody can be reached."""
     user = account_of(seat)
-    return (user and user.email) or seat.email or (user and user.mobile) or ""
+    return (user and user.email) or seat.email or (user and user.mobile) or seat.mobile
 
 
 def account_of(seat):

@@ -4,6 +4,7 @@ from django.contrib import admin
 from django.core.exceptions import PermissionDenied
 from django.db import models
 from django.db.models import Sum
+from django.shortcuts import redirect
 from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
@@ -20,7 +21,7 @@ from core.admin.admin import column
 from council.admin.base import ClosingAdmin, ReadableHistoryAdmin
 from filing.admin import ReadOnlyAdmin
 from filing.versions import VersionedAdmin
-from persian.digits import localised
+from persian.digits import localised, sent_number
 from persian.forms import RialField
 from persian.jalali import format_day
 from persian.numbers import number, rial
@@ -76,6 +77,13 @@ class FundingAdmin(BallotLockMixin, ClosingAdmin, VersionedAdmin, FigureAdminMix
         if Funding.objects.select_for_update().get(pk=obj.pk).decision_id is not None:
             raise PermissionDenied
         super().delete_model(request, obj)
+
+    def response_post_save_add(self, request, obj):
+        """A pledge that was added for a proposal is offered to it, already ticked."""
+        decision = sent_number(request.GET.get("decision", "")[:18])
+        if decision is None or not request.user.has_perm("actionplans.propose_funding"):
+            return super().response_post_save_add(request, obj)
+        return redirect(f"{reverse('admin:actionplans_funding_propose', args=[decision])}?funding={obj.pk}")
 
     def change_view(self, request, object_id, form_url="", extra_context=None):
         funding = self.get_object(request, object_id)

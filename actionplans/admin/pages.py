@@ -18,10 +18,12 @@ from actionplans import services
 from actionplans.forms import WeightsForm
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import undecided
+from actionplans.planning.years import year_switch
 from actionplans.standing import closed_words
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from council.models import ProgramYear
+from council.proposal_links import asked_proposal, back_to_proposal
 
 ACTS = {
     "approve": ("council.approve_year", services.approve_year, gettext_lazy("The year is approved.")),
@@ -67,6 +69,8 @@ def year_board(request, year):
         may_take_back=year.state in BACK and request.user.has_perm(PERMISSIONS[BACK[year.state]]),
         may_amend=request.user.has_perm("actionplans.propose_plan") and year.state != ProgramYear.State.CLOSED,
         for_decision=carried_decision(request),
+        proposal=asked_proposal(request),
+        year_switch=year_switch(request.user, year),
         may_reweigh=request.user.has_perm("actionplans.propose_plan")
         and year.state != ProgramYear.State.CLOSED
         and any(plan.approved_by_id for plan in plans),
@@ -113,13 +117,15 @@ def year_take_back(request, year):
 def weights_propose(request, year):
     """Put new weights of approved plans to a proposed decision; they are in force once it is adopted."""
     year = get_object_or_404(ProgramYear, year=year)
-    form = WeightsForm(request.POST or None, year=year)
+    form = WeightsForm(request.POST or None, year=year, initial={"decision": request.GET.get("decision")})
     if request.method == "POST" and form.is_valid():
         with refusal_in(form):
             services.propose_weights(decision=form.cleaned_data["decision"], weights=form.changes, by=request.user)
             messages.success(
                 request, _("The weights have been proposed. They take effect when the decision is adopted.")
             )
+            if "decision" in request.GET:
+                return back_to_proposal(form.cleaned_data["decision"])
             return redirect("admin:actionplans_year", year.year)
     context = frame(request, title=_("Propose new weights to the council"), year=year, form=form)
     return render(request, "admin/actionplans/weights.html", context)

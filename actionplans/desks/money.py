@@ -21,6 +21,7 @@ from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from council import subjects
 from council.models import Decision
+from council.proposal_links import back_to_proposal
 from filing.services import claim_key
 from persian.numbers import rial
 
@@ -44,7 +45,7 @@ def funding_propose(request, pk):
         initial={"fundings": request.GET.getlist("funding")},
     )
     if request.method == "POST" and form.is_valid() and propose(request, decision, form):
-        return redirect("admin:actionplans_funding_propose", decision.pk)
+        return back_to_proposal(decision)
     carried = list(decision.fundings.select_related("plan__year", "institution").order_by("plan__number", "pk"))
     context = frame(
         request,

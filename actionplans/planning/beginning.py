@@ -37,7 +37,8 @@ def offered(request: HttpRequest, year: ProgramYear) -> dict[str, Any]:
         ticked = is_open and (not only or any(one["is_left"] for one in activities))
         plans.append({"row": plan, "activities": activities, "ticked": ticked, "is_there": is_copied(plan)})
     kinds = {key: (kind.title, kind.rows()) for key, kind in kinds_for(request.user).items()}
-    return {"before": before, "from_plans": plans, "only": only, "kinds": kinds}
+    has_rows = any(rows for _title, rows in kinds.values())
+    return {"before": before, "from_plans": plans, "only": only, "kinds": kinds, "has_rows": has_rows}
 
 
 @transaction.atomic

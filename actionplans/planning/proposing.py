@@ -6,8 +6,6 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.http import HttpResponse
-from django.shortcuts import redirect
-from django.urls import reverse
 from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -17,6 +15,7 @@ from actionplans.forms import decision_label, offered_decisions
 from actionplans.models import ActionPlan
 from actionplans.planning.asking import open_points
 from council.models import Decision, Meeting, ProgramYear
+from council.proposal_links import back_to_proposal
 from council.services import add_meeting, add_proposal
 from persian.digits import localised
 from persian.forms import JalaliDateField
@@ -109,7 +108,4 @@ def new_proposal(year: ProgramYear, count: int, meeting: Meeting | None, held_on
 
 
 def back_to_meeting(decision: Any) -> HttpResponse:
-    """To the proposal in the meeting's editor."""
-    item = decision.agenda_item
-    board = reverse("admin:council_meeting_board", args=[item.meeting_id])
-    return redirect(f"{board}?item={item.pk}#dec-{decision.pk}")
+    return back_to_proposal(decision)

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from accounts.waiting import Kind, WaitingItem
 from actionplans.models import ActionPlan
+from actionplans.planning.years import planning_url
 from council.models import Cluster, ProgramYear
 from persian.digits import localised
 from persian.jalali import format_day, today
@@ -52,12 +53,12 @@ def waiting_items(user: Any) -> list[WaitingItem]:
     begins = last.start if is_open else last.end + dt.timedelta(days=1)
     if today() < begins - BEFORE or is_on_its_way(last, is_open=is_open):
         return []
-    year = localised(last.year if is_open else last.year + 1)
+    year = last.year if is_open else last.year + 1
     return [
         WaitingItem(
             1,
-            _("Plan the year %(year)s") % {"year": year},
-            reverse("admin:actionplans_planning"),
+            _("Plan the year %(year)s") % {"year": localised(year)},
+            planning_url(year),
             _("The year starts on %(day)s.") % {"day": format_day(begins)},
             kind=Kind.LATE if begins <= today() else Kind.REST,
         )

@@ -15,11 +15,13 @@ from actionplans.planning.asking import open_points
 from actionplans.planning.beginning import begin, offered
 from actionplans.planning.lines import Sheet
 from actionplans.planning.proposing import ProposalForm, back_to_meeting
-from actionplans.services.opening import open_year
+from actionplans.planning.years import default_year, page_of, year_switch
+from actionplans.services.opening import first_year_to_open, open_year
 from actionplans.services.weights import spread_weights
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from council.models import Cluster, ProgramYear
+from council.proposal_links import asked_proposal
 from filing.versions import TRIES, RowChanged
 from persian.digits import localised, sent_number
 
@@ -28,7 +30,7 @@ frame = framed(ActionPlan)
 
 @for_who_may("actionplans.add_actionplan")
 def planning(request: HttpRequest) -> HttpResponse:
-    """The year in planning; where there is none, POST opens the next one."""
+    """Leads to the current year or to ``?year=``; where there is none, POST opens the next one."""
     if request.method == "POST":
         if not request.user.has_perm("council.add_programyear"):
             return redirect("admin:actionplans_planning")
@@ -36,15 +38,16 @@ def planning(request: HttpRequest) -> HttpResponse:
             expected = sent_number(request.POST.get("year", "")[:4])
             return redirect("admin:actionplans_begin", open_year(by=request.user, expected=expected).year)
         return redirect("admin:actionplans_planning")
-    year = ProgramYear.objects.filter(state=ProgramYear.State.PLANNING).order_by("-year").first()
+    asked = sent_number(request.GET.get("year", "")[:4])
+    year = ProgramYear.objects.filter(year=asked).first() if asked else default_year()
     if year is not None and "open" not in request.GET:
-        page = "admin:actionplans_sheet" if year.plans.exists() else "admin:actionplans_begin"
-        return redirect(page, year.year)
+        return redirect(page_of(year))
     last, cluster = ProgramYear.objects.order_by("-year").first(), Cluster.objects.first()
     context = frame(
         request,
         title=_("Year planning"),
-        next_year=last.year + 1 if last else cluster and cluster.first_year,
+        next_year=last.year + 1 if last else cluster and first_year_to_open(cluster),
+        year_switch=year_switch(request.user, None),
         cluster=cluster,
         is_reached=bool(last and cluster and last.ordinal >= cluster.years),
         may_open=request.user.has_perm("council.add_programyear"),
@@ -68,6 +71,7 @@ def year_begin(request: HttpRequest, year: int) -> HttpResponse:
             return redirect("admin:actionplans_sheet", year)
         return redirect("admin:actionplans_begin", year)
     context = frame(request, title=_("Choose a starting point for the year"), year=of_year, **offered(request, of_year))
+    context["year_switch"] = year_switch(request.user, of_year)
     return render(request, "admin/actionplans/begin_year.html", context)
 
 
@@ -87,6 +91,7 @@ def year_sheet(request: HttpRequest, year: int) -> HttpResponse:
         title=_("All plans on one page"),
         year=of_year,
         sheet=sheet,
+        year_switch=year_switch(request.user, of_year),
         problems=problems,
         asks=open_points(of_year, drafts) if drafts and request.method != "POST" else [],
         may_propose=request.user.has_perm("actionplans.propose_plan"),
@@ -139,6 +144,7 @@ def plans_propose(request: HttpRequest, year: int) -> HttpResponse:
             return redirect("admin:actionplans_year", year) if is_from_year else back_to_meeting(decision)
     others = ProgramYear.objects.exclude(pk=of_year.pk).filter(plans__in=ActionPlan.objects.proposable()).distinct()
     context = frame(request, title=_("Propose plans to the council"), year=of_year, form=form, others=others)
+    context["proposal"] = asked_proposal(request)
     return render(request, "admin/actionplans/propose.html", context)
 
 

@@ -13,7 +13,7 @@ from actionplans.services.drafts import Draft, hold_open_year, write_drafts
 from actionplans.shares import of_whole
 from council.models import Cluster, ProgramYear
 from filing.services import record_change
-from persian.jalali import years_later
+from persian.jalali import today, year_of, years_later
 
 TITLES = ("title", "title_en", "short_title", "short_title_en")
 OF_PLAN = (*TITLES, "objective", "objective_en", "from_source", "pillar", "lead", "contact", "is_sample")
@@ -31,12 +31,21 @@ def open_year(*, by: Any, expected: int | None = None) -> ProgramYear:
     if expected and (opened := ProgramYear.objects.filter(year=expected).first()):
         return opened
     last = ProgramYear.objects.order_by("-year").first()
-    number: Any = last.year + 1 if last else getattr(cluster, "first_year", None)
-    year = ProgramYear(year=number, ordinal=last.ordinal + 1 if last else 1)
+    if last is None and cluster is not None:
+        number = first_year_to_open(cluster)
+        year = ProgramYear(year=number, ordinal=number - cluster.first_year + 1)
+    else:
+        year = ProgramYear(year=last.year + 1, ordinal=last.ordinal + 1) if last else ProgramYear(ordinal=1)
     year.full_clean()
     year.save(force_insert=True)
     record_change(year, by=by, old="", new=year.state)
     return year
+
+
+def first_year_to_open(cluster: Cluster) -> int:
+    """A cluster that starts using the portal during its programme begins with the current year."""
+    current = year_of(today())
+    return current if cluster.first_year <= current < cluster.first_year + cluster.years else cluster.first_year
 
 
 @transaction.atomic

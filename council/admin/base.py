@@ -37,7 +37,9 @@ class ShortenedValues(ObjDiffDisplay):
 
 
 class ReadableValues(HistoricalRecordContextHelper):
-    """What a history says of a change: values as forms show them."""
+    """What a history says of a change: values as forms show them. Fields in ``private`` are left out."""
+
+    private = ()
 
     def context_for_delta_changes(self, delta):
         """Also of columns that no form writes, such as the state; of none that nobody gave words."""
@@ -47,7 +49,7 @@ class ReadableValues(HistoricalRecordContextHelper):
         ]
         pairs = [(name, getattr(delta.old_record, name), getattr(delta.new_record, name)) for name in unwritten]
         changes = [*delta.changes, *(ModelChange(*pair) for pair in pairs if pair[1] != pair[2])]
-        named = [one for one in changes if one.field not in unnamed]
+        named = [one for one in changes if one.field not in unnamed and one.field not in self.private]
         return super().context_for_delta_changes(dataclasses.replace(delta, changes=named))
 
     def prepare_delta_change_value(self, change, value):

@@ -1,9 +1,7 @@
-"""Institutions, the seats of the council with their history, and the rules under which it decides."""
+"""Institutions, the seats of the council with their history, and appointments to them."""
 
 from django.contrib import admin
 from django.contrib.auth import get_user_model
-from django.shortcuts import redirect
-from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from core.admin.admin import choice_filter, jalali_year_filter
@@ -11,10 +9,10 @@ from council import services
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
 from council.forms import SeatElectionForm
 from council.importing.seats import blank_seats, seats_importer
-from council.models import CouncilRule, Decision, Institution, MailRule, Seat, SeatElection
+from council.models import Institution, Seat, SeatElection
+from council.proposal_links import asked_proposal, back_to_proposal
 from council.services.elections import tell_seated
 from filing.versions import VersionedAdmin
-from persian.digits import localised
 from persian.jalali import today
 from spreadsheets.importing.admin import ImportingAdmin
 
@@ -25,6 +23,7 @@ class InstitutionAdmin(CouncilAdmin, admin.ModelAdmin):
     list_filter = ["kind", "is_support_institution", "is_reported", "is_sample"]
     search_fields = ["name", "name_en", "short_name", "key"]
     fields = ["key", ("name", "name_en"), "short_name", ("kind", "is_support_institution"), "website"]
+    generated = ("key", "name_en", "name")
     fixed = ["key"]  # the key is the address of the institution's page: it never changes
 
 
@@ -52,17 +51,25 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
         ("person", "person_en"),
         ("role", "is_voting"),
         "institution",
-        "alternate_for",
-        ("user", "email"),
-        ("decree_number", "decree_on"),
+        ("email", "mobile"),
         ("valid_from", "valid_to"),
+        ("user", "alternate_for"),
+        ("decree_number", "decree_on"),
     ]
 
     def get_fields(self, request, obj=None):
-        """A read-only account would be a link to a page that only administrators may open."""
+        """Readers see no contact details, and the account as text: its page is for administrators only."""
         if obj is None or self.has_change_permission(request, obj):
             return self.fields
-        return [("account", "email") if row == ("user", "email") else row for row in self.fields]
+        return [("account", "alternate_for") if "user" in row else row for row in self.fields if "mobile" not in row]
+
+    def get_changeform_initial_data(self, request):
+        return {"valid_from": today()} | super().get_changeform_initial_data(request)
+
+    def get_historical_record_context_helper(self, request, historical_record):
+        helper = super().get_historical_record_context_helper(request, historical_record)
+        helper.private = () if self.has_change_permission(request) else ("email", "mobile")
+        return helper
 
     def get_readonly_fields(self, request, obj=None):
         return [*super().get_readonly_fields(request, obj), "account"]
@@ -86,77 +93,6 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
 
     def blank_sheet(self):
         return blank_seats()
-
-
-@admin.register(CouncilRule)
-class CouncilRuleAdmin(CouncilAdmin, admin.ModelAdmin):
-    """A rule under which something was adopted stays as it was: a new rule begins on a later day."""
-
-    list_display = ["valid_from", "shown_quorum", "shown_second_call", "shown_majority", "chair_casting_vote"]
-    fields = [
-        "valid_from",
-        ("quorum_numerator", "quorum_denominator"),
-        ("second_call_numerator", "second_call_denominator"),
-        ("majority_numerator", "majority_denominator"),
-        "chair_casting_vote",
-        "interested_count",
-    ]
-
-    def has_change_permission(self, request, obj=None):
-        return not is_used(obj) and super().has_change_permission(request, obj)
-
-    def has_delete_permission(self, request, obj=None):
-        return not is_used(obj) and super().has_delete_permission(request, obj)
-
-    @admin.display(description=_("quorum"))
-    def shown_quorum(self, rule):
-        return fraction(rule.quorum_numerator, rule.quorum_denominator)
-
-    @admin.display(description=_("second-call quorum"))
-    def shown_second_call(self, rule):
-        return fraction(rule.second_call_numerator, rule.second_call_denominator)
-
-    @admin.display(description=_("majority"))
-    def shown_majority(self, rule):
-        return fraction(rule.majority_numerator, rule.majority_denominator)
-
-
-@admin.register(MailRule)
-class MailRuleAdmin(CouncilAdmin, admin.ModelAdmin):
-    """A rule under which the members were asked stays as it was: a new rule begins on a later day."""
-
-    list_display = ["valid_from", "shown_answers", "shown_majority", "majority_of"]
-    fields = [
-        "valid_from",
-        ("answers_numerator", "answers_denominator"),
-        ("majority_numerator", "majority_denominator"),
-        "majority_of",
-    ]
-
-    def has_change_permission(self, request, obj=None):
-        is_used = obj is not None and obj.ballots.exists()
-        return not is_used and super().has_change_permission(request, obj)
-
-    def has_delete_permission(self, request, obj=None):
-        is_used = obj is not None and obj.ballots.exists()
-        return not is_used and super().has_delete_permission(request, obj)
-
-    @admin.display(description=_("responses required"))
-    def shown_answers(self, rule):
-        return fraction(rule.answers_numerator, rule.answers_denominator)
-
-    @admin.display(description=_("majority"))
-    def shown_majority(self, rule):
-        return fraction(rule.majority_numerator, rule.majority_denominator)
-
-
-def is_used(rule):
-    """Whether a decision was adopted under the rule; its snapshot names the rule by its first day."""
-    return rule is not None and Decision.objects.filter(snapshot__rule__valid_from=rule.key).exists()
-
-
-def fraction(parts, whole):
-    return _("%(parts)s of %(whole)s") % {"parts": localised(parts), "whole": localised(whole)}
 
 
 @admin.register(SeatElection)
@@ -190,13 +126,12 @@ class SeatElectionAdmin(CouncilAdmin, admin.ModelAdmin):
         """The form asked the same questions; what changed in between is refused by the service."""
         services.propose_election(election=obj, by=request.user)
 
+    def add_view(self, request, form_url="", extra_context=None):
+        return super().add_view(request, form_url, {"proposal": asked_proposal(request)} | (extra_context or {}))
+
     def response_add(self, request, obj, post_url_continue=None):
         """Back to the proposal in the meeting's editor."""
-        item = obj.decision.agenda_item
-        if item.meeting.is_between:
-            return redirect("admin:council_decision_ballot", obj.decision_id)
-        board = reverse("admin:council_meeting_board", args=[item.meeting_id])
-        return redirect(f"{board}?item={item.pk}#dec-{obj.decision_id}")
+        return back_to_proposal(obj.decision)
 
 
 def desk_people():

@@ -4,10 +4,10 @@ from django.contrib import admin, messages
 from django.core.exceptions import ValidationError
 from django.db.models import OuterRef
 from django.shortcuts import redirect
-from django.urls import path
+from django.urls import path, reverse
 from django.utils.translation import gettext_lazy as _
 
-from core.admin.admin import WorkingDaysAdmin, column, jalali_year_filter
+from core.admin.admin import DeclaredList, WorkingDaysAdmin, column, jalali_year_filter
 from core.db.pagination import how_many
 from council import services
 from council.admin import files, meeting_dates, moving, papers, revoking, second_call
@@ -15,7 +15,7 @@ from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin,
 from council.editor import lines, views
 from council.editor.drafts import stash_unsent
 from council.forms import AgendaItemForm, GuestForm, MeetingForm, item_label, newest_held
-from council.models import AgendaItem, Attendance, Decision, Meeting, Remark
+from council.models import AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark
 from filing.versions import VersionedAdmin, readable
 from persian.digits import localised
 from persian.jalali import today
@@ -42,6 +42,11 @@ class RemarkInline(TypedAdmin, admin.TabularInline):
     extra = 0
     autocomplete_fields = ["institution", "seat"]
     fields = ["institution", "seat", "person", "text"]
+
+
+class MeetingList(DeclaredList):
+    def url_for_result(self, result):
+        return reverse("admin:council_meeting_board", args=[result.pk])
 
 
 class RowsShownAdmin:
@@ -113,6 +118,16 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
     def response_post_save_add(self, request, obj):
         """A new meeting is written on in the editor."""
         return redirect("admin:council_meeting_board", obj.pk)
+
+    def response_post_save_change(self, request, obj):
+        return redirect("admin:council_meeting_board", obj.pk)
+
+    def get_changelist(self, request, **kwargs):
+        return MeetingList
+
+    def add_view(self, request, form_url="", extra_context=None):
+        context = {"lacks_year": not ProgramYear.objects.filter(end__gte=today()).exists()}
+        return super().add_view(request, form_url, context | (extra_context or {}))
 
     def has_delete_permission(self, request, obj=None):
         is_draft = obj is None or obj.state == Meeting.State.DRAFT

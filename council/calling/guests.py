@@ -33,7 +33,10 @@ class Guest:
 
     @property
     def mobile(self) -> str:
-        return (self.account and self.account.mobile) or ""
+        """The number of the account, else the one that was noted with a seat."""
+        if self.account and self.account.mobile:
+            return self.account.mobile
+        return next((seat.mobile for seat in self.seats if seat.mobile), "")
 
     @property
     def address(self) -> str:

@@ -126,6 +126,10 @@ class DecisionLine:
         return [*self.cells.values(), *(cell for _elector, cell in self.votes)]
 
     @property
+    def has_typed_votes(self):
+        return is_typed([self.cells["mode"], self.cells["chair"], *self.counts, *(cell for _one, cell in self.votes)])
+
+    @property
     def has_more(self):
         return self.asks_the_time or is_typed(self.cells[name] for name in ("at", "until", "supersedes", "text_en"))
 
@@ -162,6 +166,11 @@ class ItemLine:
             return True
         is_untouched = item.state == AgendaItem.State.OPEN and not self.decisions
         return not item.meeting.is_open and (bool(undecided) or is_untouched)
+
+    @property
+    def can_remove(self):
+        """An item with proposals or action items is withdrawn instead."""
+        return not (self.decisions or self.actions or (self.item.confidential_until and self.item.files_kept))
 
     @property
     def is_put_off(self):

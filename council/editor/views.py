@@ -20,11 +20,12 @@ from core.forms.errors import refusal_told
 from council.calling.paper import unreached
 from council.calling.proposals import last_sent
 from council.editor import capture, drafts
-from council.editor.acts import MAY_MOVE, SETTLE, number, perform
+from council.editor.acts import SETTLE, number, perform
 from council.editor.cells import BASE, base_of, conflicts, fill, unsaved
 from council.editor.leftovers import leftovers, unsaved_texts
 from council.editor.reading import Reader, owners_of, with_rule
 from council.editor.saving import save_form
+from council.editor.steps import may_take, next_steps
 from council.models import AgendaItem, Decision, EditorDraft, Meeting
 from council.templatetags.council import meeting_name
 from persian.digits import localised
@@ -32,19 +33,6 @@ from persian.direction import reference
 from persian.jalali import today
 
 State = Meeting.State
-STEPS = {  # the words on the buttons
-    State.CALLED: gettext_lazy("Call the meeting"),
-    State.HELD: gettext_lazy("Mark as held"),
-    State.CONFIRMED: gettext_lazy("Finalise the minutes"),
-    State.PUBLISHED: gettext_lazy("Publish the minutes"),
-    State.CANCELLED: gettext_lazy("Cancel the meeting"),
-}
-DOES = {  # what a step does, beside its button
-    State.CALLED: gettext_lazy("All seat holders will be sent an invitation."),
-    State.HELD: gettext_lazy("You can then record decisions. This can be undone."),
-    State.CONFIRMED: gettext_lazy("The minutes will be finalised. You can reopen them until they are published."),
-    State.PUBLISHED: gettext_lazy("The minutes will be permanently public and will be sent to members."),
-}
 BACK = {  # what is taken back, and what that does
     State.HELD: (gettext_lazy("Mark as not held"), gettext_lazy("The meeting will return to its previous status.")),
     State.CONFIRMED: (
@@ -56,6 +44,7 @@ BACK = {  # what is taken back, and what that does
         gettext_lazy("The meeting will return to draft. Anyone notified of the cancellation will be invited again."),
     ),
 }
+STATUS = {State.DRAFT: "draft", State.CALLED: "run", State.HELD: "run", State.CANCELLED: "stop"}  # CSS classes
 SENT_BACK = 422
 RECEIPT = re.compile(r"[a-z0-9]{1,20}")  # what the script names a form that it sends
 
@@ -268,6 +257,8 @@ def context_of(board, user):
         "meeting": board.meeting,
         "is_editable": is_editable,
         "may_decide": is_editable and user.has_perm("council.adopt_decision"),
+        "is_held": board.meeting.state == State.HELD,
+        "is_upcoming": board.meeting.is_open and board.meeting.held_on > today(),
         "item_kinds": AgendaItem.Kind.choices,
     }
 
@@ -278,8 +269,9 @@ def show(request, board, *, refusals=(), status=200):
     context |= {
         "opts": Meeting._meta,
         "base": base_of(board.cells),
-        "steps": steps_of(meeting, user),
-        "does": [(STEPS[state], DOES[state]) for state, _words in steps_of(meeting, user) if state in DOES],
+        "steps": next_steps(board, user),
+        "status": STATUS.get(meeting.state, "done"),
+        "may_cancel": may_take(meeting, State.CANCELLED, user),
         "back": BACK.get(meeting.state) if user.has_perm("council.publish_meeting") and not meeting.source_id else None,
         "may_call_second": may_call_second(board, user),
         "on_paper": len(unreached(meeting)),
@@ -292,15 +284,6 @@ def show(request, board, *, refusals=(), status=200):
         "focus": request.GET.get("item", "") or "",
     }
     return render(request, "admin/council/editor.html", context, status=status)
-
-
-def steps_of(meeting, user):
-    """The steps that this person may take now, in the order of the states: (state, words on the button).
-
-    Nobody is invited to a day that is over: such a meeting is recorded as held.
-    """
-    following = Meeting.TRANSITIONS[meeting.state] - ({State.CALLED} if meeting.held_on < today() else set())
-    return [(state, words) for state, words in STEPS.items() if state in following and user.has_perm(MAY_MOVE[state])]
 
 
 @require_POST

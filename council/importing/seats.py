@@ -12,6 +12,7 @@ from council.importing.institutions import Institutions
 from council.loading.removal import delete_with_history
 from council.models import Institution, Seat
 from filing.models import ImportBatch
+from persian.contacts import read_mobile
 from persian.digits import localised
 from persian.jalali import format_day
 from spreadsheets.export.labels import export_label
@@ -42,6 +43,12 @@ COLUMNS = (
     ),
     Column("is_voting", gettext_lazy("Has a vote"), ("حق رأی", "دارای حق رأی", "رأی", "Voting")),
     Column("email", gettext_lazy("E-mail address"), ("ایمیل", "رایانامه", "پست الکترونیک", "Email"), join=FIRST),
+    Column(
+        "mobile",
+        gettext_lazy("Mobile number"),
+        ("شماره همراه", "تلفن همراه", "موبایل", "شماره موبایل", "همراه", "Mobile"),
+        join=FIRST,
+    ),
     Column("decree_number", gettext_lazy("Decree number"), ("شماره حکم", "حکم", "شماره ابلاغ")),
     Column("decree_on", gettext_lazy("Decree date"), ("تاریخ حکم", "تاریخ ابلاغ")),
     Column("valid_from", gettext_lazy("From day"), ("از", "از تاریخ", "شروع", "تاریخ شروع", "شروع عضویت", "From")),
@@ -88,6 +95,7 @@ class Seats(Records):
             role=line.choice("role", self.roles, Seat.Role.choices, otherwise=None),
             institution=self.institutions.one(line, "institution"),
             is_voting=self.has_vote(line),
+            mobile=mobile_in(line),
         )
         if any(other.role == seat.role for other in at_the_same_time(seat, self.held)):
             raise PassedOver(_("This person already holds a seat with this role in that period."))
@@ -128,6 +136,15 @@ class Seats(Records):
         record.full_clean()
         record.save(force_insert=True)
         return record
+
+
+def mobile_in(line: Line) -> str:
+    """A number that cannot receive an SMS is left out with a warning; the seat is still imported."""
+    try:
+        return read_mobile(line.text("mobile"))
+    except ValidationError:
+        line.warn(_("“%(number)s” is not a mobile number and was left out.") % {"number": line.text("mobile")})
+        return ""
 
 
 def at_the_same_time(seat: Seat, seats: dict[str, list[Seat]]) -> list[Seat]:

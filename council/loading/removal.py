@@ -103,7 +103,7 @@ def remove_letters(meetings, seats, items):
     for pk in items.values_list("pk", flat=True):
         of_these |= Q(key__startswith=f"{reminders.KIND}/{pk}/")
     users = get_user_model().objects.filter(is_sample=True)
-    addresses = set(users.values_list("email", "mobile")) | set(seats.values_list("email", "email"))
+    addresses = set(users.values_list("email", "mobile")) | set(seats.values_list("email", "mobile"))
     of_these |= Q(to__in={one for pair in addresses for one in pair if one})
     papers = BallotPaper.objects.filter(Q(seat__in=seats) | Q(ballot__decision__agenda_item__meeting__in=meetings))
     for pk, ballot in papers.values_list("pk", "ballot"):

@@ -17,7 +17,7 @@ from council.models.decision import Decision
 from council.models.institution import Seat
 from council.models.voting import Vote
 from persian.fields import NormalisedCharField, optional_link, part_of, required_link, user_link
-from persian.jalali import today
+from persian.jalali import format_day, today
 from post.models import Message
 
 
@@ -77,7 +77,7 @@ class MailRule(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.majority_numerator}/{self.majority_denominator} {self.get_majority_of_display()}"
+        return _("Rule from %(day)s") % {"day": format_day(self.valid_from)}
 
     @property
     def answers(self) -> Fraction:

@@ -13,7 +13,16 @@ from simple_history.models import HistoricalRecords
 from core.db import periods
 from core.db.constraints import always, once
 from council.models.cluster import in_language
-from persian.fields import EmailField, NormalisedCharField, SortKeyField, WebsiteField, optional_link, user_link
+from persian.fields import (
+    EmailField,
+    MobileField,
+    NormalisedCharField,
+    SortKeyField,
+    WebsiteField,
+    optional_link,
+    user_link,
+)
+from persian.jalali import format_day
 from persian.pairs import shown
 from persian.text import search_key
 
@@ -103,6 +112,13 @@ class Seat(models.Model):
     is_voting = models.BooleanField(_("has a vote"), default=True)
     alternate_for = optional_link("self", _("alternate for"), related_name="alternates")
     email = EmailField(_("email address for invitations (never public)"), blank=True)
+    mobile = MobileField(
+        _("mobile number for invitations (never public)"),
+        max_length=16,
+        blank=True,
+        db_default="",
+        help_text=_("Invitations go by SMS when there is no email address."),
+    )
     decree_number = NormalisedCharField(_("decree number"), max_length=60, blank=True)
     decree_on = models.DateField(_("decree date"), null=True, blank=True)
     valid_from = models.DateField(_("start date"))
@@ -254,7 +270,7 @@ class CouncilRule(models.Model):
         ]
 
     def __str__(self):
-        return f"{self.quorum_numerator}/{self.quorum_denominator}"
+        return _("Rule from %(day)s") % {"day": format_day(self.valid_from)}
 
     def quorum(self, call):
         """The share of voting seats that must be present at the first (1) or second (2) call."""

@@ -3,31 +3,27 @@
 from django import template
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
+from council import proposal_links as links
 from council import subjects
 from council.calling.proposals import shown_proposals
-from council.models import Cluster
+from council.models import Cluster, MailRule
+from council.rule_sentences import MAIL_RULE, MEETING_RULE
 from persian.digits import localised
 from persian.direction import reference
-from persian.numbers import number as shown
 
 register = template.Library()
-FRACTIONS = {
-    (1, 2): gettext_lazy("half"),
-    (1, 3): gettext_lazy("one third"),
-    (2, 3): gettext_lazy("two thirds"),
-    (1, 4): gettext_lazy("one quarter"),
-    (3, 4): gettext_lazy("three quarters"),
-    (3, 5): gettext_lazy("three fifths"),
-}
 
 
-@register.simple_tag
-def fraction(part, whole):
-    """«دوسوم»: the share that a rule asks for, as people say it; a rare one in figures."""
-    rare = _("%(part)s of every %(whole)s") % {"part": shown(part), "whole": shown(whole)}
-    return FRACTIONS.get((part, whole), rare)
+@register.filter
+def rule_sentences(rule):
+    """(label, sentence) for each share of a voting rule."""
+    return [(one.label, one.of(rule)) for one in (MAIL_RULE if isinstance(rule, MailRule) else MEETING_RULE)]
+
+
+@register.filter
+def proposal_url(decision):
+    return links.proposal_url(decision)
 
 
 @register.simple_tag

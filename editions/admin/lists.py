@@ -11,6 +11,7 @@ from accounts.waiting import Queue, WaitsFilter
 from actionplans.forms import editable_proposals
 from core.admin.pages import REFUSED, for_who_may
 from council.models import Decision
+from council.proposal_links import back_to_proposal
 from editions.admin.desk import ProposeForm, edition_prepare, edition_years
 from editions.models import YearEdition
 from editions.services import propose_edition, withdraw_edition
@@ -25,7 +26,8 @@ def edition_propose(request, pk):
     is_posted = request.method == "POST"
     form = ProposeForm(request.POST if is_posted else None, user=request.user, initial={"edition": tied})
     if is_posted and act(request, decision, tied, form):
-        return redirect("admin:editions_propose", decision.pk)
+        is_withdrawn = request.POST.get("act") == "withdraw"
+        return redirect("admin:editions_propose", decision.pk) if is_withdrawn else back_to_proposal(decision)
     context = admin.site.each_context(request) | {
         "opts": YearEdition._meta,
         "title": _("Publish an annual report by decision"),

@@ -10,6 +10,7 @@ from actionplans.forms import editable_proposals
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
 from council.models import Decision
+from council.proposal_links import back_to_proposal
 from filing.admin import ReadOnlyAdmin
 from handover import services
 from handover.admin.forms import ClosingForm
@@ -26,7 +27,8 @@ def closing_propose(request, pk):
     form = ClosingForm(request.POST if request.method == "POST" else None, initial=initial)
     if form.is_valid():
         if act(request, decision, form):
-            return redirect("admin:handover_closing", decision.pk)
+            is_withdrawn = request.POST.get("act") == "withdraw"
+            return redirect("admin:handover_closing", decision.pk) if is_withdrawn else back_to_proposal(decision)
         closing = HandoverClosing.objects.filter(decision=decision).first()
     context = admin.site.each_context(request) | {
         "opts": HandoverClosing._meta,

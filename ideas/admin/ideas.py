@@ -19,6 +19,7 @@ from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
 from council.models import Decision
+from council.proposal_links import back_to_proposal
 from filing.admin import ReadOnlyAdmin
 from filing.versions import VersionedAdmin, VersionedModelForm
 from ideas import queues, services
@@ -40,7 +41,7 @@ def ideas_propose(request, pk):
         with refusal_in(form):
             services.propose_ideas(decision=decision, by=request.user, **form.cleaned_data)
             messages.success(request, _("The ideas are linked to the decision and will be decided when it is adopted."))
-            return back_to_meeting(decision)
+            return back_to_proposal(decision)
     context = admin.site.each_context(request) | {
         "opts": Idea._meta,
         "title": _("Put ideas to the council"),
@@ -49,14 +50,6 @@ def ideas_propose(request, pk):
         "is_open": editable_proposals().filter(pk=decision.pk).exists(),
     }
     return render(request, "admin/ideas/propose.html", context, status=REFUSED if form.errors else 200)
-
-
-def back_to_meeting(decision):
-    """To the proposal in the meeting's editor, from which the page was opened."""
-    item = decision.agenda_item
-    return redirect(
-        f"{reverse('admin:council_meeting_board', args=[item.meeting_id])}?item={item.pk}#dec-{decision.pk}"
-    )
 
 
 FINAL = Q(scores__is_final=True)
@@ -140,7 +133,7 @@ class IdeaCallAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHist
     working_days = ("closes_on",)
     list_display = ["shown_title", "shown_days", "shown_ideas", "is_sample"]
     search_fields = ["title", "title_en"]
-    prepopulated_fields = {"slug": ["title_en"]}
+    generated = ("slug", "title_en", "title")
     actions = None
     filter_horizontal = []
     formfield_overrides = CouncilAdmin.formfield_overrides | {

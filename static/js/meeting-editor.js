@@ -103,7 +103,7 @@
       tie.hidden = !yes || yes !== no;
     }
     if (event.target === line) understand();
-    else if (event.target.closest(".seats")) count();
+    else if (event.target.closest(".seats")) { count(); offerSteps(); }
   });
   const bringIn = () => {
     const kept = localStorage.getItem(key), body = new URLSearchParams(kept ?? "");
@@ -159,6 +159,20 @@
     shown.textContent = digits(people.size);
     mark.className = met ? "mark done" : "mark late";
     mark.textContent = met ? quorum.dataset.met : quorum.dataset.unmet;
+  };
+
+  /* A step that waited for an agenda item or for the attendance can be taken as soon as that is there. */
+  const offerSteps = () => {
+    const isMet = {
+      agenda: items().length > 0,
+      attendance: [...form.querySelectorAll(".seats > li")].every(seat => seat.querySelector("[type=radio]:checked")),
+    };
+    for (const button of form.querySelectorAll("button[data-needs]")) {
+      if (!isMet[button.dataset.needs]) continue;
+      button.disabled = false;
+      button.classList.add("default");
+      document.getElementById(button.getAttribute("aria-describedby")).querySelector("[data-reason]")?.remove();
+    }
   };
 
   /* What the quick line means, before it is added. */
@@ -270,6 +284,7 @@
     }
     form.elements.base.value = JSON.stringify(known);
     document.getElementById("no-items")?.remove();
+    offerSteps();
     const choice = form.elements["c-item"], chosen = choice.value;
     for (const option of shell.querySelectorAll(":scope > select > option")) {
       const old = [...choice.options].find(one => one.value === option.value);

@@ -299,10 +299,11 @@ def test_the_key_of_an_institution_and_its_website_are_kept_safe(desk):
     assert errors_of(desk.post(reverse("admin:council_institution_add"), data)) == ["website"]
     assert desk.post(reverse("admin:council_institution_add"), data | {"website": "tvto.ir"}).status_code == 302
     made = Institution.objects.get()
+    key = made.key
     assert made.website == "https://tvto.ir"
     desk.post(change_url(made), data | {"key": "other", "website": ""})
     made.refresh_from_db()
-    assert (made.key, made.website) == ("tvto", "")
+    assert (made.key, made.website) == (key, "")
 
 
 @pytest.mark.parametrize("model", ["source", "statement"])

@@ -5,10 +5,8 @@ import re
 
 import pytest
 from django.urls import reverse
-from django.utils import translation
 
 from council.models import Attendance, Decision, Meeting, Remark, Section, Statement
-from council.templatetags.council import fraction
 from tests import build
 
 pytestmark = pytest.mark.django_db
@@ -165,14 +163,9 @@ def test_the_composition_lists_seats_of_today_in_the_order_of_roles_and_former_o
     assert "<bdi>پ</bdi>" not in current
     assert "<bdi>پ</bdi>" in former
     assert "۲ عضو دارای رأی" in page
-    assert "دست‌کم دوسوم اعضای دارای رأی" in page
-    assert "بیش از نصف آرای موافق و مخالف" in page
+    assert "نشست با حضور دست‌کم دوسوم اعضای دارای حق رأی رسمیت می‌یابد." in page
+    assert "پیشنهاد با موافقت بیش از نیمی از رأی‌دهندگان تصویب می‌شود." in page
     assert "نرم‌افزار" in page
-
-
-def test_a_rare_share_is_said_in_figures():
-    with translation.override("fa"):
-        assert [str(fraction(1, 3)), str(fraction(5, 7))] == ["یک‌سوم", "۵ سهم از ۷ سهم"]
 
 
 def test_the_meetings_stand_newest_first_whatever_their_year(client):

@@ -1,0 +1,56 @@
+"""Which year the planning pages open, and the switch between years."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.urls import reverse
+
+from council.models import ProgramYear
+from persian.jalali import today, year_of
+
+State = ProgramYear.State
+
+
+@dataclass(frozen=True)
+class YearSwitch:
+    years: list[tuple[ProgramYear, str]]
+    chosen: ProgramYear | None
+    next_url: str
+
+    @property
+    def has_choice(self) -> bool:
+        return bool(self.next_url) or any(year != self.chosen for year, _url in self.years)
+
+
+def default_year() -> ProgramYear | None:
+    """The current year; without one, the year in planning that is nearest to it. One query."""
+    current, years = year_of(today()), list(ProgramYear.objects.all())
+    candidates = [year for year in years if year.year == current or year.state == State.PLANNING]
+    return min(candidates, key=lambda year: (abs(year.year - current), -year.year), default=None)
+
+
+def page_of(year: ProgramYear) -> str:
+    """Where the work on a year goes on: its starting point, its drafts, or its overview."""
+    if year.state != State.PLANNING:
+        name = "admin:actionplans_year"
+    elif not year.plans.exists():
+        name = "admin:actionplans_begin"
+    else:
+        name = "admin:actionplans_sheet" if year.plans.proposable().exists() else "admin:actionplans_year"
+    return reverse(name, args=[year.year])
+
+
+def planning_url(year: int) -> str:
+    """Leads to the year's page, or offers to open the year."""
+    return f"{reverse('admin:actionplans_planning')}?year={year}"
+
+
+def year_switch(user: Any, chosen: ProgramYear | None) -> YearSwitch:
+    """Oldest first. Readers switch between the overviews. One query."""
+    years, may_plan = list(ProgramYear.objects.order_by("year")), user.has_perm("actionplans.add_actionplan")
+    links = [
+        (year, planning_url(year.year) if may_plan else reverse("admin:actionplans_year", args=[year.year]))
+        for year in years
+    ]
+    may_open = chosen is not None and may_plan and user.has_perm("council.add_programyear")
+    return YearSwitch(links, chosen, planning_url(years[-1].year + 1) if may_open else "")

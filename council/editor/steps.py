@@ -1,0 +1,71 @@
+"""The steps that a meeting can take next, and what each still needs."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.utils.translation import gettext_lazy as _
+
+from council.editor.acts import MAY_MOVE
+from council.editor.board import Board
+from council.models import Decision, Meeting
+from persian.jalali import today
+
+State = Meeting.State
+LABELS = {
+    State.CALLED: _("Call the meeting"),
+    State.HELD: _("Mark as held"),
+    State.CONFIRMED: _("Finalise the minutes"),
+    State.PUBLISHED: _("Publish the minutes"),
+}
+EFFECTS = {
+    State.CALLED: _("All seat holders will be sent an invitation."),
+    State.HELD: _("You can then record decisions. This can be undone."),
+    State.CONFIRMED: _("The minutes will be finalised. You can reopen them until they are published."),
+    State.PUBLISHED: _("The minutes will be permanently public and will be sent to members."),
+}
+NEEDS = {  # the editor's script watches “agenda” and “attendance”, which can be met without loading the page
+    "details": _("Enter the start time and the place first."),
+    "agenda": _("Add an agenda item first."),
+    "decisions": _("Adopt, reject, defer or withdraw every proposed decision first."),
+    "attendance": _("Record everyone’s attendance first."),
+}
+
+
+@dataclass(frozen=True)
+class Step:
+    """``needs``: a key of ``NEEDS``, or empty when the step can be taken."""
+
+    state: str
+    label: Any
+    effect: Any
+    needs: str
+
+    @property
+    def reason(self) -> Any:
+        return NEEDS.get(self.needs, "")
+
+
+def may_take(meeting: Meeting, state: State, user: Any) -> bool:
+    """Nobody is invited to a day that is over, and a meeting is not held before its day."""
+    is_early = state == State.HELD and meeting.held_on > today()
+    is_late = state == State.CALLED and meeting.held_on < today()
+    return state in Meeting.TRANSITIONS[meeting.state] and not (is_early or is_late) and user.has_perm(MAY_MOVE[state])
+
+
+def next_steps(board: Board, user: Any) -> list[Step]:
+    states = [state for state in LABELS if may_take(board.meeting, state, user)]
+    return [Step(state, LABELS[state], EFFECTS[state], missing_for(board, state)) for state in states]
+
+
+def missing_for(board: Board, state: State) -> str:
+    meeting = board.meeting
+    if state == State.CALLED:
+        if meeting.starts_at is None or not meeting.place:
+            return "details"
+        return "" if board.items else "agenda"
+    if state != State.CONFIRMED:
+        return ""
+    if any(one.decision.state == Decision.State.PROPOSED for line in board.items for one in line.decisions):
+        return "decisions"
+    is_recorded = all(line.presence.shown not in ("", "unknown") for line in board.seats)
+    return "" if is_recorded or meeting.source_id else "attendance"

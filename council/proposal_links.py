@@ -1,0 +1,29 @@
+"""The way back from a page that links something to a proposal."""
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.urls import reverse
+
+from council.models import Decision
+from persian.digits import sent_number
+
+
+def proposal_url(decision: Any) -> str:
+    """The proposal in its meeting's editor, or its page among the decisions by correspondence."""
+    item = decision.agenda_item
+    if item.meeting.is_between:
+        return reverse("admin:council_decision_ballot", args=[decision.pk])
+    return f"{reverse('admin:council_meeting_board', args=[item.meeting_id])}?item={item.pk}#dec-{decision.pk}"
+
+
+def back_to_proposal(decision: Any) -> HttpResponse:
+    return redirect(proposal_url(decision))
+
+
+def asked_proposal(request: HttpRequest) -> Decision | None:
+    """The proposal from which the user came, named by ``?decision=``."""
+    key = sent_number(request.GET.get("decision", "")[:18])
+    proposals = Decision.objects.visible_to(request.user).select_related("agenda_item__meeting")
+    return None if key is None else proposals.filter(pk=key).first()

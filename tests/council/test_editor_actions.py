@@ -1,0 +1,87 @@
+"""The editor offers only what can be done in the state of the meeting, the item and the proposal."""
+
+import datetime as dt
+import re
+
+import pytest
+from django.urls import reverse
+
+from actionplans.models import Funding
+from council.models import AgendaItem, Decision, Meeting
+from council.proposal_links import proposal_url
+from persian.jalali import today
+from tests import build
+from tests.council.editing import board, post, table_meeting
+
+pytestmark = pytest.mark.django_db
+BUTTON = re.compile(r'<button[^>]*?name="act"\s+value="([a-z]+(?:-[a-z]+)?)[-\d]*"([^>]*)>')
+ALWAYS = {"save", "carry", "capture", "down"}
+
+
+@pytest.fixture
+def meeting(client, facilitator):
+    client.force_login(facilitator)
+    return table_meeting()
+
+
+def offered(client, meeting):
+    found = BUTTON.findall(client.get(board(meeting)).text)
+    return {act for act, rest in found if "disabled" not in rest} - ALWAYS
+
+
+def test_the_buttons_follow_the_state(client, meeting, case):
+    build.decision(meeting.agenda.get())
+    coming = {"held_on": today() + dt.timedelta(days=7), "starts_at": dt.time(10), "place": "تالار"}
+    prepare = {"postpone", "shelve", "defer", "withdraw", "move-cancelled"}
+    states = [
+        ({"state": "draft", **coming}, "open", "proposed", prepare | {"move-called"}),
+        ({"state": "draft", **coming, "place": ""}, "open", "proposed", prepare),
+        ({"state": "called", **coming}, "open", "proposed", prepare),
+        ({"state": "called", "held_on": today()}, "open", "proposed", prepare | {"move-held", "rest"}),
+        ({}, "open", "proposed", {"rest", "done", "postpone", "shelve", "adopt", "reject", "defer", "withdraw"}),
+        ({}, "done", "deferred", {"rest", "reopen", "propose", "withdraw"}),
+    ]
+
+    for fields, item, decision, expected in states:
+        with case(meeting=fields, item=item):
+            Meeting.objects.update(**{"state": "held"} | fields)
+            AgendaItem.objects.update(state=item)
+            Decision.objects.update(state=decision)
+            assert offered(client, meeting) == expected
+
+
+def test_an_empty_item_can_be_deleted_and_the_minutes_are_finalised_after_the_attendance(client, meeting):
+    assert offered(client, meeting) & {"drop", "move-confirmed"} == {"drop"}
+
+    post(client, meeting, "rest")
+
+    assert "move-confirmed" in offered(client, meeting)
+
+
+def test_the_list_opens_a_meeting_in_the_editor(client, meeting):
+    page = client.get(reverse("admin:council_meeting_changelist")).text
+
+    assert f'href="{board(meeting)}' in page
+    assert reverse("admin:council_meeting_change", args=[meeting.pk]) not in page
+
+
+def test_every_page_that_links_something_to_a_proposal_leads_back_to_it(client, meeting):
+    decision = build.decision(meeting.agenda.get())
+    links = re.findall(r'class="tie [^"]*" href="([^"]+)"', client.get(board(meeting)).text)
+
+    pages = {link: client.get(link).text for link in links}
+
+    assert len(pages) >= 5
+    assert [link for link, page in pages.items() if proposal_url(decision) not in page] == []
+
+
+def test_a_pledge_is_added_for_a_proposal_and_leads_back_to_the_meeting(client, meeting):
+    decision, plan = build.decision(meeting.agenda.get()), build.plan(year=meeting.year)
+    page = client.get(reverse("admin:actionplans_funding_propose", args=[decision.pk])).text
+    add = re.search(rf'href="({reverse("admin:actionplans_funding_add")}[^"]*)"', page)[1]
+    typed = {"plan": plan.pk, "institution": build.institution("payer").pk, "kind": Funding.Kind.values[0]}
+
+    offer = client.post(add, typed | {"subject": "غرفه", "pledged": "1000", "pledged_on": "1403/02/01"})
+    proposed = client.post(offer.url, {"fundings": client.get(offer.url).context["form"]["fundings"].value()})
+
+    assert (proposed.url, Funding.objects.get().decision) == (proposal_url(decision), decision)
