@@ -255,7 +255,8 @@ def test_the_list_weighs_by_the_call(client, facilitator, supervisor):
 def test_a_call_is_written_by_hand_with_persian_digits(client, facilitator):
     client.force_login(facilitator)
     typed = {
-        "title": "فراخوان تازه", "title_en": "New call", "text": "شرح", "opens_on": "۱۴۰۵/۰۱/۱۰", "closes_on": "۱۴۰۵/۰۲/۱۰",
+        "title": "فراخوان تازه", "title_en": "New call", "text": "شرح",
+        "opens_on": "۱۴۰۵/۰۱/۱۰", "closes_on": "۱۴۰۵/۰۲/۱۰",
         "weight_feasibility": "۴۰", "weight_effect": "۳۰", "weight_cost": "۲۰", "weight_fit": "۹٫۵",
     }  # fmt: skip
     refused = client.post("/admin/ideas/ideacall/add/", typed)

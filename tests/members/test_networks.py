@@ -103,7 +103,6 @@ def form(firm, **fields):
     return (
         empty
         | {
-            "key": "buyers",
             "kind": "business",
             "legal_form": "consortium",
             "name": "شبکه خرید كارون",
