@@ -14,6 +14,7 @@ from actionplans.services.baselines import WORDS
 from filing.corrections import Correctable
 from filing.models import ValueCorrection
 
+TRANSLATED = "translated"  # in the audit log: an English text that was missing when the plan was approved
 PERMISSION = "actionplans.change_actionplan"
 
 
@@ -25,6 +26,7 @@ def plan_kind() -> Correctable:
         hold=lambda pk: ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=pk),
         refuse=refuse,
         page=lambda plan: reverse("admin:actionplans_actionplan_change", args=[plan.pk]),
+        editor=lambda plan: reverse("admin:actionplans_edit", args=[plan.pk]),
     )
 
 
@@ -37,6 +39,7 @@ def activity_kind() -> Correctable:
         refuse=refuse_part,
         follow=note_slip,
         page=page_of_plan,
+        editor=editor_of_plan,
     )
 
 
@@ -48,6 +51,7 @@ def indicator_kind() -> Correctable:
         hold=lambda pk: held(Indicator, pk),
         refuse=refuse_part,
         page=page_of_plan,
+        editor=editor_of_plan,
     )
 
 
@@ -60,6 +64,10 @@ def held(model: Any, pk: int) -> Any:
 
 def page_of_plan(row: Any) -> str:
     return reverse("admin:actionplans_actionplan_change", args=[row.plan_id])
+
+
+def editor_of_plan(row: Any) -> str:
+    return reverse("admin:actionplans_edit", args=[row.plan_id])
 
 
 def refuse(plan: Any) -> None:
@@ -78,11 +86,14 @@ def refuse_part(row: Any) -> None:
 
 
 def note_slip(activity: Any, correction: ValueCorrection, by: Any) -> None:
-    """Every baseline that holds the slip reads right from now on, also after a second correction."""
+    follow_title(activity, correction.field, correction.former, correction.value)
+
+
+def follow_title(activity: Any, name: str, former: str, value: str) -> None:
+    """Every baseline that holds the former title reads as the new one from now on, also after a second change."""
     slips = activity.slips or {}
-    known = slips.get(correction.field, {})
-    found = {was: correction.value if now == correction.former else now for was, now in known.items()}
-    found[correction.former] = correction.value
-    slips[correction.field] = {was: now for was, now in found.items() if was != now}
+    found = {was: value if now == former else now for was, now in slips.get(name, {}).items()}
+    found[former] = value
+    slips[name] = {was: now for was, now in found.items() if was != now}
     activity.slips = slips
     activity.save(update_fields=["slips"])

@@ -20,7 +20,7 @@ from django.db import connection
 from actionplans.arithmetic import known_later
 from actionplans.facts import RETURNED, VERIFIED, EntryFacts, LaterKnown, YearFacts
 from actionplans.facts_read import entries_by_activity, put_together, read_baselines, scope
-from actionplans.models import BaselineActivity, ProgressEntry, Verification
+from actionplans.models import Activity, BaselineActivity, ProgressEntry, Verification
 from council.models import Revocation
 from filing.models import ValueCorrection
 from persian import jalali
@@ -40,6 +40,7 @@ MARKED = {
     BaselineActivity: "start",
     Revocation: "at",
     ValueCorrection: "at",
+    Activity.history.model: "history_date",  # a translation of an approved title
 }
 Days = list[dt.date]
 
@@ -165,10 +166,10 @@ def read_mark() -> dict[type, Any]:
     """Of each table the newest id, how many rows its window holds, and what tells the newest row. One query."""
     parts = []
     for model, column in MARKED.items():
-        table = model._meta.db_table
-        newest = f"(SELECT MAX(id) FROM {table})"  # noqa: S608  (our own names)
-        parts += [newest, f"(SELECT COUNT(*) FROM {table} WHERE id > {newest} - {WINDOW})"]  # noqa: S608
-        parts.append(f"(SELECT {column} FROM {table} WHERE id = {newest})")  # noqa: S608
+        table, key = model._meta.db_table, model._meta.pk.column
+        newest = f"(SELECT MAX({key}) FROM {table})"  # noqa: S608  (our own names)
+        parts += [newest, f"(SELECT COUNT(*) FROM {table} WHERE {key} > {newest} - {WINDOW})"]  # noqa: S608
+        parts.append(f"(SELECT {column} FROM {table} WHERE {key} = {newest})")  # noqa: S608
     with connection.cursor() as cursor:
         cursor.execute(f"SELECT {', '.join(parts)}")
         found = cursor.fetchone()

@@ -8,9 +8,8 @@ from django.db.models import Case, Q, When
 from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
-from actionplans import measures
 from actionplans.desks.forms import FigureField, PercentField
-from actionplans.models import ActionPlan, Activity, Funding, Indicator, IndicatorReading, ProgressEntry
+from actionplans.models import ActionPlan, Funding, IndicatorReading, ProgressEntry
 from actionplans.models.undecided import undecided
 from council import subjects
 from council.models import Decision, ProgramYear
@@ -39,66 +38,6 @@ class ModelFigureField(FigureField):
 
     def __init__(self, *, max_digits=None, decimal_places=None, **kwargs):
         super().__init__(**kwargs)
-
-
-class PlanForm(VersionedModelForm):
-    class Meta:
-        model = ActionPlan
-        fields = "__all__"
-        help_texts = {"weight": _("As a percentage of the year. A year’s plan weights must add up to 100.")}
-        widgets = {
-            "objective": forms.Textarea({"rows": 3}),
-            "objective_en": forms.Textarea({"rows": 3}),
-            "sections": forms.CheckboxSelectMultiple,
-            "partners": forms.CheckboxSelectMultiple,
-        }
-
-    def clean(self):
-        """Weights typed while a decision froze them are not dropped unseen: the form comes back and says so."""
-        cleaned = super().clean()
-        typed = any(name.startswith(("activities-", "indicators-")) for name in self.data)
-        offers_weights = any(name.endswith(("-weight", "-target")) for name in self.data)
-        if self.instance.pk and not self.instance.is_draft and typed and offers_weights:
-            raise ValidationError(
-                _(
-                    "The plan has since been approved. Its weights, dates and targets can now be changed only by a "
-                    "council decision."
-                )
-            )
-        return cleaned
-
-
-class NumberedForm(VersionedModelForm):
-    """A row of a plan that gets its number from the plan when it is saved first; a number is never given twice."""
-
-    def save(self, commit=True):
-        if self.instance.number is None:
-            self.instance.number = self.instance.plan.next_number(type(self.instance))
-        return super().save(commit)
-
-
-class ActivityForm(NumberedForm):
-    class Meta:
-        model = Activity
-        fields = "__all__"
-        widgets = {"done_when": forms.Textarea({"rows": 2}), "done_when_en": forms.Textarea({"rows": 2})}
-
-
-class IndicatorForm(NumberedForm):
-    """``measure``: one of those that the rooms above offer; one that is offered no more stays until it is changed."""
-
-    measure = forms.ChoiceField(label=_("counted automatically"), required=False)
-
-    class Meta:
-        model = Indicator
-        fields = "__all__"
-        help_texts = {"is_yearly": _("When the plan is copied to the next year, this indicator starts from zero.")}
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        if "measure" in self.fields:
-            offered, kept = measures.choices(), self.instance.measure
-            self.fields["measure"].choices = offered if not kept or measures.find(kept) else [*offered, (kept, kept)]
 
 
 ENGLISH_REASONS = ("obstacle_en", "corrective_action_en")

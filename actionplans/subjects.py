@@ -2,6 +2,8 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from copy import copy
+from dataclasses import replace
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -12,8 +14,9 @@ from actionplans.models import ActionPlan, Activity, Baseline, Funding, Indicato
 from actionplans.models.undecided import still_held
 from actionplans.services.baselines import WORDS
 from actionplans.services.funding import held_all, tie
+from actionplans.snapshots import INDICATORS, attributes
 from council import subjects
-from council.models import Decision, ProgramYear
+from council.models import Decision, Institution, ProgramYear
 from council.subjects import Fact, Item
 from council.subjects.values import in_both_languages
 from persian.digits import localised
@@ -49,10 +52,11 @@ def describe_plans(decision: Decision) -> Iterator[Item]:
         if proposal.act == Act.APPROVE:
             facts = plan_facts(plan)
             parts = [activity_item(row, {}) for row in activities[plan.pk]]
-            parts += [indicator_item(row) for row in plan.indicators.all()]
+            parts += [indicator_item(row) for row in plan.indicators.all() if not row.is_removed]
         else:
             facts = amended_facts(plan, proposal)
             parts = amended_activities(activities[plan.pk], proposal.payload.get("activities"))
+            parts += amended_indicators(plan, proposal.payload)
         number = subjects.choice("number", _("number"), plan.key, plan_number(plan), in_minutes=True)
         title = (plan.title, plan.title_en)
         yield Item(f"{proposal.act}/{plan.pk}", ACTIONS[proposal.act], title, [number, *facts], parts)
@@ -108,6 +112,14 @@ def amended_facts(plan: ActionPlan, proposal: PlanProposal) -> list[Fact]:
             texts = [new.get(column, getattr(plan, column)) for column in (name, f"{name}_en")]
             fact = subjects.text(name, label, *texts, in_minutes=True)
             facts.append(fact if any(texts) else subjects.choice(name, label, "none", "—", in_minutes=True))
+    if "lead" in new:
+        leads = list(Institution.objects.filter(pk=new["lead"]))
+        label = _("new lead institution")
+        no_lead = subjects.choice("lead", label, "none", "—", in_minutes=True)
+        facts.append(named("lead", label, leads, in_minutes=True) if leads else no_lead)
+    if "indicators" in new:
+        count = len(new["indicators"])
+        facts.append(subjects.number("indicators", _("indicators after the change"), count, in_minutes=True))
     for row in plan.indicators.all():
         words = in_both_languages(_("new target of “%(indicator)s”"))
         of_target = (words["fa"] % {"indicator": row.title}, words["en"] % {"indicator": row.title_en or row.title})
@@ -123,7 +135,26 @@ def amended_facts(plan: ActionPlan, proposal: PlanProposal) -> list[Fact]:
         facts.append(
             subjects.choice("stopped_on", _("stop date"), "adoption", _("the date of the decision"), in_minutes=True)
         )
-    return facts
+    return [*facts, subjects.text("reason", _("reason"), proposal.reason)]
+
+
+def amended_indicators(plan: ActionPlan, payload: dict[str, Any]) -> list[Item]:
+    """The indicators that an amendment adds, removes, or changes in more than their target."""
+    if INDICATORS not in payload:
+        return []
+    known, items = {row.number: row for row in plan.indicators.all() if not row.is_removed}, []
+    for place, values in enumerate(payload[INDICATORS]):
+        row = copy(known.pop(values["number"])) if values.get("number") in known else Indicator()
+        row.target = payload.get("targets", {}).get(str(row.number), row.target)
+        changes = attributes(INDICATORS, values)
+        for name, value in changes.items():
+            setattr(row, name, value)
+        if row.pk is None:
+            items.append(replace(indicator_item(row), key=f"new-indicator/{place}", action=_("New indicator")))
+        elif changes:
+            items.append(replace(indicator_item(row), action=_("Changed indicator")))
+    removed = _("Removed indicator")
+    return items + [Item(f"removed/{row.pk}", removed, (row.title, row.title_en)) for row in known.values()]
 
 
 def amended_activities(current: Sequence[Activity], payload: list[dict[str, Any]] | None) -> list[Item]:

@@ -2,7 +2,7 @@
 
 from django.db.models import Prefetch, QuerySet
 
-from actionplans.models import ActionPlan, Activity
+from actionplans.models import ActionPlan, Activity, Indicator
 from council.models import ProgramYear
 
 
@@ -14,6 +14,6 @@ def plans_of(year: ProgramYear | None) -> QuerySet[ActionPlan]:
         "partners",
         "sections",
         Prefetch("activities", activities.order_by("number")),
-        "indicators",
+        Prefetch("indicators", Indicator.objects.current()),
         "fundings__institution",
     )

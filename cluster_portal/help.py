@@ -18,7 +18,7 @@ PAGES = {
     "calling": gettext_lazy("Calling a meeting"),
     "meeting": gettext_lazy("Running a meeting on one screen"),
     "decisions": gettext_lazy("Decisions, quorum and votes"),
-    "changes": gettext_lazy("Changing and stopping plans"),
+    "changes": gettext_lazy("Editing and stopping plans"),
     "recording": gettext_lazy("Recording monthly progress"),
     "verifying": gettext_lazy("Verification and visits"),
     "money": gettext_lazy("Pledges and payments"),

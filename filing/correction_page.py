@@ -30,6 +30,8 @@ def correct_row(request: HttpRequest, label: str, pk: int) -> HttpResponse:
     if not request.user.has_perm(kind.permission):
         raise PermissionDenied
     row = get_object_or_404(kind.model, pk=pk)
+    if kind.editor:
+        return redirect(kind.editor(row))
     form = form_of(kind)(request.POST or None, initial={name: getattr(row, name) for name in kind.fields})
     preview: list[str] = []
     previewed = ""

@@ -29,6 +29,7 @@ class Correctable:
     """``hold(pk)``: the row, locked as its room does it. ``refuse(row)``: raises ValidationError while it is no slip to
     correct here. ``follow(row, correction, by)``: updates what else says the same, and may return a sentence for
     each consequence, which the page shows before it saves. ``page(row)``: where the person goes on.
+    ``editor(row)``: the page that makes its corrections, if that is not the shared correction page.
     """
 
     model: type[models.Model]
@@ -38,6 +39,7 @@ class Correctable:
     refuse: Callable[[Any], None]
     page: Callable[[Any], str]
     follow: Callable[[Any, ValueCorrection, Any], list[str] | None] = lambda row, correction, by: None
+    editor: Callable[[Any], str] | None = None
 
 
 @dataclass(frozen=True)

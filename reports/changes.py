@@ -11,10 +11,16 @@ from types import SimpleNamespace
 
 from django.db.models import Prefetch
 from django.utils.dateparse import parse_date
+from django.utils.html import format_html
+from django.utils.translation import gettext as _
 
+from actionplans.change_lines import Describer
 from actionplans.facts import ActivityFacts, BaselineFacts
 from actionplans.models import ActionPlan, Activity, Baseline, BaselineActivity, BaselineTarget, PlanProposal
 from actionplans.models.plan import right_word
+from actionplans.snapshots import INDICATORS
+from actionplans.snapshots import proposed_changes as payload_changes
+from core.admin.admin import isolated
 from reports.pages.differences import baseline_changes, word_changes
 
 Act = PlanProposal.Act
@@ -99,7 +105,32 @@ def lines_of(proposal, baselines, words):
         return []
     before, named = facts_of(baselines[0]), named_words(proposal.payload)
     old = {name: getattr(proposal.plan, name) for name in named}
-    return word_changes(old, named, words) + baseline_changes(before, after(*before, proposal.payload), words)
+    lines = word_changes(old, named, words) + baseline_changes(before, after(*before, proposal.payload), words)
+    return lines + further_changes(proposal, with_indicators=True)
+
+
+def further_changes(proposal, *, with_indicators):
+    """Changes of the lead institution, of what counts as done, and of indicators other than their targets.
+
+    ``with_indicators``: also those that come or go, which two baselines show by themselves.
+    """
+    if proposal is None or not proposal.before:
+        return []
+    changes = [
+        change
+        for change in payload_changes(proposal.before, proposal.payload)
+        if change.field in ("lead", "done_when", "done_when_en")
+        or (change.kind == INDICATORS and change.field != "target" and (change.field or with_indicators))
+    ]
+    return [
+        format_html(
+            _("{name}: from {old} to {new}"),
+            name=" · ".join(filter(None, [line.where, line.label])),
+            old=isolated(line.old),
+            new=isolated(line.new),
+        )
+        for line in Describer().lines(changes)
+    ]
 
 
 def named_words(payload):
@@ -116,11 +147,12 @@ def adopted_changes(decision, user, words):
     plans = list(made.values_list("plan", flat=True))
     if not plans:
         return {}
-    payloads, found = dict(decision.plan_proposals.values_list("plan", "payload")), {}
+    proposals, found = {row.plan_id: row for row in decision.plan_proposals.order_by()}, {}
     for plan, baselines in baselines_of(plans).items():
         for new, old in pairwise(baselines):
             if new.decision_id == decision.pk:
-                named = named_words(payloads.get(plan, {}))
+                named = named_words(proposals[plan].payload if plan in proposals else {})
                 was = {name: getattr(old.words, name) for name in named}
                 found[plan] = word_changes(was, named, words) + baseline_changes(facts_of(old), facts_of(new), words)
+                found[plan] += further_changes(proposals.get(plan), with_indicators=False)
     return found

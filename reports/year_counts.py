@@ -50,7 +50,9 @@ def counted_years():
 def counted_indicators():
     """The indicators of approved plans that the portal counts: names, newest reading and its verdict."""
     newest = IndicatorReading.objects.counting().filter(indicator=OuterRef("pk")).order_by("-as_of", "-pk")
-    indicators = Indicator.objects.filter(plan__year=OuterRef("pk"), plan__approved_by__isnull=False).order_by()
+    indicators = (
+        Indicator.objects.current().filter(plan__year=OuterRef("pk"), plan__approved_by__isnull=False).order_by()
+    )
     rows = indicators.exclude(measure="").annotate(
         reading=Subquery(newest.values("value")[:1]),
         read_on=Subquery(newest.values("as_of")[:1]),

@@ -15,6 +15,7 @@ MAY_SIGN = {
     "accounts/link_tokens.py": "the one place for links",
     "accounts/known_browsers.py": "a cookie",
     "accounts/kept/forms.py": "a hidden form field",
+    "actionplans/editing/editor.py": "a hidden form field",
     "spreadsheets/importing/wizard.py": "a hidden form field",
 }
 # Links that check no holder: unsubscribing, the page on which a code is typed, and a hidden form field.

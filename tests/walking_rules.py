@@ -36,7 +36,9 @@ BY_LETTER = {
     "trainings:stop",
 }
 AFTER_AN_ACT = {"account_inactive", "account_password_reset_completed", "admin:password_change_done"}
-FOR_MACHINES = re.compile(r"api-v1:|sitemap|robots$|security_txt$|healthz$|readyz$|admin:(jsi18n|badges)$|reports:\w+_picture$")
+FOR_MACHINES = re.compile(
+    r"api-v1:|sitemap|robots$|security_txt$|healthz$|readyz$|admin:(jsi18n|badges)$|reports:\w+_picture$"
+)
 # Links that show once there is more than the world of these tests holds: another year, sums of firms, many calls. The
 # walk over a stored release meets them (tests/releases).
 WITH_MORE_ROWS = {
@@ -61,6 +63,8 @@ OTHER_DOOR = {"account_login", "account_request_login_code", "account_reset_pass
 WHEN_NEEDED = {"admin:council_agendaitem_move", "admin:data_review"}
 # Django's index of one app: the menu replaced it, and saved addresses still open it.
 REPLACED = {"admin:app_list"}
+# They redirect to a plan's editor and to its history.
+REPLACED |= {"admin:actionplans_amend", "admin:actionplans_actionplan_simple_history"}
 EXPECTED = REPLACED | BY_LETTER | AFTER_AN_ACT | WITH_MORE_ROWS | OTHER_DOOR | WHEN_NEEDED
 
 

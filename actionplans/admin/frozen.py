@@ -9,7 +9,8 @@ from core.admin.admin import column
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from persian.digits import localised
 from persian.jalali import format_day, month_of_year
-from persian.numbers import number, two_places
+from persian.numbers import DASH, number, two_places
+from persian.pairs import in_language
 
 
 class FrozenInline(ReadOnlyInline):
@@ -19,11 +20,17 @@ class FrozenInline(ReadOnlyInline):
 
 class BaselineActivityInline(FrozenInline):
     model = BaselineActivity
-    fields = ["title", "weight", "shown_start", "shown_finish", "profile"]
-    readonly_fields = ["shown_start", "shown_finish"]
+    fields = ["title", "weight", "shown_start", "shown_finish", "profile", "shown_done_when"]
+    readonly_fields = ["shown_start", "shown_finish", "shown_done_when"]
 
     shown_start = column(_("start"), "start", format_day, order=None)
     shown_finish = column(_("finish"), "finish", format_day, order=None)
+
+    @admin.display(description=_("done when"))
+    def shown_done_when(self, row):
+        if row.done_when is None:
+            return _("not recorded")
+        return in_language(row.done_when, row.done_when_en) or DASH
 
 
 class BaselineTargetInline(FrozenInline):
@@ -36,13 +43,20 @@ class BaselineAdmin(ReadOnlyAdmin):
     list_display = ["plan", "shown_version", "shown_weight", "shown_day", "decision"]
     list_filter = [program_year_filter("plan__year")]
     list_select_related = ["plan__year", "decision"]
-    fields = ["plan", "shown_version", "shown_weight", "shown_day", "decision"]
-    readonly_fields = ["shown_version", "shown_weight", "shown_day"]
+    fields = ["plan", "shown_version", "shown_weight", "shown_lead", "shown_day", "decision"]
+    readonly_fields = ["shown_version", "shown_weight", "shown_lead", "shown_day"]
     inlines = [BaselineActivityInline, BaselineTargetInline]
 
     shown_version = column(_("version"), "version", localised)
     shown_weight = column(_("plan weight"), "weight", two_places)
     shown_day = column(_("effective date"), "in_force_on", format_day)
+
+    @admin.display(description=_("lead institution"))
+    def shown_lead(self, baseline):
+        lead = baseline.words.lead if hasattr(baseline, "words") else None
+        if lead is None:
+            return _("not recorded")
+        return in_language(lead["name"], lead["name_en"]) if lead else DASH
 
 
 @admin.register(Verification)

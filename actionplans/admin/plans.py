@@ -1,83 +1,50 @@
-"""Plans in admin: one page per plan with its activities and indicators, and the page of a year."""
+"""Plans in the admin: their list, and the addresses of a plan's page, its editor and the pages of a year."""
 
 from django.contrib import admin
-from django.db.models import OuterRef, Subquery, Sum
-from django.urls import path
+from django.contrib.admin.options import IS_POPUP_VAR
+from django.db.models import Value
+from django.db.models.functions import Coalesce, NullIf
+from django.urls import path, reverse
+from django.utils.html import format_html
+from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
+from accounts.closed_forms import closed_form
 from actionplans.admin import closing, pages
-from actionplans.admin.base import BallotLockMixin, FigureAdminMixin
-from actionplans.admin.filters import program_year_filter
-from actionplans.admin.rows import ActivityInline, IndicatorInline, sum_of_weights
+from actionplans.admin.plan_list import PlanList, ProgressFilter, StageFilter, YearFilter
 from actionplans.amending import views as amending
-from actionplans.correcting import WORDS
-from actionplans.forms import PlanForm
+from actionplans.change_lines import share
+from actionplans.detail import views as detail
+from actionplans.editing import views as editing
 from actionplans.importing import views as importing
-from actionplans.models import ActionPlan, Activity
-from actionplans.models.plan_state import state_on
+from actionplans.models import ActionPlan
 from actionplans.planning import views as planning
-from actionplans.standing import closed_words
-from core.admin.admin import DeclaredList, column
-from council.admin.base import ReadableHistoryAdmin
-from council.models import ProgramYear
-from filing.versions import VersionedAdmin
-from persian.digits import localised
-from persian.jalali import today
-from persian.numbers import two_places
-
-
-class CurrentStateFilter(admin.ChoicesFieldListFilter):
-    """Filters by the state that the list shows: today's."""
-
-    def queryset(self, request, queryset):
-        if not self.lookup_val:
-            return queryset
-        return queryset.alias(current=state_on(today())).filter(current__in=self.lookup_val)
-
-
-class PlanList(DeclaredList):
-    """The page of the list with the words for its closed plans."""
-
-    def get_results(self, request):
-        super().get_results(request)
-        words = closed_words(self.result_list)
-        for plan in self.result_list:
-            plan.shown_state = words.get(plan.pk) or plan.get_state_display()
+from core.admin.admin import ListedAdmin, column
+from core.templatetags.admin_ui import meter
+from persian.digits import localised, sent_number
+from persian.numbers import DASH
+from persian.pairs import in_language
 
 
 @admin.register(ActionPlan)
-class ActionPlanAdmin(BallotLockMixin, VersionedAdmin, FigureAdminMixin, ReadableHistoryAdmin):
-    form = PlanForm
-    list_display = ["shown_number", "title", "shown_year", "shown_state", "shown_weight", "year_sum", "lead"]
-    list_display_links = ["shown_number", "title"]
-    list_filter = [program_year_filter("year"), ("state", CurrentStateFilter), "pillar"]
+class ActionPlanAdmin(ListedAdmin):
+    """Django's change address opens the plan's page; its form is replaced by ``actionplans.editing``."""
+
+    list_filter = [YearFilter, ("state", StageFilter), ProgressFilter, "pillar"]
     list_select_related = ["year", "lead"]
-    search_fields = ["title", "title_en"]
-    inlines = [ActivityInline, IndicatorInline]
+    search_fields = ["title", "title_en", "number__exact", "lead__name", "lead__name_en"]
     actions = ["propose_selected"]
     view_on_site = False
-    fieldsets = [
-        (
-            None,
-            {
-                "fields": [
-                    ("year", "number", "weight"),
-                    "title",
-                    "title_en",
-                    ("short_title", "short_title_en"),
-                    "objective",
-                    "objective_en",
-                ]
-            },
-        ),
-        (
-            _("Responsibility and origin"),
-            {"fields": ["pillar", "lead", "sections", "partners", "contact", "from_source"]},
-        ),
-        (_("Council"), {"fields": [("state_today", "approved_by"), ("stopped_by", "stopped_on")]}),
-    ]
-    decided_fields = ["state_today", "approved_by", "stopped_by", "stopped_on"]
     own_pages = [
+        path("<int:pk>/activities/", detail.activities_tab, name="actionplans_plan_activities"),
+        path("<int:pk>/indicators/", detail.indicators_tab, name="actionplans_plan_indicators"),
+        path("<int:pk>/budget/", detail.budget_tab, name="actionplans_plan_budget"),
+        path("<int:pk>/edit/", editing.plan_edit, name="actionplans_edit"),
+        path(
+            "<str:object_id>/history/<str:version_id>/",
+            detail.old_version,
+            name="actionplans_actionplan_simple_history",
+        ),
         path("<int:pk>/amend/", amending.plan_amend, name="actionplans_amend"),
         path("<int:pk>/stop/", amending.plan_stop, name="actionplans_stop"),
         path("<int:pk>/withdraw/", amending.plan_withdraw, name="actionplans_withdraw"),
@@ -94,38 +61,43 @@ class ActionPlanAdmin(BallotLockMixin, VersionedAdmin, FigureAdminMixin, Readabl
         path("year/<int:year>/<slug:act>/", pages.year_act, name="actionplans_year_act"),
     ]
 
-    def get_queryset(self, request):
-        same_year = ActionPlan.objects.filter(year=OuterRef("year")).order_by().values("year")
-        total = same_year.annotate(total=Sum("weight")).values("total")
-        return super().get_queryset(request).annotate(weight_of_year=Subquery(total))
+    def add_view(self, request, form_url="", extra_context=None):
+        return editing.plan_add(request)
 
-    def get_readonly_fields(self, request, obj=None):
-        if obj is None:
-            return self.decided_fields
-        if obj.is_draft:
-            return [*self.decided_fields, "year"]
-        return [*self.decided_fields, *WORDS, "year", "number", "weight"]
+    def change_view(self, request, object_id, form_url="", extra_context=None):
+        if request.method == "POST" and self.has_change_permission(request):
+            reason = _("This form is out of date. Open it again and re-enter your changes.")
+            return closed_form(request, reason, back=request.path)
+        return detail.plan_page(request, sent_number(object_id), "overview")
 
-    def get_fieldsets(self, request, obj=None):
-        fieldsets = super().get_fieldsets(request, obj)
-        return fieldsets if obj else fieldsets[:2]
+    def history_view(self, request, object_id, extra_context=None):
+        return detail.plan_page(request, sent_number(object_id), "history")
 
     def has_delete_permission(self, request, obj=None):
-        return (obj is None or (obj.is_draft and not obj.is_under_ballot)) and super().has_delete_permission(
-            request, obj
+        is_free = obj is None or (obj.is_draft and not obj.is_under_ballot)
+        return is_free and super().has_delete_permission(request, obj)
+
+    def get_changelist(self, request, **kwargs):
+        return PlanList
+
+    def get_list_display(self, request):
+        english = Coalesce(NullIf("title_en", Value("")), "title")
+
+        @admin.display(
+            description=_("Plan and lead institution"), ordering=english if get_language() == "en" else "title"
         )
+        def plan_title(plan):
+            url, title = (
+                reverse("admin:actionplans_actionplan_change", args=[plan.pk]),
+                in_language(plan.title, plan.title_en),
+            )
+            return format_html('<a href="{}"><bdi>{}</bdi></a><small>{}</small>', url, title, plan.about)
 
-    def render_change_form(self, request, context, *args, **kwargs):
-        for inline in context["inline_admin_formsets"]:
-            if inline.formset.model is Activity:
-                inline.weight_sum = sum_of_weights(inline.formset)
-        if plan := kwargs.get("obj"):
-            context["proposal"] = amending.last_proposal(plan)
-        return super().render_change_form(request, context, *args, **kwargs)
+        return ["shown_number", plan_title, "shown_weight", "verified_progress", "status"]
 
-    def changelist_view(self, request, extra_context=None):
-        years = ProgramYear.objects.order_by("-year")
-        return super().changelist_view(request, {"plan_years": years} | (extra_context or {}))
+    def get_list_display_links(self, request, list_display):
+        """The title links by itself; a popup needs one of Django's own links to choose a row."""
+        return ["shown_number"] if IS_POPUP_VAR in request.GET else None
 
     @admin.action(description=_("Propose to the council"), permissions=["propose"])
     def propose_selected(self, request, queryset):
@@ -134,16 +106,16 @@ class ActionPlanAdmin(BallotLockMixin, VersionedAdmin, FigureAdminMixin, Readabl
     def has_propose_permission(self, request):
         return request.user.has_perm("actionplans.propose_plan")
 
+    shown_number = column(_("No."), "number", localised)
+    shown_weight = column(_("weight"), "weight", share)
+
+    @admin.display(description=_("Verified progress"))
+    def verified_progress(self, plan):
+        if plan.bar is None:
+            return DASH
+        bar = meter(plan.bar["fill"], plan.bar["tick"])
+        return format_html('<div class="progress">{}<span>{}</span></div>', bar, plan.bar["verified"])
+
     @admin.display(description=_("status"))
-    def state_today(self, plan):
-        return plan.get_state_display()
-
-    shown_number = column(_("number"), "number", localised)
-    shown_year = column(_("year"), "year__year", localised)
-
-    def get_changelist(self, request, **kwargs):
-        return PlanList
-
-    shown_state = column(_("status"), "shown_state", order="state")
-    shown_weight = column(_("weight"), "weight", two_places)
-    year_sum = column(_("total for the year"), "weight_of_year", two_places, order=None)
+    def status(self, plan):
+        return format_html('<span class="status {}">{}</span>', plan.badge.tone, plan.badge.label)

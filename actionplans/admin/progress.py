@@ -93,7 +93,7 @@ class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
     def formfield_for_foreignkey(self, db_field, request, **kwargs):
         field = super().formfield_for_foreignkey(db_field, request, **kwargs)
         if db_field.name == "indicator":
-            field.queryset = open_rows(field.queryset)
+            field.queryset = open_rows(field.queryset.current())
             field.label_from_instance = row_label
         return field
 

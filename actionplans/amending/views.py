@@ -1,77 +1,64 @@
-"""The pages on which a change of an approved plan, or its stop, is put to a proposed decision."""
+"""Proposing to stop a plan, and taking a plan off its proposal."""
 
-from django.contrib import admin, messages
+from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.db import transaction
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from actionplans import services
-from actionplans.amending.forms import AmendForm, StopForm
+from actionplans.amending.forms import StopForm
+from actionplans.detail.proposals import last_proposal
+from actionplans.editing.workspace import MAY_PROPOSE
 from actionplans.models import ActionPlan, PlanProposal
-from actionplans.models.undecided import is_undecided
 from actionplans.planning.asking import weights_asked
 from actionplans.planning.proposing import back_to_meeting
-from core.admin.pages import for_who_may
+from actionplans.services.amendments import proposal_texts
+from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
-from council.models import Decision
 
-Act, State = PlanProposal.Act, ActionPlan.State
-
-
-def find_plan(pk, states):
-    """A plan on which such an act is possible; 404 for every other one."""
-    plan = get_object_or_404(ActionPlan.objects.select_related("year"), pk=pk)
-    if plan.current_state not in states:
-        raise Http404
-    return plan
+Act = PlanProposal.Act
 
 
 @for_who_may("actionplans.propose_plan")
 def plan_amend(request, pk):
-    """New weight, dates, activities and targets over the baseline in force; the public sees nothing of it before."""
-    plan = find_plan(pk, {State.APPROVED, State.RUNNING})
-    baseline = plan.baselines.order_by("-version").first()
-    form = AmendForm(request.POST or None, plan=plan, baseline=baseline, initial=asked(request))
-    if request.method == "POST" and form.is_valid() and propose(request, form, Act.AMEND):
-        messages.success(request, _("The change has been proposed. It takes effect when the decision is adopted."))
-        if "weight" in form.payload and (asks := weights_asked(plan.year)):
-            messages.warning(request, asks)
-        return back_to_meeting(form.cleaned_data["decision"])
-    context = frame(request, plan, title=_("Propose a change to the plan"), form=form, baseline=baseline)
-    return render(request, "admin/actionplans/amend.html", context)
+    """The address of the former amendment form."""
+    plan = get_object_or_404(ActionPlan, pk=pk)
+    return redirect(reverse("admin:actionplans_edit", args=[plan.pk], query=request.GET))
 
 
-@for_who_may("actionplans.propose_plan")
+@for_who_may(MAY_PROPOSE)
 def plan_stop(request, pk):
     """Put to a decision that a plan stops, with new weights of the others where the council wants them."""
-    plan = find_plan(pk, {State.APPROVED, State.RUNNING})
-    if plan.stopped_on is not None:
+    plan = get_object_or_404(ActionPlan.objects.select_related("year"), pk=pk)
+    if not plan.is_in_progress or plan.stopped_on is not None:
         raise Http404
-    form = StopForm(request.POST or None, plan=plan, initial=asked(request))
-    if request.method == "POST" and form.is_valid() and propose(request, form, Act.STOP):
-        messages.success(
-            request, _("Stopping the plan has been proposed. It takes effect when the decision is adopted.")
-        )
-        return back_to_meeting(form.cleaned_data["decision"])
-    context = frame(request, plan, title=_("Propose stopping the plan"), form=form)
+    asked = request.GET.get("decision", "")
+    form = StopForm(request.POST or None, plan=plan, user=request.user, decision=asked)
+    if form.is_valid():
+        with refusal_in(form):
+            decision = propose_stop(form, request.user)
+            messages.success(
+                request, _("Stopping the plan has been proposed. It takes effect when the decision is adopted.")
+            )
+            if str(decision.pk) == asked:
+                return back_to_meeting(decision)
+            return redirect("admin:actionplans_actionplan_change", plan.pk)
+    context = framed(ActionPlan)(request, plan=plan, title=_("Propose stopping the plan"), form=form)
     return render(request, "admin/actionplans/stop.html", context)
 
 
-def last_proposal(plan):
-    """The plan's newest link to a proposal that is not adopted, with ``is_undecided``; or None. One query.
-
-    A rejected amendment is history, but a plan whose approval was rejected still needs a way back to being a draft.
-    """
-    rows = plan.proposals.exclude(decision__state=Decision.State.ADOPTED)
-    if plan.state != State.PROPOSED:
-        rows = rows.exclude(decision__state=Decision.State.REJECTED)
-    proposal = rows.select_related("decision__agenda_item__meeting__year").order_by("-pk").first()
-    if proposal is not None:
-        proposal.is_undecided = is_undecided(proposal.decision)
-    return proposal
+@transaction.atomic
+def propose_stop(form, by):
+    decision, reason = form.decision(proposal_texts(form.plan, Act.STOP)), form.cleaned_data["reason"]
+    services.propose_plans(
+        decision=decision, plans=[form.plan], act=Act.STOP, by=by, payload=form.payload, reason=reason
+    )
+    services.propose_weights(decision=decision, weights=form.weights, by=by)
+    return decision
 
 
 @require_POST
@@ -84,26 +71,8 @@ def plan_withdraw(request, pk):
         messages.info(request, _("The plan is no longer linked to that proposal."))
     else:
         with refusal_told(request):
-            services.withdraw_proposal(proposal=proposal, by=request.user)
+            services.withdraw_with_budget(proposal=proposal, by=request.user)
             messages.success(request, _("The plan was removed from the proposal."))
+            if "weight" in proposal.payload and (warning := weights_asked(plan.year)):
+                messages.warning(request, warning)
     return redirect("admin:actionplans_actionplan_change", plan.pk)
-
-
-def asked(request):
-    return {"decision": request.GET.get("decision", "")}
-
-
-def propose(request, form, act):
-    """All of it or nothing; a refusal stands in the form."""
-    decision = form.cleaned_data["decision"]
-    with refusal_in(form):
-        with transaction.atomic():
-            services.propose_plans(decision=decision, plans=[form.plan], act=act, by=request.user, payload=form.payload)
-            if weights := getattr(form, "weights", None):
-                services.propose_weights(decision=decision, weights=weights, by=request.user)
-        return True
-    return False
-
-
-def frame(request, plan, **context):
-    return admin.site.each_context(request) | {"opts": ActionPlan._meta, "plan": plan, "year": plan.year} | context

@@ -86,7 +86,7 @@ def read_lines(year, last, chosen):
         return []
     newest = IndicatorReading.objects.counting().filter(indicator=OuterRef("pk"), as_of__lte=last)
     newest = newest.order_by("-as_of", "-pk")
-    rows = Indicator.objects.filter(plan__year=year, plan__approved_by__isnull=False).exclude(measure="")
+    rows = Indicator.objects.current().filter(plan__year=year, plan__approved_by__isnull=False).exclude(measure="")
     rows = with_live(rows.select_related("plan__year"), last).annotate(
         newest_value=Subquery(newest.values("value")[:1]), newest_on=Subquery(newest.values("as_of")[:1])
     )

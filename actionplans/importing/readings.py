@@ -60,7 +60,9 @@ def readings_importer(by: Any) -> Importer:
 
 def open_indicators() -> dict[str, Indicator]:
     """Those of approved plans whose year runs. One query."""
-    rows = Indicator.objects.filter(plan__year__state=ProgramYear.State.RUNNING, plan__approved_by__isnull=False)
+    rows = Indicator.objects.current().filter(
+        plan__year__state=ProgramYear.State.RUNNING, plan__approved_by__isnull=False
+    )
     rows = rows.select_related("plan__year").order_by("-plan__year__year", "plan__number", "number")
     return {str(row.pk): row for row in rows}
 

@@ -2,8 +2,9 @@
 
 from actionplans.models.baseline import Baseline, BaselineActivity, BaselineTarget, BaselineWords
 from actionplans.models.funding import Funding, Payment, PaymentReversal
+from actionplans.models.indicator import Indicator
 from actionplans.models.leading import LeadReport, institutions_of
 from actionplans.models.month import MonthLock
-from actionplans.models.plan import ActionPlan, Activity, Indicator, PlanProposal
+from actionplans.models.plan import ActionPlan, Activity, PlanProposal
 from actionplans.models.progress import Evidence, IndicatorReading, ProgressEntry, Verification
 from actionplans.models.visit import SupervisionVisit

@@ -4,7 +4,8 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
-from actionplans.models.plan import WEIGHT, ActionPlan, Activity, Indicator
+from actionplans.models.indicator import Indicator
+from actionplans.models.plan import WEIGHT, ActionPlan, Activity
 from core.db.constraints import always, once
 from council.models import Decision
 from filing.append_only import AppendOnlyQuerySet
@@ -71,6 +72,8 @@ class BaselineWords(models.Model):
     title_en = NormalisedCharField(_("title in English"), max_length=200, blank=True)
     objective = NormalisedTextField(_("objective"), blank=True)
     objective_en = NormalisedTextField(_("objective in English"), blank=True)
+    # The institution's key and names, or {} for a plan without one. NULL: the baseline is older than this column.
+    lead = models.JSONField(_("lead institution"), null=True, blank=True)
 
     objects = HoldingRows()
     ever = AppendOnlyQuerySet.as_manager()
@@ -95,6 +98,9 @@ class BaselineActivity(models.Model):
     start = models.DateField(_("start"))
     finish = models.DateField(_("finish"))
     profile = models.CharField(_("profile"), max_length=9, choices=Activity.Profile.choices)
+    # NULL: the baseline is older than these columns.
+    done_when = NormalisedTextField(_("done when"), null=True, blank=True)
+    done_when_en = NormalisedTextField(_("done when, in English"), null=True, blank=True)
 
     objects = HoldingRows()
     ever = AppendOnlyQuerySet.as_manager()

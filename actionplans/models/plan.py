@@ -1,4 +1,4 @@
-"""Action plans with their activities and indicators: the draft that a decision turns into a baseline."""
+"""Action plans with their activities: the draft that a decision turns into a baseline."""
 
 import datetime as dt
 
@@ -11,6 +11,7 @@ from django.utils.translation import pgettext_lazy
 from simple_history.models import HistoricalRecords
 
 from actionplans.arithmetic import baseline_in_force
+from actionplans.models.indicator import Indicator
 from actionplans.models.plan_state import PlanStateMixin, not_stopped, running
 from actionplans.models.undecided import undecided
 from core.db.constraints import always, once
@@ -20,6 +21,8 @@ from council.models.cluster import in_language
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link
 from persian.jalali import today
+
+__all__ = ["WEIGHT", "ActionPlan", "Activity", "Indicator", "PlanProposal", "right_word"]
 
 WEIGHT = {"max_digits": 5, "decimal_places": 2}
 COPY = {"on_delete": models.SET_NULL, "editable": False}
@@ -174,7 +177,11 @@ class ActionPlan(PlanStateMixin, models.Model):
 
 
 class PlanProposal(models.Model):
-    """Ties a plan to the decision that is to approve, amend or stop it. ``payload``: what the act says."""
+    """Ties a plan to the decision that is to approve, amend or stop it. ``payload``: what the act says.
+
+    ``before``: the plan's snapshot (``actionplans.snapshots``) when an amendment was proposed, and again when it was
+    adopted; None for older ones.
+    """
 
     class Act(models.TextChoices):
         APPROVE = "approve", _("approve")
@@ -185,6 +192,10 @@ class PlanProposal(models.Model):
     plan = required_link(ActionPlan, _("action plan"), related_name="proposals")
     act = models.CharField(_("action"), max_length=7, choices=Act.choices, default=Act.APPROVE)
     payload = models.JSONField(_("details"), default=dict, blank=True)
+    reason = NormalisedTextField(_("reason"), blank=True, db_default="")
+    before = models.JSONField(null=True, blank=True, editable=False)
+
+    history = HistoricalRecords()
 
     class Meta:
         verbose_name = _("plan proposal")
@@ -346,53 +357,3 @@ class Activity(models.Model):
         """Whether the baseline in force on a day holds this activity. Two queries."""
         baseline = self.plan.baseline_on(day)
         return baseline is not None and baseline.activities.filter(activity=self).exists()
-
-
-class Indicator(models.Model):
-    """What a plan moves, measured: from a baseline value towards a target."""
-
-    class Level(models.TextChoices):
-        OUTPUT = "output", _("output")
-        OUTCOME = "outcome", _("outcome")
-        IMPACT = "impact", _("impact")
-
-    class Direction(models.TextChoices):
-        UP = "up", _("higher is better")
-        DOWN = "down", _("lower is better")
-
-    plan = required_link(ActionPlan, _("action plan"), related_name="indicators")
-    number = models.PositiveSmallIntegerField(_("number"), validators=[MinValueValidator(1)])
-    title = NormalisedCharField(_("title"), max_length=200)
-    title_en = NormalisedCharField(_("title in English"), max_length=200, blank=True)
-    level = models.CharField(_("level"), max_length=7, choices=Level.choices, default=Level.OUTPUT)
-    unit = NormalisedCharField(_("unit"), max_length=40)
-    unit_en = NormalisedCharField(_("unit in English"), max_length=40, blank=True)
-    direction = models.CharField(_("direction"), max_length=4, choices=Direction.choices, default=Direction.UP)
-    baseline_value = models.DecimalField(_("baseline value"), max_digits=18, decimal_places=2, default=0)
-    baseline_on = models.DateField(_("baseline date"), null=True, blank=True)
-    target = models.DecimalField(_("target"), max_digits=18, decimal_places=2)
-    measure = models.CharField(_("counted automatically"), max_length=40, blank=True)
-    is_yearly = models.BooleanField(_("counted per year"), default=False, db_default=False)
-    copied_from = optional_link("self", _("copied from"), related_name="copies", **COPY)
-    row_version = models.PositiveIntegerField(default=0, editable=False)
-
-    history = HistoricalRecords(excluded_fields=["copied_from"])
-
-    class Meta:
-        verbose_name = _("indicator")
-        verbose_name_plural = _("indicators")
-        ordering = ["plan", "number"]
-        constraints = [
-            once(
-                ["plan", "number"],
-                "indicator_number_once_a_plan",
-                _("The plan already has an indicator with this number."),
-            )
-        ]
-
-    def __str__(self):
-        return f"{localised(self.number)}. {in_language(self.title, self.title_en)}"
-
-    @property
-    def key(self):
-        return f"{self.plan.key}/i{self.number}"

@@ -8,8 +8,9 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from actionplans.models.indicator import Indicator
 from actionplans.models.month import MonthLock
-from actionplans.models.plan import Activity, Indicator
+from actionplans.models.plan import Activity
 from actionplans.models.visit import SupervisionVisit
 from core.db.constraints import always
 from council.models import ProgramYear
@@ -235,8 +236,11 @@ class IndicatorReading(Recorded):
         return {"indicator": self.indicator_id}
 
     def clean(self):
-        if self.indicator_id is not None:
-            super().clean()
+        if self.indicator_id is None:
+            return
+        super().clean()
+        if self.indicator.is_removed and not self.corrects_returned():
+            raise ValidationError(_("The council removed this indicator from the plan."))
 
     @property
     def key(self):

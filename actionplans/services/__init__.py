@@ -3,6 +3,7 @@
 Every argument is given by name; every refusal is a ValidationError that a person can read.
 """
 
+from actionplans.services.amendments import revise_amendment, withdraw_with_budget
 from actionplans.services.baselines import amend_plan, approve_plan, run_plan_proposals, stop_plan
 from actionplans.services.closing import close_year, decide_leftover
 from actionplans.services.funding import (

@@ -6,11 +6,15 @@ proposal, every part of it optional:
     amend: {"title": "…", "title_en": "…", "objective": "…", "objective_en": "…", "weight": "45.00",
             "activities": [{"number": 1, "weight": "60.00", "finish": "2025-01-19"},
                            {"title": "…", "weight": "40.00", "start": "2024-11-01", "finish": "2025-01-19"}],
-            "targets": {"2": "120"}}
+            "lead": 7, "targets": {"2": "120"},
+            "indicators": [{"number": 2, "unit": "…"}, {"title": "…", "unit": "…", "target": "8"}],
+            "budget": [{"id": 17, "institution": 7, "pledged": 5000000, …}]}
     stop:  {"stopped_on": "2024-12-20", "weight": "45.00"}
 
 ``activities`` names all that the plan has from now on: by number what stays (what is not said stays as it was), without
 a number what is new; who is not named is dropped. Days are Gregorian. ``stopped_on``: else the day of the decision.
+``indicators`` works like ``activities``. ``budget`` only records which pledges were proposed with the amendment; the
+decision approves them through their own link to it.
 """
 
 from django.core.exceptions import ValidationError
@@ -26,10 +30,12 @@ from actionplans.models import (
     BaselineActivity,
     BaselineTarget,
     BaselineWords,
+    Indicator,
     PlanProposal,
 )
 from actionplans.services.proposals import move_plan
 from actionplans.services.weights import check_activity_weights, check_plan_weights
+from actionplans.snapshots import BUDGET, FIELDS, INDICATORS, snapshot_of
 from council.models import Decision, ProgramYear
 from filing.services import record_change
 from persian.digits import localised
@@ -37,7 +43,7 @@ from persian.digits import localised
 State = ActionPlan.State
 ACTIVITY_FIELDS = {"title", "title_en", "weight", "start", "finish", "profile", "done_when", "done_when_en"}
 WORDS = ("title", "title_en", "objective", "objective_en")
-AMEND_PARTS = {"weight", "activities", "targets", *WORDS}
+AMEND_PARTS = {"weight", "lead", "activities", "indicators", "targets", "budget", *WORDS}
 STOP_PARTS = {"weight", "stopped_on"}
 
 
@@ -91,8 +97,15 @@ def amend_plan(*, proposal, by):
     check_parts(payload, parts)
     if plan.state not in (State.APPROVED, State.RUNNING, State.STOPPED):
         raise ValidationError(_("%(plan)s is not approved, so there is nothing to amend.") % {"plan": plan})
+    if set(payload) == {BUDGET}:
+        return None  # baselines hold no budget
+    PlanProposal.objects.filter(pk=proposal.pk).update(before=snapshot_of(plan))
     set_weight(plan, payload)
     set_words(plan, payload)
+    if "lead" in payload:
+        save_changed(plan, {"lead_id": payload["lead"]})
+    if INDICATORS in payload:
+        set_indicators(plan, payload[INDICATORS])
     set_targets(plan, payload.get("targets", {}))
     activities = current_activities(plan)
     if "activities" in payload:
@@ -155,7 +168,8 @@ def freeze(plan, decision, activities):
     baseline.full_clean()
     baseline.save()
     words = {name: getattr(plan, name) for name in WORDS}
-    BaselineWords.objects.create(baseline=baseline, **words)
+    lead = {name: getattr(plan.lead, name) for name in ("key", "name", "name_en")} if plan.lead else {}
+    BaselineWords.objects.create(baseline=baseline, lead=lead, **words)
     BaselineActivity.objects.bulk_create(
         BaselineActivity(
             baseline=baseline,
@@ -166,11 +180,13 @@ def freeze(plan, decision, activities):
             start=row.start,
             finish=row.finish,
             profile=row.profile,
+            done_when=row.done_when,
+            done_when_en=row.done_when_en,
         )
         for row in activities
     )
     BaselineTarget.objects.bulk_create(
-        BaselineTarget(baseline=baseline, indicator=row, target=row.target) for row in plan.indicators.all()
+        BaselineTarget(baseline=baseline, indicator=row, target=row.target) for row in plan.indicators.current()
     )
     return baseline
 
@@ -222,12 +238,28 @@ def set_words(plan, payload):
 def set_targets(plan, targets):
     """New targets by the indicators' numbers."""
     check_parts(targets, {str(number) for number in targets})
-    indicators = {str(row.number): row for row in plan.indicators.all()}
+    indicators = {str(row.number): row for row in plan.indicators.current()}
     for number, target in targets.items():
         indicator = indicators.get(str(number))
         if indicator is None:
             raise ValidationError(_("%(plan)s has no indicator %(number)s.") % {"plan": plan, "number": number})
         save_changed(indicator, {"target": target})
+
+
+def set_indicators(plan, rows):
+    """Change the indicators that the payload names by number, add the new ones, and mark all others as removed."""
+    current = {row.number: row for row in plan.indicators.current()}
+    for row in rows:
+        check_parts(row, {*FIELDS[INDICATORS], "number"})
+        values = {name: value for name, value in row.items() if name != "number"}
+        if row.get("number") is None:
+            indicator = Indicator(plan=plan, number=plan.next_number(Indicator))
+        elif (indicator := current.pop(row["number"], None)) is None:
+            raise ValidationError(_("%(plan)s has no indicator %(number)s.") % {"plan": plan, "number": row["number"]})
+        if values:
+            save_changed(indicator, values)
+    for indicator in current.values():
+        save_changed(indicator, {"is_removed": True})
 
 
 def amended_activities(plan, rows, current):

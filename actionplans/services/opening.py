@@ -92,7 +92,7 @@ def copy_of(
         )
         for row, share in zip(activities, of_whole([row.weight for row in activities]), strict=True)
     ]
-    indicators = [next_indicator(row) for row in plan.indicators.all()]
+    indicators = [next_indicator(row) for row in plan.indicators.all() if not row.is_removed]
     return Draft(copy, list(plan.sections.all()), list(plan.partners.all()), copies, indicators)
 
 

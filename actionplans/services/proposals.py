@@ -7,9 +7,11 @@ from django.utils.translation import gettext as _
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import undecided
 from actionplans.services.weights import check_activity_weights
+from actionplans.snapshots import snapshot_of
 from council.models import Decision
 from council.services import lock, raise_version
 from filing.services import move_row
+from persian import clock
 
 State, Act = ActionPlan.State, PlanProposal.Act
 STATES_FOR = {
@@ -20,7 +22,7 @@ STATES_FOR = {
 
 
 @transaction.atomic
-def propose_plans(*, decision, plans, act=Act.APPROVE, by, payload=None):
+def propose_plans(*, decision, plans, act=Act.APPROVE, by, payload=None, reason=""):
     """Tie plans to a proposed decision that is to approve, amend or stop them; drafts become «proposed».
 
     ``payload`` says what an amendment changes or when a plan stops (see ``services.baselines``); the same for all the
@@ -38,10 +40,10 @@ def propose_plans(*, decision, plans, act=Act.APPROVE, by, payload=None):
     if not held:
         raise ValidationError(_("Choose at least one plan."))
     raise_version(meeting)
-    return [propose_plan(decision, plan, act, payload or {}, by) for plan in held]
+    return [propose_plan(decision, plan, act, payload or {}, by, reason) for plan in held]
 
 
-def propose_plan(decision, plan, act, payload, by):
+def propose_plan(decision, plan, act, payload, by, reason=""):
     if plan.state not in STATES_FOR[act]:
         raise ValidationError(
             _("%(plan)s is %(state)s, so this cannot be proposed.") % {"plan": plan, "state": plan.get_state_display()}
@@ -50,14 +52,21 @@ def propose_plan(decision, plan, act, payload, by):
         raise ValidationError(_("%(plan)s is already awaiting another decision.") % {"plan": plan})
     # A deferred or cancelled proposal may be taken up again: it must not bring the plan back with it.
     plan.proposals.exclude(decision__state__in=[Decision.State.ADOPTED, Decision.State.REJECTED]).delete()
-    proposal = PlanProposal(decision=decision, plan=plan, act=act, payload=payload)
+    proposal = PlanProposal(decision=decision, plan=plan, act=act, payload=payload, reason=reason)
+    proposal.before = None if act == Act.APPROVE else snapshot_of(plan)
     proposal.full_clean()
     if act == Act.APPROVE:
         check_activity_weights(plan, list(plan.activities.all()))
         if plan.state == State.DRAFT:
             move_plan(plan, State.PROPOSED, by=by)
-    proposal.save()
+    save_proposal(proposal, by)
     return proposal
+
+
+def save_proposal(proposal, by):
+    """Save it with a historical record that names the author, also outside a request."""
+    vars(proposal).update(_history_user=by, _history_date=clock.now())
+    proposal.save()
 
 
 @transaction.atomic

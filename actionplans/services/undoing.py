@@ -21,6 +21,7 @@ from actionplans.services.baselines import WORDS, save_changed
 from actionplans.services.funding import APPROVED, PLEDGED, held_all
 from actionplans.services.redating import redate
 from actionplans.services.weights import check_plan_weights
+from actionplans.snapshots import ACTIVITIES, INDICATORS, PLAN, Row, Snapshot, values_of
 from council import subjects
 from council.models import Decision, ProgramYear
 from filing.services import move_row, record_change
@@ -106,11 +107,16 @@ def undo_change(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None
     if reported is not None:
         text = _("Progress has already been recorded for “%(activity)s”, which this decision added.")
         raise ValidationError(text % {"activity": reported}, code="reported")
-    payload = decision.plan_proposals.get(plan=plan).payload
+    proposal = decision.plan_proposals.get(plan=plan)
+    payload, replaced = proposal.payload, proposal.before or {}
     restore_plan(plan, decision, payload, baseline)
+    if "lead" in payload and replaced:
+        save_changed(plan, {"lead_id": replaced[PLAN]["lead"]})
+    if INDICATORS in payload and replaced:
+        restore_indicators(plan, payload[INDICATORS], replaced)
     for values in payload.get("activities", []):
         for activity in plan.activities.filter(pk__in=before, number=values.get("number") or 0):
-            restore_activity(activity, decision, values, before[activity.pk])
+            restore_activity(activity, decision, values, before[activity.pk], replaced)
     for target in baseline.targets.select_related("indicator"):
         if str(target.indicator.number) in map(str, payload.get("targets", {})):
             save_changed(target.indicator, {"target": target.target})
@@ -133,7 +139,20 @@ def restore_plan(plan: ActionPlan, decision: Decision, payload: dict[str, Any], 
     plan.save(update_fields=["weight", "row_version", *names])
 
 
-def restore_activity(activity: Activity, decision: Decision, changed: dict[str, Any], frozen: Any) -> None:
+def restore_indicators(plan: ActionPlan, rows: list[Row], replaced: Snapshot) -> None:
+    """``rows``: the amendment's indicators; ``replaced``: the plan as it was just before the adoption."""
+    changed = {row.get("number"): row for row in rows}
+    for indicator in plan.indicators.all():
+        was = replaced.get(f"{INDICATORS}:{indicator.number}")
+        if was is None and not indicator.is_removed and indicator.readings.exists():
+            text = _("A reading of “%(indicator)s”, which this decision added, is already recorded.")
+            raise ValidationError(text % {"indicator": indicator}, code="reported")
+        values = {name: was[name] for name in changed.get(indicator.number, {}) if was and name != "number"}
+        if values or indicator.is_removed != (was is None):
+            save_changed(indicator, values | {"is_removed": was is None})
+
+
+def restore_activity(activity: Activity, decision: Decision, changed: Row, frozen: Any, replaced: Snapshot) -> None:
     """``changed``: the activity's part of the amendment; ``frozen``: its row in the baseline that is in force again."""
     then = version_before(activity, decision)
     values = {name: getattr(frozen, name) for name in FROZEN if name in changed}
@@ -142,9 +161,10 @@ def restore_activity(activity: Activity, decision: Decision, changed: dict[str, 
         if values[name] != getattr(frozen, name):  # the amendment may have dropped this correction
             known = (activity.slips or {}).get(name, {}) | {getattr(frozen, name): values[name]}
             activity.slips = (activity.slips or {}) | {name: known}
-    for name in ("done_when", "done_when_en"):  # staff may edit these at any time
-        if then and changed.get(name) == getattr(activity, name):
-            values[name] = getattr(then, name)
+    was = replaced.get(f"{ACTIVITIES}:{activity.number}") or (then and values_of(ACTIVITIES, then))
+    for name in ("done_when", "done_when_en"):
+        if was and changed.get(name) == getattr(activity, name):  # earlier releases let staff edit these since
+            values[name] = was[name]
     if values:
         save_changed(activity, values)
 

@@ -50,10 +50,11 @@ def row_between(day: dt.date) -> Meeting:
 
 
 @transaction.atomic
-def propose_by_mail(*, title: str, text: str, text_en: str = "") -> Decision:
+def propose_by_mail(*, title: str, text: str, text_en: str = "", title_en: str = "") -> Decision:
     """A proposal between meetings; plans, money and people are tied to it before it is sent. Raises ValidationError."""
     meeting = hold_meeting(row_between(today()))
     item = AgendaItem(meeting=meeting, order=next_order(meeting), kind=AgendaItem.Kind.DECISION, title=title)
+    item.title_en = title_en
     item.full_clean()
     item.save(force_insert=True)
     decision = Decision(agenda_item=item, text=text, text_en=text_en, is_sample=meeting.is_sample)

@@ -5,6 +5,7 @@ So each that the document holds must stand in the tables as it stood then; what 
 
 from functools import partial
 
+from actionplans.correcting import TRANSLATED
 from actionplans.models import Baseline, BaselineActivity, BaselineTarget, BaselineWords
 from council.documents.canonical import in_nfc
 from council.documents.check import faults_of
@@ -70,12 +71,16 @@ def words_of(year):
 
 
 def slips_of(year):
-    """The values to which plans, activities and baselines of the year were corrected, by key and column."""
+    """The corrected and translated values of the year's plans, activities and baselines, by key and column."""
     models = ("actionplans.actionplan", "actionplans.activity", "actionplans.baseline")
     rows = ValueCorrection.objects.filter(model__in=models, object_key__startswith=f"{year.year}/")
     found = {}
     for row in rows:
         found.setdefault((row.object_key, row.field), []).extend([in_nfc(row.former), in_nfc(row.value)])
+    added = StateChange.objects.filter(model__in=models, object_key__startswith=f"{year.year}/", new=TRANSLATED)
+    for key, why in added.values_list("object_key", "why"):
+        column, _colon, text = why.partition(": ")
+        found.setdefault((key, column), []).append(in_nfc(text))
     return found
 
 

@@ -34,6 +34,7 @@ def column_in_words(label: str, name: str) -> Any:
 # What lines of the book say of rows that have no state of their own.
 WORDS: dict[str, Any] = {
     "recorded": _("recorded"),
+    "translated": _("English translation added"),
     "verified": _("verified"),
     "returned": _("returned"),
     "open": _("open"),

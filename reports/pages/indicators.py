@@ -19,6 +19,7 @@ def indicator_rows(rows, people, words):
     return [
         indicator_row(row, targets.get(row.pk, row.target), readings[row.pk], rows, people, words)
         for row in rows.indicators
+        if row.pk in targets or not row.is_removed
     ]
 
 

@@ -20,7 +20,6 @@ from filing.models import ValueCorrection
 from tests import build
 from tests.actionplans import build_plans
 from tests.council.build_council import council, held_meeting, proposal
-from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 Act = PlanProposal.Act
@@ -65,11 +64,6 @@ def fresh(row):
     return type(row).objects.get(pk=row.pk)
 
 
-def correct_on_page(client, row, **values):
-    url = reverse("admin:filing_correct", args=[row._meta.label_lower, row.pk])
-    return client.post(url, form_with(client.get(url), "reason") | values | {"reason": "غلط تایپی"})
-
-
 def redate(decision, day, by):
     meeting = decision.agenda_item.meeting
     Meeting.objects.filter(pk=meeting.pk).update(state=Meeting.State.PUBLISHED)
@@ -77,11 +71,10 @@ def redate(decision, day, by):
 
 
 # Revocation --------------------------------------------------------------------
-def test_a_revocation_keeps_what_was_corrected_since(client, staff, plans, decide):
+def test_a_revocation_keeps_what_was_corrected_since(staff, plans, decide):
     plan = plans[0]
     amendment = decide(JULY, (plan, Act.AMEND, {"targets": {"1": "120"}, "objective": "هدف تازه"}))
-    client.force_login(staff)
-    correct_on_page(client, plan, title="عنوان درست")
+    correct(row=plan, values={"title": "عنوان درست"}, reason="غلط تایپی", by=staff)
 
     revoke_decision(decision=amendment, by=staff, why="اشتباه ثبت شد")
 

@@ -99,14 +99,15 @@ def test_a_plan_cannot_be_edited_in_any_form_during_a_ballot(admin, draft, staff
     decision, activity = by_mail(), draft.activities.get()
     services.propose_plans(decision=decision, plans=[draft], by=staff)
     sheet_url = reverse("admin:actionplans_sheet", args=[1403])
-    form, sheet = form_with(admin.get(page_of(draft)), "title"), form_with(admin.get(sheet_url), f"p{draft.pk}-title")
+    edit_url = reverse("admin:actionplans_edit", args=[draft.pk])
+    form, sheet = form_with(admin.get(edit_url), "title"), form_with(admin.get(sheet_url), f"p{draft.pk}-title")
     send(decision, staff)
     shown = subjects.snapshot(decision)
     line = f"a{draft.pk}-{activity.pk}"
     edits = [
-        (page_of(draft), form, {"title": "Other"}),
-        (page_of(draft), form, {"indicators-0-target": "5"}),
-        (page_of(draft), form, {"activities-0-DELETE": "on"}),
+        (edit_url, form, {"title": "Other"}),
+        (edit_url, form, {"indicators-0-target": "5"}),
+        (edit_url, form, {"activities-0-DELETE": "on"}),
         (sheet_url, sheet, {f"p{draft.pk}-weight": "7"}),
         (sheet_url, sheet, {f"{line}-title": "Other"}),
         (sheet_url, sheet, {f"{line}-remove": "on"}),
@@ -117,7 +118,7 @@ def test_a_plan_cannot_be_edited_in_any_form_during_a_ballot(admin, draft, staff
             assert LOCKED in admin.post(url, opened | typed).text
             assert subjects.snapshot(decision) == shown
     assert admin.get(sheet_url).context["sheet"].locked == [draft]
-    assert 'name="title"' not in admin.get(page_of(draft)).text
+    assert admin.get(edit_url).url == page_of(draft)
 
 
 def test_spreading_the_weights_leaves_a_plan_under_ballot_alone(admin, staff):
@@ -200,7 +201,7 @@ def test_the_year_board_offers_no_second_change_while_one_awaits_a_decision(admi
 
     def offered():
         board = admin.get(reverse("admin:actionplans_year", args=[plan.year.year])).text
-        return [reverse(f"admin:actionplans_{act}", args=[plan.pk]) in board for act in ("amend", "stop")]
+        return [reverse(f"admin:actionplans_{act}", args=[plan.pk]) in board for act in ("edit", "stop")]
 
     assert offered() == [False, False]
     Decision.objects.filter(pk=decision.pk).update(state="rejected")

@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 from django.conf import settings
 from django.core.exceptions import ValidationError
-from django.urls import reverse
 
 from actionplans.desks import live
 from actionplans.models import Evidence, IndicatorReading, MonthLock
 from actionplans.services import take_reading
 from tests import build
+from tests.actionplans.editing import edit, groups, url
 from tests.reports.build_courses import two_courses
 from tests.reports.build_year import day, small_year
 
@@ -145,10 +145,8 @@ def test_the_plan_page_takes_a_measure_also_after_approval(client, facilitator, 
     """How an indicator is counted is no promise of the plan: it may be chosen later."""
     client.force_login(facilitator)
     plan = counted["trained"].plan
-    page = client.get(reverse("admin:actionplans_actionplan_change", args=[plan.pk]))
-    formset = next(
-        inline.formset for inline in page.context["inline_admin_formsets"] if inline.formset.prefix == "indicators"
-    )
+    review = edit(client, plan, indicators__0__measure="")
+    field = client.get(url(plan, "edit")).context["editor"].rows["indicators"][0].fields["measure"]
 
-    assert "measure" in formset.initial_forms[0].fields
-    assert [value for value, _label in formset.forms[0].fields["measure"].choices][:2] == ["", "people-trained"]
+    assert list(groups(review)) == ["at-once"]
+    assert [value for value, _label in field.choices][:2] == ["", "people-trained"]

@@ -173,7 +173,7 @@ def test_plans_of_two_years_are_not_proposed_together(desk):
     plans = [build_plans.draft(build_plans.planning_year(number), "100") for number in (1402, 1403)]
 
     response = desk.post(
-        reverse("admin:actionplans_actionplan_changelist"),
+        reverse("admin:actionplans_actionplan_changelist", query={"year": "all"}),
         {"action": "propose_selected", "_selected_action": [plan.pk for plan in plans]},
         follow=True,
     )

@@ -148,10 +148,10 @@ def test_the_open_calendar_is_accessible_and_fits(form, axe, no_horizontal_scrol
 def test_a_row_that_is_added_gets_its_calendar(form):
     page = form(path="/admin/actionplans/actionplan/add/")
     before = page.locator(".day-input__open").count()
-    page.locator("#activities-group .add-row a").click()
-    page.locator("#activities-group .add-row a").click()
+    page.locator("button[name=add][value=activities]").click()
+    page.locator("button[name=add][value=activities]").click()
     assert page.locator(".day-input__open").count() == before + 4
-    for number in (0, 1):
+    for number in (1, 2):
         page.locator(f"#id_activities-{number}-start").fill("1403/02/01")
         page.locator(f"#id_activities-{number}-start + button").click()
         page.keyboard.press("ArrowLeft")

@@ -54,19 +54,19 @@ def messages(page, kind="success"):
 def edit_the_ninth_plan(page):
     """The form keeps what is typed when a date lies outside the year; the picker is not needed."""
     plan = ActionPlan.objects.get(number=9)
-    page.goto(reverse("admin:actionplans_actionplan_change", args=[plan.pk]))
+    page.goto(reverse("admin:actionplans_edit", args=[plan.pk]))
     page.fill("#id_title", "آماده‌سازی و واگذاری امور خوشه")
-    page.locator("#activities-group .add-row a, #activities-group .addlink").first.click()
+    page.locator("button[name=add][value=activities]").click()
     page.fill("#id_activities-0-title", "تدوین برنامه واگذاری")
     page.fill("#id_activities-0-weight", "۱۰۰")
     page.fill("#id_activities-0-start", "۱۴۰۳/۰۱/۰۱")
     page.fill("#id_activities-0-finish", "۱۴۰۳/۱۳/۰۱")
-    page.locator("input[name=_save]").click()
+    page.locator("button[name=_save]").click()
     page.wait_for_selector(".err")
     assert "ماه ۱۳" in page.locator(".err").all_inner_texts()[-1]
     assert page.input_value("#id_activities-0-title") == "تدوین برنامه واگذاری"
     page.fill("#id_activities-0-finish", "۱۴۰۳/۱۲/۳۰")
-    page.locator("input[name=_save]").click()
+    page.locator("button[name=_save]").click()
     page.wait_for_selector(".messagelist .success")
 
 

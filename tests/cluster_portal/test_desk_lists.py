@@ -42,7 +42,7 @@ def test_an_english_list_shows_english_names_leads_on_by_them_and_sorts_by_them(
 
     page = client.get("/en/admin/actionplans/actionplan/?o=2").content.decode()
 
-    assert re.findall(r'field-title"><a [^>]+>([^<]+)</a>', page) == ["Apprentices", "Exports", "Zones"]
+    assert re.findall(r'field-plan_title"><a [^>]+><bdi>([^<]+)<', page) == ["Apprentices", "Exports", "Zones"]
     assert "بازار" in client.get("/admin/actionplans/actionplan/").content.decode()
 
 

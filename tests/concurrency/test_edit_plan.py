@@ -13,7 +13,9 @@ from council.models import Decision
 from council.services import adopt_decision
 from tests import build
 from tests.actionplans import build_plans
-from tests.actionplans.test_plan_admin import new_row, posted
+from tests.actionplans.editing import changed
+from tests.actionplans.test_plan_admin import new_row
+from tests.page_forms import Forms
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.race]
 
@@ -37,17 +39,26 @@ def at_once(*jobs):
     return found
 
 
+def posted(session, address, **fields):
+    """The editor's form as this session opens it now, with these changes."""
+    reader = Forms()
+    reader.feed(session.get(address).text)
+    form = changed(next(form for form in reader.forms if "seen" in form), fields)
+    del form["csrfmiddlewaretoken"]
+    return {name: value[0] if isinstance(value, list) else value for name, value in form.items()}
+
+
 def test_of_two_who_save_a_plan_at_once_the_second_sees_both_values(portal, person_in):
     """Ten rounds on one plan; each round one save is kept, the other gets the notice."""
     facilitators = [person_in("facilitator"), person_in("staff")]
     sessions = [portal.session(person) for person in facilitators]
     plan = build.plan(1, year=build_plans.planning_year(), weight=Decimal(10))
-    address = reverse("admin:actionplans_actionplan_change", args=[plan.pk])
+    address = reverse("admin:actionplans_edit", args=[plan.pk])
 
     for number in range(10):
         plan.refresh_from_db()
         titles = [f"عنوان {number} از {name}" for name in ("عامل", "کارشناس")]
-        forms = [posted(plan, title=title) for title in titles]
+        forms = [posted(sessions[0], address, title=title) for title in titles]
         answers = at_once(
             *[
                 lambda session=session, form=form: session.post(address, form)
@@ -67,13 +78,15 @@ def test_of_two_who_save_a_plan_at_once_the_second_sees_both_values(portal, pers
 def test_rows_added_at_once_get_numbers_of_their_own(portal, person_in):
     sessions = [portal.session(person_in(role)) for role in ("facilitator", "staff")]
     plan = build.plan(1, year=build_plans.planning_year(), weight=Decimal(10))
-    address = reverse("admin:actionplans_actionplan_change", args=[plan.pk])
+    address = reverse("admin:actionplans_edit", args=[plan.pk])
 
-    answers = at_once(*[lambda s=session: s.post(address, posted(plan, [new_row()])) for session in sessions])
+    form = posted(sessions[0], address, **new_row())
 
-    assert [answer.status < 500 for answer in answers] == [True, True]
+    answers = at_once(*[lambda s=session: s.post(address, form) for session in sessions])
+
+    assert [answer.status for answer in answers] == [302, 302]
     numbers = list(plan.activities.values_list("number", flat=True))
-    assert numbers == list(range(1, len(numbers) + 1))
+    assert numbers == [1, 2]
 
 
 def test_two_meetings_that_approve_one_plan_at_once_leave_one_baseline(transactional_db, person_in):

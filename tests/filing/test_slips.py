@@ -14,6 +14,7 @@ from filing.corrections import correct, corrections_of
 from filing.models import StateChange, ValueCorrection
 from tests import build
 from tests.actionplans import build_plans
+from tests.actionplans.editing import amend
 from tests.council.build_council import ready
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines]
@@ -128,18 +129,15 @@ def test_the_title_of_an_approved_plan_is_corrected_beside_what_was_approved(cli
     plan = build_plans.running_plan(by=facilitator)
     before = plan.title
     client.force_login(facilitator)
-    form = client.get(reverse("admin:actionplans_actionplan_change", args=[plan.pk])).context["adminform"].form
-    assert not {"title", "objective"} & set(form.fields)
+    right = before.replace("آزمایشی", "آزمایش")
 
-    client.post(
-        page(plan), {"title": "عنوان درست", "title_en": "", "objective": "", "objective_en": "", "reason": "غلط"}
-    )
+    amend(client, plan, title=right)
 
     plan.refresh_from_db()
-    assert (plan.title, plan.baselines.get().words.title) == ("عنوان درست", before)
+    assert (plan.title, plan.baselines.get().words.title) == (right, before)
     client.logout()
     public = client.get(reverse("reports:plan_detail", args=[1403, 1])).content.decode()
-    assert "عنوان درست" in public
+    assert right in public
     assert before in public
 
 
@@ -159,18 +157,16 @@ def test_the_title_of_an_approved_activity_is_corrected_on_every_page(client, fa
     activity = plan.activities.get()
     before = activity.title
     client.force_login(facilitator)
-    way = client.get(reverse("admin:actionplans_actionplan_change", args=[plan.pk])).content.decode()
-    assert page(activity) in way
 
-    for right in ("عنوان نادرست", "عنوان درست"):  # the second corrects the first
-        assert client.post(page(activity), {"title": right, "title_en": "", "reason": "غلط املایی"}).status_code == 302
+    for right in ("فعالیت آزمایش 1", "فعالیت آزمایشها 1"):  # the second corrects the first
+        amend(client, plan, activities__0__title=right)
 
     client.logout()
     assert plan.baselines.get().activities.get().title == before
     [row] = client.get("/api/v1/activities").json()["rows"]
-    assert row["title"] == "عنوان درست"
+    assert row["title"] == right
     public = client.get(reverse("reports:plan_detail", args=[1403, 1])).content.decode()
-    assert "عنوان درست" in public
+    assert right in public
     assert "فعالیت ۱، عنوان" in public  # beside it, with the former value
 
 

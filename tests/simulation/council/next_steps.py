@@ -64,6 +64,7 @@ class NextStepInvariants:
                 ("council_decision_change", Decision.objects.all()),
                 ("council_seat_change", Seat.objects.all()),
                 ("actionplans_actionplan_change", ActionPlan.objects.all()),
+                ("actionplans_actionplan_history", ActionPlan.objects.all()),
                 ("actionplans_funding_change", Funding.objects.all()),
                 ("actionplans_year", ProgramYear.objects.all()),
             ]

@@ -91,13 +91,10 @@ class PlanActions:
 
     @action(weight=3)
     def edit_draft(self):
-        """Through the admin, which has to refuse it during a ballot."""
+        """Through the admin, which offers no form during a ballot."""
         plan = self.plan(ActionPlan.objects.filter(approved_by=None).exclude(year__state="closed"))
-        form = (
-            self.browser(self.facilitator)
-            .open(admin_url("actionplans_actionplan_change", plan.pk))
-            .form("typed_by", action="/change/")
-        )
+        form = self.browser(self.facilitator).get(admin_url("actionplans_edit", plan.pk)).find_form("seen")
+        self.require(form)
         values = self.pick([{"title": self.unique("Plan")}, {"indicators-0-target": self.random.randint(100, 400)}])
         form.submit(values).accepted()
 

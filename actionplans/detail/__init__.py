@@ -1,0 +1,1 @@
+"""A plan's page in the admin: its figures, tabs and history."""

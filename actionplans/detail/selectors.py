@@ -1,0 +1,195 @@
+"""The figures and rows of a plan's page."""
+
+import datetime as dt
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Any
+
+from django.db.models import OuterRef, Subquery
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext
+
+from actionplans import arithmetic
+from actionplans.arithmetic import PlanFigures, Status
+from actionplans.change_lines import share
+from actionplans.figures import PlanProgress
+from actionplans.models import ActionPlan, Activity, Funding, IndicatorReading, ProgressEntry, Verification
+from council.models import ProgramYear
+from persian.jalali import format_day, today
+from persian.numbers import BILLION, MILLION, number, percent, points_between, rial_in_words, with_percent_sign
+from persian.pairs import in_language
+
+STATUSES = {
+    Status.ON_TRACK: ("ok", gettext_lazy("On track")),
+    Status.AT_RISK: ("risk", gettext_lazy("At risk")),
+    Status.BEHIND: ("late", gettext_lazy("Behind")),
+    Status.DONE: ("done", gettext_lazy("Completed")),
+    Status.STOPPED: ("stop", gettext_lazy("Stopped")),
+    Status.NOT_STARTED: ("", gettext_lazy("Not started")),
+}
+
+
+@dataclass(frozen=True)
+class Badge:
+    tone: str
+    label: Any
+
+
+def length(value: Any) -> str:
+    """A percentage for an SVG attribute."""
+    return f"{min(max(float(value), 0), 100):.1f}%"
+
+
+def shown_percent(value: Any) -> str:
+    return str(with_percent_sign(number(value) if value in (0, 100) else percent(value)))
+
+
+def progress_bar(figures: PlanFigures) -> dict[str, Any]:
+    has_tick = figures.status not in (Status.DONE, Status.STOPPED)
+    return {
+        "fill": figures.verified,
+        "tick": figures.planned if has_tick else None,
+        "verified": shown_percent(figures.verified),
+    }
+
+
+def progress_summary(progress: PlanProgress) -> dict[str, Any] | None:
+    figures = progress.figures
+    if figures is None:
+        return None
+    points = points_between(figures.verified, figures.planned)
+    gap = _("%(points)s points behind plan") if points < 0 else _("%(points)s points ahead of plan")
+    planned = _("Planned by today: %(share)s") if progress.day == today() else _("Planned by %(day)s: %(share)s")
+    return progress_bar(figures) | {
+        "gap": gap % {"points": number(abs(points))} if points else _("as planned"),
+        "planned": planned % {"share": shown_percent(figures.planned), "day": format_day(progress.day)},
+        "status": Badge(*STATUSES[figures.status]),
+    }
+
+
+def next_deadline(progress: PlanProgress) -> dict[str, Any] | None:
+    due = progress.next_due
+    if due is None or progress.figures is None or not progress.plan.is_in_progress:
+        return None
+    days = (due.facts.finish - today()).days
+    if days >= 0:
+        when = ngettext("in %(count)s day", "in %(count)s days", days) if days else _("today")
+    else:
+        when = ngettext("%(count)s day overdue", "%(count)s days overdue", -days)
+    return {
+        "day": due.facts.finish,
+        "when": when % {"count": number(abs(days))},
+        "title": in_language(due.facts.title, due.facts.title_en),
+        "end": max(row.facts.finish for row in progress.figures.activities),
+    }
+
+
+def position(year: ProgramYear, day: dt.date) -> float:
+    """How much of the year has passed when the day begins, in percent."""
+    return float(100 * (day - year.start).days / ((year.end - year.start).days + 1))
+
+
+def activity_rows(progress: PlanProgress) -> list[dict[str, Any]]:
+    """The activities of the baseline in force with their figures; those of a draft without. One query."""
+    plan = progress.plan
+    if progress.figures is None:
+        rows = plan.activities.all() if plan.is_draft else plan.activities.in_newest_baseline()
+        return [activity_row(plan, row, row, row.profile == Activity.Profile.MILESTONE, 0) for row in rows]
+    stored, found = {row.number: row for row in plan.activities.all()}, []
+    for row in progress.figures.activities:
+        verified = row.verified or 0
+        stopped_on = None if verified == arithmetic.FULL else plan.stopped_on
+        status = arithmetic.status_of(stopped_on=stopped_on, day=progress.day, planned=row.planned, verified=verified)
+        figures = {
+            "planned": share(number(row.planned, 0, "en")),
+            "verified": share(row.verified) if row.verified is not None else "",
+            "status": Badge(*STATUSES[status]),
+        }
+        found.append(
+            activity_row(plan, stored[row.facts.number], row.facts, row.facts.is_milestone, verified) | figures
+        )
+    return found
+
+
+def activity_row(plan: ActionPlan, activity: Activity, facts: Any, is_milestone: bool, verified: Any) -> dict[str, Any]:
+    start, end = position(plan.year, facts.start), position(plan.year, facts.finish + dt.timedelta(days=1))
+    return {
+        "pk": activity.pk,
+        "number": activity.number,
+        "title": in_language(facts.title, facts.title_en),
+        "done_when": in_language(activity.done_when, activity.done_when_en),
+        "start": facts.start,
+        "finish": facts.finish,
+        "is_milestone": is_milestone,
+        "weight": share(facts.weight),
+        "x": length(end if is_milestone else start),
+        "width": length(end - start),
+        "fill": length((end - start) * float(verified) / 100),
+    }
+
+
+def indicator_rows(plan: ActionPlan) -> list[dict[str, Any]]:
+    """Each indicator with its newest verified reading. One query."""
+    verdicts = Verification.objects.filter(reading=OuterRef("pk")).order_by("-pk").values("value")[:1]
+    readings = IndicatorReading.objects.verified().filter(indicator=OuterRef("pk")).annotate(seen=Subquery(verdicts))
+    newest = Subquery(readings.order_by("-as_of", "-pk").values("seen")[:1])
+    rows = []
+    for row in plan.indicators.current().annotate(verified=newest).order_by("number"):
+        reached = share_of_target(row)
+        rows.append(
+            {
+                "indicator": row,
+                "title": in_language(row.title, row.title_en),
+                "unit": in_language(row.unit, row.unit_en),
+                "fill": reached,
+                "reached": "" if reached is None else shown_percent(reached),
+            }
+        )
+    return rows
+
+
+def share_of_target(indicator: Any) -> Decimal | None:
+    """Where lower is better: how much of the way from the starting value down to the target is done."""
+    start = indicator.baseline_value if indicator.direction == indicator.Direction.DOWN else 0
+    if indicator.verified is None or indicator.target == start:
+        return None
+    return max(Decimal(100 * (indicator.verified - start) / (indicator.target - start)), Decimal(0))
+
+
+def obstacles(plan: ActionPlan, user: Any) -> list[dict[str, Any]]:
+    """The newest reported obstacle of each activity. One query."""
+    entries = ProgressEntry.objects.visible_to(user).counting().filter(activity=OuterRef("pk")).exclude(obstacle="")
+    newest = plan.activities.annotate(entry=Subquery(entries.order_by("-as_of", "-pk").values("pk")[:1]))
+    found = ProgressEntry.objects.filter(pk__in=newest.order_by().values("entry")).select_related("activity")
+    return [
+        {
+            "entry": entry,
+            "text": in_language(entry.obstacle, entry.obstacle_en),
+            "action": in_language(entry.corrective_action, entry.corrective_action_en),
+        }
+        for entry in found.order_by("-as_of", "-pk")
+    ]
+
+
+def last_verifier(plan: ActionPlan) -> Any:
+    verdict = Verification.objects.filter(entry__activity__plan=plan).select_related("by").order_by("-pk").first()
+    return verdict.by if verdict else None
+
+
+def budget(plan: ActionPlan, user: Any) -> dict[str, Any]:
+    """The budget lines and their totals. Pledges count only while the plan is a draft. One query."""
+    rows = Funding.objects.visible_to(user).filter(plan=plan).with_paid().select_related("institution")
+    lines = list(rows.order_by("pk"))
+    for line in lines:
+        line.amount = line.approved or line.pledged
+        line.outstanding = line.amount - line.paid if line.approved and not line.ended_on else 0
+    counted = [line for line in lines if line.approved or plan.is_draft]
+    totals = {name: sum(getattr(line, name) for line in counted) for name in ("amount", "paid", "outstanding")}
+    unit = next((unit for unit in (BILLION, MILLION) if totals["amount"] >= unit), 1)
+    return totals | {
+        "lines": lines,
+        "paid_in_unit": number(round(Decimal(totals["paid"]) / unit, 2)),
+        "amount_in_words": rial_in_words(totals["amount"]),
+        "outstanding_in_words": rial_in_words(totals["outstanding"]),
+        "fill": 100 * totals["paid"] / totals["amount"] if totals["amount"] else 0,
+    }

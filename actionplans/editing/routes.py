@@ -1,0 +1,168 @@
+"""Sorts the changes to an approved plan: saved at once, published as a correction, or decided by the council."""
+
+import hashlib
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+
+from actionplans.editing.typos import is_typo
+from actionplans.editing.workspace import APPROVED, LOCKED, PROPOSE, STATUS, Mode, Workspace
+from actionplans.shares import FULL, sum_of
+from actionplans.snapshots import (
+    ACTIVITIES,
+    BUDGET,
+    FIELDS,
+    REMOVED,
+    Change,
+    Row,
+    Snapshot,
+    diff,
+    id_of,
+    keys_of,
+    payload_of,
+    proposed_changes,
+)
+from persian.numbers import number
+
+AT_ONCE = frozenset(
+    {
+        "contact",
+        "short_title",
+        "short_title_en",
+        "partners",
+        "sections",
+        "pillar",
+        "from_source",
+        "measure",
+        "is_yearly",
+    }
+)
+CORRECTABLE = frozenset({"title", "title_en", "objective", "objective_en", "unit", "unit_en"})
+
+
+@dataclass
+class Routes:
+    """``council`` and ``payload`` are the whole proposal; ``is_revised``: it differs from the pending one, if any."""
+
+    at_once: list[Change] = field(default_factory=list)
+    corrections: list[Change] = field(default_factory=list)
+    council: list[Change] = field(default_factory=list)
+    payload: Row = field(default_factory=dict)
+    is_revised: bool = False
+
+    @property
+    def saved_count(self) -> int:
+        return len(self.at_once) + len(self.corrections)
+
+    @property
+    def sent_count(self) -> int:
+        return len(self.council) if self.is_revised else 0
+
+    @property
+    def is_empty(self) -> bool:
+        return not self.saved_count and not self.is_revised
+
+    def fingerprint(self, workspace: Workspace) -> str:
+        """Goes with the review page, so that nothing is saved that it did not show."""
+        shown = [
+            [(one.key, one.field, one.before, one.after) for one in group]
+            for group in (self.at_once, self.corrections, self.council)
+        ]
+        decision = workspace.pending and workspace.pending.decision_id
+        return hashlib.sha256(repr([shown, self.is_revised, decision]).encode()).hexdigest()[:32]
+
+
+def is_translation(name: str, before: object) -> bool:
+    return name.endswith("_en") and before == ""
+
+
+def sort_changes(workspace: Workspace, wanted: Snapshot, *, changes_meaning: bool = False) -> Routes:
+    """Raises ValidationError if the result could not be saved or adopted."""
+    current = workspace.current
+    if workspace.mode == Mode.DRAFT:
+        routes = Routes(at_once=diff(current, wanted))
+        require_open_lines(current, routes.at_once)
+        return routes
+    pending = [change for change in diff(current, workspace.shown) if change.kind != BUDGET]
+    routes = sort_values(diff(current, wanted), pending, changes_meaning=changes_meaning)
+    lines = proposed_lines(current, wanted)
+    routes.at_once += pledge_changes(current, wanted)
+    require_open_lines(current, routes.at_once)
+    routes.payload = payload_of(current, routes.council) | ({BUDGET: lines} if lines else {})
+    if workspace.mode != Mode.AMEND:
+        if routes.payload:
+            raise ValidationError(_("This plan can no longer be amended. Only typing mistakes can be corrected."))
+        return routes
+    require_full_weight(wanted)
+    routes.council = proposed_changes(current, routes.payload)
+    was = payload_of(current, pending), proposed_lines(current, workspace.shown)
+    routes.is_revised = was != ({name: one for name, one in routes.payload.items() if name != BUDGET}, lines)
+    return routes
+
+
+def sort_values(changes: list[Change], pending: list[Change], *, changes_meaning: bool) -> Routes:
+    """A value that is before the council stays there, and a new text takes its translation along."""
+    routes, to_council = Routes(), {(change.key, change.field) for change in pending}
+    for change in changes:
+        if change.kind == BUDGET:
+            continue
+        is_pending = (change.key, change.field) in to_council
+        follows = (change.key, change.field.removesuffix("_en")) in {(one.key, one.field) for one in routes.council}
+        if change.field in AT_ONCE or (is_translation(change.field, change.before) and not (is_pending or follows)):
+            routes.at_once.append(change)
+        elif (
+            change.field in CORRECTABLE and not (is_pending or changes_meaning) and is_typo(change.before, change.after)
+        ):
+            routes.corrections.append(change)
+        else:
+            routes.council.append(change)
+    return routes
+
+
+def proposed_lines(current: Snapshot, wanted: Snapshot) -> list[Row]:
+    """The budget lines for the council. Raising an approved amount adds a line for the difference."""
+    lines = []
+    for key in keys_of(wanted, BUDGET):
+        row, stored = wanted[key], current.get(key)
+        values = {name: row[name] for name in FIELDS[BUDGET]}
+        if row.get(REMOVED):
+            continue
+        if stored is None:
+            lines.append(values)
+        elif stored[STATUS] == APPROVED and row["pledged"] > stored["pledged"]:
+            lines.append(values | {"pledged": row["pledged"] - stored["pledged"], "pledged_on": None})
+        elif stored[STATUS] != APPROVED and row.get(PROPOSE):
+            lines.append(values | {"id": id_of(key)})
+    return lines
+
+
+def pledge_changes(current: Snapshot, wanted: Snapshot) -> list[Change]:
+    """A pledge that the council has not approved is not public, so it is edited or removed at once."""
+
+    def is_proposed(change: Change) -> bool:
+        if change.key not in current:
+            return True
+        if current[change.key][STATUS] == APPROVED:
+            return change.field == "pledged" and change.after > change.before
+        return bool(change.field and change.row.get(PROPOSE))
+
+    return [change for change in diff(current, wanted) if change.kind == BUDGET and not is_proposed(change)]
+
+
+def require_open_lines(current: Snapshot, changes: list[Change]) -> None:
+    """The form offers no such change, but a line may have been approved or put to a vote since it was opened."""
+    if any(current.get(change.key, {}).get(STATUS) in (APPROVED, LOCKED) for change in changes):
+        raise ValidationError(_("A budget line was approved or put to the vote in the meantime and cannot be changed."))
+
+
+def total_weight(snapshot: Snapshot) -> Decimal:
+    rows = [snapshot[key] for key in keys_of(snapshot, ACTIVITIES)]
+    return sum_of(Decimal(row["weight"]) for row in rows if not row.get(REMOVED))
+
+
+def require_full_weight(wanted: Snapshot) -> None:
+    total = total_weight(wanted)
+    if total != FULL:
+        raise ValidationError(_("The activity weights total %(sum)s. They must total 100.") % {"sum": number(total)})

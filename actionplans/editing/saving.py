@@ -1,0 +1,179 @@
+"""Writes an edit, all or nothing. Rows are locked in the order of an adoption: meeting, year, plan."""
+
+from collections import defaultdict
+from decimal import Decimal
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import ProtectedError
+from django.utils.translation import gettext as _
+
+from actionplans import services
+from actionplans.correcting import TRANSLATED, follow_title
+from actionplans.editing.agenda import locked_decision
+from actionplans.editing.review import ReviewForm
+from actionplans.editing.routes import AT_ONCE, Routes
+from actionplans.editing.workspace import Workspace, open_plan
+from actionplans.models import ActionPlan, Funding, PlanProposal
+from actionplans.services.amendments import drop_empty_proposal, proposal_texts
+from actionplans.services.baselines import save_changed
+from actionplans.services.drafts import Draft, hold_open_year, write_draft
+from actionplans.snapshots import (
+    ACTIVITIES,
+    BUDGET,
+    MANY_TO_MANY,
+    MODELS,
+    PLAN,
+    Change,
+    Row,
+    attributes,
+    id_of,
+    kind_of,
+)
+from council.models import Decision, ProgramYear
+from council.services import raise_version
+from filing.corrections import correct
+from filing.services import record_change
+from filing.versions import RowChanged
+
+
+@transaction.atomic
+def add_plan(*, year: ProgramYear, values: Row, changes: list[Change], by: Any) -> ActionPlan:
+    """A new draft. Unless the user chose a number, it takes the next one that is free now."""
+    plan = ActionPlan(**attributes(PLAN, values))
+    if not any(change.key == PLAN and change.field == "number" for change in changes):
+        plan.number = None
+    draft = Draft(plan, sections=values["sections"], partners=values["partners"])
+    write_draft(hold_open_year(year), draft, by)
+    write_changes(plan, [change for change in changes if change.key != PLAN], by)
+    return plan
+
+
+@transaction.atomic
+def save_edit(*, workspace: Workspace, routes: Routes, by: Any, review: ReviewForm | None = None) -> Decision | None:
+    """Save, correct and propose. Returns the decision that the changes were sent to, if any.
+
+    Raises RowChanged if the plan is no longer as ``workspace`` read it, and ValidationError.
+    """
+    answers = review.cleaned_data if review else {}
+    decision = None
+    if review and routes.is_revised:
+        pending, texts = workspace.pending, proposal_texts(workspace.plan, PlanProposal.Act.AMEND)
+        decision = locked_decision(pending.decision_id) if pending else review.decision(texts)
+    plan = hold_unchanged(workspace, by)
+    write_changes(plan, routes.at_once, by)
+    for key, values in by_row(routes.corrections).items():
+        correct(row=stored_row(plan, key), values=values, reason=answers["correction_reason"], by=by)
+    if decision is None or review is None:
+        return None
+    send_to_council(plan, decision, routes.payload, answers.get("council_reason", ""), by)
+    reweigh(decision, review.weights, by)
+    if not routes.payload:
+        drop_empty_proposal(decision=decision, plan=plan, by=by)
+        return None
+    return decision
+
+
+def hold_unchanged(workspace: Workspace, by: Any) -> ActionPlan:
+    ProgramYear.objects.select_for_update().get(pk=workspace.plan.year_id)
+    plans = ActionPlan.objects.select_for_update(of=("self",)).select_related("year")
+    plan: ActionPlan | None = plans.filter(pk=workspace.plan.pk).first()
+    if plan is None or open_plan(plan, by).version != workspace.version:
+        raise RowChanged(str(workspace.plan))
+    plan.require_unlocked()
+    return plan
+
+
+def by_row(changes: list[Change]) -> dict[str, Row]:
+    rows: dict[str, Row] = defaultdict(dict)
+    for change in changes:
+        if change.field:
+            rows[change.key][change.field] = change.after
+    return rows
+
+
+def stored_row(plan: ActionPlan, key: str) -> Any:
+    kind = kind_of(key)
+    if kind == PLAN:
+        return plan
+    rows = MODELS[kind].objects.select_for_update().filter(plan=plan)
+    return rows.get(pk=id_of(key)) if kind == BUDGET else rows.get(number=id_of(key))
+
+
+def write_changes(plan: ActionPlan, changes: list[Change], by: Any) -> None:
+    for key, values in by_row(changes).items():
+        row = stored_row(plan, key)
+        save_changed(row, attributes(kind_of(key), values))
+        for name in values.keys() & MANY_TO_MANY:
+            getattr(row, name).set(values[name])
+    for change in changes:
+        if not change.field and change.after is None:
+            remove_row(stored_row(plan, change.key), by)
+        elif not change.field:
+            add_row(plan, change.kind, change.after)
+        elif not plan.is_draft and change.field not in AT_ONCE and change.kind != BUDGET:
+            note_translation(stored_row(plan, change.key), change, by)
+
+
+def add_row(plan: ActionPlan, kind: str, values: Row) -> Any:
+    row = MODELS[kind](plan=plan, **attributes(kind, values))
+    if kind != BUDGET:
+        row.number = plan.next_number(MODELS[kind])
+    row.full_clean()
+    row.save()
+    return row
+
+
+def remove_row(row: Any, by: Any) -> None:
+    if isinstance(row, Funding) and row.decision_id:
+        row = services.withdraw_funding(funding=row, by=by)
+    try:
+        row.delete()
+    except ProtectedError as error:
+        raise ValidationError(_("“%(row)s” cannot be removed: other records refer to it.") % {"row": row}) from error
+
+
+def note_translation(row: Any, change: Change, by: Any) -> None:
+    """Baselines stay as approved. The audit entry lets an annual report with the translation verify against them."""
+    record_change(row, by=by, old="", new=TRANSLATED, why=f"{change.field}: {change.after}")
+    if change.kind == ACTIVITIES and change.field == "title_en":
+        follow_title(row, change.field, change.before, change.after)
+
+
+def send_to_council(plan: ActionPlan, decision: Decision, payload: Row, reason: str, by: Any) -> None:
+    """Make ``payload`` the plan's amendment on this decision; an empty one takes the plan off it."""
+    pending = plan.proposals.filter(decision=decision).first()
+    lines = [line | {"id": propose_line(plan, decision, line, by).pk} for line in payload.get(BUDGET, [])]
+    if pending:
+        for funding in plan.fundings.filter(decision=decision).exclude(pk__in=[line["id"] for line in lines]):
+            services.withdraw_funding(funding=funding, by=by)
+    payload = payload | ({BUDGET: lines} if lines else {})
+    if pending and payload:
+        services.revise_amendment(proposal=pending, payload=payload, reason=reason, by=by)
+    elif pending:
+        services.withdraw_proposal(proposal=pending, by=by)
+    elif payload:
+        act = PlanProposal.Act.AMEND
+        services.propose_plans(decision=decision, plans=[plan], act=act, payload=payload, reason=reason, by=by)
+    raise_version(decision.agenda_item.meeting)
+
+
+def propose_line(plan: ActionPlan, decision: Decision, line: Row, by: Any) -> Funding:
+    funding: Funding
+    if "id" in line:
+        funding = stored_row(plan, f"{BUDGET}:{line['id']}")
+        save_changed(funding, attributes(BUDGET, line))
+    else:
+        funding = add_row(plan, BUDGET, line)
+    if funding.decision_id != decision.pk:
+        services.propose_funding(funding=funding, decision=decision, by=by)
+    return funding
+
+
+def reweigh(decision: Decision, weights: dict[ActionPlan, Decimal], by: Any) -> None:
+    """The other plans' weights go to the same decision, in place of those proposed there before."""
+    for proposal in decision.plan_proposals.filter(plan__in=list(weights)):
+        services.withdraw_proposal(proposal=proposal, by=by)
+    changed = {plan: weight for plan, weight in weights.items() if weight != plan.weight}
+    services.propose_weights(decision=decision, weights=changed, by=by)

@@ -1,0 +1,263 @@
+"""The edit page and its review step. Nothing is stored between the two: the review page carries the form along."""
+
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils.html import format_html
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from accounts.closed_forms import closed_form
+from actionplans.change_lines import Describer, Line
+from actionplans.detail.proposals import agenda_link
+from actionplans.editing.editor import Editor, Seen
+from actionplans.editing.review import ReviewForm, progress_effect
+from actionplans.editing.routes import Routes, sort_changes
+from actionplans.editing.saving import add_plan, save_edit
+from actionplans.editing.workspace import Mode, Workspace, may_edit, merge, open_new_plan, open_plan, reopened
+from actionplans.models import ActionPlan, PlanProposal
+from actionplans.planning.proposing import back_to_meeting
+from actionplans.snapshots import PLAN, Change, Snapshot, diff
+from core.admin.pages import for_who_may, framed
+from core.forms.errors import refusal_in
+from council.models import Decision, ProgramYear
+from filing.versions import TRIES, RowChanged
+from persian.digits import sent_number
+from persian.jalali import today
+from persian.numbers import number
+
+PLAN_PAGE = "admin:actionplans_actionplan_change"
+REVIEW = f"{ReviewForm.prefix}-"
+NOT_CARRIED = ("csrfmiddlewaretoken", "step", "add", "reviewed", "_save")
+frame = framed(ActionPlan)
+
+
+@for_who_may("actionplans.add_actionplan")
+def plan_add(request: HttpRequest) -> HttpResponse:
+    years = ProgramYear.objects.exclude(state=ProgramYear.State.CLOSED).order_by("-year")
+    asked = years.filter(pk=sent_number(request.GET.get("year", "")))
+    year = asked.first() or years.filter(start__lte=today(), end__gte=today()).first() or years.first()
+    if year is None:
+        reason = _("A plan belongs to a year. Open the year first.")
+        if request.method == "POST":
+            return closed_form(request, reason, back=reverse("admin:actionplans_planning"))
+        messages.info(request, reason)
+        return redirect("admin:actionplans_planning")
+    workspace = open_new_plan(year, request.user)
+    if request.method != "POST":
+        return edit_page(request, workspace, fresh_editor(workspace))
+    seen = Seen.read(request.POST.get("seen", ""), workspace.plan)
+    if seen is None:
+        return outdated_form(request)
+    editor = Editor(workspace.plan, seen, request.POST)
+    if editor.is_valid() and "add" not in request.POST:
+        values = editor.values()
+        with refusal_in(editor.form):
+            changes = diff(seen.snapshot, values)
+            plan = add_plan(year=editor.form.year, values=values[PLAN], changes=changes, by=request.user)
+            messages.success(request, _("The plan was saved as a draft."))
+            return redirect(PLAN_PAGE, plan.pk)
+    return edit_page(request, workspace, editor)
+
+
+@for_who_may("actionplans.change_actionplan")
+def plan_edit(request: HttpRequest, pk: int) -> HttpResponse:
+    """A save that lost a race was rolled back; the next attempt merges with what the winner saved."""
+    for _attempt in range(TRIES):
+        with suppress(RowChanged):
+            return edit(request, pk)
+    return closed_form(request, _("Somebody else keeps changing this plan. Please try again."), back=request.path)
+
+
+def edit(request: HttpRequest, pk: int) -> HttpResponse:
+    plans = ActionPlan.objects.select_related("year")
+    if request.method == "POST" and not plans.filter(pk=pk).exists():
+        back = reverse("admin:actionplans_actionplan_changelist")
+        return closed_form(request, _("This plan was deleted."), back=back, status=404)
+    plan = get_object_or_404(plans, pk=pk)
+    workspace = open_plan(plan, request.user)
+    if request.method == "POST":
+        return receive(request, workspace)
+    if not may_edit(plan, request.user):
+        return redirect(PLAN_PAGE, pk)  # which says why
+    return edit_page(request, workspace, fresh_editor(workspace, earlier_values(request, workspace)))
+
+
+def receive(request: HttpRequest, workspace: Workspace) -> HttpResponse:
+    plan = workspace.plan
+    seen = Seen.read(request.POST.get("seen", ""), plan)
+    if seen is None:
+        return outdated_form(request)
+    editor = Editor(plan, seen, request.POST)
+    if not editor.is_valid() or "add" in request.POST or request.POST.get("step") == "edit":
+        return edit_page(request, workspace, editor)
+    wanted, conflicts = merge(seen.snapshot, editor.values(), workspace.shown)
+    if conflicts:
+        return edit_page(request, workspace, fresh_editor(workspace, wanted), conflicts=conflicts)
+    try:
+        return submit(request, workspace, wanted)
+    except ValidationError as refusal:
+        if seen.mode == workspace.mode and seen.snapshot != workspace.shown:
+            editor = fresh_editor(workspace, wanted)  # the cause may be a colleague's change, so show that too
+        return edit_page(request, workspace, editor, problems=refusal.messages)
+
+
+def submit(request: HttpRequest, workspace: Workspace, wanted: Snapshot) -> HttpResponse:
+    plan = workspace.plan
+    plan.require_unlocked()
+    if not may_edit(plan, request.user):
+        raise ValidationError(_("The year is closed, so this draft can no longer be edited."))
+    changes_meaning = workspace.mode == Mode.AMEND and f"{REVIEW}meaning" in request.POST
+    routes = sort_changes(workspace, wanted, changes_meaning=changes_meaning)
+    if routes.is_empty:
+        messages.info(request, _("Nothing was changed."))
+        return redirect(PLAN_PAGE, plan.pk)
+    if workspace.mode != Mode.DRAFT:
+        return review(request, workspace, routes, changes_meaning=changes_meaning)
+    save_edit(workspace=workspace, routes=routes, by=request.user)
+    messages.success(request, _("The plan was saved."))
+    return redirect(PLAN_PAGE, plan.pk)
+
+
+def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, changes_meaning: bool) -> HttpResponse:
+    """Saves only if the page that was confirmed showed exactly these changes."""
+    fingerprint, is_confirmed = routes.fingerprint(workspace), request.POST.get("step") == "save"
+    is_same = request.POST.get("reviewed") == fingerprint
+    answers = {name.removeprefix(REVIEW): text for name, text in request.POST.items() if name.startswith(REVIEW)}
+    form = ReviewForm(
+        request.POST if is_confirmed and is_same else None,
+        initial=answers,
+        workspace=workspace,
+        routes=routes,
+        user=request.user,
+        decision=request.GET.get("decision", ""),
+    )
+    if form.is_valid():
+        with refusal_in(form):
+            decision = save_edit(workspace=workspace, routes=routes, review=form, by=request.user)
+            return saved(request, workspace.plan, routes, decision)
+    describer, asked = Describer(), {field.html_name for field in form} | {f"{REVIEW}meaning"}
+    context = frame(
+        request,
+        title=_("Review your changes"),
+        plan=workspace.plan,
+        workspace=workspace,
+        routes=routes,
+        form=form,
+        at_once=describer.lines(routes.at_once),
+        corrections=describer.lines(routes.corrections),
+        council=with_language_notes(routes.council, describer) if routes.is_revised else [],
+        effect=progress_effect(workspace, routes) if routes.is_revised else None,
+        pending_link=workspace.pending and agenda_link(workspace.pending.decision, request.user),
+        changes_meaning=changes_meaning,
+        is_outdated=is_confirmed and not is_same,
+        fingerprint=fingerprint,
+        carried=[pair for pair in posted(request) if pair[0] not in asked],
+        button=button_label(routes),
+    )
+    return render(request, "admin/actionplans/plan/review.html", context)
+
+
+def with_language_notes(changes: list[Change], describer: Describer) -> list[Line]:
+    """Point out a text that changes in one language only."""
+    changed, lines = {(change.key, change.field) for change in changes}, describer.lines(changes)
+    for place, change in enumerate(changes):
+        is_english = change.field.endswith("_en")
+        twin = change.field.removesuffix("_en") if is_english else f"{change.field}_en"
+        if change.row.get(twin) and (change.key, twin) not in changed:
+            note = _("The Persian text stays as it is") if is_english else _("The English text stays as it is")
+            lines[place] = replace(lines[place], note=note)
+    return lines
+
+
+def button_label(routes: Routes) -> str:
+    counts = {"saved": number(routes.saved_count), "sent": number(routes.sent_count)}
+    if routes.saved_count and routes.sent_count:
+        text = ngettext(
+            "Save %(saved)s change and send %(sent)s to the council",
+            "Save %(saved)s changes and send %(sent)s to the council",
+            routes.saved_count,
+        )
+    elif routes.sent_count:
+        text = ngettext(
+            "Send %(sent)s change to the council", "Send %(sent)s changes to the council", routes.sent_count
+        )
+    elif routes.is_revised:
+        text = _("Save and withdraw the proposal")
+    else:
+        text = ngettext("Save %(saved)s change", "Save %(saved)s changes", routes.saved_count)
+    return text % counts
+
+
+def saved(request: HttpRequest, plan: ActionPlan, routes: Routes, decision: Decision | None) -> HttpResponse:
+    if count := routes.saved_count:
+        text = ngettext("%(count)s change saved.", "%(count)s changes saved.", count)
+        messages.success(request, text % {"count": number(count)})
+    if decision:
+        text = ngettext(
+            "{count} change was sent to the council: {agenda}",
+            "{count} changes were sent to the council: {agenda}",
+            routes.sent_count,
+        )
+        link = agenda_link(decision, request.user)
+        messages.success(request, format_html(text, count=number(routes.sent_count), agenda=link))
+    elif routes.is_revised:
+        messages.success(request, _("The proposal was withdrawn."))
+    if decision and str(decision.pk) == request.GET.get("decision"):
+        return back_to_meeting(decision)
+    return redirect("admin:actionplans_actionplan_history", plan.pk)
+
+
+def fresh_editor(workspace: Workspace, values: Snapshot | None = None) -> Editor:
+    return Editor(workspace.plan, Seen(workspace.mode, workspace.kinds, workspace.shown), values=values)
+
+
+def earlier_values(request: HttpRequest, workspace: Workspace) -> Snapshot | None:
+    """``?again=`` names an amendment that was not adopted, to start from."""
+    if workspace.mode != Mode.AMEND or workspace.pending or "again" not in request.GET:
+        return None
+    amendments = workspace.plan.proposals.filter(act=PlanProposal.Act.AMEND)
+    proposal = amendments.filter(pk=sent_number(request.GET["again"])).first()
+    return reopened(workspace, proposal) if proposal else None
+
+
+def posted(request: HttpRequest) -> list[tuple[str, Any]]:
+    return [(name, value) for name, values in request.POST.lists() if name not in NOT_CARRIED for value in values]
+
+
+def outdated_form(request: HttpRequest) -> HttpResponse:
+    return closed_form(
+        request, _("This form is out of date. Open it again and re-enter your changes."), back=request.path
+    )
+
+
+def edit_page(
+    request: HttpRequest,
+    workspace: Workspace,
+    editor: Editor,
+    *,
+    problems: list[str] | None = None,
+    conflicts: list[Change] | None = None,
+) -> HttpResponse:
+    plan, describer = workspace.plan, Describer()
+    lines = describer.lines(conflicts or [])
+    context = frame(
+        request,
+        title=_("Edit plan %(number)s") % {"number": number(plan.number)} if plan.pk else _("Add an action plan"),
+        plan=plan,
+        mode=editor.seen.mode,
+        editor=editor,
+        form=editor.form,
+        problems=problems,
+        is_adding_row="add" in request.POST,
+        conflicts=[(" · ".join(filter(None, [one.label, one.where])), one.old, one.new) for one in lines],
+        pending_link=workspace.pending and agenda_link(workspace.pending.decision, request.user),
+        carried=[pair for pair in posted(request) if pair[0].startswith(REVIEW)],
+    )
+    return render(request, "admin/actionplans/plan/edit.html", context)

@@ -1,0 +1,189 @@
+"""What the editor opens: the plan as it stands, its pending proposal, and how much of it this user may change."""
+
+import datetime as dt
+from dataclasses import dataclass
+from decimal import Decimal
+from enum import StrEnum
+from typing import Any
+
+from django.db.models import Max, QuerySet
+
+from actionplans.models import ActionPlan, Funding, PlanProposal
+from actionplans.models.undecided import is_undecided, undecided
+from actionplans.services.drafts import next_number
+from actionplans.shares import FULL, sum_of
+from actionplans.snapshots import (
+    ACTIVITIES,
+    BUDGET,
+    INDICATORS,
+    MANY_TO_MANY,
+    MODELS,
+    PLAN,
+    REMOVED,
+    Change,
+    Row,
+    Snapshot,
+    amended,
+    id_of,
+    plain,
+    snapshot_of,
+    values_of,
+)
+from council.models import Meeting, ProgramYear
+from persian.jalali import today
+
+PROPOSE = "propose"  # of a budget line: it goes to the council with the amendment
+STATUS = "status"  # of a budget line
+APPROVED, LOCKED, ELSEWHERE, OPEN = "approved", "locked", "elsewhere", "open"
+MAY_PROPOSE = ("actionplans.propose_plan", "council.add_agendaitem", "council.add_decision")
+
+
+class Mode(StrEnum):
+    DRAFT = "draft"  # everything is saved directly
+    AMEND = "amend"  # everything can be changed, some of it by the council
+    DETAILS = "details"  # no amendment is possible: day-to-day details and corrections
+    CORRECTIONS = "corrections"  # the year is closed
+
+
+@dataclass(frozen=True)
+class Workspace:
+    """``current`` is in force; ``shown`` is the same with the ``pending`` amendment applied."""
+
+    plan: ActionPlan
+    mode: Mode
+    kinds: list[str]
+    current: Snapshot
+    shown: Snapshot
+    pending: PlanProposal | None = None
+
+    @property
+    def version(self) -> tuple[Any, ...]:
+        return self.mode, self.current, self.shown, self.pending and self.pending.decision_id
+
+
+def may_edit(plan: ActionPlan, user: Any) -> bool:
+    is_stale_draft = plan.is_draft and plan.year.state == ProgramYear.State.CLOSED
+    return user.has_perm("actionplans.change_actionplan") and not is_stale_draft and not plan.is_under_ballot
+
+
+def pending_proposal(plan: ActionPlan) -> PlanProposal | None:
+    rows = plan.proposals.filter(undecided()).select_related("decision__agenda_item__meeting__year")
+    found: PlanProposal | None = rows.order_by("pk").last()
+    return found
+
+
+def last_day(plan: ActionPlan) -> dt.date:
+    """The last day on which the council can amend the plan."""
+    day: dt.date = min(plan.year.end, plan.stopped_on - dt.timedelta(days=1)) if plan.stopped_on else plan.year.end
+    return day
+
+
+def first_day(plan: ActionPlan) -> dt.date:
+    """A decision cannot be dated before the baseline that it replaces."""
+    day: dt.date = plan.baselines.aggregate(day=Max("in_force_on"))["day"] or plan.year.start
+    return day
+
+
+def open_meetings(plan: ActionPlan) -> QuerySet[Meeting]:
+    """The meetings that can still adopt an amendment of the plan, by date."""
+    rows = Meeting.objects.filter(state__in=Meeting.OPEN, held_on__range=(first_day(plan), last_day(plan)))
+    found: QuerySet[Meeting] = rows.select_related("year").order_by("held_on", "pk")
+    return found
+
+
+def mode_of(plan: ActionPlan, user: Any, pending: PlanProposal | None) -> Mode:
+    if plan.is_draft:
+        return Mode.DRAFT
+    if plan.year.state == ProgramYear.State.CLOSED:
+        return Mode.CORRECTIONS
+    if not plan.is_in_progress or not user.has_perms(MAY_PROPOSE):
+        return Mode.DETAILS
+    if pending:
+        return Mode.AMEND if pending.act == PlanProposal.Act.AMEND else Mode.DETAILS
+    return Mode.AMEND if today() <= last_day(plan) or open_meetings(plan).exists() else Mode.DETAILS
+
+
+def editable_kinds(user: Any, mode: Mode) -> list[str]:
+    kinds = [ACTIVITIES, INDICATORS]
+    if mode == Mode.DRAFT or (mode == Mode.AMEND and user.has_perm("actionplans.propose_funding")):
+        kinds.append(BUDGET)
+    verbs = ("add", "change", "delete")
+    return [
+        kind
+        for kind in kinds
+        if user.has_perms([f"actionplans.{verb}_{MODELS[kind]._meta.model_name}" for verb in verbs])
+    ]
+
+
+def open_plan(plan: ActionPlan, user: Any) -> Workspace:
+    pending = pending_proposal(plan)
+    mode = mode_of(plan, user, pending)
+    pending = pending if mode == Mode.AMEND else None
+    current = snapshot_of(plan)
+    current[PLAN] |= {name: plain(getattr(plan, name).all()) for name in MANY_TO_MANY}
+    for funding in plan.fundings.select_related("decision__agenda_item__meeting"):
+        current[f"{BUDGET}:{funding.pk}"] = budget_line(funding, pending)
+    shown = amended(current, pending.payload) if pending else current
+    return Workspace(plan, mode, editable_kinds(user, mode), current, shown, pending)
+
+
+def open_new_plan(year: ProgramYear, user: Any) -> Workspace:
+    """An unsaved draft with the year's next number and the weight that is still free."""
+    free = max(FULL - sum_of(year.plans.values_list("weight", flat=True)), Decimal(0))
+    plan = ActionPlan(year=year, number=next_number(year), weight=free)
+    current = {PLAN: values_of(PLAN, plan) | {name: [] for name in MANY_TO_MANY}}
+    return Workspace(plan, Mode.DRAFT, editable_kinds(user, Mode.DRAFT), current, current)
+
+
+def budget_line(funding: Funding, pending: PlanProposal | None) -> Row:
+    row = values_of(BUDGET, funding)
+    if funding.approved is not None:
+        return row | {STATUS: APPROVED, "pledged": funding.approved}
+    if funding.is_under_ballot:
+        return row | {STATUS: LOCKED}
+    is_proposed_here = pending is not None and funding.decision_id == pending.decision_id
+    if is_undecided(funding.decision) and not is_proposed_here:
+        return row | {STATUS: ELSEWHERE}
+    return row | {STATUS: OPEN, PROPOSE: is_proposed_here}
+
+
+def reopened(workspace: Workspace, proposal: PlanProposal) -> Snapshot:
+    """The form's values for proposing again what the council rejected, deferred or never reached."""
+    values = amended(workspace.current, proposal.payload)
+    for line in proposal.payload.get(BUDGET, []):
+        row = values.get(f"{BUDGET}:{line.get('id')}", {})
+        if row.get(STATUS) == OPEN:
+            row[PROPOSE] = True
+    return values
+
+
+def merge(seen: Snapshot, typed: Snapshot, now: Snapshot) -> tuple[Snapshot, list[Change]]:
+    """Apply what the user changed in ``seen`` to ``now``, so that a colleague's other changes stay.
+
+    Also returns the values that both changed, with the colleague's as ``before`` and the user's as ``after``.
+    """
+    merged, conflicts = {key: dict(row) for key, row in now.items()}, []
+    for key, row in typed.items():
+        was, theirs = seen.get(key), now.get(key)
+        mine = {name: value for name, value in row.items() if was is None or value != was.get(name)}
+        if was is None:
+            merged[key] = row
+        elif not mine or (theirs is None and row.get(REMOVED)):
+            continue
+        elif theirs is None or (key != PLAN and id_of(key) is None and theirs not in (was, row)):
+            merged[key.replace(":", ":lost")] = row  # its stored row is gone, or its position means another row now
+            conflicts.append(Change(key, "", None, row, row))
+        else:
+            merged[key] |= mine
+            conflicts += clashes(key, was, theirs, mine)
+    return merged, conflicts
+
+
+def clashes(key: str, was: Row, theirs: Row, mine: Row) -> list[Change]:
+    changed = {name for name in was.keys() | theirs.keys() if was.get(name) != theirs.get(name)}
+    if mine.get(REMOVED) and changed - {REMOVED}:
+        return [Change(key, "", theirs, None, theirs)] if not theirs.get(REMOVED) else []
+    if theirs.get(REMOVED) and REMOVED in changed and not mine.get(REMOVED):
+        return [Change(key, "", None, was | mine, theirs)]
+    names = [name for name in mine if name in changed - {REMOVED, PROPOSE} and mine[name] != theirs[name]]
+    return [Change(key, name, theirs[name], mine[name], theirs) for name in names]

@@ -1,0 +1,89 @@
+"""Revising and withdrawing a pending amendment, and the decision that was drafted for it."""
+
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils import translation
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from actionplans.models import ActionPlan, PlanProposal
+from actionplans.models.undecided import is_undecided
+from actionplans.services.funding import withdraw_funding
+from actionplans.services.proposals import save_proposal, withdraw_proposal
+from actionplans.snapshots import BUDGET, snapshot_of
+from council import subjects
+from council.models import AgendaItem, Decision, Meeting
+from council.services import drop_item, lock, raise_version, settle_decision
+from persian.digits import localised
+from persian.text import normalise
+
+TEXTS: dict[str, Any] = {
+    PlanProposal.Act.AMEND: (
+        gettext_lazy("Amendment of plan %(number)s: %(title)s"),
+        gettext_lazy("Action plan %(number)s of %(year)s is amended as proposed."),
+    ),
+    PlanProposal.Act.STOP: (
+        gettext_lazy("Stopping plan %(number)s: %(title)s"),
+        gettext_lazy("Action plan %(number)s of %(year)s is stopped."),
+    ),
+}
+
+
+def proposal_texts(plan: ActionPlan, act: str) -> dict[str, str]:
+    """The agenda title and the decision text, in both languages. The changes themselves are its linked items."""
+    texts = {}
+    for language, suffix in (("fa", ""), ("en", "_en")):
+        with translation.override(language):
+            names = {"number": localised(plan.number), "year": localised(plan.year.year)}
+            names["title"] = (suffix and plan.title_en) or plan.title
+            texts[f"title{suffix}"], texts[f"text{suffix}"] = (text % names for text in TEXTS[act])
+    return texts
+
+
+@transaction.atomic
+def revise_amendment(*, proposal: PlanProposal, payload: dict[str, Any], reason: str, by: Any) -> PlanProposal:
+    """Replace what a pending amendment proposes. Raises ValidationError once it is decided or under ballot."""
+    meeting, decision = lock(proposal.decision)
+    if not is_undecided(decision):
+        raise ValidationError(_("The council is no longer deciding on this proposal."))
+    plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=proposal.plan_id)
+    proposal.payload, proposal.reason, proposal.before = payload, reason, snapshot_of(plan)
+    proposal.full_clean()
+    save_proposal(proposal, by)
+    raise_version(meeting)
+    return proposal
+
+
+@transaction.atomic
+def withdraw_with_budget(*, proposal: PlanProposal, by: Any) -> None:
+    """Take a plan off its proposal, with the budget lines of its amendment. They stay as pledges."""
+    decision, plan = proposal.decision, proposal.plan
+    lines = [line.get("id") for line in proposal.payload.get(BUDGET, [])]
+    withdraw_proposal(proposal=proposal, by=by)
+    for funding in decision.fundings.filter(pk__in=lines):
+        withdraw_funding(funding=funding, by=by)
+    drop_empty_proposal(decision=decision, plan=plan, by=by)
+
+
+@transaction.atomic
+def drop_empty_proposal(*, decision: Decision, plan: ActionPlan, by: Any) -> None:
+    """Withdraw the decision that was drafted for the plan's amendment, once it has nothing left to act on.
+
+    A text that somebody reworded is theirs to withdraw. From an agenda that nobody was sent yet, the item disappears.
+    """
+    meeting, decision = lock(decision)
+    is_drafted = any(decision.text == normalise(proposal_texts(plan, act)["text"]) for act in TEXTS)
+    if not (is_drafted and is_undecided(decision) and meeting.is_open) or subjects.snapshot(decision):
+        return
+    settle_decision(decision=decision, state=Decision.State.WITHDRAWN, by=by)
+    item = decision.agenda_item
+    if item.decisions.exclude(pk=decision.pk).exists():
+        return
+    is_used = item.thread or any(rows.exists() for rows in (item.comments, item.files, item.action_items, item.remarks))
+    if meeting.state == Meeting.State.DRAFT and not is_used:
+        decision.delete()
+        drop_item(item=item)
+    else:
+        AgendaItem.objects.filter(pk=item.pk).update(state=AgendaItem.State.WITHDRAWN)

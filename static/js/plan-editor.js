@@ -1,0 +1,20 @@
+/* The plan editor: adds rows without a reload, and regroups the review when a correction is sent to the council. */
+"use strict";
+(() => {
+  for (const button of document.querySelectorAll("#plan-form button[name=add]")) {
+    button.addEventListener("click", event => {
+      event.preventDefault();
+      const section = button.closest("section");
+      const template = section.querySelector("template");
+      const total = section.querySelector("[name$=TOTAL_FORMS]");
+      template.parentElement.insertAdjacentHTML("beforeend", template.innerHTML.replaceAll("__prefix__", total.value));
+      total.value = Number(total.value) + 1;
+      const row = template.parentElement.lastElementChild;
+      row.dispatchEvent(new CustomEvent("formset:added", {bubbles: true}));
+      row.querySelector("input, select").focus();
+    });
+  }
+
+  const meaning = document.querySelector("#review-form [name=review-meaning]");
+  meaning?.addEventListener("change", () => meaning.form.submit());
+})();

@@ -1,0 +1,40 @@
+"""A running plan, its next meeting and a signed-in facilitator, in the autumn of 1403."""
+
+import pytest
+import time_machine
+from django.utils import translation
+
+from actionplans.models import ActionPlan
+from council.models import Meeting
+from tests import build
+from tests.actionplans.approved_plan import MEETING_DAY, NOW, running_plan
+
+
+@pytest.fixture(scope="module")
+def approved(shared):
+    with time_machine.travel("2024-05-15T10:00+03:30"):
+        return running_plan(build.user())
+
+
+@pytest.fixture
+def clock():
+    with time_machine.travel(NOW) as traveller:
+        yield traveller
+
+
+@pytest.fixture
+def plan(db, approved, clock):
+    return ActionPlan.objects.get(pk=approved.pk)
+
+
+@pytest.fixture
+def meeting(plan):
+    return build.meeting(held_on=MEETING_DAY, state=Meeting.State.DRAFT)
+
+
+@pytest.fixture
+def editor(client, facilitator, clock):
+    """A facilitator's browser, in English."""
+    client.force_login(facilitator)
+    with translation.override("en"):
+        yield client
