@@ -16,7 +16,7 @@ def parted_curve(rows, words):
     A plan with one baseline has one planned line, as the year has. No query.
     """
     plan, earlier = rows.plan, earlier_lines(rows, words)
-    chart = ProgressChart(plan.year, rows.day, rows.progress.series, words, of_plan=True)
+    chart = ProgressChart(plan.year, rows.day, rows.progress.series, words, of_plan=True, figures=rows.progress.figures)
     stop = (plan.stopped_on, _("Stopped")) if plan.stopped_on else None
     return chart.context(earlier=[line["values"] for line in earlier], event=stop) | {"earlier": earlier}
 

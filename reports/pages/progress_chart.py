@@ -32,8 +32,11 @@ class ProgressChart:
     series: Sequence[Any]
     words: Words
     of_plan: bool = False
+    figures: Any = None  # knows whether anything was reported and verified, even if only zero
 
-    def context(self, *, earlier: Sequence[Sequence[Any]] = (), event: tuple[dt.date, str] | None = None) -> Any:
+    def context(
+        self, *, earlier: Sequence[Sequence[Any]] = (), event: tuple[dt.date, str] | None = None
+    ) -> dict[str, Any]:
         """For ``reports/curve.html``. ``earlier``: superseded planned values, point by point; ``event``: one note."""
         return {
             "heading": self.heading(),
@@ -47,7 +50,9 @@ class ProgressChart:
         return [point for point in self.series if point.verified is not None]
 
     def has(self, kind: str) -> bool:
-        """Whether anything was recorded: a line that never leaves zero is missing data, and is not drawn."""
+        """Whether anything was recorded. Missing data is not drawn as zero."""
+        if self.figures is not None and kind != "planned":
+            return bool(self.figures.has_verification if kind == "verified" else self.figures.has_report)
         return kind == "planned" or any(getattr(point, kind) for point in self.series)
 
     def x(self, day: dt.date) -> float:
@@ -75,12 +80,14 @@ class ProgressChart:
         values = {"points": self.words.percent(abs(apart))}
         if last.verified == 100:
             return _("All planned work is done and verified")
+        if not apart and last.verified < last.planned:
+            return _("Work is slightly behind schedule")
         if since is None:
             return _("Work is %(points)s points ahead of schedule") % values if apart else _("Work is on schedule")
         if since is last:
             short = _("Work ended the year %(points)s points short")
             return (short if final else _("Work is %(points)s points behind schedule")) % values
-        values["when"] = self.words.month_end(since.day, long=True)
+        values["when"] = self._month(since.day)
         if final:
             return _("Work was behind schedule from %(when)s and ended the year %(points)s points short") % values
         return _("Work has been behind schedule since %(when)s and is %(points)s points short") % values
@@ -115,7 +122,7 @@ class ProgressChart:
         return [
             {
                 "date": point.day,
-                "day": words.month_end(point.day) if point.day in ends else words.day(point.day),
+                "day": self._month(point.day) if point.day in ends else words.day(point.day),
                 "planned": words.percent(point.planned),
                 "earlier": [words.percent(values[index]) for values in earlier],
                 "reported": words.percent(point.reported if has_reported else None),
@@ -124,6 +131,10 @@ class ProgressChart:
             }
             for index, point in enumerate(self.series)
         ]
+
+    def _month(self, end: dt.date) -> str:
+        """The end of a month in a sentence or a table, where an English date needs its year."""
+        return str(self.words.day(end) if self.words.is_english else self.words.month_end(end))
 
     def _axes(self, levels: Sequence[float], *, every_month: bool) -> Plot:
         plot = Plot()

@@ -115,11 +115,9 @@ class Words:
         """A Jalali month by its own name."""
         return month_end_name(month, self.language)
 
-    def month_end(self, day, *, long=False):
-        """The last day of a Jalali month: «مرداد»; in English its true date, “21 Aug” or “21 August”."""
-        if not self.is_english:
-            return self.month(to_jalali(day)[1])
-        return self.day(day).rpartition(" ")[0] if long else " ".join(self.day_and_month(day))
+    def month_end(self, day):
+        """The last day of a Jalali month on an axis: «مرداد»; in English its true date, “21 Aug”."""
+        return " ".join(self.day_and_month(day)) if self.is_english else self.month(to_jalali(day)[1])
 
     def day_and_month(self, day):
         return day_and_month(day, self.language)

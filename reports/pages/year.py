@@ -124,7 +124,7 @@ def decisions(rows, words):
             "number": words.code(decision.number),
             "url": decision_url(decision.number),
             "text": words.decision(decision),
-            "day": words.day(decision.adopted_on),
+            "day": words.short_day(decision.adopted_on),
             "iso": decision.adopted_on.isoformat(),
             "source": decision.source,
             "source_url": source_url(rows.year.year, decision),

@@ -68,8 +68,9 @@ def year_chart(rows: YearRows, words: Words) -> dict[str, Any]:
     if stops:
         day, number = min(stops)
         event = (day, _("Plan %(number)s stopped") % {"number": words.digits(number)})
-    chart: dict[str, Any] = ProgressChart(rows.year, rows.day, rows.progress.series, words).context(event=event)
-    return chart
+    return ProgressChart(rows.year, rows.day, rows.progress.series, words, figures=rows.progress.figures).context(
+        event=event
+    )
 
 
 def gantt(in_force: list[Any], rows: YearRows, words: Words) -> dict[str, Any] | None:

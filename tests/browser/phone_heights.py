@@ -10,14 +10,14 @@ from tests.browser.starting import start
 
 PHONE = {"width": 360, "height": 800}
 LIMITS = {  # with an anchor: where that ends; the last decision is the last thing that two screens have to say
-    "/": 2_700,
+    "/": 5_000,
     "/progress/1403/": 3_500,
     "/progress/1403/#decisions li p": 1_600,
     "/en/progress/1403/": 3_500,
     "/en/progress/1403/#decisions li p": 1_600,
-    "/progress/1403/plans/5/": 5_000,
-    "/progress/1403/plans/7/": 4_200,
-    "/progress/compare/": 2_500,
+    "/progress/1403/plans/5/": 5_500,
+    "/progress/1403/plans/7/": 5_000,
+    "/progress/compare/": 3_700,
     "/handover/": 3_800,
     "/trainings/": 2_700,
     "/trainings/ai-for-firms/": 1_600,
@@ -62,9 +62,7 @@ def heights_of(context, path):
     found = {path: page.evaluate("document.documentElement.scrollHeight")}
     for place in LIMITS:
         if place.startswith(f"{path}#"):
-            page.evaluate(
-                "document.querySelector('.banner.demo:not(.sample)')?.remove()"
-            )
+            page.evaluate("document.querySelector('.banner.demo:not(.sample)')?.remove()")
             box = page.locator(place.removeprefix(path)).first.bounding_box()
             found[place] = box["y"] + box["height"]
     page.close()

@@ -76,7 +76,7 @@ def found(page, asked):
 
 def jobs(page):
     page.goto("/progress/1403/")
-    return page.locator("#firms b").inner_text()
+    return page.locator("#firms .figure").inner_text()
 
 
 def ask(page, firm):

@@ -1,5 +1,7 @@
 """The public pages in a real browser: narrow and wide, light and dark, both languages, by keyboard, on paper."""
 
+import re
+
 import pytest
 
 from actionplans.models import ActionPlan
@@ -63,16 +65,18 @@ def test_a_visitor_goes_back_in_time_and_follows_a_figure_without_script(visit, 
     page = visit(script=False).page
     page.goto("/")
     page.get_by_role("link", name="صفحه کامل پیشرفت").click()
+    page.click("#months > summary")
     page.get_by_role("link", name="خرداد", exact=True).click()
     assert "تا ۳۱ خرداد ۱۴۰۳" in page.locator("#figures").inner_text()
 
-    page.get_by_text("تاریخی دیگر").click()
+    page.click("#downloads > summary")
+    page.click("#asof > summary")
     page.get_by_label("وضعیت در تاریخ").fill("۱۴۰۳/۰۳/۰۵")
     page.keyboard.press("Enter")
-    assert page.locator("#figures .answer__fig b").inner_text() == "۹٫۰"
+    assert page.locator("#figures .figure").inner_text() == "۹٫۰\u200f٪"
     page.get_by_role("link", name="این رقم چگونه محاسبه می‌شود؟").click()
     page.locator("#made").get_by_role("link").first.click()
-    assert page.locator("#figures b").first.inner_text() == "۱۵٫۰"
+    assert page.locator("#figures .figure").inner_text() == "۱۵٫۰\u200f٪"
     activity = page.locator("#activity-1")
     activity.locator("summary").click()
     activity.get_by_role("link", name="۳۰٫۰").click()
@@ -90,10 +94,10 @@ def test_two_screens_of_a_telephone_say_how_far_why_what_it_cost_and_what_was_de
     page.goto("/progress/1403/?as_of=1403-06-31")
 
     answers = {
-        "#figures .answer__fig": "۷٫۲",
-        "#figures .answer__who": "مشاور-ناظر فنی",
-        "#plans .rank__why": "نماینده معرفی نشد",
-        "#money .answer__fig": "۵ ریال تعهد",
+        "#figures .figure": "۷٫۲",
+        "#figures .verifier": "مشاور-ناظر فنی",
+        "#plans .plan-why": "نماینده معرفی نشد",
+        "#money .note": "۵ ریال تعهد",
         "#decisions li p": "",
     }
     for place, words in answers.items():
@@ -121,28 +125,29 @@ def test_the_chart_has_a_name_a_description_and_a_table_with_its_numbers(visit, 
     page = visit().page
     page.goto(PLANS)
 
-    chart = page.get_by_role("img", name="منحنی پیشرفت سال ۱۴۰۳ تا ۳۱ شهریور")
-    legend = page.locator("#scurve .legend b").all_inner_texts()
-    page.get_by_text("جدول داده‌های نمودار").click()
+    description = page.locator("#scurve").get_by_role("img").get_attribute("aria-label")
+    page.click("#months > summary")
     row = page.locator("#scurve tbody tr").nth(5).locator("td").all_inner_texts()
 
-    assert chart.count() == 1
-    assert row[:3] == legend
-    assert all(value in page.locator("#sc-d").text_content() for value in legend)
+    assert re.findall(r"[۰-۹]+٫[۰-۹]", description) == row[:3]
 
 
 @pytest.mark.parametrize(("prefix", "first_is_right"), [("", True), ("/en", False)])
-def test_time_has_one_direction_on_a_page(visit, year, prefix, first_is_right):
+def test_calendars_follow_the_text_and_the_curve_runs_left_to_right(visit, year, prefix, first_is_right):
     page = visit().page
     page.goto(f"{prefix}{PLANS}")
 
     places = {
         "ruler": [page.locator(".ruler li").nth(at).bounding_box()["x"] for at in (0, 11)],
         "months": [page.locator(".gantt .months > span").nth(at).bounding_box()["x"] for at in (0, 11)],
-        "curve": [page.locator(".scurve > text.wide").nth(at).bounding_box()["x"] for at in (0, 7)],
+        "curve": [page.locator(".plot .month").nth(at).bounding_box()["x"] for at in (0, 11)],
     }
 
-    assert {name: first > last for name, (first, last) in places.items()} == dict.fromkeys(places, first_is_right)
+    assert {name: first > last for name, (first, last) in places.items()} == {
+        "ruler": first_is_right,
+        "months": first_is_right,
+        "curve": False,
+    }
 
 
 def test_on_paper_the_tables_stay_and_the_controls_go(visit, year, no_horizontal_scroll):
@@ -151,10 +156,24 @@ def test_on_paper_the_tables_stay_and_the_controls_go(visit, year, no_horizontal
 
     page.emulate_media(media="print")
 
-    assert [page.locator(part).first.is_visible() for part in (".asof form", ".site nav")] == [False] * 2
-    assert [page.locator(part).is_visible() for part in (".sample", "#made table", "#scurve svg.scurve")] == [True] * 3
+    assert [page.locator(part).first.is_visible() for part in (".asof form", ".nav")] == [False] * 2
+    assert [page.locator(part).is_visible() for part in (".sample", "#made table", "#scurve .plot")] == [True] * 3
     assert page.evaluate("getComputedStyle(document.body).backgroundColor") == "rgb(255, 255, 255)"
     no_horizontal_scroll(page)
+
+
+def test_the_year_is_printed_with_its_chart_and_without_buttons(visit, year):
+    page = visit(width=688).page
+    page.goto("/progress/1403/")
+
+    page.emulate_media(media="print")
+
+    assert (
+        page.locator(".btn:visible, summary:visible, nav:visible").all_inner_texts()
+        == page.locator(".banner summary").all_inner_texts()
+    )
+    assert [page.locator(part).is_visible() for part in ("#scurve .plot", ".tally", "#made")] == [True] * 3
+    assert len(re.findall(rb"/Type /Page\b", page.pdf(format="A4"))) <= 2
 
 
 def test_on_a_sheet_of_a4_no_column_of_money_is_cut_off_and_a_sum_stands_once(visit, year):

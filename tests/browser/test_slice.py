@@ -184,20 +184,21 @@ def test_from_a_council_decision_to_the_public_yearly_page(desks, visit):
 
     visitor = visit().page
     visitor.goto("/progress/1403/")
-    assert figures(visitor) == ["—", "۱۰۰٫۰", "۵٫۵"]
+    assert figures(visitor) == ["۵٫۵", "۱۰۰"]  # nothing is verified yet
     decide(supervisor, second, "v")
     visitor.goto("/progress/1403/")
-    assert figures(visitor) == ["۵٫۵", "۱۰۰٫۰", "۵٫۵"]
+    assert figures(visitor) == ["۵٫۵", "۵٫۵", "۱۰۰"]
     follow_the_figure(visitor)
 
     visitor.goto("/progress/1403/")
-    visitor.get_by_text("تاریخی دیگر").click()
+    visitor.click("#downloads > summary")
+    visitor.click("#asof > summary")
     visitor.fill("#as_of", "۱۴۰۳/۰۵/۳۱")
     visitor.locator("#asof button").click()
     visitor.wait_for_url(re.compile("as_of="))
-    assert figures(visitor) == ["—", "۴۲٫۳", "—"]
+    assert figures(visitor) == ["۴۲٫۳"]
 
 
 def figures(page):
-    """What was verified, planned and reported of the year."""
-    return page.locator("#figures b").all_inner_texts()
+    """What was verified, reported and planned of the year, as far as there is any."""
+    return re.findall(r"([۰-۹٫]+)\u200f٪", page.locator("#figures").inner_text())

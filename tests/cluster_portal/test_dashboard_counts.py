@@ -135,8 +135,10 @@ def test_a_year_without_a_verification_says_so(client, facilitator):
         dashboard, year = (client.get(url) for url in ("/en/admin/", "/en/progress/1403/"))
         badges = [client.get(f"/en/progress/1403/{path}badge.svg") for path in ("", f"plans/{plan.number}/")]
         words = ["Nothing verified yet" in page.text for page in (dashboard, year, *badges)]
-        figures = [year.context["hero"], *year.context["months"]["rows"]]
-        return {*words, "Nothing had been verified by" in year.text}, {one["verified"] for one in figures}
+        figures = [year.context["hero"], *year.context["curve"]["rows"]]
+        return {*words, "Nothing had been verified by" in year.text}, {
+            one["verified"].removesuffix("%") for one in figures
+        }
 
     assert said() == ({True}, {"—"})
     build.verification(entry, percent=Decimal(0))

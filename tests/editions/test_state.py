@@ -48,7 +48,7 @@ def files(client, language="/en", asked=SHAHRIVAR):
 
 
 def test_both_files_say_the_same_and_that_it_is_not_final(client, year):
-    page = client.get(f"/en/progress/1403/{SHAHRIVAR}").context["hero"]
+    page = client.get(f"/en/progress/1403/plans/{SHAHRIVAR}").context["made"]["totals"]
     for text in files(client):
         squeezed = re.sub(r"\s", "", text)
         for words in [

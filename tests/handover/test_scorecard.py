@@ -47,7 +47,7 @@ def test_it_shows_scores_what_is_missing_and_the_duties(client):
     ]
     assert f"«{duty.title}»" in response.context["card"].missing[3]
     assert [line.criterion for line in response.context["card"].lines] == [low, high]
-    assert 'class="scurve' in text
+    assert 'class="plot' in text
 
 
 @pytest.mark.parametrize("rows", [1, 4])

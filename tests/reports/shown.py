@@ -90,3 +90,18 @@ def section(response, name):
 
 def sections(response):
     return [node.attributes["id"] for node in shown(response).all("section") if "id" in node.attributes]
+
+
+def plain(text):
+    """Without the invisible mark that keeps a Persian percent sign left of its number."""
+    return text.replace("\u200f", "")
+
+
+def texts(node, tag=None, **attributes):
+    return [plain(one.text) for one in node.all(tag, **attributes)]
+
+
+def bar_of(svg):
+    """The lengths of a bar's parts and the place of its tick, in percent of the width."""
+    parts = {rect.attributes["class"]: rect.attributes["width"] for rect in svg.all("rect")}
+    return parts | {"target": line.attributes["x1"] for line in svg.all("line")}

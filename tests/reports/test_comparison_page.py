@@ -12,6 +12,7 @@ from council.models import ProgramYear
 from reports import comparing
 from tests import build
 from tests.reports.build_year import small_year
+from tests.reports.shown import section
 
 pytestmark = pytest.mark.django_db
 PAGE = "/progress/compare/"
@@ -38,12 +39,12 @@ def cells(client, path=PAGE):
 def test_each_year_has_the_figures_of_its_own_page(client, years):
     table = cells(client, "/en/progress/compare/")
 
-    page = client.get("/en/progress/1403/").context["hero"]
+    page = client.get("/en/progress/1403/plans/").context["made"]["totals"]
     assert table["Planned"] == ["—", "100.0", page["planned"]]
     assert table["Reported"] == ["—", "50.0", page["reported"]]
     assert table["Verified"] == ["—", "40.0", page["verified"]]
     assert table["All"] == ["9", "1", "2"]
-    assert table["Behind schedule"][:2] == ["—", "1"]
+    assert table["Fell far short"][:2] == ["—", "1"]
     assert table["People trained"] == ["—", "—", "—"]
     assert table["Jobs in these firms"] == ["—", "—", "—"]
 
@@ -52,7 +53,8 @@ def test_what_is_not_known_and_not_comparable_is_said(client, years):
     text = client.get("/en/progress/compare/").content.decode()
 
     assert (
-        "1401: A source reports that plans were approved, but their progress is not recorded. No percentage is" in text
+        "2022/23: A source reports that plans were approved, but their progress is not recorded. No percentage is"
+        in text
     )
     assert "how large the workload was" in text
     assert "and are not adjusted for inflation" in text
@@ -61,19 +63,22 @@ def test_what_is_not_known_and_not_comparable_is_said(client, years):
 def test_the_chart_has_a_title_a_description_and_a_table_with_its_numbers(client, years):
     response = client.get("/en/progress/compare/")
 
+    card = section(response, "curves").all("li")[1]
+    assert card.one("h3").text.endswith("ended the year 60.0 points short")
     assert (
-        '<title id="m-1402-t">Year 1402</title> <desc id="m-1402-d">40.0% verified, 100.0% planned</desc>'
-        in " ".join(response.text.split())
+        card.one("svg", role="img")
+        .attributes["aria-label"]
+        .startswith("Planned 100.0%, reported 50.0%, verified 40.0%")
     )
     last = response.context["months"][-1]
-    assert (last["month"], last["cells"][:4]) == ("March", ["—", "—", "100.0", "40.0"])
+    assert (last["month"], last["cells"][:4]) == ("Esfand", ["—", "—", "100.0", "40.0"])
 
 
 def test_a_running_year_says_that_it_is_not_over(client, years, time_machine):
     time_machine.move_to(dt.datetime(2024, 11, 1, 8, 0, tzinfo=dt.UTC))
 
     assert (
-        "1403 is still in progress. Its figures are as of 1 November 2024"
+        "2024/25 is still in progress. Its figures are as of 1 November 2024"
         in client.get("/en/progress/compare/").content.decode()
     )
 
@@ -102,7 +107,7 @@ def test_a_published_edition_takes_the_place_of_live_figures(client, years, monk
 
     assert cells(client, "/en/progress/compare/")["Verified"][1] == "41.3"
     assert '<a class="small" href="/progress/1402/editions/1/">Edition 1</a>' in page.content.decode()
-    note = "1402: all figures, including financial ones, come from Edition 1 as of "
+    note = "2023/24: all figures, including financial ones, come from Edition 1 as of "
     assert (note in page.text, "Paid to date" in page.text) == (True, False)
 
 

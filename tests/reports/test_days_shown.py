@@ -29,7 +29,11 @@ def test_every_day_of_an_english_page_bears_its_year(client):
     small_year()
 
     for address in ("/en/", "/en/progress/1403/", "/en/progress/1403/plans/1/"):
-        text = shown(client.get(address)).text
+        page = shown(client.get(address))
+        for plot in page.all(class_="plot"):  # its axis names the year once
+            assert "2024/25" in plot.text
+            plot.children = []
+        text = page.text
         assert re.search(r"\d (?:May|March|July|June|September) 202[45]", text), address
         assert UNDATED.findall(text) == [], address
 

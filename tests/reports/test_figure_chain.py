@@ -25,7 +25,7 @@ def test_a_figure_can_be_followed_to_report_verifier_decision_and_minutes(client
     home = shown(client.get(SHAHRIVAR))
 
     answer = home.one("section", id="figures")
-    headline = answer.one("p", class_="answer__fig").one("b").text
+    headline = answer.one("p", class_="figure").text.removesuffix("\u200f٪")
     year_sum = section(client.get(link(answer, "این رقم چگونه محاسبه می‌شود؟")), "made")
     plan_address = link(year_sum, "برنامه یکم")
     plan = client.get(plan_address)

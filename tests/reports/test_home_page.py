@@ -7,10 +7,14 @@ from django.urls import reverse
 from django.utils import timezone
 
 from council.models import Meeting, ProgramYear, Section
+from market.models import Need
 from persian.jalali import format_day
 from tests import build
+from tests.images import home_picture
+from tests.market import build_needs
+from tests.members import build_firms
 from tests.reports.build_year import small_year
-from tests.reports.shown import section, sections, shown
+from tests.reports.shown import bar_of, section, sections, shown, texts
 
 pytestmark = pytest.mark.django_db
 
@@ -23,24 +27,60 @@ def test_the_home_page_shows_this_years_figure_plans_decisions_and_years(client)
 
     page = shown(response)
     assert page.one("h1").text == "خوشه آزمایشی"
-    figure = page.one("section", id="figures")
-    assert figure.one("p", class_="answer__fig").text == "۹٫۰ درصد از کار سال انجام شده است"
-    assert figure.links()[-1][1] == "/progress/1403/plans/#made"
-    assert sections(response) == ["figures", "plans", "decisions", "join", "years"]
-    assert page.one("section", id="years").links()[1:] == [("۱۴۰۲", "/progress/1402/"), ("۱۴۰۳", "/progress/1403/")]
+    assert sections(response) == ["plans", "join", "decisions"]
+    assert texts(page.one(id="figures"), class_="figure") == ["۹٫۰٪"]
+    assert page.one(id="years").links() == [("۱۴۰۲", "/progress/1402/")]
     plans = page.one("section", id="plans")
-    assert plans.one("p", class_="sec__note").text == "دو برنامه عقب‌تر از برنامه زمانی."
-    assert [node.text for node in plans.all("li")] == [
-        "۱. برنامه یکم عقب‌تر از برنامه", "۲. برنامه دوم عقب‌تر از برنامه",
-    ]  # fmt: skip
+    assert plans.one(class_="summary").text == "از دو برنامه عمل، دو برنامه دور از هدف است."
+    assert texts(plans, "li", class_="plan") == [
+        "برنامه یکم تأییدشده ۱۵٫۰٪ دور از هدف",
+        "برنامه دوم تأییدشده — دور از هدف",
+    ]
+    assert bar_of(plans.one("ol").all(class_="meter")[0])["fill"] == "15%"
     assert ("مصوبه ۱۴۰۳/۰۱-۰۱", "/council/decisions/1403-01-01/") in page.one("section", id="decisions").links()
+
+
+def test_headline_purpose_and_picture_are_the_clusters_own(client):
+    build.cluster(headline="با هم می‌سازیم", headline_en="Together", purpose="کاشی میبد", purpose_en="Tiles of Meybod")
+    picture = home_picture()
+
+    hero = shown(client.get("/en/")).one(class_="hero")
+
+    assert (hero.one("h1").text, hero.one(class_="lead").text) == ("Together", "Tiles of Meybod")
+    assert hero.one("img").attributes["src"] == f"/en/images/{picture.pk}/"
+
+
+def test_key_figures_without_data_are_left_out(client):
+    made = small_year()
+    assert shown(client.get("/en/")).all(class_="figures") == []
+
+    build_firms.firm()
+    funding = build.funding(made.one, approved=3_000_000, pledged=3_000_000, decision=made.decision)
+    build.payment(funding, 2_500_000)
+
+    assert texts(shown(client.get("/en/")).one(class_="figures"), "li") == [
+        "1 member firm", "2.5 million rials in funding from one partner in 2024/25", "2 approved plans in 2024/25",
+    ]  # fmt: skip
+
+
+def test_open_requests_are_listed_by_closing_date_and_no_others(client):
+    build.cluster()
+    now = timezone.now()
+    for title, days in [("دیرتر", 9), ("زودتر", 3), ("گذشته", 5)]:
+        build_needs.need(title=title, deadline=now + dt.timedelta(days=days), state="open", opened_at=now)
+    Need.objects.filter(title="گذشته").update(deadline=now - dt.timedelta(days=1))
+
+    response = client.get("/")
+
+    assert texts(section(response, "requests"), "a", class_="title") == ["زودتر", "دیرتر"]
+    assert sections(response) == ["join", "open", "requests", "decisions"]
 
 
 def test_a_running_year_comes_before_a_newer_planned_one(client):
     small_year()
     build.year(1404, state=ProgramYear.State.PLANNING, reported_plan_count=5)
 
-    assert shown(client.get("/")).one("li", class_="here").one("h3").text == "۱۴۰۳"
+    assert shown(client.get("/")).one(id="h-plans").text == "پیشرفت سال ۱۴۰۳"
 
 
 def test_reported_facts_alone_are_shown_with_their_source_and_no_figure(client):
@@ -51,8 +91,10 @@ def test_reported_facts_alone_are_shown_with_their_source_and_no_figure(client):
     response = client.get("/")
 
     page = shown(response)
-    assert page.all("span", class_="fig__val") == []
-    assert page.one("p", class_="lead").text.startswith("نُه برنامه عمل به گزارش منبع برای سال ۱۴۰۳. منبع: خبر ۳۲۰۷۵")
+    assert page.all(class_="figure") == []
+    assert page.one(id="plans").one("h3").text == (
+        "نُه برنامه عمل تصویب شده است؛ عنوان آن‌ها در منبع نیامده است. منبع: خبر ۳۲۰۷۵"
+    )
     assert section(response, "sections").one("p").text == (
         "خوشه در ۳ بخش مرتبط با یکدیگر فعالیت می‌کند که هر کدام می‌تواند بازار تازه‌ای بگشاید. منبع: خبر ۳۲۰۷۵ هنوز "
         "نامی برای آن‌ها وارد نشده است."
@@ -79,10 +121,10 @@ def test_the_next_meeting_is_the_first_that_the_council_is_called_to(client):
     for number, (days, state) in enumerate([(-9, "called"), (3, "draft"), (20, "called"), (9, "called")], 2):
         build.meeting(number, held_on=today + dt.timedelta(days=days), state=Meeting.State(state), place="سالن")
 
-    part = section(client.get("/"), "decisions")
+    part = section(client.get("/"), "next-meeting")
 
-    assert part.all("p")[0].text == f"نشست آینده: {format_day(today + dt.timedelta(days=9))}، سالن"
-    assert part.all("p")[0].links()[0][1] == "/council/meetings/1403-05/"
+    assert part.text == f"نشست آینده: {format_day(today + dt.timedelta(days=9))}، سالن"
+    assert part.links()[0][1] == "/council/meetings/1403-05/"
 
 
 def test_an_empty_portal_answers(client):
@@ -99,7 +141,7 @@ def test_the_list_of_years_begins_with_the_newest(client):
     years = shown(client.get(reverse("reports:progress_index"))).one("ol", class_="grid")
 
     assert [card.text for card in years.all("li")] == [
-        "سال سوم سال ۱۴۰۳ در حال اجرا نُه برنامه عمل به گزارش منبع",
-        "سال دوم سال ۱۴۰۲ پایان‌یافته",
+        "سال سوم ۱۴۰۳ به پایان رسیده و هنوز بسته نشده است نُه برنامه عمل به گزارش منبع",
+        "سال دوم ۱۴۰۲ پایان‌یافته",
     ]
-    assert years.links() == [("سال ۱۴۰۳", "/progress/1403/"), ("سال ۱۴۰۲", "/progress/1402/")]
+    assert years.links() == [("۱۴۰۳", "/progress/1403/"), ("۱۴۰۲", "/progress/1402/")]

@@ -46,5 +46,5 @@ def test_a_returned_reading_is_not_the_newest_value(client, facilitator, supervi
 
     row = section(client.get("/progress/1403/plans/1/"), "indicators").all("li")[0]
 
-    assert row.all("b")[0].text == "—"
-    assert "گزارش ۳۰ برای ۳۱ مرداد" in row.all("small")[0].text
+    assert row.one(class_="figure").text == "هنوز چیزی تأیید نشده است"
+    assert "گزارش‌شده ۳۰ (۳۱ مرداد)" in row.all(class_="legend")[0].text

@@ -24,7 +24,7 @@ from council.panels import decision_panels, proposal_panels
 from filing.uploads import store_file
 from tests import build
 from tests.reports.build_year import SHAHRIVAR, at, day, small_year
-from tests.reports.shown import section, shown
+from tests.reports.shown import bar_of, section, shown, texts
 
 pytestmark = pytest.mark.django_db
 YEAR, PLAN, MONEY = "/progress/1403/", "/progress/1403/plans/1/", "/progress/1403/money/"
@@ -98,8 +98,11 @@ def test_the_year_sums_what_was_approved_and_paid_by_institution_and_by_plan(cli
 def test_the_yearly_page_says_what_was_paid_of_what_was_pledged_and_leads_to_the_rest(client, paid):
     part = section(client.get(YEAR), "money")
 
-    assert part.one("p", class_="answer__fig").text == "۱٬۲۰۰ ریال پرداخت شد، از ۴٬۰۰۰ ریال تعهد"
-    assert part.rows()[1:] == [["آموزشگاه", "۵۰۰ ریال", "۳٬۰۰۰ ریال"], ["شرکت", "۷۰۰ ریال", "۱٬۰۰۰ ریال"]]
+    assert texts(part, "p") == ["۱٬۲۰۰ ریال پرداخت شده است", "۳۰٫۰٪ از ۴٬۰۰۰ ریال تعهد"]
+    assert texts(part, "li") == ["شرکت ۷۰۰ از ۱٬۰۰۰", "آموزشگاه ۵۰۰ از ۳٬۰۰۰"]
+    assert [bar_of(bar) for bar in part.one("ul").all(class_="meter")] == [
+        {"track": "33.3%", "fill": "23.3%"}, {"track": "100%", "fill": "16.7%"},
+    ]  # fmt: skip
     assert part.links()[-1] == ("همه تعهدها و پرداخت‌ها به ریال", MONEY)
 
 
@@ -118,13 +121,13 @@ def test_a_page_of_an_earlier_day_counts_what_was_decided_and_paid_by_then(clien
 def test_the_bars_have_three_parts_against_the_largest_pledge(client, paid, council_member):
     client.force_login(council_member)
 
-    bars = section(client.get(MONEY), "money").all("svg", class_="bar")
+    bars = section(client.get(MONEY), "money").all("svg", class_="meter")
 
-    drawn = [{rect.attributes["class"]: rect.attributes["width"] for rect in bar.all("rect")} for bar in bars]
+    drawn = [bar_of(bar) for bar in bars]
     assert drawn == [
-        {"m-pledged": "100.0%", "m-approved": "85.1%", "m-paid": "25.5%"},  # 4,700: 4,000 and 1,200 of it
-        {"m-pledged": "100.0%", "m-approved": "100.0%", "m-paid": "16.7%"},
-        {"m-pledged": "56.7%", "m-approved": "33.3%", "m-paid": "23.3%"},  # 1,700 of 3,000
+        {"track": "100%", "pending": "85.1%", "fill": "25.5%"},  # 4,700: 4,000 and 1,200 of it
+        {"track": "100%", "pending": "100%", "fill": "16.7%"},
+        {"track": "56.7%", "pending": "33.3%", "fill": "23.3%"},  # 1,700 of 3,000
     ]
 
 
@@ -299,7 +302,7 @@ def test_a_sample_is_marked_on_the_page_and_in_the_file(client, supervisor):
     build.funding(made.one, approved=5, pledged=5, decision=made.decision, institution=made.one.lead)
 
     for path in (YEAR, PLAN, "/council/institutions/host/", "/council/decisions/1403-01-01/"):
-        assert section(client.get(path), "money").all("span", class_="mark"), path
+        assert shown(client.get(path)).all("aside", class_="sample"), path
     assert [row[-1] for row in rows(client.get("/progress/1403/money.csv"))] == ["نمونه", "بله"]
 
 

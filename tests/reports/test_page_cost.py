@@ -79,8 +79,8 @@ QUERIES = {
     "/en/progress/1403/?as_of=1403-06-31": 9,
     "/progress/1403/report.csv": 6,
     "/progress/1403/money.csv": 2,
-    "/": 11,
-    PLAN: 28,
+    "/": 16,
+    PLAN: 23,
 }
 
 

@@ -35,7 +35,7 @@ def test_a_plan_that_never_changed_has_one_planned_line(client):
     response = client.get(PAGE)
 
     assert response.context["curve"]["earlier"] == []
-    assert b"c-old" not in response.content
+    assert section(response, "curve").one("g", class_="former").children == []
 
 
 def test_both_lines_are_drawn_with_the_decision_that_parted_them(client):
@@ -44,7 +44,7 @@ def test_both_lines_are_drawn_with_the_decision_that_parted_them(client):
     response = client.get(PAGE)
 
     curve = section(response, "curve")
-    assert len(curve.all("polyline", class_="c-old")) == 1
+    assert len(curve.one("g", class_="former").all("polyline")) == 1
     assert ("مصوبه ۱۴۰۳/۰۴-۰۱", "/council/decisions/1403-04-01/") in curve.links()
     assert "برنامه‌ای پیش از ۴ آذر ۱۴۰۳، تغییر با مصوبه ۱۴۰۳/۰۴-۰۱" in curve.text
 

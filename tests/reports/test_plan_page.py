@@ -9,7 +9,7 @@ from actionplans.models import Baseline, BaselineActivity, IndicatorReading, Ver
 from council.models import Seat
 from tests import build
 from tests.reports.build_year import at, day, evidence, small_year
-from tests.reports.shown import section, sections, shown
+from tests.reports.shown import bar_of, section, sections, shown, texts
 
 pytestmark = pytest.mark.django_db
 PAGE = "/progress/1403/plans/1/?as_of=1403-06-31"
@@ -21,14 +21,22 @@ def test_the_answer_is_the_verified_figure_and_who_verified_it(client, superviso
 
     answer = section(client.get(PAGE), "figures")
 
-    assert answer.one("p", class_="answer__fig").text == "۱۵٫۰ درصد از کار برنامه انجام شده است"
-    assert answer.one("p", class_="answer__who").text == "به تأیید مینا ناظری، مشاور-ناظر فنی، تا ۳۱ شهریور ۱۴۰۳"
-    assert [node.text for node in answer.one("p", class_="trio").all("span")] == [
-        "طبق برنامه باید ۱۰۰٫۰", "گزارش‌شده ۴۰٫۰",
+    assert texts(answer, "p") == [
+        "عقب‌تر از برنامه", "۱۵٫۰٪", "از کار برنامه انجام و تأیید شده است",
+        "به تأیید مینا ناظری، مشاور-ناظر فنی، تا ۳۱ شهریور ۱۴۰۳",
     ]  # fmt: skip
-    assert answer.all("p")[-1].text == "۸۵٫۰ واحد عقب‌تر از برنامه"
+    assert texts(answer, "li") == ["گزارش‌شده ۴۰٫۰٪", "برنامه‌ای ۱۰۰٫۰٪"]
     before = section(client.get("/progress/1403/plans/2/"), "figures")
-    assert before.one("p", class_="answer__who").text == "مشاور-ناظر فنی هنوز چیزی را تأیید نکرده است."
+    assert (before.all(class_="figure"), texts(before, class_="verdict-words")) == ([], ["هنوز چیزی تأیید نشده است"])
+
+
+def test_the_chart_is_in_view_below_its_finding(client):
+    small_year()
+
+    chart = section(client.get(PAGE), "curve")
+
+    assert (chart.tag, chart.parent.parent.tag) == ("section", "main")
+    assert chart.one("h2").text == "کار از خرداد عقب افتاده است و ۸۵٫۰ واحد درصد با برنامه فاصله دارد"
 
 
 def test_what_is_late_comes_with_its_newest_reason_what_weighs_most_first(client):
@@ -51,7 +59,7 @@ def test_the_plans_figure_is_the_sum_of_its_activities(client):
 
     rows = [[cell.text for cell in row.one("summary").children if hasattr(cell, "tag")] for row in activities(part)]
     assert rows == [
-        ["۱. کار پیوسته", "", "۳۰٫۰", "۱۵٫۰ از ۵۰", "عقب‌تر از برنامه"],
+        ["۱. کار پیوسته", "", "۳۰٫۰\u200f٪", "۱۵٫۰ از ۵۰", "عقب‌تر از برنامه"],
         ["۲. نقطه پایان", "", "—", "— از ۵۰", "عقب‌تر از برنامه"],
     ]
     assert part.one(id="made").text == "جمع سهم‌ها ۱۵٫۰ از ۱۰۰"
@@ -170,16 +178,30 @@ def test_indicators_show_start_target_and_readings(client, facilitator, supervis
     part = section(client.get(PAGE), "indicators")
 
     row, *readings = part.all("li")
-    assert row.all("b")[0].text == "۲۸"
-    assert [node.text for node in row.all("small")[:2]] == [
-        "تأییدشده، از ۶۰ بنگاه · گزارش ۴۷ برای ۳۰ شهریور",
-        "برونداد · بیشتر بهتر است · در آغاز ۰ (۲۹ اسفند ۱۴۰۲)",
-    ]
+    assert texts(row, "p")[:3] == [
+        "۲۸ بنگاه", "هدف ۶۰ بنگاه گزارش‌شده ۴۷ (۳۰ شهریور)", "برونداد، بیشتر بهتر است، در آغاز ۰ (۲۹ اسفند ۱۴۰۲)",
+    ]  # fmt: skip
+    assert bar_of(row.one(class_="meter")) == {"track": "100%", "pending": "78.3%", "fill": "46.7%", "target": "100%"}
     assert [reading.text for reading in readings] == [
-        "۵۲ · ۱ آبان ۱۴۰۳ · ثبت: عامل توسعه خوشه، ۱ آبان ۱۴۰۳ در انتظار ناظر",
-        "۴۷ · ۳۰ شهریور ۱۴۰۳ · ثبت: عامل توسعه خوشه، ۳۰ شهریور ۱۴۰۳ در انتظار ناظر",
-        "۳۰ · ۳۱ مرداد ۱۴۰۳ · ثبت: عامل توسعه خوشه، ۱ آبان ۱۴۰۳ تأییدشده با ۲۸ مشاور-ناظر فنی · ۲ آبان ۱۴۰۳ دلیل: نه",
+        "۵۲ · ۱ آبان ۱۴۰۳ در انتظار ناظر ثبت: عامل توسعه خوشه، ۱ آبان ۱۴۰۳",
+        "۴۷ · ۳۰ شهریور ۱۴۰۳ در انتظار ناظر ثبت: عامل توسعه خوشه، ۳۰ شهریور ۱۴۰۳",
+        "۳۰ · ۳۱ مرداد ۱۴۰۳ تأییدشده با ۲۸ مشاور-ناظر فنی · ۲ آبان ۱۴۰۳ دلیل: نه ثبت: عامل توسعه خوشه، ۱ آبان ۱۴۰۳",
     ]
+
+
+@pytest.mark.parametrize(("direction", "is_met"), [("up", True), ("down", False)])
+def test_a_value_above_its_target_meets_it_only_where_higher_is_better(
+    client, facilitator, supervisor, direction, is_met
+):
+    build.activity(plan := build.plan(1))
+    goal = build.indicator(plan, target=Decimal(60), baseline_value=70 - 70 * is_met, direction=direction)
+    build.approve(plan)
+    reading = IndicatorReading.objects.create(indicator=goal, as_of=day(5, 31), value=80, recorded_by=facilitator)
+    Verification.objects.create(reading=reading, verdict="verified", value=80, by=supervisor)
+
+    part = section(client.get(f"/en{PAGE}"), "indicators")
+
+    assert (bar_of(part.one(class_="meter"))["target"], "Target met" in part.text) == ("75%", is_met)
 
 
 def test_the_facts_lead_to_institutions_decision_and_minutes(client):

@@ -59,12 +59,10 @@ def test_a_badge_shows_the_figures_of_its_page_in_both_languages(client, year):
 
 def test_the_bar_of_a_plan_is_as_long_as_what_was_verified(client, year):
     """332 pixels are 100 percent; in Persian it begins at the right edge, 346."""
-    hero = client.get("/progress/1403/plans/1/").context["hero"]
-
     rects = list(svg(client.get(PLAN_BADGE)).iter(f"{SVG}rect"))
 
     verified = float(rects[3].get("width"))
-    assert verified == pytest.approx(332 * float(hero["bar"]["verified"]) / 100, abs=0.1)
+    assert verified == pytest.approx(332 * 15 / 100, abs=0.1)
     assert float(rects[3].get("x")) == pytest.approx(346 - verified, abs=0.1)
 
 
@@ -124,7 +122,7 @@ def test_a_picture_is_drawn_once_for_the_same_figures(client, year, drawn):
 
     assert (first.content, first["Content-Type"], second["ETag"], len(drawn)) == (b"PNG", "image/png", first["ETag"], 1)
     assert client.get(PICTURE, headers={"if-none-match": first["ETag"]}).status_code == 304
-    assert drawn[0]["figures"]["verified"] == client.get("/progress/1403/").context["hero"]["verified"]
+    assert drawn[0]["figures"]["verified"] == client.get("/progress/1403/").context["total"]
 
     build.entry(build.ProgressEntry.objects.first().activity, Decimal(100), dt.date(2025, 3, 20), verified=Decimal(100))
 

@@ -4,10 +4,11 @@ import datetime as dt
 
 import pytest
 
+from actionplans.models import ActionPlan
 from council.models import ProgramYear
 from tests import build
 from tests.reports.build_year import KHORDAD, PLANS, SHAHRIVAR, at, day, even_year, small_year
-from tests.reports.shown import section, sections, shown
+from tests.reports.shown import bar_of, plain, section, sections, shown, texts
 
 pytestmark = pytest.mark.django_db
 
@@ -17,12 +18,11 @@ def test_the_answer_is_the_verified_figure_of_the_day_and_who_verified_it(client
 
     answer = section(client.get(SHAHRIVAR), "figures")
 
-    assert answer.one("p", class_="answer__fig").text == "۹٫۰ درصد از کار سال انجام شده است"
-    assert answer.one("p", class_="answer__who").text == "به تأیید مشاور-ناظر فنی، تا ۳۱ شهریور ۱۴۰۳"
-    assert [node.text for node in answer.one("p", class_="trio").all("span")] == [
-        "طبق برنامه باید ۶۰٫۰", "گزارش‌شده ۲۴٫۰",
+    assert texts(answer, "p") == [
+        "۹٫۰٪", "از کار سال انجام و تأیید شده است", "به تأیید مشاور-ناظر فنی، تا ۳۱ شهریور ۱۴۰۳",
     ]  # fmt: skip
-    assert answer.links() == [("مشاور-ناظر فنی", "#method"), ("این رقم چگونه محاسبه می‌شود؟", f"{PLANS}#made")]
+    assert texts(answer.one(class_="legend"), "li") == ["گزارش‌شده ۲۴٫۰٪", "برنامه‌ای ۶۰٫۰٪"]
+    assert [address for _words, address in answer.links()] == ["#method", f"{PLANS}#made"]
 
 
 def test_the_plans_stand_once_the_furthest_behind_first_with_reason_and_share(client):
@@ -30,16 +30,13 @@ def test_the_plans_stand_once_the_furthest_behind_first_with_reason_and_share(cl
 
     plans = section(client.get(SHAHRIVAR), "plans")
 
-    assert [node.text for node in plans.all("li", class_="rank")] == [
-        "۱. برنامه یکم عقب‌تر از برنامه ۱۵٫۰ درصد تأییدشده سهم از سال: ۹٫۰ از ۶۰ نماینده معرفی نشد. (گزارش ۳۱ تیر)",
-        "۲. برنامه دوم شروع‌نشده — درصد تأییدشده سهم از سال: — از ۴۰",
+    assert texts(plans, "li", class_="plan") == [
+        "۱. برنامه یکم تأییدشده ۱۵٫۰٪ عقب‌تر از برنامه نماینده معرفی نشد. گزارش ۳۱ تیر سهم از کل ۹٫۰ از ۶۰",
+        "۲. برنامه دوم تأییدشده — شروع‌نشده سهم از کل — از ۴۰",
     ]
-    assert plans.one("p", class_="rank--sum").text == "جمع سهم‌ها ۹٫۰ از ۱۰۰"
+    assert plans.one(id="made").text == "همه برنامه‌ها ۹٫۰ از ۱۰۰"
     assert ("گزارش ۳۱ تیر", f"/progress/1403/plans/1/?as_of=1403-06-31#entry-{made.waiting.pk}") in plans.links()
-    bar = plans.all("svg", class_="bar")[0]
-    assert [(node.attributes["class"], node.attributes.get("width")) for node in bar.all("rect")] == [
-        ("b-track", "100%"), ("b-rep", "40.0%"), ("b-ver", "15.0%"), ("b-plan", "3"),
-    ]  # fmt: skip
+    assert bar_of(plans.all(class_="meter")[0]) == {"track": "100%", "pending": "40%", "fill": "15%", "target": "100%"}
 
 
 def test_of_many_plans_a_telephone_shows_three_and_folds_the_others(client):
@@ -48,33 +45,88 @@ def test_of_many_plans_a_telephone_shows_three_and_folds_the_others(client):
     plans = section(client.get(SHAHRIVAR), "plans")
 
     first, rest = plans.all("ol")
-    assert [node.text[0] for node in first.all("h3")] == ["۱", "۵", "۳"]
-    assert [node.text[0] for node in rest.all("h3")] == ["۲", "۴"]
-    assert plans.one("summary").text == ("دو برنامه دیگر یک برنامه طبق برنامه زمانی و یک برنامه پایان‌یافته")
+    assert [node.text[0] for node in first.all("li")] == ["۱", "۵", "۳"]
+    assert [node.text[0] for node in rest.all("li")] == ["۲", "۴"]
+    assert plans.one("summary").text == "نمایش دو برنامه دیگر"
 
 
-def test_the_months_run_downwards_and_lead_to_their_last_day(client):
+def test_a_list_shows_the_short_title_and_the_plans_own_page_the_full_one(client):
+    ActionPlan.objects.filter(pk=small_year().one.pk).update(short_title="یکم")
+
+    names = [section(client.get(path), "plans").one("ol").links()[0][0] for path in ("/", PLANS, f"/en{PLANS}")]
+
+    assert names == ["یکم", "یکم", "Plan one"]
+    assert shown(client.get("/progress/1403/plans/1/")).one("h1").text == "برنامه یکم"
+
+
+def test_the_months_lead_to_their_last_day(client):
     small_year()
 
     months = section(client.get(SHAHRIVAR), "months")
 
-    rows = months.one("tbody").all("tr")
-    assert [row.text for row in rows[2:7]] == [
-        "خرداد ۹٫۰ ۳۰٫۰", "تیر ۹٫۰ ۳۰٫۰", "مرداد ۹٫۰ ۳۰٫۰", "شهریور ۹٫۰ ۶۰٫۰", "مهر — ۱۰۰٫۰",
-    ]  # fmt: skip
-    assert months.one("caption").text.startswith("از خرداد عقب‌تر از برنامه.")
     assert months.one("a", **{"aria-current": "date"}).text == "شهریور"
     assert months.links()[0] == ("فروردین", "/progress/1403/?as_of=1403-01-31")
 
 
-def test_the_decisions_of_the_year_lead_to_decision_minutes_and_source(client):
+def test_english_months_are_labelled_by_their_true_last_day(client):
     small_year()
 
-    rows = section(client.get(SHAHRIVAR), "decisions").one("ul", class_="rows")
+    chart = section(client.get(f"/en{SHAHRIVAR}"), "scurve")
+
+    assert texts(chart, "text", class_="month")[::4] == ["19 Apr", "21 Aug", "20 Dec"]
+    assert chart.rows()[1][0] == "19 April 2024"
+
+
+@pytest.mark.parametrize(
+    ("percent", "query", "heading"),
+    [
+        (100, "", "All planned work is done and verified"),
+        (70, "?as_of=1403-06-31", "Work is 19.2 points ahead of schedule"),
+        ("50.82", "?as_of=1403-06-31", "Work is on schedule"),
+        (70, "", "Work was behind schedule from 20 December 2024 and ended the year 30.0 points short"),
+        (70, "?as_of=1403-09-30", "Work is 5.4 points behind schedule"),
+        (70, "?as_of=1403-10-30", "Work has been behind schedule since 20 December 2024 and is 13.6 points short"),
+        (70, "?as_of=1403-01-05", "No work has been verified yet"),
+    ],
+)
+def test_the_charts_heading_states_its_finding(client, percent, query, heading):
+    """One activity over all 366 days: 186, 276 and 306 of them are 50.8, 75.4 and 83.6 percent."""
+    even_year(["100"], [percent])
+
+    assert section(client.get(f"/en/progress/1403/{query}"), "scurve").one("h2").text == heading
+
+
+@pytest.mark.parametrize(
+    "path", ["/", "/progress/", "/progress/compare/", "/progress/1403/plans/", "/progress/1403/plans/1/"]
+)
+def test_a_year_past_its_last_day_is_neither_in_progress_nor_on_track(client, path):
+    even_year(["50", "50"], [97, 85])
+
+    text = shown(client.get(f"/en{path}")).one("main").text.lower()
+
+    assert [words for words in ("in progress", "on track", "at risk") if words in text] == []
+    assert "almost complete" in text or "ended, not yet closed" in text
+
+
+def test_on_its_last_day_a_year_is_still_in_progress(client, monkeypatch):
+    even_year(["50", "50"], [97, 85])
+    after = shown(client.get("/en/progress/1403/"))
+    monkeypatch.setattr("persian.jalali.today", lambda: day(12, 30))
+    during = shown(client.get("/en/progress/1403/"))
+
+    assert [(page.one(class_="lead").text, texts(page.one(id="plans"), class_="st")) for page in (during, after)] == [
+        ("Iranian year 1403. In progress.", ["At risk", "On track"]),
+        ("Iranian year 1403. Ended, not yet closed.", ["Fell short", "Almost complete"]),
+    ]
+
+
+def test_the_decisions_of_the_year_lead_to_decision_and_source(client):
+    small_year()
+
+    rows = section(client.get(SHAHRIVAR), "decisions").one("ul")
 
     assert rows.links() == [
         ("مصوبه ۱۴۰۳/۰۱-۰۱", "/council/decisions/1403-01-01/"),
-        ("صورت‌جلسه شماره ۱", "/council/meetings/1403-01/"),
         ("منبع: خبر ۳۲۰۷۵", "/council/meetings/1403-01/#source"),
     ]
 
@@ -88,8 +140,8 @@ def test_of_many_decisions_the_newest_are_shown_and_the_source_of_the_year_stays
 
     page = shown(client.get("/progress/1403/"))
 
-    shown_decisions = page.one("section", id="decisions").one("ul", class_="rows").all("li")
-    assert [row.all("p")[0].text for row in shown_decisions] == ["مصوبه 14", "مصوبه 13", "مصوبه 12"]
+    shown_decisions = page.one("section", id="decisions").all("li")
+    assert [row.one("blockquote").text for row in shown_decisions] == ["مصوبه 14", "مصوبه 13", "مصوبه 12"]
     assert page.one("details", id="method").links()[0] == ("منبع: خبر ۳۲۰۷۵", "/council/meetings/1403-01/#source")
 
 
@@ -99,7 +151,7 @@ def test_the_year_goes_back_in_time(client):
     answer = section(client.get(KHORDAD), "figures")
 
     assert "تا ۵ خرداد ۱۴۰۳" in answer.text
-    assert answer.one("p", class_="trio").text.startswith("طبق برنامه باید ۱۵٫۰ گزارش‌شده ۱۲٫۰")
+    assert plain(answer.one(class_="legend").text) == "گزارش‌شده ۱۲٫۰٪ برنامه‌ای ۱۵٫۰٪"
 
 
 def test_the_page_says_how_much_of_it_was_not_known_on_its_day(client):
@@ -135,15 +187,15 @@ def test_a_plan_that_is_not_approved_is_hidden_from_the_public_and_marked_for_st
     assert "پیش‌نویس سوم" not in public
     draft = page.one("section", id="plans").all("li", class_="plan")[2]
     assert draft.one("span", class_="chip").text == "پیش‌نویس"
-    assert draft.all("svg", class_="bar") == []
-    assert year.one("section", id="plans").all("li", class_="rank")[2].text == "۳. پیش‌نویس سوم پیش‌نویس"
+    assert draft.all("svg", class_="meter") == []
+    assert year.one("section", id="plans").all("li", class_="plan")[2].text == "۳. پیش‌نویس سوم پیش‌نویس"
     assert len(page.one("section", id="made").rows()) == 4
 
 
 def test_blocks_of_rooms_to_come_are_left_out(client):
     small_year()
 
-    assert sections(client.get(SHAHRIVAR)) == ["figures", "plans", "decisions", "months"]
+    assert sections(client.get(SHAHRIVAR)) == ["figures", "plans", "decisions", "scurve"]
     assert sections(client.get(PLANS)) == ["made", "slipped", "gantt", "scurve", "plans"]
 
 
@@ -156,9 +208,9 @@ def test_every_place_of_the_page_that_others_point_to_leads_on(client):
     places = {node.attributes["id"]: node for node in page.all() if "id" in node.attributes}
     assert places.keys() >= {
         "figures", "scurve", "plans", "gantt", "slipped", "decisions", "made", "badge", "downloads", "method", "known",
-        "asof",
+        "asof", "months",
     }  # fmt: skip
-    for name in ("scurve", "gantt", "slipped"):
+    for name in ("gantt", "slipped"):
         assert places[name].attributes["href"] == f"/progress/1403/plans/?as_of=1403-06-31#{name}"
 
 
@@ -169,7 +221,7 @@ def test_an_approved_year_in_planning_is_not_rolled_up_before(client):
     response = client.get(SHAHRIVAR)
 
     assert sections(response) == ["plans", "decisions"]
-    assert section(response, "plans").one("p", class_="sec__note").text == (
+    assert section(response, "plans").all("p", class_="note")[0].text == (
         "خود سال هنوز تصویب نشده است؛ پس هر برنامه جداگانه و بدون جمع سال نشان داده می‌شود."
     )
     assert sections(client.get(PLANS)) == ["slipped", "gantt", "plans"]
@@ -222,7 +274,7 @@ def test_an_english_page_marks_what_exists_in_persian_only(client):
 
     page = shown(client.get(f"/en{SHAHRIVAR}"))
 
-    names = [card.one("h3").one("bdi") for card in page.one("section", id="plans").all("li", class_="rank")]
+    names = [name.one("bdi") for name in page.one("section", id="plans").all("p", class_="plan-name")]
     assert [(name.text, name.attributes.get("lang")) for name in names] == [("Plan one", None), ("برنامه دوم", "fa")]
     assert shown(client.get(f"/en{PLANS}")).one("p", class_="lead").text == (
         "By 21 September 2024, the technical supervisor had verified 9.0% of the year’s work, against a planned "
@@ -230,13 +282,19 @@ def test_an_english_page_marks_what_exists_in_persian_only(client):
     )
 
 
-def test_sample_marks_stand_exactly_where_sample_rows_are_shown(client):
-    small_year(is_sample=True)
-
-    for path, wanted in [(SHAHRIVAR, {"figures", "plans"}), (PLANS, {"made", "slipped", "gantt", "scurve", "plans"})]:
+def test_sample_plans_have_the_banner_and_are_labelled_only_beside_a_real_one(client):
+    made = small_year(is_sample=True)
+    for path in ("/", SHAHRIVAR, PLANS):
         page = shown(client.get(path))
-        assert len(page.all(class_="sample")) == 1
-        assert {part.attributes["id"] for part in page.all("section") if part.all("span", class_="mark")} == wanted
+        assert (
+            len(page.all(class_="sample")),
+            page.one(id="plans").all("li", class_="plan")[0].all(class_="mark"),
+        ) == (1, [])
+
+    ActionPlan.objects.filter(pk=made.two.pk).update(is_sample=False)
+    for path in ("/", SHAHRIVAR, PLANS):
+        rows = section(client.get(path), "plans").all("li", class_="plan")
+        assert [texts(row, class_="mark") for row in rows] == [["نمونه"], []]
 
 
 def test_facts_bear_no_sample_mark(client):

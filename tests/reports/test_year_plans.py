@@ -5,7 +5,7 @@ import pytest
 from actionplans.models import ActionPlan
 from tests import build
 from tests.reports.build_year import PLANS, day, even_year, small_year
-from tests.reports.shown import section, shown
+from tests.reports.shown import section, shown, texts
 
 pytestmark = pytest.mark.django_db
 HEAD = ["برنامه عمل", "وزن", "برنامه‌ای", "گزارش‌شده", "تأییدشده"]
@@ -52,12 +52,11 @@ def test_the_curve_and_its_table_end_at_the_day(client):
         ["شهریور", "۶۰٫۰", "۲۴٫۰", "۹٫۰", "−۵۱٫۰"],
         *[[month, "۱۰۰٫۰", "—", "—", "—"] for month in ["مهر", "آبان", "آذر", "دی", "بهمن", "اسفند"]],
     ]
-    points = {node.attributes["class"]: node.attributes["points"].split() for node in curve.all("polyline")}
-    assert {name: len(line) for name, line in points.items()} == {"c-plan": 13, "c-rep": 7, "c-ver": 7}
-    assert (points["c-plan"][0], points["c-plan"][-1]) == ("96.0,100.0", "4.0,0.0")
-    drawing = curve.one("svg", class_="scurve")
-    assert [node.attributes["id"] for node in (*drawing.all("title"), *drawing.all("desc"))] == ["sc-t", "sc-d"]
-    assert drawing.one("desc").text == (
+    lines = curve.all("polyline")
+    assert [len(line.attributes["points"].split()) for line in lines] == [13, 7, 7]
+    labels = [text for text in texts(curve, "text", class_="wide-only") if "٪" in text]
+    assert labels == ["برنامه‌ای ۶۰٫۰٪", "گزارش‌شده ۲۴٫۰٪", "تأییدشده ۹٫۰٪"]
+    assert curve.one("svg", role="img").attributes["aria-label"] == (
         "برنامه‌ای ۶۰٫۰، گزارش‌شده ۲۴٫۰ و تأییدشده ۹٫۰ درصد است. همه ارقام در جدول زیر نمودار آمده است."
     )
 
@@ -74,28 +73,31 @@ def test_a_day_inside_a_month_has_its_own_point(client):
     ]
 
 
-def test_time_flows_from_left_to_right_in_english(client):
+@pytest.mark.parametrize("prefix", ["", "/en"])
+def test_the_curve_runs_from_left_to_right_in_both_languages(client, prefix):
     small_year()
 
-    curve = section(client.get(f"/en{PLANS}"), "scurve")
+    curve = section(client.get(f"{prefix}{PLANS}"), "scurve")
 
-    line = curve.one("polyline", class_="c-plan").attributes["points"].split()
-    assert (line[0], line[-1]) == ("4.0,100.0", "96.0,0.0")
+    line = curve.all("polyline")[0].attributes["points"].split()
+    assert (line[0], line[-1]) == ("0.0,100.0", "100.0,0.0")
 
 
-def test_a_card_says_number_weight_status_lead_bar_and_what_is_due(client):
+def test_a_card_says_status_lead_bar_and_what_is_due(client):
     small_year()
 
     part = section(client.get(PLANS), "plans")
 
     cards = part.all("li", class_="plan")
     assert [card.one("span", class_="st").text for card in cards] == ["عقب‌تر از برنامه", "شروع‌نشده"]
-    assert [card.one("p", class_="plan__lead").text for card in cards] == ["شرکت میزبان", ""]
-    assert [card.one("p", class_="plan__next").text for card in cards] == [
-        "سررسید گذشته (۱۱۴ روز): کار پیوسته",
+    assert [card.one("p", class_="plan-why").text for card in cards] == [
+        "شرکت میزبان سررسید گذشته (۱۱۴ روز): کار پیوسته",
         "سررسید بعدی: فعالیت آزمایشی 1، ۱۰ مهر",
     ]
-    assert part.one("p", class_="sec__note").text == "پایان‌یافته ۰ + طبق برنامه ۰ = ۰ از ۲ برنامه"
+    assert (
+        part.one("p", class_="sec__note").text
+        == "از دو برنامه عمل، یک برنامه عقب‌تر از برنامه زمانی و یک برنامه شروع‌نشده است."
+    )
 
 
 def test_the_calendar_shows_span_share_and_milestones(client):
@@ -165,8 +167,8 @@ def test_a_stopped_plan_says_by_which_decision_and_keeps_its_values(client):
 
     card = page.one("section", id="plans").all("li", class_="plan")[0]
     assert card.one("span", class_="st").text == "متوقف"
-    assert card.one("p", class_="plan__next").text == (
-        "متوقف در ۱۰ تیر بنا بر مصوبه ۱۴۰۳/۰۲-۰۱؛ ارقام در همان روز مانده است"
+    assert card.one("p", class_="plan-why").text == (
+        "شرکت میزبان متوقف در ۱۰ تیر بنا بر مصوبه ۱۴۰۳/۰۲-۰۱؛ ارقام در همان روز مانده است"
     )
     assert page.one("section", id="made").rows()[1][2:] == ["۶۰٫۰ ۶۰ × ۱۰۰٫۰", "۱۲٫۰ ۶۰ × ۲۰٫۰", "۹٫۰ ۶۰ × ۱۵٫۰"]
     assert page.one("section", id="slipped").rows()[1][3] == "دو نشست دیگر توقف بنا بر مصوبه ۱۴۰۳/۰۲-۰۱"

@@ -68,7 +68,7 @@ def test_readiness_is_the_weighted_share_of_the_scores_on_the_last_day(client):
     late = build_handover.criterion(score=2, as_of=day(9, 30), weight=Decimal(30))
     build_handover.assessment(late, 4, as_of=day(1, 1, 1404))
 
-    assert figures(client) == ["۵۶٫۳"]
+    assert figures(client) == ["۵۶٫۳\u200f٪"]
     assert facts(client)[0]["note"] == "۱ از ۲ معیار الزامی برآورده است"
 
 

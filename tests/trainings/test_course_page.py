@@ -184,4 +184,4 @@ def test_the_home_page_names_the_next_three_courses(client, course):
 
     section = shown(client.get("/")).one("section", id="courses")
 
-    assert [node.text for node in section.all("h3")] == ["روز 3", "برنامه‌نویسی", "روز 9"]
+    assert [node.text for node in section.all("a", class_="title")] == ["روز 3", "برنامه‌نویسی", "روز 9"]

@@ -57,7 +57,7 @@ class FigureInvariants:
         assert are_close([api[None]["verified"]], [verified])
         if verified:
             page = self.browser().open(f"/en/progress/{year.year}/", {"as_of": day}).text
-            shown = Decimal(page.partition(" percent of the year")[0].split()[-1])
+            shown = Decimal(page.partition("% of the year")[0].split()[-1])
             assert abs(float(shown) - verified) < 0.1, f"The page says {shown} for {float(verified)}"
 
     @invariant(every=5)
