@@ -7,7 +7,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from council.models import Meeting, ProgramYear, Section
-from market.models import Need
 from persian.jalali import format_day
 from tests import build
 from tests.images import home_picture
@@ -65,10 +64,8 @@ def test_key_figures_without_data_are_left_out(client):
 
 def test_open_requests_are_listed_by_closing_date_and_no_others(client):
     build.cluster()
-    now = timezone.now()
-    for title, days in [("دیرتر", 9), ("زودتر", 3), ("گذشته", 5)]:
-        build_needs.need(title=title, deadline=now + dt.timedelta(days=days), state="open", opened_at=now)
-    Need.objects.filter(title="گذشته").update(deadline=now - dt.timedelta(days=1))
+    for title, days in [("دیرتر", 9), ("زودتر", 3), ("گذشته", -1)]:
+        build_needs.need(title=title, ends_in=dt.timedelta(days=days))
 
     response = client.get("/")
 

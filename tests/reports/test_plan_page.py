@@ -25,7 +25,7 @@ def test_the_answer_is_the_verified_figure_and_who_verified_it(client, superviso
         "عقب‌تر از برنامه", "۱۵٫۰٪", "از کار برنامه انجام و تأیید شده است",
         "به تأیید مینا ناظری، مشاور-ناظر فنی، تا ۳۱ شهریور ۱۴۰۳",
     ]  # fmt: skip
-    assert texts(answer, "li") == ["گزارش‌شده ۴۰٫۰٪", "برنامه‌ای ۱۰۰٫۰٪"]
+    assert texts(answer, "li") == ["گزارش‌شده ۴۰٫۰٪", "برنامه‌ای ۱۰۰٪"]
     before = section(client.get("/progress/1403/plans/2/"), "figures")
     assert (before.all(class_="figure"), texts(before, class_="verdict-words")) == ([], ["هنوز چیزی تأیید نشده است"])
 
@@ -190,9 +190,7 @@ def test_indicators_show_start_target_and_readings(client, facilitator, supervis
 
 
 @pytest.mark.parametrize(("direction", "is_met"), [("up", True), ("down", False)])
-def test_a_value_above_its_target_meets_it_only_where_higher_is_better(
-    client, facilitator, supervisor, direction, is_met
-):
+def test_exceeding_a_target_meets_it_only_if_higher_is_better(client, facilitator, supervisor, direction, is_met):
     build.activity(plan := build.plan(1))
     goal = build.indicator(plan, target=Decimal(60), baseline_value=70 - 70 * is_met, direction=direction)
     build.approve(plan)

@@ -313,7 +313,9 @@ def test_the_first_day_of_a_year_to_come_has_no_figures_behind_it(client, monkey
     response = client.get("/progress/1403/")
 
     assert response.status_code == 200
-    assert section(response, "months").one("table").links() == [("۱ فروردین", "/progress/1403/?as_of=1403-01-01")]
+    assert section(response, "months").one("table").links() == [
+        ("۱ فروردین ۱۴۰۳", "/progress/1403/?as_of=1403-01-01"),
+    ]
 
 
 def test_a_report_that_was_recorded_later_is_counted_in_the_note(client):
