@@ -104,4 +104,4 @@ def texts(node, tag=None, **attributes):
 def bar_of(svg):
     """The lengths of a bar's parts and the place of its tick, in percent of the width."""
     parts = {rect.attributes["class"]: rect.attributes["width"] for rect in svg.all("rect")}
-    return parts | {"target": line.attributes["x1"] for line in svg.all("line")}
+    return parts | ({"target": svg.one("line").attributes["x1"]} if svg.all("line") else {})
