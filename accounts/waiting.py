@@ -103,7 +103,7 @@ def register(order, provider):
 
 
 def register_desks(order, provider):
-    """``provider(user)`` gives a list of ``Desk`` without a query: links below the groups of the admin sidebar."""
+    """``provider(user)`` gives a list of ``Desk``: buttons at the top of the admin dashboard."""
     _desks.append((order, provider))
 
 

@@ -112,5 +112,6 @@ def landing(user):
 
 
 def desks(user):
-    """The member's own desk, for who may comment there. No query of rows."""
-    return desks_of(user, ("council.add_comment", _("My council dashboard"), "council:desk"))
+    """The council member's own page, which needs a seat. One query for those who may comment there."""
+    offered = desks_of(user, ("council.add_comment", _("My council dashboard"), "council:desk"))
+    return offered if offered and seats_of(user).exists() else []

@@ -11,8 +11,8 @@ from django.db import transaction
 from django.urls import Resolver404, resolve
 from django.utils import translation
 
-LINK = re.compile(
-    r"""<(?:(?:a|area|link|iframe|img)\s[^>]*?(?:href|src)|form method="get" action)=["']([^"']*)["']"""  # or a search
+LINK = re.compile(  # a link, or a search form
+    r"""<(?:(?:a|area|link|iframe|img)\s[^>]*?(?:href|src)|form\s(?![^>]*method="post")[^>]*?action)=["']([^"']*)["']"""
 )
 HOME = re.compile(r"^\w+://(testserver|portal\.example)")  # the test client's name for us, and SITE_URL
 LEAVING = {"accounts:logout", "account_logout", "admin:logout"}

@@ -38,6 +38,7 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
         "is_setup": is_unfinished and not years and not request.session.get(HIDDEN),
         "add_member": ADD_MEMBER if ADD_MEMBER.is_open_to(request) else None,
         "daily_work": next((page for page in DAILY_WORK if page.is_open_to(request)), None),
+        "own_pages": waiting.desks_for(user),
         "years": years,
         "budget": budget_of(years[0].year, user) if years else None,
         "meeting": meeting_card(user),

@@ -8,7 +8,7 @@ from functools import cached_property
 from django.http import HttpRequest
 from django.urls import reverse
 
-from accounts.waiting import Desk, Kind, WaitingItem, desks_for
+from accounts.waiting import Kind, WaitingItem
 from cluster_portal.menu.items import Entry, Group, Page, Text
 from cluster_portal.menu.table import GROUPS
 from persian.numbers import number
@@ -60,11 +60,6 @@ class Menu:
     @cached_property
     def sections(self) -> list[Section]:
         return [section for section in map(self._section, GROUPS) if section.links]
-
-    @property
-    def extra_links(self) -> list[Desk]:
-        """Pages that apps register with ``accounts.waiting.register_desks``, shown below the groups."""
-        return desks_for(self.request.user)
 
     @cached_property
     def places(self) -> list[Place]:

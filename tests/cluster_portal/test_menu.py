@@ -128,6 +128,21 @@ def test_an_empty_list_offers_the_first_step_to_those_who_can_take_it(client, fa
     assert offered(facilitator, "council/agreement/?q=x") == ("No results", ["?"])
 
 
+def test_a_related_row_is_linked_only_for_those_who_may_open_it(client, supervisor, administrator):
+    entry = build.entry(build.activity(build.plan()), by=build.user("مریم احمدی"))
+    path = reverse("admin:actionplans_progressentry_change", args=[entry.pk])
+    pages = [opened(client, user, path).text for user in (supervisor, administrator)]
+
+    assert ["مریم احمدی" in page for page in pages] == [True, True]
+    assert [bool(re.search(r"/accounts/user/\d+/change/", page)) for page in pages] == [False, True]
+
+
+def test_the_council_page_is_offered_to_seat_holders_only(client, council_member):
+    assert "/council/desk/" not in opened(client, council_member, "/admin/").text
+    build.seat(user=council_member)
+    assert "/council/desk/" in opened(client, council_member, "/admin/").text
+
+
 def test_the_status_report_is_offered_for_each_year_that_has_begun(client, supervisor):
     build.approve(build.activity(build.plan()).plan)
     build.year(1404, ordinal=4, state="planning", approved_on=None)
