@@ -39,6 +39,7 @@ def firm_parts(user: Any) -> list[Part]:
         return [] if user.is_staff else [joining()]
     parts: list[Part] = [place_of(firm) for firm in firms]
     parts += [*asked_by_reviewers(firms), *profiles_to_confirm(firms, user), *returns_due(firms), *written_to(firms)]
+    parts += [way_back(firm) for firm in firms if firm.state == State.LEFT]
     return [*parts, *firms_on_start.of(firms, user), *(seen_by_all(firm) for firm in firms if is_active(firm))]
 
 
@@ -53,6 +54,11 @@ def joining() -> Panel:
     )
     links = [Desk(_("Track an application"), reverse("members:register_track_form"))]
     return Panel(title=_("Membership"), rows=[register], links=links, is_aside=True)
+
+
+def way_back(firm: Firm) -> Panel:
+    rejoin = Offer(title=_("The firm has left the cluster"), url=at_desk(firm), button=_("Apply to rejoin"))
+    return Panel(title=_("Membership"), rows=[rejoin], place=firm.tracking_code)
 
 
 def is_active(firm: Firm) -> bool:

@@ -8,6 +8,7 @@ from django.urls import path
 from members.desk import colleagues, people, returns
 from members.desk import views as desk
 from members.directory import confirming, views, writing
+from members.directory.redirects import following_merges
 from members.registration import tracking
 from members.registration import views as registration
 
@@ -46,6 +47,6 @@ urlpatterns = [
     path("networks/", views.network_list, name="network_list"),
     path("networks/<slug:key>/", views.network_detail, name="network_detail"),
     path("confirm/<str:token>/", confirming.confirm, name="confirm"),
-    path("<slug:slug>/write/", writing.firm_write, name="firm_write"),
-    path("<slug:slug>/", views.firm_detail, name="firm_detail"),
+    path("<slug:slug>/write/", following_merges(writing.firm_write, "members:firm_write"), name="firm_write"),
+    path("<slug:slug>/", following_merges(views.firm_detail, "members:firm_detail"), name="firm_detail"),
 ]

@@ -31,6 +31,7 @@ from filing.models import ValueCorrection
 from ideas.models import Idea
 from market.models import Finding, Need
 from members.models import Capability, DirectoryCell
+from members.models.firm import public_name
 from persian.jalali import today
 from reports.json_lists import JSONList
 from search.models import Kind, PortalPage
@@ -125,7 +126,7 @@ def jobs():
         text_en=F("text_en"),
         more=JSONObject(
             city=F("city"),
-            firm=Coalesce(F("firm__name"), blank()),
+            firm=Coalesce(public_name("firm__"), blank()),
             institution=Coalesce(F("institution__name"), blank()),
             field=F("capability__name"),
             field_en=F("capability__name_en"),

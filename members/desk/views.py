@@ -5,12 +5,15 @@ from functools import wraps
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
+from django.db.models import Q
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.closed_forms import closed_form
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from filing.versions import RowChanged
@@ -18,7 +21,7 @@ from members.desk.forms import AnswerForm, ChangeForm, LeaveForm, MessageForm, P
 from members.differences import diff_rows
 from members.models import Capability, Firm, FirmChange, FirmReview
 from members.panels import desk_panels
-from members.services import answers, changes, leaving, profile
+from members.services import answers, changes, leaving, profile, rejoining
 
 
 def own_firm(view):
@@ -35,8 +38,14 @@ def own_firm(view):
 
 
 def no_access(request, tracking):
-    """A former colleague is told why; for anybody else the firm does not exist."""
-    if not request.user.representations.filter(firm__tracking_code=tracking).exists():
+    """A merged record leads to its successor, and a former colleague is told why. Others find nothing."""
+    if survivor := Firm.objects.of(request.user).filter(merged_records__tracking_code=tracking).first():
+        if request.method == "POST":
+            back = reverse("members:desk_firm", args=[survivor.tracking_code])
+            return closed_form(request, _("This record was merged into another one."), back=back)
+        return redirect(request.get_full_path().replace(tracking, survivor.tracking_code, 1))
+    own = Q(firm__tracking_code=tracking) | Q(firm__merged_records__tracking_code=tracking)
+    if not request.user.representations.filter(own).exists():
         raise Http404
     return render(request, "members/desk/former.html", {"room": "members"}, status=404)
 
@@ -123,7 +132,7 @@ def overview(request, firm, *, status=200, form=None):
     steps = list(firm.reviews.all())
     if form is None and firm.state == Firm.State.MORE_INFORMATION:
         form = AnswerForm(by=request.user)
-    if form is None and firm.state == Firm.State.REJECTED:
+    if form is None and firm.state in (Firm.State.REJECTED, Firm.State.LEFT):
         form = MessageForm()
     return show(
         request,
@@ -131,7 +140,7 @@ def overview(request, firm, *, status=200, form=None):
         "overview",
         status=status,
         form=form,
-        is_closed=firm.state not in (Firm.State.MORE_INFORMATION, Firm.State.REJECTED),
+        is_closed=firm.state not in (Firm.State.MORE_INFORMATION, Firm.State.REJECTED, Firm.State.LEFT),
         steps=steps,
         asked=last_word(firm, steps),
         change=open_change(firm),
@@ -178,9 +187,10 @@ def desk_answer(request, firm):
 @require_POST
 @own_firm
 def desk_apply_again(request, firm):
-    """A rejected firm begins anew."""
+    """A rejected firm applies again; a former member applies to rejoin."""
     form = MessageForm(request.POST)
-    if form.is_valid() and done(form, answers.apply_again, firm=firm, by=request.user, **form.cleaned_data):
+    apply = rejoining.ask_to_rejoin if firm.state == Firm.State.LEFT else answers.apply_again
+    if form.is_valid() and done(form, apply, firm=firm, by=request.user, **form.cleaned_data):
         messages.success(request, _("Your new application was sent to the reviewers."))
         return redirect("members:desk_firm", firm.tracking_code)
     firm.refresh_from_db()

@@ -20,6 +20,8 @@ from members.exchange.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, LISTS, PA
 from members.exchange.licences import lost_zeros, pad_licences
 from members.exchange.rows import NUMBERS, Row, make_firm, read_row
 from members.exchange.standing import differs, find_standing, is_untouched
+from members.models import Firm
+from members.models.firm import NO_PRODUCERS
 from persian.digits import localised
 from spreadsheets.importing import spec
 from spreadsheets.importing.inspection import shown_heads, survey
@@ -32,6 +34,8 @@ MOST_PROBLEMS = 200
 MOST_ASKED, MOST_TICKED = 40, 100  # rows or words of a column; blank cells
 EVERY = 200  # rows between two words about how far it is
 KNOWN_BY = {"name", "tracking_code", PAGE.name, *NUMBERS}
+SHARED_MOBILE = gettext_lazy("Several producers share this mobile number. Each of them is imported.")
+TAKEN_AS_PRODUCER = gettext_lazy("No national ID or licence number is given, so this is an individual producer.")
 MERGED_CELLS = gettext_lazy("The row has merged cells. A value that spans several rows is imported for each of them.")
 
 
@@ -92,7 +96,7 @@ def check_file(
     names = {name for sheet in sheets for name in sheet.table.names if name}
     if checked.layout.missing and not checked.problems:
         checked.questions = {"layout": [asdict(one) for one in checked.layout.missing]}
-    elif not checked.problems and not KNOWN_BY & names:
+    elif not checked.problems and not KNOWN_BY & names and not is_list_of_people(checked, names):
         checked.questions = {"missing": list(REQUIRED)}
     if checked.problems or checked.questions:
         return checked
@@ -111,6 +115,11 @@ def check_file(
     settle(checked, names, Row(sheets[0].table.head_row), said)
     tell(total, total)
     return checked
+
+
+def is_list_of_people(checked: Checked, names: set[str]) -> bool:
+    has_columns = "contact_phone" in names and names & {"contact_person", LAST_NAME.name}
+    return bool(has_columns) and checked.columns.allows_producers
 
 
 def surveyed(content: bytes, said: dict[str, Any]) -> tuple[Checked, list[Sheet]]:
@@ -142,6 +151,7 @@ def settle(checked: Checked, names: set[str], headings: Row, said: dict[str, Any
         if row.there:
             compare(row, checked)
     refuse_twins(checked)
+    check_producers(new, checked)
     checked.problems.sort(key=lambda one: (one[3:], one[0]))
     if checked.problems:
         return
@@ -170,9 +180,11 @@ def fill_missing(
         row.values = common | row.values
     names = {*found, *common, *(["legal_kind"] if new else [])}  # which may follow from the number
     names |= {"contact_person"} if LAST_NAME.name in found else set()
+    producers = [row for row in new if row.legal_kind == Firm.LegalKind.PRODUCER]
+    names |= {"name"} if producers else set()
     checked.given = tuple(name for name in COLUMNS if name in names and name not in GIVEN_ONLY)
     missing = [name for name in REQUIRED if any(is_open(row, name, found) for row in new)]
-    if not new or names & {*NUMBERS}:
+    if len(producers) == len(new) or names & {*NUMBERS}:
         return missing
     if values is not None:
         text = _(
@@ -186,6 +198,8 @@ def fill_missing(
 def is_open(row: Row, name: str, found: set[str]) -> bool:
     """A firm's kind follows from its number; its name is nothing to say once for all."""
     if name == "legal_kind" or (name == "name" and name in found):
+        return False
+    if row.legal_kind == Firm.LegalKind.PRODUCER and (name != "name" or found & {"contact_person", LAST_NAME.name}):
         return False
     return name not in row.values and name not in row.bad
 
@@ -230,6 +244,19 @@ def refuse_twins(checked: Checked) -> None:
             text = _("The same number also appears in row %(row)s.") % {"row": place_in_words(seen[key], row)}
             checked.refuse(row, name, ValidationError(text))
         seen.setdefault(key, row)
+
+
+def check_producers(new: list[Row], checked: Checked) -> None:
+    """Refuse them where the cluster has none, and say what a reader of the preview may overlook."""
+    producers = [row for row in new if row.legal_kind == Firm.LegalKind.PRODUCER]
+    times = Counter(row.mobile for row in producers)
+    for row in producers:
+        if not checked.columns.allows_producers:
+            checked.refuse(row, "legal_kind", ValidationError(NO_PRODUCERS))
+        if row.mobile and times[row.mobile] > 1:
+            checked.layout.warnings.add(SHARED_MOBILE, row.sheet, row.number)
+        if "legal_kind" not in row.values and row.blank & {*NUMBERS}:
+            checked.layout.warnings.add(TAKEN_AS_PRODUCER, row.sheet, row.number)
 
 
 def place_in_words(row: Row, seen_from: Row) -> str:

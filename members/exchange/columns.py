@@ -2,13 +2,28 @@
 
 from copy import deepcopy
 from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
 from council.models import Section
-from members.exchange.kinds import SEPARATOR, Choice, Code, Flag, Lines, Names, PastDay, Plain, Size, Text, Year
+from members.exchange.kinds import (
+    SEPARATOR,
+    Choice,
+    Code,
+    Flag,
+    LegalKinds,
+    Lines,
+    Names,
+    PastDay,
+    Plain,
+    Size,
+    Text,
+    Year,
+)
 from members.models import Capability, Firm
+from members.models.firm import allows_producers
 from spreadsheets.reading.columns import FIRST, LAST_NAME, Column, Columns
 from spreadsheets.reading.sheets import Kind
 
@@ -17,6 +32,8 @@ LEGAL_WORDS = {
     "دانش بنیان، شرکت با مسئولیت محدود، شرکت مسئولیت محدود، حقوقی، شخص حقوقی، private، public، private company، "
     "limited، private limited، ltd، llc، joint stock، private joint stock",
     "guild": "صنفی، صنف، واحد، فروشگاه، مغازه، حقیقی، شخص حقیقی، کسب و کار حقیقی، shop، guild",
+    "producer": "تولیدکننده، تولید کننده انفرادی، انفرادی، فردی، خانگی، آزادکار، فریلنسر، صنعتگر، individual، "
+    "individual producer، freelancer، artisan",
 }
 
 
@@ -42,7 +59,7 @@ ALL = [
     ),
     column(
         "legal_kind", _("Legal kind"), "نوع شرکت، نوع، نوع مالکیت، شخصیت حقوقی، قالب حقوقی، Company Type، Type، "
-        "Legal Form", Choice(Firm.LegalKind.choices, LEGAL_WORDS), is_required=True,
+        "Legal Form", LegalKinds(Firm.LegalKind.choices, LEGAL_WORDS), is_required=True,
     ),
     column(
         "national_id", _("National ID"), "شناسه، شناسه ملی شرکت، کد شناسه ملی، شناسه ملی شخص حقوقی، Company ID", Code()
@@ -86,7 +103,8 @@ ALL = [
     ),
     column(
         "contact_person", _("Contact person"), "مدیر عامل، مدیرعامل/مسئول، نام مدیر، مدیر، نام مدیر عامل، رابط، "
-        "نام رابط، مسئول، نماینده، Contact، Contact Name، CEO، Manager", is_person=True,
+        "نام رابط، مسئول، نماینده، Contact، Contact Name، CEO، Manager، "
+        "نام و نام خانوادگی، Full Name", is_person=True,
     ),
     column(
         "contact_email", _("Contact e-mail"), "ایمیل، رایانامه، پست الکترونیک، پست الکترونیکی، آدرس ایمیل، "
@@ -128,3 +146,7 @@ class FirmColumns(Columns):
         self.kinds = {one.name: one.kind for one in columns}
         for name, said in (words or {}).items():
             self.kinds[name].learn(said)
+
+    @cached_property
+    def allows_producers(self) -> bool:
+        return bool(allows_producers())

@@ -145,6 +145,12 @@ class Choice(Text):
         return export_label(dict(self.choices).get(value, value)).split(":")[0]
 
 
+class LegalKinds(Choice):
+    def offered(self) -> Iterable[tuple[str, Any]]:
+        kinds: list[tuple[str, Any]] = Firm.legal_kinds()
+        return kinds
+
+
 class Size(Choice):
     """The size, also as the number of people: «۲۳ نفر»."""
 

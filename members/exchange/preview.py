@@ -19,6 +19,7 @@ def findings_of(checked: Checked) -> dict[str, Any]:
         "skipped": list(checked.layout.skipped),
         "warnings": list(checked.layout.warnings),
         "notes": checked.layout.notes,
+        "given": list(checked.given),
         "titles": [checked.columns.title(name) for name in checked.given],
         "questions": checked.questions,
         "spared": checked.sparing,

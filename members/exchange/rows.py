@@ -8,7 +8,9 @@ from typing import Any
 from django.core.exceptions import ValidationError
 
 from members.exchange.columns import GIVEN_ONLY, LISTS, PAGE, REQUIRED, FirmColumns
+from members.matching import match_key
 from members.models import Firm
+from persian.contacts import mobile_of
 from spreadsheets.reading.cells import says_nothing
 
 DEFAULTS = {field.name: field.get_default() for field in Firm._meta.fields}
@@ -42,6 +44,7 @@ class Row:
     given: tuple[str, ...] = ()
     action: str = "new"
     sheet: str = ""  # its name, where the file has several
+    may_be_producer: bool = False  # it has no number but a column for a phone, and the cluster allows producers
     left_out: list[str] = field(default_factory=list)  # words that mean nothing, as the person said
 
     @property
@@ -52,18 +55,31 @@ class Row:
     @property
     def legal_kind(self) -> str:
         """As the row says; else by the number that it gives."""
+        if self.may_be_producer and "legal_kind" not in self.values:
+            return Kind.PRODUCER
         is_guild = self.values.get("licence_number") and not self.values.get("national_id")
         return self.values.get("legal_kind") or (Kind.GUILD if is_guild else Kind.COMPANY)
 
     @property
     def identifier(self) -> tuple[str, str | None]:
         """What makes two rows one firm."""
+        if self.legal_kind == Kind.PRODUCER:
+            return producer_key(self.mobile, self.name)
         name = "national_id" if self.legal_kind == Kind.COMPANY else "licence_number"
         return name, self.values.get(name)
 
     @property
     def name(self) -> str:
         return self.values.get("name", "")
+
+    @property
+    def mobile(self) -> str:
+        return mobile_of(self.values.get("contact_phone", ""))
+
+
+def producer_key(mobile: str, name: str) -> tuple[str, str | None]:
+    """Relatives may share a phone, and strangers a name."""
+    return "contact_phone", f"{mobile}/{match_key(name)}" if mobile and name else None
 
 
 def read_row(number: int, cells: dict[str, Any], columns: FirmColumns, refuse: Refuse, sheet: str = "") -> Row:
@@ -83,9 +99,14 @@ def read_row(number: int, cells: dict[str, Any], columns: FirmColumns, refuse: R
             row.blank.add(name)
         else:
             row.values[name] = value
+    has_number = {*row.values, *row.bad} & {*NUMBERS}
+    row.may_be_producer = not has_number and "contact_phone" in cells and columns.allows_producers
     row.is_number = isinstance(cells.get("licence_number"), float)
     code, page = (cell if isinstance(cell, str) else "" for cell in map(cells.get, ("tracking_code", PAGE.name)))
     row.code, row.page = code.strip().upper(), page.strip("/ ").rpartition("/")[2]
+    if row.legal_kind == Kind.PRODUCER and not (row.name or row.code or row.page) and "contact_person" in row.values:
+        row.values["name"] = row.values.pop("contact_person")
+        row.blank.discard("name")
     return row
 
 
@@ -105,7 +126,7 @@ def make_firm(row: Row, emptied: Iterable[str], asked: Iterable[str]) -> dict[st
     problems: dict[str, list[str]] = {}
     try:
         row.firm.clean_fields(exclude=DEFAULTS.keys() - looked_at)
-        if not {"legal_kind", *NUMBERS} & {*row.bad, *asked}:
+        if not {"legal_kind", *(["contact_phone"] if row.firm.is_producer else NUMBERS)} & {*row.bad, *asked}:
             row.firm.clean()
     except ValidationError as refusal:
         problems = refusal.message_dict

@@ -1,18 +1,26 @@
 """The firms of a file that are there already: known by their numbers, the codes of an export, or a person's word."""
 
-from collections.abc import Iterable
+from collections.abc import Collection
 from typing import Any
 
 from django.db.models import Q, QuerySet
 
 from members.exchange.columns import LISTS
-from members.exchange.rows import Row
+from members.exchange.rows import Row, producer_key
 from members.matching import match_key
 from members.models import Firm, FirmReview
+from members.services.duplicates import name_keys, spellings
 
 AT_A_TIME = 500
 MOST_ZEROS = 4  # that a licence number begins with
 SAME = "same"
+Key = tuple[str, str | None]
+KIND_BY = {
+    "national_id": Firm.LegalKind.COMPANY,
+    "licence_number": Firm.LegalKind.GUILD,
+    "contact_phone": Firm.LegalKind.PRODUCER,
+}
+GONE = (Firm.State.LEFT, Firm.State.MERGED)  # a former member gets its old record back when the row is approved
 
 
 def find_standing(rows: list[Row], said: dict[str, str]) -> list[dict[str, Any]]:
@@ -32,7 +40,11 @@ def find_standing(rows: list[Row], said: dict[str, str]) -> list[dict[str, Any]]
         for row, firm in look_alike([row for row in some if row.there is None]):
             answer = said.get(row.key) or said.get("*")
             if answer is None:
-                facts = {"name": row.name, "there": str(firm), "number": identifier(firm)[1]}
+                facts = {
+                    "name": row.name,
+                    "there": str(firm),
+                    "number": firm.national_id or firm.licence_number or firm.contact_phone,
+                }
                 doubtful.append({"row": row.number, "key": row.key} | facts)
             elif answer != SAME:
                 row.is_other = True
@@ -49,6 +61,8 @@ def full(firms: QuerySet[Firm]) -> QuerySet[Firm]:
 
 def identifier(firm: Firm) -> tuple[str, str | None]:
     """As ``Row.identifier``."""
+    if firm.is_producer:
+        return producer_key(firm.contact_mobile, firm.name)
     if firm.legal_kind == Firm.LegalKind.COMPANY:
         return "national_id", firm.national_id
     return "licence_number", firm.licence_number
@@ -58,6 +72,12 @@ def is_own(row: Row, firm: Firm | None) -> bool:
     """Whether the row says by a code of an export that it is this firm; a code beside another number says nothing."""
     if firm is None:
         return False
+    if row.legal_kind == Firm.LegalKind.PRODUCER and not firm.is_producer:
+        return "legal_kind" not in row.values
+    if row.legal_kind == Firm.LegalKind.PRODUCER and (
+        row.mobile == firm.contact_mobile or match_key(row.name) == firm.match_key
+    ):
+        return True
     (name, number), (known_name, known) = row.identifier, identifier(firm)
     return number is None or (name == known_name and bare(number) == bare(known))
 
@@ -67,16 +87,18 @@ def by_code(rows: list[Row]) -> dict[str, Firm]:
     codes, pages = {row.code for row in rows if row.code}, {row.page for row in rows if row.page}
     if not codes | pages:
         return {}
-    firms = list(full(Firm.objects.filter(Q(tracking_code__in=codes) | Q(slug__in=pages))))
-    return {firm.slug: firm for firm in firms} | {firm.tracking_code: firm for firm in firms}
+    firms = full(Firm.objects.filter(Q(tracking_code__in=codes) | Q(slug__in=pages)).select_related("merged_into"))
+    return {key: firm.merged_into or firm for firm in firms for key in (firm.slug, firm.tracking_code)}
 
 
-def by_number(identifiers: Iterable[tuple[str, str | None]]) -> dict[tuple[str, str | None], Firm]:
-    """Of several applications of one firm the active one, else the newest. At most eight queries."""
+def by_number(identifiers: Collection[Key], among: Q | None = None) -> dict[Key, Firm]:
+    """Of several applications of one firm the active one, else the newest. At most four queries for each kind."""
     found: dict[tuple[str, str | None], Firm] = {}
-    for name, kind in (("national_id", Firm.LegalKind.COMPANY), ("licence_number", Firm.LegalKind.GUILD)):
+    for name, kind in KIND_BY.items():
         numbers = [number for of, number in identifiers if of == name and number]
-        firms = Firm.objects.filter(legal_kind=kind, **{f"{name}__in": numbers}).exclude(state=Firm.State.LEFT)
+        if kind == Firm.LegalKind.PRODUCER:
+            numbers = [one for number in numbers for one in spellings(number.partition("/")[0])]
+        firms = Firm.objects.filter(legal_kind=kind, **{f"{name}__in": numbers}).filter(among or ~Q(state__in=GONE))
         for firm in full(firms.order_by("pk")) if numbers else []:
             key = identifier(firm)
             if is_undone(firm):
@@ -100,21 +122,30 @@ def give_back_zeros(row: Row) -> None:
 
 
 def look_alike(rows: list[Row]) -> list[tuple[Row, Firm]]:
-    """Pairs of a row and the firm that it looks like, by licence without its first zeros or by name. One query."""
+    """Pairs of a row and the firm that it looks like, by licence without its zeros, name or mobile. One query."""
     if not rows:
         return []
     licences = {bare(row.values.get("licence_number")) for row in rows} - {""}
     padded = {"0" * zeros + licence for licence in licences for zeros in range(MOST_ZEROS + 1)}
-    names = {match_key(row.name) for row in rows} - {""}
-    found = Firm.objects.exclude(state=Firm.State.LEFT).filter(Q(match_key__in=names) | Q(licence_number__in=padded))
+    names = {key for row in rows for key in names_of(row)}
+    mobiles = {one for row in rows if row.mobile for one in spellings(row.mobile)}
+    same = Q(match_key__in=names) | Q(match_key_en__in=names) | Q(licence_number__in=padded)
+    found = Firm.objects.exclude(state__in=GONE).filter(same | Q(contact_phone__in=mobiles))
     firms = [firm for firm in full(found.order_by("-pk")) if not is_undone(firm)]
     by_licence = {bare(firm.licence_number): firm for firm in firms if firm.licence_number}
-    by_name = {firm.match_key: firm for firm in firms}
-    pairs = [
-        (row, by_licence.get(bare(row.values.get("licence_number"))) or by_name.get(match_key(row.name)))
-        for row in rows
-    ]
-    return [(row, firm) for row, firm in pairs if firm is not None]
+    by_name = {key: firm for firm in firms for key in name_keys(firm)}
+    by_mobile = {firm.contact_mobile: firm for firm in firms if firm.contact_mobile}
+
+    def most_alike(row: Row) -> Firm | None:
+        named = [by_name.get(key) for key in names_of(row)]
+        candidates = [by_licence.get(bare(row.values.get("licence_number"))), *named, by_mobile.get(row.mobile)]
+        return next(filter(None, candidates), None)
+
+    return [(row, firm) for row in rows if (firm := most_alike(row))]
+
+
+def names_of(row: Row) -> list[str]:
+    return [key for name in (row.name, row.values.get("name_en", "")) if (key := match_key(name))]
 
 
 def differs(row: Row, name: str) -> bool:

@@ -14,17 +14,19 @@ from filing.services import claim_key
 from members.exchange.columns import COLUMNS
 from members.exchange.matching import answer, shown_job
 from members.exchange.undo import UndoFirms
-from members.models import ImportJob
+from members.models import Channel, ImportJob
+from members.models.firm import allows_producers
+from members.services.import_approval import approvable, approve_imported, imported_by, invitable
 from members.services.imports import (
     answer_import,
-    approve_imported,
     ask_again,
     begin_import,
     confirm_import,
     drop_import,
-    imported_by,
 )
+from members.services.staff_entry import invite_contact
 from persian.digits import localised
+from post.outcome import Outcome
 from post.tasks.leases import page_of
 from spreadsheets.importing.wizard import FileForm, file_facts, undo_page
 from spreadsheets.reading.limits import MAX_ROWS
@@ -53,7 +55,8 @@ def sending(form):
     """Where a file is chosen: on the page that sends the first one, and on that of one with mistakes."""
     heads = [column.title for column in COLUMNS.values()]
     send_to = reverse("admin:members_importjob_add")
-    return file_facts(form, MAX_ROWS) | {"key": uuid.uuid4().hex, "heads": heads, "send_to": send_to}
+    facts = {"key": uuid.uuid4().hex, "heads": heads, "send_to": send_to, "has_producers": allows_producers()}
+    return file_facts(form, MAX_ROWS) | facts
 
 
 def begin(request, upload):
@@ -74,13 +77,16 @@ def import_job(request, pk):
         take(request, job)
         return redirect("admin:members_importjob_change", job.pk)
     waiting = imported_by(job).count() if job.state == State.DONE else 0
+    decides = job.state == State.DONE and request.user.has_perm("members.approve_firm")
     context = frame(
         request,
         title=_("Firm import"),
         job=job,
         waiting=waiting,
         written=undo.batches(request.user).first() if job.state == State.DONE else None,
-        may_approve=waiting > 0 and request.user.has_perm("members.approve_firm"),
+        may_approve=decides and waiting > 0 and approvable(job, request.user).exists(),
+        channels=Channel.choices if asks_for_consent(job) else [],
+        invitable=invitable(job).count() if decides else 0,
         states=State,
         **shown_job(job),
         **(sending(FileForm()) if job.state == State.REFUSED else {}),
@@ -88,17 +94,40 @@ def import_job(request, pk):
     return page_of(render(request, TEMPLATE, context), job)
 
 
+def asks_for_consent(job):
+    """Not if the file says who is listed: its "no" must stand."""
+    return "is_listed" not in (job.findings or {}).get("given", ["is_listed"])
+
+
 def approve(request, job):
     """As many as one request has time for; the button stays for the others."""
+    channel = request.POST.get("channel", "")
+    channel = channel if channel in Channel.values and asks_for_consent(job) else ""
     approved, end = 0, time.monotonic() + APPROVING_FOR
-    while firms := imported_by(job).order_by("pk")[:APPROVED_AT_ONCE]:
-        approved += approve_imported(firms=firms, by=request.user)
+    while firms := approvable(job, request.user).order_by("pk")[:APPROVED_AT_ONCE]:
+        approved += approve_imported(firms=firms, by=request.user, channel=channel)
         if time.monotonic() > end:
             break
     messages.success(request, _("%(count)s firms are now members.") % {"count": localised(approved)})
-    if left := imported_by(job).count():
+    if left := approvable(job, request.user).count():
         text = _("%(count)s firms are still pending. Click the button again to process them.")
         messages.warning(request, text % {"count": localised(left)})
+    elif "invite" in request.POST:
+        invite(request, job, end)
+
+
+def invite(request, job, end):
+    """Until the time ``end``; the button stays for the others."""
+    invited, refused = 0, []
+    for firm in invitable(job).order_by("pk"):
+        try:
+            invite_contact(firm=firm, by=request.user)
+            invited += 1
+        except ValidationError:
+            refused.append(str(firm))
+        if time.monotonic() > end:
+            break
+    Outcome(queued=invited, unreachable=tuple(refused)).report(request)
 
 
 def take(request, job):
@@ -120,6 +149,8 @@ def take(request, job):
             messages.success(request, _("The file was discarded. Nothing was imported."))
         elif act == "approve" and request.user.has_perm("members.approve_firm"):
             approve(request, job)
+        elif act == "invite" and request.user.has_perm("members.approve_firm"):
+            invite(request, job, time.monotonic() + APPROVING_FOR)
         else:
             raise ValidationError(_("Choose an action."))
     except ValidationError as refusal:

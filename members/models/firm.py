@@ -55,6 +55,11 @@ def is_private(path=""):
     return Q(**{f"{path}legal_kind": Firm.LegalKind.PRODUCER, f"{path}is_listed": False})
 
 
+def public_name(path=""):
+    """An expression for a member's name; null where ``is_private()``."""
+    return models.Case(models.When(is_private(path), then=None), default=models.F(f"{path}name"))
+
+
 class FirmQuerySet(models.QuerySet):
     def visible_to(self, user):
         """Reviewers see every firm, representatives their own, everybody those that are listed."""

@@ -8,6 +8,8 @@ from django.utils.translation import gettext_lazy as _
 from core.forms.layouts import Drawn, English, laid_out
 from council.models import Section
 from members.models import Capability, Firm, FirmDocument
+from members.models.firm import NO_MOBILE
+from persian.contacts import mobile_of
 from persian.digits import localised
 from persian.forms import EmailField, JalaliYearField, NormalisedCharField, PhoneField, WebsiteField
 from persian.identifiers import canonical_code, check_entity_id, check_postal_code
@@ -70,6 +72,10 @@ class StepForm(forms.Form):
     only = {}
     templates = {}
 
+    def __init__(self, *args, is_producer=False, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.is_producer = is_producer
+
     @cached_property
     def helper(self):
         twins = [field.name for field in self if field.is_english]
@@ -117,6 +123,14 @@ class WhoForm(StepForm):
         min_value=OLDEST,
         widget=number_box(),
     )
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        kinds = self.fields["legal_kind"].choices = Firm.legal_kinds()
+        if Firm.LegalKind.PRODUCER in dict(kinds):
+            self.fields["legal_kind"].label = _("Member type")
+            self.fields["name"].label = _("Name")
+            self.fields["name"].help_text = _("The firm’s registered name, or your own if you work on your own.")
 
     def clean_founded(self):
         year = self.cleaned_data["founded"]
@@ -194,6 +208,11 @@ class PlaceForm(StepForm):
         widget=text_box(autocomplete="street-address", rows=2),
     )
 
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        for field in self.fields.values() if self.is_producer else ():
+            field.required = False
+
 
 class ContactsForm(StepForm):
     contact_person = NormalisedCharField(
@@ -222,10 +241,17 @@ class ContactsForm(StepForm):
         widget=forms.RadioSelect,
     )
 
+    @property
+    def hides_optional(self):
+        return ["contact_phone"] if self.is_producer else []
+
     def clean(self):
         """Somebody must be reachable; an address that is wrong has its own error."""
         names = ("contact_phone", "contact_email")
-        if not any(name in self.errors or self.cleaned_data.get(name) for name in names):
+        if self.is_producer:
+            if "contact_phone" not in self.errors and not mobile_of(self.cleaned_data["contact_phone"]):
+                self.add_error("contact_phone", NO_MOBILE)
+        elif not any(name in self.errors or self.cleaned_data.get(name) for name in names):
             self.add_error("contact_phone", _("Enter a phone number or an email address."))
 
 
@@ -266,6 +292,14 @@ class PublicForm(StepForm):
         required=False,
         widget=number_box(inputmode="tel", autocomplete="off"),
     )
+
+    def __init__(self, *args, **kwargs):
+        """A private person's consent is never preselected."""
+        super().__init__(*args, **kwargs)
+        if self.is_producer:
+            self.fields["listing"].initial = None
+            self.fields["listing"].label = _("List your name in the public directory?")
+            self.fields["listing"].choices = [self.fields["listing"].choices[0], ("none", _("No, keep me hidden"))]
 
     def clean(self):
         """The consents of the firm, as its columns have them: a telephone is public because it was written here."""

@@ -72,18 +72,23 @@ def cut_lines(value):
     return normalise(value[:LONGEST_TEXT])
 
 
-def bound(step, typed):
+def is_producer(draft):
+    return draft is not None and draft.payload.get("who", {}).get("legal_kind") == [Firm.LegalKind.PRODUCER]
+
+
+def bound(step, typed, draft=None):
     """The step's form over what was typed in it."""
     data = QueryDict(mutable=True)
     for name, values in typed.items():
         data.setlist(name, values)
-    return step.form(data)
+    return step.form(data, is_producer=is_producer(draft))
 
 
-def shown(step, typed):
+def shown(step, typed, draft=None):
     """The step's form as it is opened: filled with what was typed, saying nothing about it yet."""
     multiple = {name for name, field in step.form.base_fields.items() if is_multiple(field)}
-    return step.form(initial={name: values if name in multiple else values[-1] for name, values in typed.items()})
+    initial = {name: values if name in multiple else values[-1] for name, values in typed.items()}
+    return step.form(initial=initial, is_producer=is_producer(draft))
 
 
 def typed_of(draft, step):
@@ -91,18 +96,19 @@ def typed_of(draft, step):
     if step.key in draft.payload or step.key != "contacts":
         return draft.payload.get(step.key, {})
     name = "contact_email" if "@" in draft.contact else "contact_phone"
-    return {name: [in_digits(step.form.base_fields[name], draft.contact)]}
+    own_name = {"contact_person": draft.payload["who"].get("name", [""])} if is_producer(draft) else {}
+    return {name: [in_digits(step.form.base_fields[name], draft.contact)]} | own_name
 
 
 def checked_forms(draft):
     """Pairs of (step, bound form) of all that is typed."""
-    return [(step, bound(step, typed_of(draft, step))) for step in TYPED]
+    return [(step, bound(step, typed_of(draft, step), draft)) for step in TYPED]
 
 
 def values_of(forms):
     """The clean values of all steps in one dictionary, under the names of the firm's fields."""
     values = {name: value for _step, form in forms for name, value in form.cleaned_data.items()}
-    return values | {name: values[name] or None for name in ("national_id", "licence_number")}
+    return values | {name: values[name] or None for name in ("national_id", "licence_number", "postal_code")}
 
 
 def payload_of(firm):

@@ -18,6 +18,7 @@ from members.services.registration import reopen_application
 
 State, Act = Firm.State, FirmReview.Act
 LETTERS = [Act.ASKED, Act.REJECTED, Act.APPROVED, Act.SUSPENDED, Act.RESUMED, Act.LEFT, Act.REINSTATED]
+LETTERS += [Act.REJOINED]
 OPEN = (State.MORE_INFORMATION, State.REJECTED)
 
 
@@ -48,8 +49,8 @@ def track(request, typed, form):
     if not throttle.may(request, "guess", dry_run=True):
         return throttle.too_many(request)
     code = canonical_tracking_code(typed)
-    firm = Firm.objects.filter(tracking_code=code).exclude(state=State.DRAFT).first() if code else None
-    if firm is None:
+    firm = Firm.objects.surviving(tracking_code=code) if code else None
+    if firm is None or firm.state == State.DRAFT:
         throttle.may(request, "guess")
         return render(
             request, "members/register_track_form.html", {"form": form, "is_unknown": True, "sample": False}, status=404

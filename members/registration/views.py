@@ -198,10 +198,10 @@ def register_step(request, token, step):
 def typed_step(request, token, step):
     if request.method != "POST":
         typed = typed_of(request.draft, step)
-        form = bound(step, typed) if "errors" in request.GET else shown(step, typed)
+        form = (bound if "errors" in request.GET else shown)(step, typed, request.draft)
         return form_page(request, token, step, form, stored=request.draft.payload.get(step.key))
     typed = typed_in(step, request.POST)
-    form, go = bound(step, typed), request.POST.get("go", "next")
+    form, go = bound(step, typed, request.draft), request.POST.get("go", "next")
     try:
         save_step(draft=request.draft, step=step.key, typed=typed, seen=request.POST.get("seen", ""))
     except StepChanged as change:

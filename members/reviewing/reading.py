@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from members.models import Firm, FirmChange, FirmDocument
+from members.models import Firm, FirmChange, FirmDocument, FirmReview, ImportJob
 from members.reviewing.forms import FOUND, LABELS, OTHER
 from members.services.duplicates import likeness
 
@@ -12,6 +12,13 @@ IMAGES = ("image/png", "image/jpeg")
 def firms_in_queue():
     """Applications, the oldest first."""
     return Firm.objects.awaiting_review().with_last_act()
+
+
+def imports_behind(firms):
+    """The import jobs that brought any of these applications. No query if none did."""
+    imported = [firm.pk for firm in firms if firm.last_act == FirmReview.Act.IMPORTED]
+    notes = FirmReview.objects.filter(firm__in=imported, act=FirmReview.Act.IMPORTED).values_list("note", flat=True)
+    return list(ImportJob.objects.filter(pk__in=set(notes) - {""}).select_related("file"))
 
 
 def changes_in_queue():

@@ -4,7 +4,7 @@ import datetime as dt
 
 from django.core.exceptions import ValidationError
 from django.core.files.storage import default_storage
-from django.db import IntegrityError, transaction
+from django.db import transaction
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 from simple_history.utils import bulk_update_with_history
@@ -20,10 +20,7 @@ from members.exchange.columns import LIST, LISTS
 from members.exchange.preview import findings_of, preview_of
 from members.exchange.undo import UndoFirms, former_values
 from members.models import Firm, FirmReview, ImportJob
-from members.models.firm import CONFIRMED_FOR
-from members.services.directory import publish_firms
-from members.services.states import move_firm
-from persian.jalali import today
+from members.services.import_approval import APPROVED_AT_A_TIME, approve_batch, approve_imported, imported_by
 from post.tasks import leases
 from post.tasks.failed_jobs import do_each
 from post.tasks.leases import run_oldest, tell
@@ -31,8 +28,9 @@ from spreadsheets.importing.saved_answers import recalled, remember
 from spreadsheets.importing.undo import record_import
 from spreadsheets.reading.limits import refuse_hostile
 
+__all__ = ["APPROVED_AT_A_TIME", "approve_batch", "approve_imported", "imported_by"]  # released under this module
+
 AT_A_TIME = 500
-APPROVED_AT_A_TIME = 100
 KEPT_FOR = dt.timedelta(days=30)  # a file, after its import ended
 FORGOTTEN_AT_ONCE = 100
 LEASE, PREVIEWED = leases.LEASE, preview.PREVIEWED  # callers of an earlier release find them here
@@ -196,49 +194,6 @@ def link(pairs):
             for row, firm in given
             for item in dict.fromkeys(row.lists[name])
         )
-
-
-def imported_by(job):
-    """The firms that a file brought and that still wait for approval."""
-    reviews = FirmReview.objects.filter(act=FirmReview.Act.IMPORTED, note=str(job.pk))
-    return Firm.objects.filter(state=Firm.State.APPLIED, pk__in=reviews.values("firm_id"))
-
-
-def approve_imported(*, firms, by):
-    """Staff approve imported firms as a whole; gives how many are members now.
-
-    Only firms that came by a file and that nobody has reviewed since: the others need their reviewer. Some hundred at a
-    time, each batch in its own transaction with its directory entries. Raises ValidationError; what was approved before
-    the refusal stays.
-    """
-    keys, approved = sorted(firm.pk for firm in firms), 0
-    for start in range(0, len(keys), APPROVED_AT_A_TIME):
-        approved += approve_batch(keys[start : start + APPROVED_AT_A_TIME], by)
-    return approved
-
-
-@transaction.atomic
-def approve_batch(keys, by):
-    day = today()
-    firms = list(Firm.objects.select_for_update(of=("self",)).filter(pk__in=keys).order_by("pk"))
-    touched = (
-        FirmReview.objects.filter(firm__in=keys).exclude(act=FirmReview.Act.IMPORTED).values_list("firm_id", flat=True)
-    )
-    own = Firm.objects.filter(pk__in=keys, representatives__user=by).values_list("pk", flat=True)
-    refused = {*touched, *own}
-    for firm in firms:
-        if firm.pk in refused:
-            raise ValidationError(_("“%(firm)s” must be reviewed separately.") % {"firm": firm}, code="reviewed")
-        firm.active_since = firm.active_since or day  # the file may say that it was a member before the portal
-        firm.confirmed_until = day + CONFIRMED_FOR
-        try:
-            with transaction.atomic():
-                move_firm(firm, state=Firm.State.ACTIVE, act=FirmReview.Act.APPROVED, by=by)
-        except IntegrityError as error:
-            text = _("Another active firm has the same national ID as “%(firm)s”.") % {"firm": firm}
-            raise ValidationError(text, code="same_identifier") from error
-    publish_firms(firms)
-    return len(firms)
 
 
 def forget_files():

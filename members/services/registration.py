@@ -154,7 +154,8 @@ def claim_draft(draft):
 
 def new_firm(values, *, language):
     code = new_code()
-    return write_firm(Firm(tracking_code=code, slug=slug_for(values["name_en"], code), language=language), values)
+    slug = slug_for("" if values["legal_kind"] == Firm.LegalKind.PRODUCER else values["name_en"], code)
+    return write_firm(Firm(tracking_code=code, slug=slug, language=language), values)
 
 
 def slug_for(name_en, code):

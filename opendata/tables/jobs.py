@@ -3,10 +3,13 @@
 from collections.abc import Iterable
 from typing import Any
 
+from django.conf import settings
 from django.db.models import Q, QuerySet
 from django.db.models.functions import TruncDate
+from django.utils import translation
 from django.utils.translation import gettext_noop
 
+from members.models.firm import public_name
 from opendata.fields import (
     NAME,
     ORDINAL,
@@ -24,16 +27,24 @@ from opendata.fields import (
 )
 from opendata.table import NOBODY, Part, Stored, Table
 from trainings.models import Vacancy
+from trainings.models.vacancy import UNNAMED_POSTER
 
 
 def offered() -> QuerySet[Any]:
-    return Vacancy.objects.visible_to(NOBODY).annotate(posted_on=TruncDate("posted_at"))
+    return Vacancy.objects.visible_to(NOBODY).annotate(
+        posted_on=TruncDate("posted_at"), firm_name=public_name("firm__")
+    )
 
 
 def posters(rows: list[dict[str, Any]]) -> Iterable[dict[str, Any]]:
-    """Whoever offers something says so by that: a firm's name stands here also where the directory does not list it."""
+    """Whoever offers something says so by that: a firm's name stands here also where the directory does not list it.
+
+    That of an individual producer does not.
+    """
+    with translation.override(settings.LANGUAGE_CODE):
+        unnamed = str(UNNAMED_POSTER)
     for row in rows:
-        yield {"offered_by": row["firm__name"] or row["institution__name"]}
+        yield {"offered_by": row["firm_name"] or row["institution__name"] or unnamed}
 
 
 JOBS = Table(
@@ -76,7 +87,7 @@ JOBS = Table(
         order="number",
         at={"firm": "firm__entry__slug", "institution": "institution__key", "capability": "capability__key"},
         more=posters,
-        also=("firm__name", "institution__name"),
+        also=("firm_name", "institution__name"),
     ),
     page="trainings:job_list",
 )

@@ -36,6 +36,6 @@ class VacancyAdmin(SeenAdmin, ReadOnlyAdmin):  # type: ignore[misc]  # its bases
 
     @admin.display(description=_("Offered by"))
     def shown_poster(self, vacancy: Vacancy) -> SafeString:
-        return format_html("<bdi>{}</bdi>", vacancy.poster)
+        return format_html("<bdi>{}</bdi>", vacancy.firm or vacancy.institution)
 
     shown_day = column(_("application deadline"), "last_day", format_day)

@@ -25,6 +25,7 @@ from persian.jalali import today
 
 READ, CHANGE = "trainings.view_vacancy", "trainings.change_vacancy"
 MOST_PLACES = 500
+UNNAMED_POSTER = _("A member of the cluster")
 
 
 def offered_on(day: dt.date) -> Q:
@@ -143,8 +144,10 @@ class Vacancy(models.Model):
         return in_language(self.text, self.text_en)
 
     @property
-    def poster(self) -> Firm | Institution:
-        """Who offers it."""
+    def poster(self) -> Firm | Institution | str:
+        """Who offers it, as everybody may know: an individual producer is named only while listed."""
+        if self.firm and self.firm.is_private:
+            return str(UNNAMED_POSTER)
         return self.firm or self.institution
 
     @property

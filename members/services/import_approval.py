@@ -1,0 +1,123 @@
+"""Staff approve the members of an import in one step, with their consent to be listed, and invite their contacts."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import IntegrityError, transaction
+from django.db.models import Q
+from django.utils.translation import gettext as _
+
+from accounts.models import User
+from members.exchange.standing import by_number, identifier
+from members.models import Firm, FirmReview, ImportJob
+from members.models.firm import CONFIRMED_FOR
+from members.services.directory import publish_firms
+from members.services.profile import has_chosen
+from members.services.rejoining import readmit_with
+from members.services.review import told
+from members.services.staff_entry import log_consent, without_access
+from members.services.states import move_firm
+from persian.jalali import today
+from post.channels import can_send_sms
+
+APPROVED_AT_A_TIME = 100
+Act, State = FirmReview.Act, Firm.State
+
+
+def _brought_by(job: ImportJob) -> Any:
+    return FirmReview.objects.filter(act=Act.IMPORTED, note=str(job.pk))
+
+
+def _reviews() -> Any:
+    """The steps after which an imported firm needs its own review."""
+    return FirmReview.objects.exclude(act__in=[Act.IMPORTED, *FirmReview.CLERICAL])
+
+
+def imported_by(job: ImportJob) -> Any:
+    """The firms that a file brought and that still wait for approval."""
+    return Firm.objects.filter(state=State.APPLIED, pk__in=_brought_by(job).values("firm_id"))
+
+
+def approvable(job: ImportJob, user: User) -> Any:
+    """Those of them that this person can approve together."""
+    return imported_by(job).exclude(pk__in=_reviews().values("firm_id")).exclude(representatives__user=user)
+
+
+def invitable(job: ImportJob) -> Any:
+    """The file's members that nobody represents yet, and whose contact can be reached."""
+    brought = _brought_by(job)
+    own = Q(pk__in=brought.values("firm_id")) | Q(pk__in=brought.values("firm__merged_into"))
+    has_mobile = Q(contact_phone__regex=r"^09[0-9]{9}$") if can_send_sms() else Q(pk__in=[])
+    has_email = ~Q(contact_email="") & ~Q(contact_email__endswith=".invalid")
+    return without_access(Firm.objects.filter(own, has_mobile | has_email, is_sample=False))
+
+
+def approve_imported(*, firms: Iterable[Firm], by: User, channel: str = "") -> int:
+    """Returns how many are members now. With ``channel``, all of them have agreed to be listed in that way.
+
+    Only firms that came by a file and that nobody has reviewed since. A former member gets its old record back. A
+    hundred at a time, each batch in its own transaction. Raises ValidationError; what was approved before stays.
+    """
+    waiting = sorted(firms, key=lambda firm: firm.pk)
+    for start in range(0, len(waiting), APPROVED_AT_A_TIME):
+        batch = waiting[start : start + APPROVED_AT_A_TIME]
+        former = by_number([identifier(firm) for firm in batch], Q(state=State.LEFT, is_sample=False))
+        returning = {
+            firm.pk: old for firm in batch if (old := former.get(identifier(firm))) and old.guild == firm.guild
+        }
+        for pk, old in returning.items():
+            _readmit(pk, old, by, channel)
+        approve_batch([firm.pk for firm in batch if firm.pk not in returning], by, channel)
+    return len(waiting)
+
+
+@transaction.atomic
+def approve_batch(keys: list[int], by: User, channel: str = "") -> int:
+    firms = _lock_unreviewed(keys, by)
+    for firm in firms:
+        firm.active_since = firm.active_since or today()  # the file may say that it was a member before the portal
+        firm.confirmed_until = today() + CONFIRMED_FOR
+        _list(firm, channel)
+        try:
+            with transaction.atomic():
+                move_firm(firm, state=State.ACTIVE, act=Act.APPROVED, by=by)
+        except IntegrityError as error:
+            text = _("Another active firm has the same national ID as “%(firm)s”.") % {"firm": firm}
+            raise ValidationError(text, code="same_identifier") from error
+        _record_consent(firm, by, channel)
+    publish_firms(firms)
+    return len(firms)
+
+
+@transaction.atomic
+def _readmit(pk: int, former: Firm, by: User, channel: str) -> None:
+    [application] = _lock_unreviewed([pk], by)
+    _list(application, channel)
+    _record_consent(readmit_with(former, application, by=by).firm, by, channel)
+
+
+def _lock_unreviewed(keys: list[int], by: User) -> list[Firm]:
+    firms = list(Firm.objects.select_for_update(of=("self",)).filter(pk__in=keys).order_by("pk"))
+    touched = _reviews().filter(firm__in=keys).values_list("firm_id", flat=True)
+    own = Firm.objects.filter(pk__in=keys, representatives__user=by).values_list("pk", flat=True)
+    refused = {*touched, *own}
+    for firm in firms:
+        if firm.pk in refused:
+            raise ValidationError(_("“%(firm)s” must be reviewed separately.") % {"firm": firm}, code="reviewed")
+    return firms
+
+
+def _list(firm: Firm, channel: str) -> None:
+    """With the details that the file says are public, if it names any."""
+    if channel:
+        names = ["is_listed", *(() if has_chosen(firm) else Firm.BY_ONE_CHOICE)]
+        for name in names:
+            setattr(firm, name, True)
+        firm.save(update_fields=names)
+
+
+def _record_consent(firm: Firm, by: User, channel: str) -> None:
+    """A private person always hears of being listed, also by a column of the file."""
+    if channel or (firm.is_producer and firm.is_listed):
+        told(log_consent(firm, by=by, channel=channel))
