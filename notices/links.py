@@ -18,7 +18,7 @@ LIFETIME = dt.timedelta(days=180)  # after the gathering or the last day, if the
 def find_notice(key: str) -> tuple[Notice, Firm] | None:
     notice_id, firm_id = key.split("-")
     notice = Notice.objects.select_related("institution", "from_network", "from_firm").filter(pk=notice_id).first()
-    firm = Firm.objects.filter(pk=firm_id).first()
+    firm = Firm.objects.surviving(pk=firm_id)
     return (notice, firm) if notice and firm else None
 
 

@@ -41,7 +41,7 @@ def standing_partner(key):
 SUBSCRIBE = PersonalLink(
     purpose="requests",
     lifetime=LIFETIME,
-    find=lambda key: Firm.objects.filter(pk=key).first(),
+    find=lambda key: Firm.objects.surviving(pk=key),
     holders=lambda firm: recipients_of(firm, Topic.MEMBERSHIP),
     refusal=NO_LONGER,
     legacy=lambda token: legacy_claim(token, SALT),

@@ -102,7 +102,7 @@ class Relation:
         self.model.objects.filter(pk=row.pk).update(**{self.name: firm_id})
 
     def conflicts(self, merge: Merge) -> list[Conflict]:
-        rule = _rules[self.label]
+        rule = RULES[self.label]
         if not isinstance(rule, OnePer):
             return []
         columns = [self.model._meta.get_field(name).attname for name in rule.fields]
@@ -132,11 +132,11 @@ class Relation:
         self.of(merge.duplicate).exclude(pk__in=staying).update(**{self.name: merge.keep.pk})
 
 
-_rules: dict[str, Stay | Move] = {}
+RULES: dict[str, Stay | Move] = {}
 
 
 def register(label: str, rule: Stay | Move) -> None:
-    _rules[label] = rule
+    RULES[label] = rule
 
 
 def relations() -> list[Relation]:
@@ -150,7 +150,7 @@ def moving() -> list[tuple[Relation, Move]]:
     if found := problems():
         raise LookupError("; ".join(found))
     by_label = {relation.label: relation for relation in relations()}
-    return [(by_label[label], rule) for label, rule in _rules.items() if isinstance(rule, Move)]
+    return [(by_label[label], rule) for label, rule in RULES.items() if isinstance(rule, Move)]
 
 
 def move_all(merge: Merge, choices: Mapping[str, str]) -> None:
@@ -166,12 +166,12 @@ def move_all(merge: Merge, choices: Mapping[str, str]) -> None:
 
 def problems() -> list[str]:
     found = relations()
-    unknown = [f"{label} is no relation to a firm" for label in _rules.keys() - {one.label for one in found}]
+    unknown = [f"{label} is no relation to a firm" for label in RULES.keys() - {one.label for one in found}]
     return [f"{one.label} {problem}" for one in found if (problem := _problem(one))] + unknown
 
 
 def _problem(relation: Relation) -> str:
-    rule, meta = _rules.get(relation.label), relation.model._meta
+    rule, meta = RULES.get(relation.label), relation.model._meta
     if rule is None:
         return "has no rule in members.merging.rules"
     if isinstance(rule, Stay):

@@ -46,7 +46,8 @@ def allows_producers():
 
 def was_member_on(day):
     """The condition that a firm had joined by that day, and was not between leaving and rejoining."""
-    gaps = MembershipGap.objects.filter(left_on__lte=day, rejoined_on__gt=day)
+    inner = models.OuterRef(day) if isinstance(day, models.OuterRef) else day
+    gaps = MembershipGap.objects.filter(left_on__lte=inner, rejoined_on__gt=inner)
     return Q(active_since__lte=day) & ~Q(pk__in=gaps.values("firm"))
 
 

@@ -16,8 +16,10 @@ from members.models import Firm, FirmReturn, FirmReview, MembershipGap, ReturnRo
 from members.services.directory import publish_firms
 from members.services.membership import gaps_between, periods_of
 from members.services.review import refuse_own, same_identifier, told
+from post.models import Message
 
 State = Firm.State
+SAME_MESSAGE = ("to", "kind_name", "about")
 
 
 @transaction.atomic
@@ -96,6 +98,7 @@ def merge_records(
     for name, rows in details.lists.items():
         getattr(keep, name).set(rows)
     rules.move_all(rules.Merge(keep, duplicate, by), choices)
+    _readdress_messages(keep, duplicate)
     record_change(duplicate, by=by, old=former_states[1], new=State.MERGED, why=keep.tracking_code)
     record_change(keep, by=by, old="", new="duplicate merged", why=duplicate.tracking_code)
     if keep.state != former_states[0]:
@@ -129,3 +132,14 @@ def _retire(duplicate: Firm, keep: Firm) -> None:
     duplicate.active_since = duplicate.rejoined_on = duplicate.confirmed_until = None
     duplicate.row_version += 1
     duplicate.save()
+
+
+def _readdress_messages(keep: Firm, duplicate: Firm) -> None:
+    """Whoever was told of something for the old record hears of its changes, and nobody gets a message twice."""
+    own = set(Message.objects.filter(facts__firm=keep.pk, state=Message.State.WAITING).values_list(*SAME_MESSAGE))
+    rows = list(Message.objects.filter(facts__firm=duplicate.pk).only("facts", *SAME_MESSAGE))
+    repeated = [row.pk for row in rows if tuple(getattr(row, name) for name in SAME_MESSAGE) in own]
+    Message.objects.filter(pk__in=repeated).drop(Message.DropReason.SUPERSEDED)
+    for row in rows:
+        row.facts["firm"] = keep.pk
+    Message.objects.bulk_update(rows, ["facts"], batch_size=500)

@@ -11,11 +11,13 @@ from tests.simulation.people.members import MemberActions
 from tests.simulation.people.messages import MessageChecks
 from tests.simulation.people.notices import NoticeActions
 from tests.simulation.people.pages import PageChecks
+from tests.simulation.people.records import RecordActions
 from tests.simulation.running import simulate
 
 
 class People(
     MemberActions,
+    RecordActions,
     NoticeActions,
     MarketActions,
     CourseActions,

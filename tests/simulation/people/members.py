@@ -47,6 +47,7 @@ class MemberActions:
         self.send(page.form("reason"), {"name": firm.name, "reason": self.unique("reason")})
         if act in {"suspend", "resume"}:
             firm.was_suspended = act == "suspend"
+        firm.left_on = self.today if act == "leave" else None
         firm.state = "left" if act == "leave" else "suspended" if firm.was_suspended else "active"
 
     @action(weight=2.5)
@@ -231,7 +232,7 @@ class MemberActions:
     def answer_survey(self):
         """A few firms answer or correct their answer, before or after the due day."""
         survey = self.pick(ReturnRound.objects.open())
-        asked = Firm.objects.filter(active_since__lte=self.year.end).values_list("pk", flat=True)
+        asked = Firm.objects.members_in(self.year).values_list("pk", flat=True)
         firms = [firm for firm in self.firms if firm.is_active and firm.staff and firm.row.pk in asked]
         self.require(firms)
         firms.sort(key=lambda firm: firm in self.unpublished)

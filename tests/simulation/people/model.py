@@ -48,6 +48,7 @@ class Member:
     removed: list[Person] = field(default_factory=list)
     muted: set = field(default_factory=set)
     unsubscribed: set = field(default_factory=set)
+    left_on: dt.date | None = None
     network_days: tuple[dt.date, dt.date | None] | None = None
 
     def __repr__(self):

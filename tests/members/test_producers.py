@@ -1,0 +1,215 @@
+"""Individual producers register and are imported by name and mobile number, and their data can be erased."""
+
+from importlib import import_module
+from types import SimpleNamespace
+
+import pytest
+from django.apps import apps
+from django.db import connection
+
+from accounts.personal_data import pseudonymise_user
+from members.models import DirectoryEntry, Firm, FirmReview
+from members.services import imports
+from members.services.duplicates import possible_duplicates
+from members.services.leaving import leave_cluster
+from members.services.staff_entry import invite_contact
+from tests import build
+from tests.members import build_firms, build_review, registering
+from tests.members.build_sheets import upload, xlsx
+from tests.members.staff_pages import browser_of, edit, messages_of, url
+from tests.simulation.people.erasure import all_rows
+
+pytestmark = pytest.mark.django_db
+HEADS = ["نام", "نام خانوادگی", "موبایل"]
+WEAVERS = [["بافنده", f"شماره {number}", f"0913555{number:04}"] for number in range(60)]
+PRODUCER = {
+    "who": {"legal_kind": "producer", "name": "زهرا بافنده", "name_en": "Zahra Bafandeh"},
+    "place": {"size": "", "city": "", "postal_code": "", "address": ""},
+    "contacts": {"contact_person": "زهرا بافنده", "contact_phone": "09131112233", "contact_email": ""},
+    "public": {"listing": "none"},
+}
+
+
+@pytest.fixture(autouse=True)
+def allowed():
+    build_firms.allow_producers()
+
+
+def uploaded(office, rows, heads=HEADS):
+    page = office.open(url("admin:members_importjob_add")).form("file").submit({"file": upload(xlsx(rows, heads))})
+    imports.run_waiting()
+    return office.open(page.url)
+
+
+def imported(office, rows, heads=HEADS):
+    page = uploaded(office, rows, heads)
+    page.form(button=("act", "write")).submit({"act": "write"})
+    imports.run_waiting()
+    return office.open(page.url)
+
+
+def approve(page, **values):
+    return page.form(button=("act", "approve")).submit({"act": "approve"} | values).accepted()
+
+
+def test_a_producer_registers_by_mobile_number_alone_and_is_approved(client, staff):
+    firm = registering.applied(client, "09131112233", **PRODUCER)
+
+    assert (firm.legal_kind, firm.national_id, firm.size, firm.is_listed) == ("producer", None, "micro", False)
+    assert firm.slug == firm.tracking_code.lower()
+    browser_of(staff).post(url("admin:members_review", firm.pk), build_review.posted(firm, "approve")).accepted()
+    assert [to for to, _body in messages_of()] == ["+989131112233"]
+
+
+def test_registration_asks_a_producer_for_a_mobile_number_and_preselects_no_consent(client):
+    token, _draft = registering.begin(client)
+    registering.fill(client, token, "who", **PRODUCER["who"])
+
+    refused = registering.fill(client, token, "contacts")
+
+    assert list(refused.context["form"].errors) == ["contact_phone"]
+    assert client.get(registering.address(token, "public")).context["form"]["listing"].value() is None
+
+
+def test_nobody_becomes_a_producer_where_the_cluster_has_none(client, staff):
+    type(build.cluster()).objects.update(allows_producers=False)
+    token, _draft = registering.begin(client)
+
+    refused = registering.fill(client, token, "who", **PRODUCER["who"])
+    page = uploaded(browser_of(staff), [["زهرا", "آزادکار", "09131112233"]], ["نام بنگاه", "نوع", "موبایل"])
+
+    assert list(refused.context["form"].errors) == ["legal_kind"]
+    assert "Individual producers can be allowed in the cluster profile" in page.text
+
+
+def test_a_firm_without_a_mobile_number_cannot_ask_to_be_a_producer():
+    firm = build_firms.firm(sections=[build_firms.section()])
+    own = browser_of(build_firms.representative(firm).user)
+
+    page = (
+        own.open(url("members:desk_change", firm.tracking_code)).form("legal_kind").submit({"legal_kind": "producer"})
+    )
+
+    assert (page.status, "needs a mobile number" in page.text) == (422, True)
+
+
+def test_sixty_go_from_a_spreadsheet_to_listed_and_invited_members_in_one_approval(staff):
+    office = browser_of(staff)
+    page = imported(office, WEAVERS)
+    assert page.url in office.open(url("admin:members_review_queue")).links
+
+    page = approve(page, channel="paper", invite="on")
+
+    assert sorted(DirectoryEntry.objects.values_list("name", flat=True)) == sorted(" ".join(row[:2]) for row in WEAVERS)
+    assert [step.reasons for step in FirmReview.objects.filter(act="consent")] == [["paper"]] * 60
+    assert [to for to, _body in messages_of("members.invitation")] == [f"+98{row[2][1:]}" for row in WEAVERS]
+    assert page.find_form(button=("act", "invite")) is None
+    assert uploaded(office, WEAVERS).response.context["job"].counts == {"new": 0, "changed": 0, "unchanged": 60}
+
+
+def test_an_approval_lists_nobody_by_itself_and_never_overrides_a_no_in_the_file(staff):
+    office = browser_of(staff)
+    page = approve(imported(office, WEAVERS[:1]))
+    assert (DirectoryEntry.objects.count(), messages_of("members.invitation")) == (0, [])
+    page.form(button=("act", "invite")).submit({"act": "invite"}).accepted()
+    assert len(messages_of("members.invitation")) == 1
+
+    rows = [[*WEAVERS[1], "بله"], [*WEAVERS[2], "خیر"]]
+    approve(imported(office, rows, [*HEADS, "نمایش در فهرست"]), channel="paper")
+
+    assert list(DirectoryEntry.objects.values_list("name", flat=True)) == ["بافنده شماره 1"]
+    assert [to for to, _body in messages_of()] == ["+989135550001"]
+
+
+def test_a_correction_by_staff_does_not_take_a_member_out_of_the_approval(staff):
+    office = browser_of(staff)
+    page = imported(office, WEAVERS[:2])
+    edit(office, Firm.objects.first(), city="یزد").accepted()
+
+    approve(page)
+
+    assert Firm.objects.active().count() == 2
+
+
+def test_an_import_gives_a_former_member_the_old_record_back(staff):
+    former = build_firms.producer("بافنده شماره 0", contact_phone=WEAVERS[0][2], is_listed=True, about="گلیم")
+    leave_cluster(firm=former, by=staff)
+
+    page = approve(imported(browser_of(staff), WEAVERS[:1]))
+
+    assert list(Firm.objects.active().values_list("pk", "about", "is_listed")) == [(former.pk, "گلیم", False)]
+    assert page.find_form(button=("act", "invite"))
+
+
+def test_what_an_import_says_of_missing_repeated_and_known_mobile_numbers(staff, case):
+    office, sister = browser_of(staff), ["مریم", "بافنده", WEAVERS[0][2]]
+    build_firms.producer("کبری", name_en="Kobra", contact_phone="09139990000")
+    for rows, text in [
+        ([["زهرا", "بافنده", ""], WEAVERS[0]], "needs a mobile number"),
+        ([["زهرا", "بافنده", "03533334444"]], "needs a mobile number"),
+        ([WEAVERS[0], WEAVERS[0]], "also appears in row 2"),
+        ([WEAVERS[0], sister], "Several producers share this mobile number"),
+        ([["زهرا", "بافنده", "+98 913 999 0000"]], "is it “Kobra”?"),
+        ([["K\u043ebra", "", "09131112233"]], "is it “Kobra”?"),
+    ]:
+        with case(text=text):
+            assert text in uploaded(office, rows).text
+
+
+@pytest.mark.parametrize(
+    "twin",
+    [
+        {"contact_phone": "09131112233"},
+        {"name_en": "KARUN  data ltd."},
+        {"name_en": "K\u0430run D\u0430t\u0430"},
+        {"name": "Ｋａｒｕｎ Ｄａｔａ"},
+        {"name": "شر\u200dکت دادە \u06aaارون\u3164"},
+    ],
+)
+def test_duplicates_are_found_by_mobile_english_name_and_look_alike_letters(twin):
+    firm = build_firms.firm("داده کارون", name_en="Karun Data", contact_phone="09131112233")
+    build_firms.firm(name_en="Other Data", contact_phone="09131112234")
+
+    assert list(possible_duplicates(build_firms.firm(**twin))) == [firm]
+
+
+def test_the_migration_gives_stored_firms_the_keys_of_today():
+    migration = import_module("members.migrations.0031_match_keys_of_both_names")
+    firm = build_firms.firm("دادە \u06aaارون", name_en="K\u0430run Co")
+    Firm.objects.update(match_key="old", match_key_en="")
+
+    migration.write_keys(apps, SimpleNamespace(connection=connection))
+
+    assert Firm.objects.values_list("match_key", "match_key_en").get() == ("دادهکارون", "karun")
+    assert (firm.match_key, firm.match_key_en) == ("دادهکارون", "karun")
+
+
+def traces(*words):
+    return sorted({table for (table, _pk), text in all_rows().items() if any(word in text for word in words)})
+
+
+def test_staff_erase_a_former_producer_who_has_no_account(staff):
+    office, firm = browser_of(staff), build_firms.producer("زهرا بافنده", contact_phone="09131112233", is_listed=True)
+    edit(office, firm, address="کوچه نرگس", name_en="Zahra").accepted()
+    invite_contact(firm=firm, by=staff)
+    build_review.document(firm, name="زهرا.pdf")
+    address = url("admin:members_firm_action", firm.pk, "erase")
+    assert office.get(address).status == 409
+    leave_cluster(firm=firm, by=staff)
+
+    assert office.open(address).form("name").submit({"name": "مریم"}).status == 422
+    office.open(address).form("name").submit({"name": "زهرا بافنده"}).accepted()
+
+    assert traces("زهرا", "Zahra", "zahra", "9131112233", "نرگس") == []
+
+
+def test_erasing_an_account_erases_the_producer_of_that_name_and_no_other(administrator):
+    own, mothers = build_firms.producer("زهرا بافنده", is_listed=True), build_firms.producer("کبری بافنده")
+    person = build.user("زهرا بافنده")
+    for firm in (own, mothers):
+        build_firms.representative(firm, person)
+
+    pseudonymise_user(user=person, by=administrator)
+
+    assert traces("زهرا", own.contact_phone[1:]) == []
+    assert list(Firm.objects.active()) == [mothers]
