@@ -147,6 +147,7 @@ COMPUTED = {
     "members.Firm.slug": lambda: slug_for("a" * 160, new_code()),
     "members.Firm.tracking_code": new_code,
     "members.Firm.match_key": lambda: match_key(typed("members.Firm", "name")),
+    "members.Firm.match_key_en": lambda: match_key(typed("members.Firm", "name_en")),
     "members.Firm.sort_text": sorted_by("members.Firm", "name"),
     "members.DirectoryEntry.name_key": firm_name_key,
     "members.DirectoryEntry.sort_text": sorted_by("members.Firm", "name"),

@@ -13,6 +13,7 @@ from simple_history.models import HistoricalRecords
 
 from core.db.constraints import always, once
 from core.db.periods import in_force, is_in_force
+from core.db.subqueries import one_query_deeper
 from council.models import Cluster, Section
 from council.models.cluster import in_language
 from members.matching import match_key
@@ -46,7 +47,7 @@ def allows_producers():
 
 def was_member_on(day):
     """The condition that a firm had joined by that day, and was not between leaving and rejoining."""
-    inner = models.OuterRef(day) if isinstance(day, models.OuterRef) else day
+    inner = one_query_deeper(day)
     gaps = MembershipGap.objects.filter(left_on__lte=inner, rejoined_on__gt=inner)
     return Q(active_since__lte=day) & ~Q(pk__in=gaps.values("firm"))
 

@@ -149,8 +149,8 @@ def test_what_an_import_says_of_missing_repeated_and_known_mobile_numbers(staff,
         ([["زهرا", "بافنده", "03533334444"]], "needs a mobile number"),
         ([WEAVERS[0], WEAVERS[0]], "also appears in row 2"),
         ([WEAVERS[0], sister], "Several producers share this mobile number"),
-        ([["زهرا", "بافنده", "+98 913 999 0000"]], "is it “Kobra”?"),
-        ([["K\u043ebra", "", "09131112233"]], "is it “Kobra”?"),
+        ([["زهرا", "بافنده", "+98 913 999 0000"]], "the same as “Kobra”?"),
+        ([["K\u043ebra", "", "09131112233"]], "the same as “Kobra”?"),
     ]:
         with case(text=text):
             assert text in uploaded(office, rows).text
