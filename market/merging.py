@@ -71,7 +71,9 @@ def stand_behind_one_bid(merge: Merge) -> None:
 def register_rules() -> None:
     register("market.ProcurementCase.firm", Move())
     register("market.NeedQuestion.firm", Move(is_confidential=True))
-    register("market.NeedLetters.firm", OnePer(rank=lambda row: not row.is_on, settle=delete_other))
+    register(
+        "market.NeedLetters.firm", OnePer(rank=lambda row: not row.is_on, settle=delete_other, is_confidential=True)
+    )
     register(
         "market.NeedAnswer.firm",
         OnePer(

@@ -105,9 +105,7 @@ def rounded(share):
 
 def active_firms(plan, first, last):
     """Member firms on the last day, as known now; the same for every plan."""
-    joined = Firm.objects.active().filter(active_since__lte=last)  # members_on() would nest an OuterRef too deeply
-    away = joined.filter(gaps__left_on__lte=last, gaps__rejoined_on__gt=last)
-    return how_many(joined, different="pk") - how_many(away, different="pk")
+    return how_many(Firm.objects.members_on(last), different="pk")
 
 
 def jobs(plan, first, last):

@@ -106,6 +106,10 @@ def preview(keep: Firm, duplicate: Firm) -> dict[str, Any]:
     known = keep.representatives.current().values("user")
     return {
         "differences": differences,
+        "has_two_identifiers": any(
+            getattr(keep, name) and getattr(duplicate, name) not in (None, getattr(keep, name))
+            for name in ("national_id", "licence_number")
+        ),
         "withdrawn": [Firm._meta.get_field(name).verbose_name for name in details.withdrawn],
         "counts": [(label, count) for label, count in counts if count],
         "notes": [rule.note for _relation, rule in moving if rule.note],

@@ -204,7 +204,7 @@ def test_a_licence_that_came_as_a_number_is_asked_about_though_no_firm_is_there(
     written(client, answered(client, job, digits="8"))
 
     assert Firm.objects.get().licence_number == "01234567"
-    other = ["دیگر", *NAKHL[1:3], 7654321.0, *NAKHL[4:]]
+    other = ["دیگر", *NAKHL[1:3], 7654321.0, *NAKHL[4:-1], "09351234568"]
     assert sent(xlsx([HEADS, other])).findings["questions"]["zeros"]["offered"] == [[8, "07654321"]]
     assert sent(xlsx([HEADS, [*other[:3], 17654321.0, *other[4:]]])).state == State.READY
 

@@ -236,7 +236,9 @@ def test_queued_messages_follow_and_nobody_gets_one_twice(office, keep, duplicat
 def test_blanks_are_filled_but_nothing_that_the_duplicate_hid_becomes_public(office, keep):
     details = {"about": "راز", "shows_about": False, "website": "https://karun.example", "city": "دزفول"}
     duplicate = build_firms.firm(**details)
-    assert "Show description publicly" in preview(office, keep, duplicate).text
+    text = preview(office, keep, duplicate).text
+    assert "Show description publicly" in text
+    assert "The national IDs or licence numbers differ" in text
 
     merge(office, keep, duplicate)
 

@@ -45,6 +45,13 @@ def test_the_counts_of_courses_are_those_worked_out_by_hand():
     }  # fmt: skip
 
 
+def test_a_firm_is_not_counted_between_leaving_and_rejoining():
+    year, firm = small_year(), build_firms.firm(active_since=build_firms.LONG_AGO, rejoined_on=LAST)
+    firm.gaps.create(left_on=SHAHRIVAR, rejoined_on=LAST)
+
+    assert [live(year.one, day)["active-firms"] for day in (SHAHRIVAR, LAST)] == [0, 1]
+
+
 def test_a_plan_without_courses_counts_nobody_and_shows_no_share():
     year = small_year()
 
