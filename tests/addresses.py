@@ -31,8 +31,8 @@ def address(name, parameters, world):
     if "object_id" in parameters and values["object_id"] is None:
         row = admin_model(name).objects.order_by("pk").first()
         values["object_id"] = row and row.pk
-        if "history_id" in parameters:
-            values["history_id"] = row.history.first().history_id
+        for version in {"history_id", "version_id"}.intersection(parameters):
+            values[version] = row.history.first().history_id
     missing = [parameter for parameter, value in values.items() if value is None]
     if missing:
         raise LookupError(f"Nothing in the world stands for {missing} of {name}.")
