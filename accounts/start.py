@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 
 from accounts.access import can_open_admin
 from accounts.waiting import Desk, Kind, items_for, own_pages_for
+from core import modules
 from persian.jalali import today
 
 WAYS, WAITING_SHOWN = "accounts/start_ways.html", 6
@@ -88,8 +89,7 @@ class Providers:
         self._providers.append((order, provider))
 
     def of(self, *known: Any) -> list[Part]:
-        ordered = sorted(self._providers, key=lambda pair: pair[0])
-        return [part for _order, provider in ordered for part in provider(*known)]
+        return [part for provider in modules.active(self._providers) for part in provider(*known)]
 
 
 on_start = Providers()

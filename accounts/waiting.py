@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from accounts.access import can_open_admin
+from core import modules
 
 
 class Kind(StrEnum):
@@ -132,19 +133,19 @@ def landing_for(user):
 
 def people_with_work():
     """Who may have work here though they have no desk of staff. A query for each provider."""
-    return {pk for provider in _people for pk in provider()}
+    return {pk for provider in _people if modules.allows("code", provider.__module__) for pk in provider()}
 
 
 def own_pages_for(user):
     """Where this person works outside the desk of staff, in the fixed order. A query each at most."""
-    return [page for _order, provider in sorted(_own_pages, key=lambda pair: pair[0]) for page in provider(user)]
+    return [page for provider in modules.active(_own_pages) for page in provider(user)]
 
 
 def desks_for(user):
     """The desks that this user may use, in the fixed order."""
-    return [desk for _order, provider in sorted(_desks, key=lambda pair: pair[0]) for desk in provider(user)]
+    return [desk for provider in modules.active(_desks) for desk in provider(user)]
 
 
 def items_for(user):
     """Everything that waits for this user, in the fixed order."""
-    return [item for _order, provider in sorted(_providers, key=lambda pair: pair[0]) for item in provider(user)]
+    return [item for provider in modules.active(_providers) for item in provider(user)]

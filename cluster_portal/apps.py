@@ -12,12 +12,15 @@ class ClusterPortalConfig(AppConfig):
         # Rooms of one level meet only here: the clock and the seals.
         from accounts import waiting
         from cluster_portal import data_review
+        from core import modules
         from filing import data_checks
+        from filing.audit import labels
         from filing.services import seal_changes
         from post.tasks import clock
 
         clock.register(gettext_noop("seal the book of changes"), seal_changes)
         clock.register(gettext_noop("check stored records"), data_checks.scan_if_due)
+        labels.REASONS.update({f"module {key}": module.title for key, module in modules.registered().items()})
         waiting.register(94, data_review.waiting_items)
 
 

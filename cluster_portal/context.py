@@ -15,6 +15,7 @@ from django.utils.translation import get_language, override
 
 from actionplans.models import ActionPlan
 from cluster_portal import navigation
+from core import modules
 from core.db.failover import is_reading_only
 from core.version import portal_version
 from council.models import Cluster, Meeting, ProgramYear, Seat, Section
@@ -103,12 +104,16 @@ class Portal:
         urls["x-default"] = urls[settings.LANGUAGE_CODE]
         return [(language, settings.SITE_URL + url) for language, url in sorted(urls.items())]
 
-    @cached_property
+    @property
     def cluster(self):
-        frozen = getattr(self._request, "frozen_cluster", None)
-        if frozen is not None:
-            return frozen
-        return next(iter(clusters().all()), None)
+        return cluster_of(self._request)
+
+    @property
+    def archived_module(self):
+        """The module that is switched off, if this page is one that it published."""
+        view = self._request.resolver_match
+        module = modules.blocking("urls", view.view_name) if view else None
+        return module if module and modules.matches(view.view_name, module.published) else None
 
     @cached_property
     def menu(self):
@@ -121,6 +126,15 @@ class Portal:
     @property
     def sample(self):
         return self.cluster is not None and self.cluster.has_sample
+
+
+def cluster_of(request):
+    """The cluster's row, read once in a request; None in a portal that has none yet."""
+    if frozen := getattr(request, "frozen_cluster", None):
+        return frozen
+    if not hasattr(request, "cached_cluster"):
+        request.cached_cluster = next(iter(clusters().all()), None)
+    return request.cached_cluster
 
 
 @cache

@@ -8,6 +8,9 @@ from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from cluster_portal.module_gate import switched_off
+from core import modules
+
 PAGES = {
     "setup": gettext_lazy("Setup guide"),
     "navigation": gettext_lazy("Finding your way around"),
@@ -37,7 +40,8 @@ PAGES = {
 @require_safe
 def help_index(request):
     """The list of the pages."""
-    return render(request, "admin/help/index.html", frame(request, title=_("Help"), pages=PAGES.items()))
+    pages = [link(name) for name in offered()]
+    return render(request, "admin/help/index.html", frame(request, title=_("Help"), pages=pages))
 
 
 @require_safe
@@ -45,7 +49,9 @@ def help_page(request, name):
     """One page in the reader's language, with the ones before and after it."""
     if name not in PAGES:
         raise Http404
-    names = list(PAGES)
+    if module := modules.blocking("help_pages", name):
+        return switched_off(request, module)
+    names = offered()
     place = names.index(name)
     context = frame(
         request,
@@ -56,6 +62,10 @@ def help_page(request, name):
         following=link(names[place + 1]) if place + 1 < len(names) else None,
     )
     return render(request, "admin/help/page.html", context)
+
+
+def offered():
+    return [name for name in PAGES if modules.allows("help_pages", name)]
 
 
 def link(name):

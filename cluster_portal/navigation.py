@@ -8,14 +8,20 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from core import modules
+
 
 @dataclass(frozen=True)
 class Entry:
-    """``area``: the value of a page's ``room`` variable that makes this entry the current one."""
+    """``area``: the value of a page's ``room`` variable that makes this entry the current one.
+
+    ``label_without``: pairs of a module's key and the label to use while that module is off.
+    """
 
     label: Promise | str
     url_name: str
     area: str = ""
+    label_without: tuple[tuple[str, Promise | str], ...] = ()
 
 
 @dataclass(frozen=True)
@@ -29,9 +35,9 @@ PROGRESS = Entry(_("Progress"), "reports:progress_index", "progress")
 MENU = (
     PROGRESS,
     Entry(pgettext_lazy("menu", "Results"), "reports:comparison", "results"),
-    Entry(pgettext_lazy("menu", "Requests and tenders"), "market:board", "market"),
+    Entry(pgettext_lazy("menu", "Requests and tenders"), "market:board", "market", (("tenders", _("Buyer requests")),)),
     Entry(_("Members"), "members:firm_list", "members"),
-    Entry(pgettext_lazy("menu", "Courses and jobs"), "trainings:course_list", "trainings"),
+    Entry(pgettext_lazy("menu", "Courses and jobs"), "trainings:course_list", "trainings", (("jobs", _("Courses")),)),
     Entry(pgettext_lazy("menu", "Council"), "council:composition", "council"),
 )
 FOOTER = (
@@ -51,7 +57,12 @@ FOOTER = (
 
 def links(entries: Iterable[Entry], current_year: int | None = None) -> list[Link]:
     """The entries in the active language. “Progress” opens the current year, or the list of years without one."""
-    return [Link(str(entry.label), url_of(entry, current_year), entry.area) for entry in entries]
+    shown = [entry for entry in entries if modules.allows("urls", entry.url_name)]
+    return [Link(label_of(entry), url_of(entry, current_year), entry.area) for entry in shown]
+
+
+def label_of(entry: Entry) -> str:
+    return str(next((label for key, label in entry.label_without if not modules.is_on(key)), entry.label))
 
 
 def url_of(entry: Entry, current_year: int | None) -> str:

@@ -108,6 +108,7 @@ MIDDLEWARE = [
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "simple_history.middleware.HistoryRequestMiddleware",
+    "cluster_portal.module_gate.ModuleMiddleware",
 ]
 
 ROOT_URLCONF = "cluster_portal.urls"

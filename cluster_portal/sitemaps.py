@@ -7,6 +7,7 @@ from django.db.models import Max
 from django.urls import reverse
 
 from actionplans.models import ActionPlan
+from core import modules
 from council.models import Decision, Institution, Meeting, ProgramYear, Section
 from editions.models import YearEdition
 from ideas.models import Idea, IdeaCall
@@ -83,7 +84,7 @@ class BilingualSitemap(Sitemap):
 
 class PageSitemap(BilingualSitemap):
     def items(self):
-        return PAGES
+        return [name for name in PAGES if modules.allows("urls", name)]
 
     def location(self, item):
         return reverse(item)
@@ -93,7 +94,10 @@ class RowSitemap(BilingualSitemap):
     """The pages of rows. ``rows()`` gives what each address takes, and last, if the column has a name, ``changed``."""
 
     def __init__(self, page, rows, changed=""):
-        self.page, self.items, self.changed = page, rows, changed
+        self.page, self.rows, self.changed = page, rows, changed
+
+    def items(self):
+        return self.rows() if modules.allows("urls", self.page) else self.rows().none()
 
     def location(self, item):
         return reverse(self.page, args=item[:-1] if self.changed else item)

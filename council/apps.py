@@ -9,6 +9,7 @@ class CouncilConfig(AppConfig):
 
     def ready(self):
         from accounts import personal_data, waiting
+        from core import modules
         from council import (
             correcting,
             effects,
@@ -26,12 +27,14 @@ class CouncilConfig(AppConfig):
         from council.panels import decision_panels, proposal_panels
         from council.queues import desks, landing, waiting_items
         from council.services.elections import run_elections, undo_elections
+        from council.services.modules import stored_choices
         from council.services.words import keep_missing
         from filing import access, corrections, data_checks, public_images
         from filing.audit import labels
         from persian import trigrams
         from post.tasks import clock
 
+        modules.register_storage(stored_choices)
         labels.name_by("council.institution", "key", also=["council.institutionagent"])
         corrections.register(correcting.meeting_kind())
         corrections.register(correcting.decision_kind())

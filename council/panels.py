@@ -4,15 +4,18 @@ from dataclasses import dataclass
 
 from django.utils.functional import Promise
 
+from core import modules
+
 
 class Panels:
     """``register(order, panel)``: ``panel(subject, user)`` gives ``{"template": …, "context": {…}}`` or None.
 
-    Registered in ``AppConfig.ready()``; shown by ``order``.
+    Registered in ``AppConfig.ready()``; shown by ``order``. Panels of a module that is off are left out, unless
+    they are part of a published record (``is_record``).
     """
 
-    def __init__(self):
-        self._panels = []
+    def __init__(self, *, is_record=False):
+        self._panels, self._is_record = [], is_record
 
     def register(self, order, panel):
         self._panels.append((order, panel))
@@ -21,7 +24,8 @@ class Panels:
         """The panels that this reader sees; none of a subject that is closed to them: a confidential decision."""
         if getattr(subject, "is_closed", False):
             return []
-        made = [panel(subject, user) for _order, panel in sorted(self._panels, key=lambda pair: pair[0])]
+        ordered = [panel for _order, panel in sorted(self._panels, key=lambda pair: pair[0])]
+        made = [panel(subject, user) for panel in (ordered if self._is_record else modules.active(self._panels))]
         return [panel for panel in made if panel]
 
 
@@ -56,7 +60,7 @@ class DecisionFilters:
         self.links.append(link)
 
 
-decision_panels = Panels()
+decision_panels = Panels(is_record=True)
 institution_panels = Panels()
-proposal_panels = Panels()
+proposal_panels = Panels(is_record=True)
 decision_filters = DecisionFilters()

@@ -17,6 +17,7 @@ from django.utils.translation import ngettext
 
 from accounts.start import Ask, Offer, Panel, Part, Place, Providers
 from accounts.waiting import Desk
+from core import modules
 from members.confirmation_links import confirmation_token
 from members.models import Enquiry, Firm, FirmReturn, ReturnRound
 from members.services.profile import SWITCHES, has_chosen
@@ -130,6 +131,8 @@ def profiles_to_confirm(firms: list[Firm], user: Any) -> list[Ask]:
 
 def returns_due(firms: list[Firm]) -> list[Ask]:
     """Open rounds of years in which a firm was a member, and for which it has not filed. Two queries."""
+    if not modules.is_on("surveys"):
+        return []
     rounds = list(ReturnRound.objects.open().select_related("year"))
     filed = set(FirmReturn.objects.filter(firm__in=firms).values_list("firm_id", "year_id"))
     return [

@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from django.utils.module_loading import autodiscover_modules
 
+from core import modules
+
 if TYPE_CHECKING:
     from post.models import Message
 
@@ -46,6 +48,8 @@ def register_legacy(pattern: str, check: Callable[["Message"], bool]) -> None:
 
 
 def still_applies(message: "Message") -> bool:
+    if not modules.allows("message_kinds", message.kind_name):
+        return False
     if kind := find(message.kind_name):
         return kind.check is None or kind.check(message)
     return all(check(message) for pattern, check in _legacy_checks.items() if re.match(pattern, message.key))

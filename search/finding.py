@@ -5,6 +5,7 @@ words in names, whole words before parts of longer ones, then the same of the te
 Firms are found by the directory, in its own order of the same kind.
 """
 
+import re
 from collections import defaultdict
 from dataclasses import dataclass, field
 from functools import reduce
@@ -29,11 +30,12 @@ from django.db.models import (
 )
 from django.db.models.functions import Cast
 
+from core import modules
 from members.directory.searching import Asked, Found, is_short
 from persian.trigrams import looked_up, stands
 from search.firms import RANKS, count_firms, firm_words, firms_with_some, search_firms
 from search.indexing import digest_of
-from search.models import Kind, SearchEntry
+from search.models import Kind, PortalPage, SearchEntry
 from search.rows import keys_of
 from search.sources import SOURCES
 from search.words import NEWEST, holds, loosened, without, words_of
@@ -143,6 +145,18 @@ def entries_of(answer, kind, page):
             yield pk, name, len(found), -rank
 
 
+def searchable():
+    """All entries but those of modules that are switched off. They stay in the index, so a switch acts at once."""
+    rows = SearchEntry.objects.all()
+    for module in modules.switched_off():
+        rows = rows.exclude(kind__in=module.search_kinds)
+        if module.urls:
+            names = "|".join(re.escape(name).replace(r"\*", ".*") for name in module.urls)
+            pages = PortalPage.objects.filter(name__regex=f"^({names})$")
+            rows = rows.exclude(kind=Kind.PAGE, row__in=pages.values("pk"))
+    return rows
+
+
 def all_held(words, key):
     """Entries that hold all the words, with their ``rank``. A text is read once more only where no name holds them."""
     number = IntegerField()
@@ -155,7 +169,7 @@ def all_held(words, key):
         default=NAMED_IN_PARTS,
         output_field=number,
     )
-    rows, unsure = looked_up(SearchEntry.objects.all(), words, "search_text")
+    rows, unsure = looked_up(searchable(), words, "search_text")
     if connection.vendor == "postgresql":
         rows = rows.filter(*(Q(search_text__contains=word) for word in words))
         unsure = [word for word in words if is_short(word)]
@@ -168,7 +182,7 @@ def some_held(words):
     held = how_many(words, "search_text")
     in_names = reduce(or_, (Q(part_in(word, "names")) for word in words))
     rank = (len(words) - F("held")) * MISSED + Case(When(in_names, then=NAMED), default=TOLD)
-    return SearchEntry.objects.annotate(held=held).filter(held__gte=least(words)).annotate(rank=rank)
+    return searchable().annotate(held=held).filter(held__gte=least(words)).annotate(rank=rank)
 
 
 def how_many(words, column):

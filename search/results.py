@@ -10,6 +10,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
+from core import modules
 from council.models.decision import closed_words
 from members.directory.asking import written
 from members.directory.searching import is_short
@@ -236,10 +237,11 @@ def is_persian(text):
 
 def elsewhere():
     """Where to look without words."""
-    return [
-        {"url": reverse("council:decision_list"), "words": _("Decision register")},
-        {"url": reverse("members:firm_list"), "words": _("Member firms")},
-        {"url": reverse("trainings:course_list"), "words": _("Training courses")},
-        {"url": reverse("reports:progress_index"), "words": _("Progress by year")},
-        {"url": reverse("market:finding_list"), "words": _("All findings")},
-    ]
+    pages = {
+        "council:decision_list": _("Decision register"),
+        "members:firm_list": _("Member firms"),
+        "trainings:course_list": _("Training courses"),
+        "reports:progress_index": _("Progress by year"),
+        "market:finding_list": _("All findings"),
+    }
+    return [{"url": reverse(name), "words": words} for name, words in pages.items() if modules.allows("urls", name)]

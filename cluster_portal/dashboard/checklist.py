@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from django.db.models import Q
+from django.db.models import Exists, Q
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
@@ -41,6 +41,12 @@ def _has_plans() -> bool:
     return ActionPlan.objects.filter(is_current | Q(approved_by__isnull=False)).exists()
 
 
+def _has_chosen_modules() -> bool:
+    """A portal that already has approved plans is not asked."""
+    is_running = Exists(ActionPlan.objects.filter(approved_by__isnull=False))
+    return Cluster.objects.filter(Q(modules__isnull=False) | is_running).exists()
+
+
 STEPS = [
     Step(
         "cluster",
@@ -49,6 +55,14 @@ STEPS = [
         Cluster.objects.exists,
         [adding(_("Name the cluster"), "council.cluster")],
         "admin:council_cluster_changelist",
+    ),
+    Step(
+        "modules",
+        _("Choose your modules"),
+        _("Switch off what you do not need, such as the market or ideas."),
+        _has_chosen_modules,
+        [view(_("Choose modules"), "admin:modules", "council.change_cluster")],
+        "admin:modules",
     ),
     Step(
         "sectors",

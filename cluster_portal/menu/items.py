@@ -7,6 +7,8 @@ from django.contrib import admin
 from django.http import HttpRequest
 from django.utils.functional import Promise
 
+from core import modules
+
 Text = str | Promise
 
 
@@ -27,6 +29,8 @@ class Page:
     adds: bool = False
 
     def is_open_to(self, request: HttpRequest) -> bool:
+        if not modules.allows("urls", self.view):
+            return False
         if self.model:
             owner = admin.site.get_model_admin(apps.get_model(self.model))
             return owner.has_add_permission(request) if self.adds else owner.has_view_or_change_permission(request)

@@ -175,6 +175,7 @@ SETTINGS = Group(
     _("Settings"),
     "settings",
     Entry(rows(_("Cluster profile"), "council.cluster", _("The cluster’s name and logo appear on every page."))),
+    Entry(view(_("Modules"), "admin:modules", "council.change_cluster")),
     Entry(rows(_("Users"), "accounts.user"), rows(_("Roles"), "auth.group"), title=_("Users and roles")),
     Entry(
         rows(_("Rules for meetings"), "council.councilrule", _("Set the quorum and the majority a decision needs.")),

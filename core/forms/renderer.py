@@ -16,6 +16,8 @@ from django.utils.safestring import SafeString
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
+from core import modules
+
 UNSAID = forms.Field.default_error_messages["required"]  # Django's own words, which name nothing
 ENGLISH = "_en"
 
@@ -29,10 +31,24 @@ class DrawnField(BoundField):
             field.error_messages["required"] = missing_lazy(field.widget, self.label)
 
     @property
+    def is_switched_off(self) -> bool:
+        """A field of a module that is off becomes a hidden input, which keeps its value. One with an error is shown."""
+        return not self.field.required and not modules.allows("fields", self.name) and not self.errors
+
+    @property
+    def is_hidden(self) -> bool:
+        return bool(super().is_hidden) or self.is_switched_off
+
+    def as_widget(self, widget: Any = None, attrs: Any = None, only_initial: bool = False) -> SafeString:
+        if widget is None and self.is_switched_off:
+            widget = self.field.hidden_widget()
+        return super().as_widget(widget, attrs, only_initial)
+
+    @property
     def look(self) -> str:
         """Which part of ``portal/field.html`` draws it."""
         widget = self.field.widget
-        if widget.is_hidden:
+        if self.is_hidden:
             return "hidden"
         if isinstance(unwrapped(widget), forms.RadioSelect):  # many boxes to tick are one too
             return "choices" if unwrapped(widget) is widget else "whole"

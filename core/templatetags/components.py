@@ -8,6 +8,7 @@ from typing import Any
 from django.template import Context, Engine, Library
 from django.utils.safestring import SafeString
 
+from core import modules
 from core.charts.bars import meter
 from core.forms.errors import refused_reason
 from core.icons import icon
@@ -92,3 +93,9 @@ def act(context: Context, content: SafeString, name: str, title: str, button: st
     """A form under its own heading with the one button that sends it, as ``act=name``."""
     with context.push(id=name, title=title, button=button, inside=content, **words):
         return Engine.get_default().get_template("includes/act.html").render(context)
+
+
+@register.filter
+def is_available(url_name: str) -> bool:
+    """For a link into another feature: False while that page's module is switched off."""
+    return modules.allows("urls", url_name)

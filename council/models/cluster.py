@@ -64,6 +64,9 @@ class Cluster(models.Model):
     purpose_en = NormalisedTextField(_("purpose of the cluster in English"), max_length=300, blank=True, db_default="")
     picture = optional_link("filing.StoredFile", _("home page picture"), related_name="+", editable=False)
     has_sample_introduction = models.BooleanField(default=False, db_default=False, editable=False)
+    logo = optional_link("filing.StoredFile", _("logo"), related_name="+", editable=False)
+    accent = models.CharField(_("accent colour"), max_length=7, blank=True, db_default="")
+    modules = models.JSONField(null=True, blank=True, editable=False)  # {key: is on}; null until the cluster has chosen
     is_only = models.BooleanField(default=True, editable=False)
 
     INTRODUCTION = ("headline", "headline_en", "purpose", "purpose_en")

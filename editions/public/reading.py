@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from django.db.models import Case, F, JSONField, OuterRef, Q, Subquery, TextField, Value, When
 from django.db.models.functions import JSONObject
 
-from council.models import Decision
+from council.models import Cluster, Decision
 from editions.models import EditionFile, YearEdition
 from reports.json_lists import JSONList
 
@@ -72,7 +72,8 @@ def find_edition(year, number, user):
     later = Decision.objects.adopted().filter(supersedes=OuterRef("decision")).order_by("pk").values("number")[:1]
     rows = YearEdition.objects.visible_to(user).select_related("year", "decision")
     rows = rows.annotate(superseded_by=Subquery(later))
-    return rows.filter(year__year=year, number=number).first()
+    site = {f"site_{name}": Subquery(Cluster.objects.values(name)[:1]) for name in ("modules", "accent", "logo_id")}
+    return rows.filter(year__year=year, number=number).annotate(**site).first()
 
 
 def read_edition(year, number, user):

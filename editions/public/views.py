@@ -3,6 +3,7 @@
 import hashlib
 from dataclasses import dataclass
 from pathlib import Path
+from uuid import UUID
 
 from django.http import Http404, HttpResponse
 from django.shortcuts import render
@@ -30,18 +31,22 @@ class FrozenCluster:
     name_en: str
     has_sample: bool
     host_institution: str = ""
+    modules: dict | None = None
+    accent: str = ""
+    logo_id: UUID | None = None
 
     def __str__(self):
         return in_language(self.name, self.name_en)
 
 
-def freeze_frame(request, document):
-    """Let the frame of this answer ask nothing of the database either."""
+def freeze_frame(request, document, edition):
+    """Let the frame of this answer ask nothing of the database either. The menu, logo and colour are today's."""
     cluster = document["cluster"] or {"name": NAMELESS, "host": None}
     name, host = cluster["name"], cluster["host"]
     hosted_by = in_language(host["name"]["fa"], host["name"]["en"]) if host else ""
     is_sample = document["edition"]["is_sample"]
-    request.frozen_cluster = FrozenCluster(name["fa"], name["en"], is_sample, hosted_by)
+    look = edition.site_modules, edition.site_accent, edition.site_logo_id
+    request.frozen_cluster = FrozenCluster(name["fa"], name["en"], is_sample, hosted_by, *look)
 
 
 SCHEMAS = Path(document.__file__).parent
@@ -62,7 +67,7 @@ def found(request, year, number):
     if rows is None:
         raise Http404
     if rows.document is not None:
-        freeze_frame(request, rows.document)
+        freeze_frame(request, rows.document, rows.edition)
     return rows
 
 

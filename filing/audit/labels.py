@@ -41,6 +41,8 @@ WORDS: dict[str, Any] = {
     "locked": _("month closed"),
     "public": _("public"),
     "private": _("private"),
+    "module switched on": _("module switched on"),
+    "module switched off": _("module switched off"),
     "loaded": _("loaded"),
     "sample loaded": _("sample data loaded"),
     "sample removed": _("sample data removed"),

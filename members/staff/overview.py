@@ -8,20 +8,18 @@ from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from members.models import Channel, Firm, FirmReturn, FirmReview, JointAction
+from members.models import Firm, FirmReview, JointAction
 from members.services.membership import left_day
 from members.staff import registry
 from members.staff.actions import ACTIONS, EDIT, MERGE, is_own
 from members.staff.registry import Action, Entry, Figure, Kind
-from persian.digits import localised
+from members.staff.surveys import survey_entries, survey_figure
 from persian.jalali import format_day
-from persian.numbers import number
 
 Act, State = FirmReview.Act, Firm.State
 MEMBERSHIP = Kind("membership", gettext_lazy("Membership"))
 NETWORKS = Kind("networks", gettext_lazy("Networks"), "members")
 JOINT_ACTIONS = Kind("joint", gettext_lazy("Joint actions"), "joint")
-SURVEYS = Kind("surveys", gettext_lazy("Annual surveys"), "reports")
 JOINING = (Act.APPROVED, Act.ADDED)
 MILESTONES = (*JOINING, Act.REJECTED, Act.SUSPENDED, Act.RESUMED, Act.LEFT, Act.REINSTATED, Act.REJOINED, Act.MERGED)
 STANDING = {
@@ -41,14 +39,6 @@ def directory_figure(firm: Firm, _user: Any) -> Figure:
     else:
         why = _("The details must be confirmed") if firm.state == State.ACTIVE else _("Only active members are listed")
     return Figure(_("Public directory"), _("Not listed"), note=why)
-
-
-def survey_figure(firm: Firm, user: Any) -> Figure | None:
-    last = FirmReturn.objects.visible_to(user).filter(firm=firm).select_related("year").first()
-    if last is None:
-        return None
-    note = _("Annual survey of %(year)s") % {"year": localised(last.year.year)}
-    return Figure(_("People employed"), number(last.staff), note=note)
 
 
 def menu_of(firm: Firm, user: Any) -> list[Action]:
@@ -100,23 +90,6 @@ def network_entries(firm: Firm, _user: Any) -> list[Entry]:
             url = reverse("members:network_detail", args=[action.network.key])
             found.append(Entry(JOINT_ACTIONS, day, str(action), str(action.network), url))
     return found
-
-
-def entered_text(channel: str) -> str:
-    return _("Entered by staff; given %(how)s") % {"how": Channel(channel).label} if channel else ""
-
-
-def survey_entries(firm: Firm, user: Any) -> list[Entry]:
-    return [
-        Entry(
-            SURVEYS,
-            localdate(row.filed_at),
-            _("Annual survey of %(year)s") % {"year": localised(row.year.year)},
-            entered_text(row.channel),
-            reverse("admin:members_firm_change", args=[firm.pk]) + "?tab=surveys",
-        )
-        for row in FirmReturn.objects.visible_to(user).filter(firm=firm).select_related("year")
-    ]
 
 
 def register_parts() -> None:

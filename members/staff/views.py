@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.closed_forms import closed_form
+from core import modules
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in
 from filing.versions import TRIES, RowChanged
@@ -83,6 +84,8 @@ def save(request: Any, form: EditMemberForm) -> bool:
 
 def show(request: Any, firm: Firm, *, may_edit: bool, form: EditMemberForm | None = None) -> HttpResponse:
     allowed = {key: tab for key, tab in TABS.items() if request.user.has_perm(tab[1])}
+    if not modules.is_on("surveys"):
+        allowed.pop("surveys", None)
     tab = request.GET.get("tab", "") if form is None and request.GET.get("tab") in allowed else ""
     actions = [*registry.actions.of(firm, request.user), *menu_of(firm, request.user)]
     context = frame(

@@ -47,6 +47,7 @@ def test_each_step_is_ticked_by_its_own_data(client, owner):
     this_year = year_of(today())
     steps = {
         "cluster": build.cluster,
+        "modules": lambda: client.post("/en/admin/modules/"),
         "sectors": lambda: Section.objects.create(name="بافندگی", order=1),
         "seats": build.seat,
         "quorum": build.rule,

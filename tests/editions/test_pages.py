@@ -93,7 +93,7 @@ def test_an_edition_and_its_difference_ask_two_questions_with_the_frame(client, 
 
     asked = [query["sql"] for query in seen]
     assert len(asked) == 2, asked
-    assert not {"actionplans_actionplan", "council_cluster", "actionplans_progressentry"} & {*str(asked).split('"')}
+    assert not {"actionplans_actionplan", "council_institution", "actionplans_progressentry"} & {*str(asked).split('"')}
 
 
 def ninth(document):

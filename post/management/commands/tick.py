@@ -2,7 +2,7 @@ import logging
 
 from django.core.management.base import BaseCommand
 
-from core import maintenance
+from core import maintenance, modules
 from post.models import SetAside
 from post.tasks.clock import jobs
 from post.tasks.failed_jobs import forget_solved, set_aside
@@ -24,7 +24,8 @@ class Command(BaseCommand):
         for name, job in jobs().items():
             move()
             try:
-                job()
+                if modules.allows("jobs", name):
+                    job()
             except Exception as error:
                 logger.exception("tick: %s failed", name)
                 failed[name] = error

@@ -1,0 +1,50 @@
+"""The admin page on which a cluster chooses its modules."""
+
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+
+from cluster_portal.context import cluster_of
+from core import modules
+from core.admin.pages import REFUSED, for_who_may, framed
+from core.forms.errors import refusal_in
+from council.models import Cluster
+from council.services.modules import switch_modules
+
+
+class ModulesForm(forms.Form):
+    """Only what the user changed is saved, so a page that was left open does not undo a colleague's choice."""
+
+    hides_optional = True
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for key, module in modules.registered().items():
+            self.fields[key] = forms.BooleanField(
+                label=module.title,
+                help_text=module.description,
+                required=False,
+                initial=modules.is_on(key),
+                show_hidden_initial=True,
+            )
+
+    def choices(self) -> dict[str, bool]:
+        return {key: self.cleaned_data[key] for key in self.changed_data}
+
+
+@for_who_may("council.change_cluster")
+def choose_modules(request: Any) -> HttpResponse:
+    cluster = cluster_of(request)
+    has_cluster, has_chosen = cluster is not None, cluster is not None and cluster.modules is not None
+    form = ModulesForm(request.POST if request.method == "POST" else None)
+    if has_cluster and form.is_valid():
+        with refusal_in(form):
+            switch_modules(choices=form.choices(), by=request.user)
+            messages.success(request, _("The modules were saved."))
+            return redirect("admin:modules" if has_chosen else "admin:index")
+    context = framed(Cluster)(request, title=_("Modules"), form=form, has_cluster=has_cluster)
+    return render(request, "admin/modules.html", context, status=REFUSED if form.errors else 200)

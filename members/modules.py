@@ -1,0 +1,25 @@
+"""The annual surveys as an optional module."""
+
+from django.utils.translation import gettext_lazy as _
+
+from core.modules import Module, register
+
+register(
+    Module(
+        key="surveys",
+        title=_("Annual surveys"),
+        description=_("Members report their sales and employment each year, and the totals are published."),
+        order=60,
+        urls=(
+            "members:firm_return",
+            "reports:year_firms*",
+            "admin:members_returnround_*",
+            "admin:members_salesband_*",
+            "admin:members_firm_survey",
+        ),
+        published=("reports:year_firms*",),
+        code=("members.desk.returns", "members.return_queues", "members.staff.surveys"),
+        message_kinds=("members.survey_*",),
+        jobs=("yearly returns",),
+    )
+)
