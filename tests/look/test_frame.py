@@ -10,7 +10,7 @@ from django.template.loader import render_to_string
 from django.test import Client
 
 from tests import build
-from tests.reports.shown import shown
+from tests.reports.shown import shown, texts
 
 STRIP = 'class="banner sample'
 DEMO_BAR = ' demo"'
@@ -137,12 +137,13 @@ def test_sample_items_are_labelled_only_among_real_ones(client, db):
     build.cluster()
     for number in (1, 2):
         build.meeting(number, state="published", is_sample=True)
+    build.meeting(4, state="published", source=build.source())  # its own label says that it is real
     page = shown(client.get("/en/council/meetings/"))
-    assert (len(page.all(class_="banner")), page.all(class_="mark")) == (1, [])
+    assert (len(page.all(class_="banner")), texts(page, class_="mark")) == (1, ["Source: news item 32075"])
 
     build.meeting(3, state="published")
     page = shown(client.get("/en/council/meetings/"))
-    assert len(page.all(class_="mark")) == 2
+    assert texts(page, class_="mark").count("Sample") == 2
     assert "Includes sample data." in page.one(class_="banner").text
 
 
