@@ -71,7 +71,7 @@ def test_a_visitor_goes_back_in_time_and_follows_a_figure_without_script(visit, 
 
     page.click("#downloads > summary")
     page.click("#asof > summary")
-    page.get_by_label("وضعیت در تاریخ").fill("۱۴۰۳/۰۳/۰۵")
+    page.fill("#as_of", "۱۴۰۳/۰۳/۰۵")
     page.keyboard.press("Enter")
     assert page.locator("#figures .figure").inner_text() == "۹٫۰\u200f٪"
     page.get_by_role("link", name="این رقم چگونه محاسبه می‌شود؟").click()
@@ -125,7 +125,7 @@ def test_the_chart_has_a_name_a_description_and_a_table_with_its_numbers(visit, 
     page = visit().page
     page.goto(PLANS)
 
-    description = page.locator("#scurve").get_by_role("img").get_attribute("aria-label")
+    description = page.locator("#scurve [role=img]").get_attribute("aria-label")
     page.click("#months > summary")
     row = page.locator("#scurve tbody tr").nth(5).locator("td").all_inner_texts()
 

@@ -129,7 +129,7 @@ def test_an_english_page_tells_the_reason_in_english_or_says_that_it_is_in_persi
 
     _head, (_plan, _variance, obstacle, remedy) = section(client.get(f"/en{PLANS}"), "slipped").rows()
 
-    assert (obstacle, remedy) == ("No budget. report of 21 September 2024", "نامه (in Persian)")
+    assert (obstacle, remedy) == ("No budget. report dated 21 September 2024", "نامه (in Persian)")
 
 
 def test_an_obstacle_of_a_returned_report_or_of_a_later_day_is_not_told(client):
