@@ -109,6 +109,23 @@ def test_the_editor_fits_a_phone_and_works_without_script(visit, stage, axe, no_
     assert Remark.objects.get().institution.key == "imt"
 
 
+def test_quick_entry_covers_nothing_and_a_step_opens_once_it_is_possible(visit, stage):
+    Meeting.objects.update(state="held")
+    build.agenda_item(Meeting.objects.get())
+    page = open_board(visit, stage["facilitator"], height=600).page
+    item, finalise = page.locator("details.item").bounding_box(), page.locator("[value=move-confirmed]")
+
+    assert page.locator("#composer").bounding_box()["y"] >= item["y"] + item["height"]
+    assert finalise.is_disabled()
+    page.locator(".seats input[type=radio]").first.focus()
+    for _seat in range(8):
+        page.keyboard.press("1")
+    with page.expect_navigation():
+        finalise.click()
+
+    assert Meeting.objects.get().state == "confirmed"
+
+
 def test_the_chairs_vote_is_asked_for_once_the_votes_are_equal(visit, stage, axe, no_horizontal_scroll):
     CouncilRule.objects.update(chair_casting_vote=True)
     meeting = Meeting.objects.get()

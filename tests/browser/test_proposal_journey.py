@@ -62,6 +62,7 @@ def test_a_proposal_survives_a_deferral_a_cancellation_and_a_second_call(visit, 
     paper = reverse("filing:file", args=[paper_at(deferred.agenda_item, facilitator).file_id])
 
     page.goto(board(first))
+    page.locator(f"#dec-{deferred.pk} details:has([value^=defer-]) > summary").click()
     press(page, f"defer-{deferred.pk}")
     publish(page, first)
     assert public.get(paper).status_code == 404

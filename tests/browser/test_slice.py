@@ -165,7 +165,9 @@ def test_from_a_council_decision_to_the_public_yearly_page(desks, visit):
     propose_all(facilitator)
     adopt(facilitator, "نُه برنامه عمل تصویب شد.")
     assert ActionPlan.objects.filter(state="approved").count() == 9
-    assert "۹۹٫۵۰" in press_on_the_year(facilitator, "error")[0]
+    facilitator.goto(reverse("admin:actionplans_year", args=[1403]))
+    assert "۹۹٫۵۰" in facilitator.locator("tfoot").inner_text()
+    assert facilitator.locator("#content-main form button").count() == 0  # the year cannot be approved yet
 
     propose_the_right_weight(facilitator)
     adopt(facilitator, "وزن برنامه نهم اصلاح شد.")

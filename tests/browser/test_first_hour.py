@@ -1,0 +1,197 @@
+"""From an empty portal to a first verified figure on the public page: by links alone, counted, and never refused."""
+
+import re
+
+from django.test import Client
+
+from accounts.models import User
+from council.models import Invitation
+from persian.jalali import today, year_of
+from tests.accounts.test_proof import link_sent_to
+from tests.browser.counting import Hand
+
+MOST = 220
+SECTORS = ["Weaving", "Dyeing", "Sales"]
+INSTITUTIONS = {
+    "Industrial Parks Company": "industrial parks company",
+    "Governorate of Fars": "governorate",
+    "Shiraz University": "university",
+}
+SEATS = [
+    ("Sara Karimi", "chair", "Industrial Parks Company"),
+    ("Reza Ahmadi", "secretary (cluster development agent)", None),
+    ("Mina Amini", "support institution", "Governorate of Fars"),
+    ("Ali Rezaei", "support institution", "Shiraz University"),
+    ("Leila Moradi", "cluster stakeholder", None),
+    ("Omid Naderi", "cluster stakeholder", None),
+    ("Zahra Bagheri", "cluster stakeholder", None),
+]
+COLLEAGUES = [("Reza Ahmadi", "reza@example.org", "Facilitator"), ("Nasrin Jafari", "nasrin@example.org", "Technical")]
+PLANS = {
+    "Joint purchasing": ("50", ["List the suppliers", "Place a first order"]),
+    "Design training": ("30", ["Find a trainer", "Hold the course"]),
+    "Export fair": ("20", ["Book a stand", "Attend the fair"]),
+}
+REFUSALS = ".errornote, .errorlist, .err, .notice.bad, .messagelist :is(.error, .warning)"
+
+
+class Newcomer(Hand):
+    """Uses only what the page shows, and fails at the first refusal. Opening a menu counts too."""
+
+    def press(self, words, within="body"):
+        super().press(re.compile(rf"^\W*(\d+ )?{re.escape(words)}( \d+)?\W*$"), within)
+        assert self.page.locator(REFUSALS).locator("visible=true").all_inner_texts() == [], words
+
+    def menu(self, group, entry):
+        summary = self.page.locator("#nav-sidebar details:not([open]) > summary", has_text=group)
+        if summary.count():
+            self.count += 1
+            summary.click()
+        self.press(entry, "#nav-sidebar")
+
+    def dashboard(self, words):
+        self.press("Dashboard", "#nav-sidebar")
+        self.press(words, "main")
+
+    def save(self, *, is_last=True):
+        self.press("Save" if is_last else "Save and add another", "main")
+
+    def pick(self, name, label):
+        """One of Django's autocomplete lists: open it, then choose."""
+        self.tick(f".field-{name} #id_{name} + .select2")
+        self.tick(f".select2-results__option:text-is('{label}')")
+
+
+def describe_the_cluster(owner):
+    owner.press("Name the cluster")
+    owner.write("#id_name", "Fars Carpet Cluster")
+    owner.write("#id_province", "Fars")
+    owner.save()
+    owner.dashboard("Add sectors")
+    for name in SECTORS:
+        owner.write("#id_name", name)
+        owner.save(is_last=name == SECTORS[-1])
+
+
+def seat_the_council(owner):
+    owner.menu("Council", "Institutions")
+    owner.press("Add institution")
+    for place, (name, kind) in enumerate(INSTITUTIONS.items(), 1):
+        owner.write("#id_name", name)
+        owner.choose("#id_kind", kind)
+        owner.save(is_last=place == len(INSTITUTIONS))
+    owner.dashboard("Add seats")
+    for place, (person, role, institution) in enumerate(SEATS, 1):
+        owner.write("#id_person", person)
+        owner.choose("#id_role", role)
+        if institution:
+            owner.pick("institution", institution)
+        owner.write("#id_mobile", f"0912000000{place}")
+        owner.save(is_last=place == len(SEATS))
+    owner.dashboard("Set quorum")
+    owner.choose("#id_quorum", "at least two thirds")
+    owner.save()
+
+
+def invite_colleagues(owner):
+    owner.dashboard("Invite people")
+    for name, email, role in COLLEAGUES:
+        owner.write("#id_full_name", name)
+        owner.write("#id_email", email)
+        owner.tick(f"label:has([name=groups]):has-text('{role}') >> nth=0")
+        owner.save(is_last=name == COLLEAGUES[-1][0])
+
+
+def accept_the_invitation(visit, email):
+    person = Newcomer(visit(language="en-GB").page)
+    person.page.goto(link_sent_to(email))
+    person.count += 1
+    person.press("Activate my account")
+    return person
+
+
+def draft_the_plans(facilitator):
+    facilitator.press("Start planning")
+    facilitator.tick("main form button:has-text('Open the year')")
+    facilitator.page.wait_for_url("**/begin/")
+    facilitator.press("Enter the plans here")
+    for place, (title, (weight, _activities)) in enumerate(PLANS.items()):
+        facilitator.write(f"[name=new{place or ''}-title]", title)
+        facilitator.write(f"[name=new{place or ''}-weight]", weight)
+    facilitator.save()
+    for title, (_weight, activities) in PLANS.items():
+        for place, activity in enumerate(activities):
+            facilitator.write(f"section[aria-label*='{title}'] [name$='-n{place}-title']", activity)
+    facilitator.press("Save and scale all totals to 100")
+    facilitator.press("Save and propose to the council")
+    facilitator.write("#id_held_on", today().isoformat())
+    facilitator.press("Propose", "main")
+
+
+def hold_the_meeting(facilitator):
+    facilitator.press("Enter the start time and the place first")
+    facilitator.write("#id_starts_at", "10:00")
+    facilitator.write("#id_place", "Town hall")
+    facilitator.press("Save", "main")
+    for step in ("Call the meeting", "Mark as held", "Mark the rest present"):
+        facilitator.press(step)
+    facilitator.tick(".proposal label:has-text('consensus')")
+    for step in ("Adopted", "Finalise the minutes", "Publish the minutes"):
+        facilitator.press(step)
+
+
+def start_the_year_and_report(facilitator):
+    facilitator.dashboard("Approve the year")
+    facilitator.press("Approve the year")
+    facilitator.press("Start the year")
+    facilitator.menu("Action plans", "Record progress")
+    facilitator.write("[name$=-percent] >> nth=0", "40")
+    facilitator.write("[name$=-narrative] >> nth=0", "Twelve suppliers have been listed.")
+    facilitator.press("Record and send to the supervisor", ".sticky-end")
+
+
+def verify(supervisor):
+    supervisor.menu("Action plans", "Verification")
+    supervisor.tick("[name$=-decision][value=v]")
+    supervisor.press("Review and record all decisions", ".sticky-end")
+    supervisor.press("Record the decisions")
+
+
+def test_a_new_cluster_reaches_its_first_verified_figure(visit, record_property):
+    browser = visit(language="en-GB")
+    browser.sign_in(Client(), User.objects.create_superuser("owner@example.org", full_name="Sara Karimi"))
+    browser.page.goto("/en/admin/")
+    owner = Newcomer(browser.page)
+
+    describe_the_cluster(owner)
+    seat_the_council(owner)
+    invite_colleagues(owner)
+    facilitator = accept_the_invitation(visit, "reza@example.org")
+    draft_the_plans(facilitator)
+    hold_the_meeting(facilitator)
+    start_the_year_and_report(facilitator)
+    supervisor = accept_the_invitation(visit, "nasrin@example.org")
+    verify(supervisor)
+    visitor = Newcomer(visit(language="en-GB").page)
+    visitor.page.goto("/en/")
+
+    count = owner.count + facilitator.count + supervisor.count
+    record_property("interactions", count)
+    print("COUNT", count, visitor.page.locator("main").inner_text()[:1500])
+    assert re.search(r"\b10(\.0)?%", visitor.page.locator("main").inner_text())  # 40% of half of a plan that weighs 50
+    assert Invitation.objects.filter(message__channel="sms", meeting__year__year=year_of(today())).count() == len(SEATS)
+    assert count <= MOST
+
+
+# DEBUG
+def _wrap(f):
+    def g(self, *a, **k):
+        self.page.set_default_timeout(8000)
+        try:
+            return f(self, *a, **k)
+        except Exception:
+            print(self.page.url, self.page.locator("main").aria_snapshot()[:4500])
+            raise
+    return g
+for _n in ("press", "write", "tick", "choose"):
+    setattr(Newcomer, _n, _wrap(getattr(Newcomer, _n)))
