@@ -147,6 +147,9 @@ def start_the_year_and_report(facilitator):
     facilitator.menu("Action plans", "Record progress")
     facilitator.write("[name$=-percent] >> nth=0", "40")
     facilitator.write("[name$=-narrative] >> nth=0", "Twelve suppliers have been listed.")
+    if facilitator.page.get_by_text("Both are required").first.is_visible():  # late in the year, 40% is behind plan
+        facilitator.write("[name$=-obstacle] >> nth=0", "The plan was approved late.")
+        facilitator.write("[name$=-corrective_action] >> nth=0", "A second buyer joins next month.")
     facilitator.press("Record and send to the supervisor", ".sticky-end")
 
 
