@@ -6,11 +6,11 @@ from django.test import Client
 
 from accounts.models import User
 from council.models import Invitation
-from persian.jalali import today, year_of
+from persian.jalali import today
 from tests.accounts.test_proof import link_sent_to
 from tests.browser.counting import Hand
 
-MOST = 220
+MOST = 130
 SECTORS = ["Weaving", "Dyeing", "Sales"]
 INSTITUTIONS = {
     "Industrial Parks Company": "industrial parks company",
@@ -175,26 +175,12 @@ def test_a_new_cluster_reaches_its_first_verified_figure(visit, record_property)
     start_the_year_and_report(facilitator)
     supervisor = accept_the_invitation(visit, "nasrin@example.org")
     verify(supervisor)
-    visitor = Newcomer(visit(language="en-GB").page)
-    visitor.page.goto("/en/")
+    visitor = visit(language="en-GB").page
+    visitor.goto("/en/")
 
     count = owner.count + facilitator.count + supervisor.count
     record_property("interactions", count)
-    print("COUNT", count, visitor.page.locator("main").inner_text()[:1500])
-    assert re.search(r"\b10(\.0)?%", visitor.page.locator("main").inner_text())  # 40% of half of a plan that weighs 50
-    assert Invitation.objects.filter(message__channel="sms", meeting__year__year=year_of(today())).count() == len(SEATS)
+    home = " ".join(visitor.locator("main").inner_text().split())
+    assert "10.0% of the year’s work is done and verified" in home  # 40% of half of a plan that weighs 50
+    assert Invitation.objects.filter(message__channel="sms").count() == len(SEATS)
     assert count <= MOST
-
-
-# DEBUG
-def _wrap(f):
-    def g(self, *a, **k):
-        self.page.set_default_timeout(8000)
-        try:
-            return f(self, *a, **k)
-        except Exception:
-            print(self.page.url, self.page.locator("main").aria_snapshot()[:4500])
-            raise
-    return g
-for _n in ("press", "write", "tick", "choose"):
-    setattr(Newcomer, _n, _wrap(getattr(Newcomer, _n)))
