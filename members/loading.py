@@ -32,7 +32,9 @@ from members.models.firm import NO_PRODUCERS, allows_producers
 from members.services.directory import publish_firms
 from members.services.growth import grown_anew
 from members.services.returns import CLOSED, FILED, OPEN, names_of, summed_anew
+from members.services.sales_growth import publish_sales_growth
 from members.services.snapshots import publish_opening_snapshot
+from members.verdict import Answer, Question
 from persian.digits import localised
 from persian.jalali import today
 
@@ -80,7 +82,8 @@ NETWORK = files.columns(Network, "key kind name name_en? legal_form purpose? pur
     "member?": [{"firm": files.text} | files.columns(NetworkMember, "joined_on left_on?")],
     "action?": [files.columns(JointAction, "done_on title title_en? result?")],
 }
-ROUND = {"year": files.whole} | files.columns(ReturnRound, "opened_on due_on closed_on?")
+TALLY = {"question": files.one_of(Question.values)} | dict.fromkeys(Answer.values, files.whole)
+ROUND = {"year": files.whole} | files.columns(ReturnRound, "opened_on due_on closed_on?") | {"verdict?": [TALLY]}
 BRANCH = {"capability": files.text, "section": files.whole}
 SCHEMAS = {
     "reported": LISTS,
@@ -142,6 +145,7 @@ def load(data, *, context):
         load_round(place, row, loading)
     for file in data:
         load_firms(list(file.rows("firm")), loading)
+    publish_sales_growth()
     for place, row in rows_of(data, "network"):
         load_network(place, row, loading)
 
@@ -159,7 +163,8 @@ def load_round(place, row, loading):
         raise place.at("year").refuse(_("There is no programme year %(year)s.") % {"year": localised(row["year"])})
     by = loading.context.account(place, "staff")
     names = names_of(loading.sections.values())
-    own = made(ReturnRound, row, year=year, opened_by=by, sections=names, is_sample=True)
+    verdict = {one["question"]: {answer: one[answer] for answer in Answer.values} for one in row.get("verdict", [])}
+    own = made(ReturnRound, row, year=year, opened_by=by, sections=names, verdict=verdict, is_sample=True)
     loading.rounds[row["year"]] = loading.context.save(place, own)
     closed = [(CLOSED, noon(own.closed_on))] if own.closed_on else []
     loading.context.tell(own, [(OPEN, noon(own.opened_on)), *closed], by=by)

@@ -123,7 +123,7 @@ def with_explicit_rows(snapshot: Snapshot, section_ids: tuple[int, ...]) -> Snap
 def with_rows_moved(snapshot: Snapshot, versions: list[Version], section_ids: tuple[int, ...]) -> Snapshot:
     """Bring up to date every row of the tables that can follow the totals safely."""
     rows, moves, now = dict(snapshot.rows or {}), dict(snapshot.moves or {}), snapshot.number
-    places = {cell: _names(cell, section_ids) for cell in {version.cell for version in versions}}
+    places = {cell: row_names(cell, section_ids) for cell in {version.cell for version in versions}}
     wanted = _rows_that_may_be_shown(snapshot.sums, section_ids)
 
     def has_enough_changes(name: str) -> bool:
@@ -196,7 +196,7 @@ def _five_changed(old: dict[int, tuple[int, ...]], new: dict[int, tuple[int, ...
     return all(count == 0 or count >= LEAST_CHANGED for count in changed.values())
 
 
-def _names(cell: str, section_ids: tuple[int, ...]) -> set[str]:
+def row_names(cell: str, section_ids: tuple[int, ...]) -> set[str]:
     return {TOTAL, *(f"{table}/{key}" for table, key in places_of(cell, section_ids))}
 
 
@@ -227,7 +227,7 @@ def _reveals_a_firm(
                 (name in inside) * (version.counts_in(new) - version.counts_in(old)) for name, old, new in steps
             ]
     systems = {_unknowns(versions, columns, place) for place in figures}
-    return any(_isolates_a_firm(list(system)) for system in systems)
+    return any(isolates_a_firm(list(system)) for system in systems)
 
 
 def _unknowns(versions: list[Version], columns: dict[Any, list[int]], place: int) -> frozenset[Any]:
@@ -241,7 +241,8 @@ def _unknowns(versions: list[Version], columns: dict[Any, list[int]], place: int
     return frozenset((column, frozenset(found)) for column, found in firms.items())
 
 
-def _isolates_a_firm(unknowns: list[tuple[tuple[int, ...], frozenset[int]]]) -> bool:
+def isolates_a_firm(unknowns: list[tuple[tuple[int, ...], frozenset[int]]]) -> bool:
+    """``unknowns``: for each, its coefficients in the published figures and the firms that it is about."""
     basis = reduced(zip(*(column for column, _firms in unknowns), strict=True))
     for positions in narrowest(basis):
         if len({firm for position in positions for firm in unknowns[position][1]}) < LEAST_FIRMS:

@@ -18,6 +18,7 @@ from members.models import Firm, ReturnRound
 from members.notices.returns import is_rung, late_firms, late_list, occasion_of
 from members.services.returns import close_round, move_due_day, open_round
 from members.services.snapshots import count_unpublished
+from members.verdict import Question, tallies
 from persian.digits import localised
 from persian.forms import JalaliDateField
 from persian.holidays import warn_of_holidays
@@ -112,6 +113,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
             filed=filed,
             unpublished=count_unpublished(return_round),
             asked=asked if return_round.is_open else return_round.asked,
+            verdict=verdict_rows(return_round),
             is_rung=is_rung(return_round),
             occasion=bool(return_round.is_open and occasion_of(return_round, today())),
         )
@@ -119,6 +121,14 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
 
     def frame(self, request, **context):
         return self.admin_site.each_context(request) | {"opts": ReturnRound._meta} | context
+
+
+def verdict_rows(return_round):
+    """The same totals as the public sees: the statement, then the firms that answered, agreed, did neither, disagreed."""
+    return [
+        (Question(row.question).label, [row.firms, row.agree, row.neutral, row.disagree])
+        for row in tallies(return_round.verdict)
+    ]
 
 
 def filed_count(return_round):

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
+from django.db import transaction
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -12,9 +13,11 @@ from django.utils.translation import gettext_lazy
 
 from core.admin.pages import read_or_write
 from council.forms import WholeNumberField, WholeNumberInput
+from members.desk.verdict import VerdictForm
 from members.desk.views import own_firm
 from members.models import Firm, FirmReturn, ReturnRound
 from members.services.returns import FIGURES, ReturnChangedError, file_return
+from members.services.verdict import ballot_of, record_verdict
 from persian.digits import localised
 from persian.forms import RialOrZeroField
 from persian.jalali import today
@@ -110,10 +113,11 @@ def firm_return(request, firm, year):
     return_round = get_object_or_404(ReturnRound.objects.select_related("year"), year__year=year)
     filed = FirmReturn.objects.filter(firm=firm, year=return_round.year_id).first()
     form = ReturnForm(request.POST) if request.method == "POST" else ReturnForm(initial=shown(filed))
-    if request.method == "POST" and form.is_valid() and send(request, firm, return_round, form):
+    verdict = VerdictForm(request.POST if form.is_bound else None, ballot_of(firm, return_round))
+    if form.is_valid() and verdict.is_valid() and send(request, firm, return_round, form, verdict.answers()):
         return redirect(request.path)
-    status = 422 if form.errors else 200
-    return render(request, "members/desk/return.html", context_of(firm, return_round, filed, form), status=status)
+    context = context_of(firm, return_round, filed, form) | {"verdict": verdict}
+    return render(request, "members/desk/return.html", context, status=422 if form.errors or verdict.errors else 200)
 
 
 def shown(filed):
@@ -123,13 +127,15 @@ def shown(filed):
     return {name: getattr(filed, name) for name in FIGURES} | {"seen_version": filed.row_version}
 
 
-def send(request, firm, return_round, form):
+def send(request, firm, return_round, form, answers):
     """File it; False, with the reason in the form, when it is refused."""
     seen = form.cleaned_data["seen_version"]
     try:
-        _filed, has_changed = file_return(
-            firm=firm, return_round=return_round, figures=form.figures(), by=request.user, seen_version=seen
-        )
+        with transaction.atomic():
+            _filed, has_changed = file_return(
+                firm=firm, return_round=return_round, figures=form.figures(), by=request.user, seen_version=seen
+            )
+            has_changed |= bool(answers) and record_verdict(firm=firm, return_round=return_round, answers=answers)
     except ReturnChangedError as changed:
         form.data = form.data.copy()
         form.data["seen_version"] = changed.theirs.row_version

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from members.merging.rules import NO_FIRM, Merge, Move, OnePer, Stay, delete_other, register
-from members.models import FirmChange, FirmReturn, PublishedReturn, Representative, ReturnRound
+from members.models import FirmChange, FirmReturn, PublishedReturn, Representative, ReturnRound, VerdictBallot
 from members.services.changes import decide
 from members.services.growth import grown_anew
 from members.services.returns import summed_anew
@@ -68,12 +68,22 @@ def recount_surveys(merge: Merge) -> None:
         survey.save(update_fields=["sums", "growth"])
 
 
+def join_ballots(retained: VerdictBallot, other: VerdictBallot, _merge: Merge) -> None:
+    """A question that was counted for either record is not asked or counted again."""
+    retained.counted = sorted({*retained.counted, *other.counted})
+    pending = other.pending | retained.pending
+    retained.pending = {question: answer for question, answer in pending.items() if question not in retained.counted}
+    other.delete()
+    retained.save(update_fields=["pending", "counted"])
+
+
 def register_rules() -> None:
     for label in ("Firm_sections", "Firm_capabilities", "MembershipGap"):
         register(f"members.{label}.firm", Stay(DETAILS))
     register("members.FirmReview.firm", Stay("append-only; the member's history shows those of both records"))
     register("members.DirectoryEntry.firm", Stay("publishing rebuilds it"))
     register("members.PublishedReturn.firm", Stay("they follow the responses"))
+    register("members.VerdictBallot.firm", OnePer(fields=("round",), settle=join_ballots, is_confidential=True))
     register("members.Firm.merged_into", Move(is_confidential=True))
     register("members.RegistrationDraft.firm", Move(is_confidential=True))
     register("members.Enquiry.firm", Move(is_confidential=True))

@@ -10,5 +10,5 @@ from members.models.invitation import RepresentativeInvitation
 from members.models.membership import Channel, MembershipGap
 from members.models.network import JointAction, Network, NetworkMember
 from members.models.registration import FirmDocument, RegistrationDraft
-from members.models.returns import FirmReturn, PublishedReturn, ReturnRound
+from members.models.returns import FirmReturn, PublishedReturn, ReturnRound, VerdictBallot
 from members.models.review import FirmChange, FirmReview, ReviewReason

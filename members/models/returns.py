@@ -28,6 +28,9 @@ class ReturnRound(models.Model):
     filed the year before too, and what they have more of ``aggregates.GROWING`` than then; empty for none. Both follow
     every single return and are never public: public pages read ``published``, a ``members.snapshots.Snapshot``, with
     the year itself. ``sections`` holds by id the names and order of the sections as they were when returns were filed.
+
+    ``verdict``: the counted answers of the members' verdict; show them only through ``members.verdict.tallies()``.
+    ``sales_growth``: the same firms' change in percent, by amount, where it is public; None until both years closed.
     """
 
     year = models.OneToOneField(
@@ -42,6 +45,8 @@ class ReturnRound(models.Model):
     sections = models.JSONField(default=dict, editable=False)
     growth = models.JSONField(default=list, editable=False)
     published = models.JSONField(default=dict, db_default={}, editable=False)
+    verdict = models.JSONField(default=dict, db_default={}, editable=False)
+    sales_growth = models.JSONField(null=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
     objects = ReturnRoundQuerySet.as_manager()
@@ -187,3 +192,24 @@ class PublishedReturn(models.Model):
 
     def __str__(self):
         return f"{self.round_id}/{self.firm_id}/{self.first}"
+
+
+class VerdictBallot(models.Model):
+    """A firm's part in the members' verdict while a survey is open. It has no admin, history or audit entries.
+
+    ``pending``: answers that wait for a batch, by question. ``counted``: the questions whose answers are in the totals.
+    """
+
+    round = models.ForeignKey(ReturnRound, on_delete=models.CASCADE, related_name="ballots")
+    firm = models.ForeignKey(Firm, on_delete=models.CASCADE, related_name="+")
+    pending = models.JSONField(default=dict)
+    counted = models.JSONField(default=list)
+
+    class Meta:
+        verbose_name = _("members’ verdict")
+        verbose_name_plural = _("members’ verdict")
+        default_permissions = ()
+        constraints = [once(["round", "firm"], "verdictballot_once")]
+
+    def __str__(self):
+        return f"{self.round_id}/{self.firm_id}"

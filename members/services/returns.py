@@ -10,8 +10,10 @@ from members.aggregates import cell_of, measured, moved
 from members.models import Firm, FirmReturn, ReturnRound
 from members.notices.returns import tell_of_change
 from members.services.growth import count_growth, returns_around
+from members.services.sales_growth import publish_sales_growth
 from members.services.snapshots import publish_snapshot
 from members.services.states import lock_firm
+from members.services.verdict import count_verdict
 from persian import clock
 from persian.digits import localised
 from persian.jalali import format_day, today
@@ -102,6 +104,7 @@ def close_round(*, return_round, by, closed_on=None):
 
     Keeps how many firms were asked, because firms come and go. Raises ValidationError when it is closed already.
     """
+    list(ReturnRound.objects.select_for_update(of=("self",)).order_by("year__year").only("pk"))  # in filing's order
     return_round = lock_round(return_round)
     require_open(return_round)
     return_round.closed_on = closed_on or today()
@@ -110,8 +113,10 @@ def close_round(*, return_round, by, closed_on=None):
     record_change(return_round, by=by, old=OPEN, new=CLOSED)
     if return_round.closed_on < return_round.due_on:
         tell_of_change(return_round, version=CLOSED)
-    if publish_snapshot(return_round):
-        return_round.refresh_from_db(fields=["published"])
+    publish_snapshot(return_round)
+    count_verdict(return_round)
+    publish_sales_growth()
+    return_round.refresh_from_db(fields=["published", "verdict", "sales_growth"])
     return return_round
 
 

@@ -10,6 +10,8 @@ from django.db import transaction
 from filing.services import claim_key, record_change
 from members.aggregates import measured
 from members.models import FirmReturn, PublishedReturn, ReturnRound
+from members.services.sales_growth import publish_sales_growth
+from members.services.verdict import count_verdict
 from members.snapshots import (
     Snapshot,
     Version,
@@ -68,6 +70,9 @@ def publish_due_snapshots() -> None:
 
     due = [survey for survey in surveys if survey.sums and snapshot_of(survey).day != today().isoformat()]
     do_each("survey snapshots", due, publish)
+    do_each("survey snapshots", [survey for survey in surveys if survey.is_open], count_verdict)
+    if any(not survey.is_open and survey.sales_growth is None for survey in surveys[1:]):
+        publish_sales_growth()
 
 
 def publish_opening_snapshot(return_round: ReturnRound, *, day: dt.date) -> None:
@@ -84,11 +89,11 @@ def publish_opening_snapshot(return_round: ReturnRound, *, day: dt.date) -> None
         growth=return_round.growth,
         growth_basis=[1, snapshot_of(previous).number if previous else 0],
     )
-    return_round.published = {}
+    return_round.published, return_round.sales_growth = {}, None
     if opening.total():
         _store(return_round, _filed_versions(return_round, 1))
         return_round.published = asdict(opening)
-    return_round.save(update_fields=["published"])
+    return_round.save(update_fields=["published", "sales_growth"])
 
 
 def count_unpublished(return_round: ReturnRound) -> int:

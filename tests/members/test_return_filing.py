@@ -261,7 +261,7 @@ def test_the_page_asks_the_same_number_of_questions_whatever_was_filed(
     client.get(path(firm))
 
     for round_of_corrections in range(2):
-        with django_assert_num_queries(8):
+        with django_assert_num_queries(9):
             client.get(path(firm))
         client.post(path(firm), TYPED | {"staff": "20", "seen_version": str(round_of_corrections + 1)})
 

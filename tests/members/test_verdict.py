@@ -1,0 +1,133 @@
+"""The members' verdict is counted in batches, and nobody sees how a single firm answered."""
+
+import pytest
+from django.urls import reverse
+
+from filing.models import StateChange
+from members.models import FirmReturn, ReturnRound, VerdictBallot
+from members.services.merging import merge_firms
+from members.services.returns import close_round
+from members.services.verdict import count_verdict, record_verdict
+from members.verdict import Tally, tallies
+from post.tasks import clock
+from tests.members import build_firms
+
+pytestmark = pytest.mark.django_db
+FIGURES = {"staff": "12", "women": "5", "graduates": "8", "sales_band": "over_200", "local_sales": "0", "exports": "0"}
+
+
+def answer(*answers, question="heard", **fields):
+    firms = [build_firms.firm(active_since=build_firms.LONG_AGO, **fields) for _answer in answers]
+    for firm, given in zip(firms, answers, strict=True):
+        record_verdict(firm=firm, return_round=build_firms.return_round(), answers={question: given})
+    return firms
+
+
+def published():
+    clock.jobs()["survey snapshots"]()
+    return tallies(ReturnRound.objects.get().verdict)
+
+
+@pytest.fixture
+def form_page(client, firm_a):
+    firm = build_firms.firm(active_since=build_firms.LONG_AGO)
+    build_firms.representative(firm, firm_a)
+    build_firms.return_round()
+    client.force_login(firm_a)
+    return "/en" + reverse("members:firm_return", args=[firm.tracking_code, 1403])
+
+
+def test_the_questions_are_optional_and_an_answer_can_be_changed_or_withdrawn_until_it_is_counted(client, form_page):
+    assert client.post(form_page, FIGURES).status_code == 302
+    assert not VerdictBallot.objects.exists()
+    entries = StateChange.objects.count()
+
+    client.post(
+        form_page, FIGURES | {"verdict-heard": "agree", "verdict-skills": "agree", "verdict-customers": "agree"}
+    )
+    client.post(form_page, FIGURES | {"verdict-heard": "disagree", "verdict-skills": "none"})
+
+    assert VerdictBallot.objects.get().pending == {"heard": "disagree", "customers": "agree"}
+    assert (StateChange.objects.count(), FirmReturn.history.count()) == (entries, 1)
+
+
+@pytest.mark.parametrize("mistake", [{"women": "99"}, {"verdict-skills": "perhaps"}])
+def test_a_refused_form_keeps_the_answers_and_saves_nothing(client, form_page, mistake):
+    response = client.post(form_page, FIGURES | {"verdict-heard": "disagree"} | mistake)
+
+    assert (response.status_code, response.context["verdict"]["heard"].value()) == (422, "disagree")
+    assert not VerdictBallot.objects.exists()
+    assert not FirmReturn.objects.exists()
+
+
+def test_a_counted_answer_is_erased_and_not_asked_again(client, form_page):
+    client.post(form_page, FIGURES | {"verdict-heard": "disagree"})
+    answer("disagree", "disagree", "agree", "agree", "agree")
+    assert published() == [Tally("heard", 6, 3, 0, 3)]
+
+    client.post(form_page, FIGURES | {"verdict-heard": "agree"})
+
+    page = client.get(form_page).text
+    assert ("verdict-heard" in page, "verdict-skills" in page) == (False, True)
+    assert [ballot.pending for ballot in VerdictBallot.objects.all()] == [{}] * 6
+
+
+def test_each_question_moves_only_by_five_new_firms():
+    first = answer(*["agree"] * 4)
+    answer("agree", question="skills")
+    assert published() == []
+    first += answer("agree")
+    assert published() == [Tally("heard", 5, 5, 0, 0)]
+
+    for firm in first:
+        record_verdict(firm=firm, return_round=build_firms.return_round(), answers={"heard": "disagree"})
+    answer(*["disagree"] * 4)
+    assert published() == [Tally("heard", 5, 5, 0, 0)]
+    answer("disagree")
+    assert published() == [Tally("heard", 10, 5, 0, 5)]
+
+
+def test_closing_counts_a_last_batch_and_discards_what_is_too_few(staff):
+    firms = answer(*["agree"] * 5) + answer("disagree", question="skills")
+
+    survey = close_round(return_round=build_firms.return_round(), by=staff)
+
+    assert survey.verdict == {"heard": {"agree": 5}}
+    assert not record_verdict(firm=firms[0], return_round=survey, answers={"skills": "agree"})
+    assert not VerdictBallot.objects.exists()
+
+
+def test_sample_firms_do_not_fill_a_real_batch():
+    answer("agree")
+    answer(*["agree"] * 4, is_sample=True)
+
+    assert published() == []
+
+
+def test_a_small_count_is_hidden_with_the_next_smallest():
+    counts = {"heard": {"agree": 20, "neutral": 6, "disagree": 1}, "skills": {"agree": 4}}
+
+    assert tallies(counts) == [Tally("heard", 27, 20, None, None)]
+
+
+def test_staff_see_the_public_totals_and_cannot_answer_for_a_firm(client, staff):
+    firms = answer(*["agree"] * 6, "neutral", "neutral", "neutral", "disagree")
+    published()
+    client.force_login(staff)
+
+    survey = client.get(reverse("admin:members_returnround_change", args=[ReturnRound.objects.get().pk]))
+    entry = client.get(reverse("admin:members_firm_survey", args=[firms[0].pk, 1403]))
+
+    assert [counts for _statement, counts in survey.context["verdict"]] == [[10, 6, None, None]]
+    assert (entry.status_code, "verdict-" in entry.text) == (200, False)
+
+
+def test_a_merged_firm_is_not_counted_again(staff):
+    counted = answer(*["agree"] * 5)
+    count_verdict(build_firms.return_round())
+    (keep,) = answer("disagree")
+
+    merge_firms(keep=keep, duplicate=counted[0], by=staff)
+
+    ballot = VerdictBallot.objects.get(firm=keep)
+    assert (ballot.pending, ballot.counted) == ({}, ["heard"])
