@@ -60,7 +60,7 @@ def test_each_language_has_its_direction_and_a_link_to_the_other(client, db):
 
     assert '<html lang="fa" dir="rtl">' in persian
     assert '<html lang="en" dir="ltr">' in english
-    assert 'href="/en/accounts/login/?next=/admin/" lang="en" hreflang="en" >English</a>' in persian
+    assert 'href="/en/accounts/login/?next=/en/admin/" lang="en" hreflang="en" >English</a>' in persian
     assert 'href="/accounts/login/" lang="fa" hreflang="fa" >فارسی</a>' in english
 
 
