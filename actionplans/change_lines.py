@@ -13,7 +13,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext
+from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 
 from actionplans import measures
 from actionplans.snapshots import ACTIVITIES, BUDGET, INDICATORS, MODELS, NOT_RECORDED, PLAN, Change, Row, id_of
@@ -24,7 +24,7 @@ from persian.numbers import DASH, number, rial, with_percent_sign
 from persian.pairs import in_language
 
 LABELS = {
-    "start": gettext_lazy("Start date"),
+    "start": pgettext_lazy("of an activity", "Start date"),
     "finish": gettext_lazy("Finish date"),
     "profile": gettext_lazy("Progress profile"),
     "institution": gettext_lazy("Funded by"),

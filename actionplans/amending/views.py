@@ -15,10 +15,10 @@ from actionplans.detail.proposals import last_proposal
 from actionplans.editing.workspace import MAY_PROPOSE
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.planning.asking import weights_asked
-from actionplans.planning.proposing import back_to_meeting
 from actionplans.services.amendments import proposal_texts
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
+from council.proposal_links import back_to_proposal
 
 Act = PlanProposal.Act
 
@@ -45,7 +45,7 @@ def plan_stop(request, pk):
                 request, _("Stopping the plan has been proposed. It takes effect when the decision is adopted.")
             )
             if str(decision.pk) == asked:
-                return back_to_meeting(decision)
+                return back_to_proposal(decision)
             return redirect("admin:actionplans_actionplan_change", plan.pk)
     context = framed(ActionPlan)(request, plan=plan, title=_("Propose stopping the plan"), form=form)
     return render(request, "admin/actionplans/stop.html", context)

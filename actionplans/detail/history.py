@@ -206,7 +206,7 @@ class CouncilHistory:
             title = _("Approved by the council") if is_approval else _("Amended by the council")
         decision.open_to(self.user)
         reason = "" if decision.is_closed or proposal is None else proposal.reason
-        midnight = dt.datetime.combine(decision.adopted_on, dt.time.min, timezone.get_default_timezone())
+        midnight = dt.datetime.combine(decision.decided_on, dt.time.min, timezone.get_default_timezone())
         return Event(
             decision.recorded_at or midnight,
             title,

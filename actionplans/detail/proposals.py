@@ -10,19 +10,17 @@ from django.utils.translation import gettext as _
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
 from council.models import Decision
+from council.proposal_links import proposal_url
 from persian.jalali import format_day
 
 
 def decision_url(decision: Decision, user: Any) -> str:
     """The decision in its meeting, or its vote by correspondence; empty if the user cannot open that."""
-    item = decision.agenda_item
-    if not user.has_perms(["council.view_decision", "council.view_meeting"]):
+    if not user.has_perm("council.view_decision"):
         return ""
-    if item.meeting.is_between and user.has_perm("council.adopt_decision"):
-        return reverse("admin:council_decision_ballot", args=[decision.pk])
-    if item.meeting.is_between or not user.has_perm("council.change_meeting"):
-        return reverse("admin:council_decision_change", args=[decision.pk])
-    return f"{reverse('admin:council_meeting_board', args=[item.meeting_id])}?item={item.pk}#dec-{decision.pk}"
+    if user.has_perms(["council.adopt_decision", "council.change_meeting"]):
+        return proposal_url(decision)
+    return reverse("admin:council_decision_change", args=[decision.pk])
 
 
 def agenda_name(decision: Decision) -> str:
@@ -40,7 +38,7 @@ def last_proposal(plan: ActionPlan) -> Any:
 
     A rejected amendment can be proposed again, and a plan whose approval was rejected needs a way back to a draft.
     """
-    proposal = plan.proposals.select_related("decision__agenda_item__meeting__year").order_by("-pk").first()
+    proposal: Any = plan.proposals.select_related("decision__agenda_item__meeting__year").order_by("-pk").first()
     if proposal is None or proposal.decision.state == Decision.State.ADOPTED:
         return None
     proposal.is_rejected = proposal.decision.state == Decision.State.REJECTED

@@ -98,9 +98,10 @@ class RowForm(forms.Form):
     """The plan or one of its rows. ``row`` holds the values that the form starts from."""
 
     hides_optional = True
+    use_required_attribute = False
 
     def __init__(self, *args: Any, kind: str, key: str, row: Row, mode: Mode, year: ProgramYear, **kwargs: Any) -> None:
-        super().__init__(*args, use_required_attribute=False, **kwargs)
+        super().__init__(*args, **kwargs)
         self.kind, self.key, self.row, self.mode, self.year = kind, key, row, mode, year
         for name in editable_fields(kind, mode, row):
             self.fields[name] = form_field(kind, name)

@@ -28,7 +28,7 @@ class ReviewForm(AgendaForm):
 
     def __init__(self, *args: Any, workspace: Workspace, routes: Routes, user: Any, decision: str, **kwargs: Any):
         """``decision``: the id of the proposal from whose meeting the user came, if any."""
-        super().__init__(*args, use_required_attribute=False, **kwargs)
+        super().__init__(*args, **kwargs)
         self.plan, self.pending = workspace.plan, workspace.pending
         self.others: dict[str, ActionPlan] = {}
         if routes.corrections:

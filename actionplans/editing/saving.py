@@ -41,9 +41,10 @@ from filing.versions import RowChanged
 @transaction.atomic
 def add_plan(*, year: ProgramYear, values: Row, changes: list[Change], by: Any) -> ActionPlan:
     """A new draft. Unless the user chose a number, it takes the next one that is free now."""
-    plan = ActionPlan(**attributes(PLAN, values))
+    columns = attributes(PLAN, values)
     if not any(change.key == PLAN and change.field == "number" for change in changes):
-        plan.number = None
+        del columns["number"]
+    plan = ActionPlan(**columns)
     draft = Draft(plan, sections=values["sections"], partners=values["partners"])
     write_draft(hold_open_year(year), draft, by)
     write_changes(plan, [change for change in changes if change.key != PLAN], by)

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -22,11 +23,13 @@ from actionplans.editing.routes import Routes, sort_changes
 from actionplans.editing.saving import add_plan, save_edit
 from actionplans.editing.workspace import Mode, Workspace, may_edit, merge, open_new_plan, open_plan, reopened
 from actionplans.models import ActionPlan, PlanProposal
-from actionplans.planning.proposing import back_to_meeting
 from actionplans.snapshots import PLAN, Change, Snapshot, diff
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in
 from council.models import Decision, ProgramYear
+from council.proposal_links import back_to_proposal
+from filing import idempotency
+from filing.services import claim_key
 from filing.versions import TRIES, RowChanged
 from persian.digits import sent_number
 from persian.jalali import today
@@ -57,13 +60,24 @@ def plan_add(request: HttpRequest) -> HttpResponse:
         return outdated_form(request)
     editor = Editor(workspace.plan, seen, request.POST)
     if editor.is_valid() and "add" not in request.POST:
-        values = editor.values()
         with refusal_in(editor.form):
-            changes = diff(seen.snapshot, values)
-            plan = add_plan(year=editor.form.year, values=values[PLAN], changes=changes, by=request.user)
+            key = add_once(request, editor)
             messages.success(request, _("The plan was saved as a draft."))
-            return redirect(PLAN_PAGE, plan.pk)
+            return redirect(PLAN_PAGE, key)
     return edit_page(request, workspace, editor)
+
+
+@transaction.atomic
+def add_once(request: HttpRequest, editor: Editor) -> str:
+    """The primary key of the new plan; of the same plan if this form was sent before."""
+    action = "add actionplans.actionplan"
+    claim, is_first = claim_key(key=idempotency.one_post(request, action), action=action, user=request.user)
+    if is_first:
+        values = editor.values()
+        changes = diff(editor.seen.snapshot, values)
+        claim.result = str(add_plan(year=editor.form.year, values=values[PLAN], changes=changes, by=request.user).pk)
+        claim.save(update_fields=["result"])
+    return str(claim.result)
 
 
 @for_who_may("actionplans.change_actionplan")
@@ -210,7 +224,7 @@ def saved(request: HttpRequest, plan: ActionPlan, routes: Routes, decision: Deci
     elif routes.is_revised:
         messages.success(request, _("The proposal was withdrawn."))
     if decision and str(decision.pk) == request.GET.get("decision"):
-        return back_to_meeting(decision)
+        return back_to_proposal(decision)
     return redirect("admin:actionplans_actionplan_history", plan.pk)
 
 
@@ -255,6 +269,7 @@ def edit_page(
         editor=editor,
         form=editor.form,
         problems=problems,
+        once_key=request.POST.get(idempotency.FIELD) or idempotency.new_key(),
         is_adding_row="add" in request.POST,
         conflicts=[(" · ".join(filter(None, [one.label, one.where])), one.old, one.new) for one in lines],
         pending_link=workspace.pending and agenda_link(workspace.pending.decision, request.user),

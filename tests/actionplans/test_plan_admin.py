@@ -77,6 +77,15 @@ def test_a_taken_number_and_dates_outside_the_year_are_refused_while_the_plan_is
     assert ActionPlan.objects.count() == 1
 
 
+def test_the_form_that_adds_a_plan_adds_one_when_it_is_sent_twice(desk, draft):
+    page = desk.get(ADD)
+    desk.cookies.pop("csrftoken")  # so that the second post is not answered from the first
+
+    first, second = (submit(desk, page, title="برنامه") for _time in range(2))
+
+    assert (first.url, ActionPlan.objects.count()) == (second.url, 2)
+
+
 def test_without_a_year_adding_leads_to_opening_one(desk):
     assert desk.get(ADD).url == reverse("admin:actionplans_planning")
 

@@ -34,6 +34,7 @@ def may(model_admin, root, what):
 
 # Pages of their own: a visit and an import carry a key, of a round and of new figures the rules allow no second row.
 OWN_PAGES = {"SupervisionVisitAdmin", "ImportJobAdmin", "ReturnRoundAdmin", "CaseFiguresAdmin"}
+OWN_PAGES |= {"ActionPlanAdmin"}  # its editor has a key and compares values: tests/actionplans/test_plan_admin.py
 
 
 def test_every_form_that_writes_is_one_of_the_common_kind(root):
