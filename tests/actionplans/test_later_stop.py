@@ -65,9 +65,10 @@ def test_its_lead_institution_reports_until_the_stop(client, stopping, days_left
 
 def test_it_can_be_amended_until_the_stop_but_not_stopped_again(client, staff, stopping, days_left):
     client.force_login(staff)
-    pages = [client.get(reverse(f"admin:actionplans_{act}", args=[stopping.pk])) for act in ("amend", "stop")]
+    build.meeting(held_on=today(), year=stopping.year)
+    editor, stop = (client.get(reverse(f"admin:actionplans_{page}", args=[stopping.pk])) for page in ("edit", "stop"))
 
-    assert [page.status_code for page in pages] == [200 if days_left else 404, 404]
+    assert (editor.context["mode"], stop.status_code) == ("amend" if days_left else "details", 404)
     if days_left:
         build_plans.decide(stopping.year, (stopping, Act.AMEND, {"title": "تازه"}), day=today(), by=staff)
         assert (ActionPlan.objects.get().title, ActionPlan.objects.get().weight) == ("تازه", Decimal(100))
