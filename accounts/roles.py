@@ -10,6 +10,7 @@ SUPERVISOR = "technical supervisor"
 FACILITATOR = "facilitator"
 STAFF = "industrial-towns staff"
 ADMINISTRATOR = "administrator"
+TREASURER = "treasurer"
 
 WORDS = {
     FACILITATOR: _("facilitator"),
@@ -17,15 +18,17 @@ WORDS = {
     STAFF: _("industrial parks staff"),
     COUNCIL_MEMBER: _("council member"),
     ADMINISTRATOR: _("administrator"),
+    TREASURER: _("treasurer"),
     FIRM_REPRESENTATIVE: _("firm representative"),
 }
-ADMIN_ROLES = (FACILITATOR, SUPERVISOR, STAFF, COUNCIL_MEMBER, ADMINISTRATOR)  # these open the admin
+ADMIN_ROLES = (FACILITATOR, SUPERVISOR, STAFF, COUNCIL_MEMBER, ADMINISTRATOR, TREASURER)  # these open the admin
 DESCRIPTIONS = {
     FACILITATOR: _("Drafts plans, runs meetings and reports progress."),
     SUPERVISOR: _("Verifies the progress that others report."),
     STAFF: _("Does what a facilitator does, and also approves members and manages seats and voting rules."),
     COUNCIL_MEMBER: _("Reads the council’s drafts and confidential papers, and scores ideas."),
     ADMINISTRATOR: _("Manages users and their roles."),
+    TREASURER: _("Sets the network’s dues and records payments."),
     FIRM_REPRESENTATIVE: _("Manages a member’s own profile. Has no access to the admin."),
 }
 
@@ -123,8 +126,12 @@ RUN_THE_PLANS = _all("actionplans.actionplan", "actionplans.activity", "actionpl
     "actionplans.propose_funding", "actionplans.add_payment", "actionplans.reverse_payment",
     "council.add_programyear", "council.approve_year", "council.start_year", "council.close_year",
 }  # fmt: skip
+MANAGE_DUES = _view("dues.feeschedule", "dues.charge", "dues.payment", "dues.receipt") | {
+    "dues.add_feeschedule", "dues.change_feeschedule", "dues.add_payment",
+}  # fmt: skip
 
 ROLES = {
+    TREASURER: MANAGE_DUES,
     FIRM_REPRESENTATIVE: set(),
     COUNCIL_MEMBER: READ_THE_COUNCIL
     | READ_THE_PLANS
@@ -157,6 +164,7 @@ ROLES = {
     | RUN_THE_COURSES
     | RUN_THE_NEEDS
     | WRITE_TO_MEMBERS
+    | MANAGE_DUES
     | READ_THE_FINDINGS
     | RUN_THE_FINDINGS
     | CHECK_THE_CASES
@@ -177,6 +185,7 @@ ROLES = {
     | RUN_THE_COURSES
     | RUN_THE_NEEDS
     | WRITE_TO_MEMBERS
+    | MANAGE_DUES
     | READ_THE_FINDINGS
     | RUN_THE_FINDINGS
     | RUN_THE_IDEAS

@@ -48,6 +48,7 @@ FOOTER = (
     Entry(pgettext_lazy("menu", "Handover"), "handover:scorecard"),
     Entry(_("Jobs and internships"), "trainings:job_list"),
     Entry(_("My courses"), "trainings:mine"),
+    Entry(_("Membership dues"), "dues:totals"),
     Entry(_("Open data"), "opendata:data_index"),
     Entry(_("Contact us"), "council:contact"),
     Entry(_("Privacy"), "council:privacy"),

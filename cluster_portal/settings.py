@@ -79,6 +79,7 @@ INSTALLED_APPS = [
     "ideas",
     "handover",
     "notices",
+    "dues",
     "reports",
     "editions",
     "opendata",

@@ -42,6 +42,7 @@ urlpatterns = [
         path("market/", include("market.urls")),
         path("ideas/", include("ideas.urls")),
         path("handover/", include("handover.urls")),
+        path("dues/", include("dues.urls")),
         path("notices/", include("notices.urls")),
         path("progress/", include("actionplans.urls")),
         path("progress/", include("editions.urls")),

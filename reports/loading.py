@@ -21,6 +21,7 @@ from council import loading as council_part
 from council.loading import Context, DataFile, DataFileError, files
 from council.loading.reported import text_path
 from council.models import Cluster, Source
+from dues import sample as dues_part
 from filing.loading import remove_files
 from filing.models import StateChange
 from filing.services import record_change
@@ -187,7 +188,7 @@ def remove_sample():
     Gives (plans, files, accounts deleted, accounts emptied). Raises SampleInUseError, and then nothing is removed.
     """
     try:
-        first = (*LAST, *LATER, notices_part, handover_part, ideas_part, market_part)
+        first = (*LAST, *LATER, dues_part, notices_part, handover_part, ideas_part, market_part)
         papers = [file_id for part in first for file_id in part.remove_sample()]
         papers += [*trainings_part.remove_courses(), *members_part.remove_firms()]
         plans, file_ids = plans_part.remove_plans()

@@ -41,6 +41,7 @@ from persian.jalali import today
 from post.models import Message, SetAside
 from search.pages import refresh_pages
 from tests import build
+from tests.dues import build_dues
 from tests.editions import rows as edition_rows
 from tests.handover import rows as handover_rows
 from tests.ideas import rows as ideas_rows
@@ -171,6 +172,7 @@ def make_world(cast):
         **{f"trainings:firm_{name} number": 1 for name in ("withdraw", "accept")},
         "admin:trainings_course_act act": "begin",
         **{f"admin:trainings_learner_{name} pk": course.enrolments.get().learner_id for name in ("address", "erase")},
+        **build_dues.rows(cast, firm, course),
         **notice_rows.rows(cast, firm),
         **open_rows.rows(plan, activity, meeting, firm, institution),
         "ending": "csv",

@@ -104,6 +104,13 @@ MEMBERS = Group(
     ),
     Entry(view(_("Applications"), "admin:members_review_queue", "members.review_firm")),
     Entry(
+        rows(_("Dues"), "dues.charge", _("Set a yearly fee, and each member’s balance appears here.")),
+        rows(_("Bank receipts"), "dues.receipt", _("The bank receipts that members send appear here.")),
+        rows(_("Payments"), "dues.payment", _("Open a member’s dues to record a payment.")),
+        view(_("Course fees"), "admin:dues_course_list", "dues.view_payment", "trainings.view_enrolment"),
+        rows(_("Yearly fees"), "dues.feeschedule", _("The network sets a fee for each size of member.")),
+    ),
+    Entry(
         rows(_("Networks"), "members.network", _("A network is a group of members who work together.")),
         rows(_("Officers"), "handover.networkofficer", _("People who act for a network appear here.")),
     ),

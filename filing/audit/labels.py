@@ -54,6 +54,7 @@ WORDS: dict[str, Any] = {
     "proposed": _("proposed"),
     "approved": _("approved"),
     "reversed": _("reversed"),
+    "fee recalculated": _("fee recalculated"),
     "exported": _("exported"),
     "invited": _("invited"),
     "edited by staff": _("details changed by staff"),

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from council.models import ProgramYear
-from ops.demo import closing, handover, market, meetings, members, plans, progress, trainings
+from ops.demo import closing, dues, handover, market, meetings, members, plans, progress, trainings
 from ops.demo.context import Demo
 
 # For each year after the sample's last, up to the current one. A step writes nothing that lies after today.
@@ -21,6 +21,7 @@ EACH_YEAR: list[Callable[[Demo, ProgramYear], None]] = [
     progress.read_indicators,
     progress.lock_months,
     plans.pay_budgets,
+    dues.collect_dues,
     handover.assess_readiness,
 ]
 
@@ -30,6 +31,7 @@ TODAY: list[Callable[[Demo], None]] = [
     members.decide_old_applications,
     members.receive_applications,
     market.decide_old_cases,
+    dues.leave_work_for_the_treasurer,
     handover.move_duties_on,
     meetings.call_next_meeting,
     meetings.fail_one_invitation,

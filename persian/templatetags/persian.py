@@ -13,6 +13,7 @@ from persian.numbers import file_size as _file_size
 from persian.numbers import number, with_percent_sign
 from persian.numbers import percent as _percent
 from persian.numbers import rial as _rial
+from persian.numbers import rial_in_words as _rial_in_words
 from persian.pairs import persian_mark
 
 register = template.Library()
@@ -58,6 +59,11 @@ def percent_sign(text):
 def rial(value):
     """Whole rials with their unit; a dash when there are none."""
     return _rial(value)
+
+
+@register.filter
+def rial_in_words(value):
+    return _rial_in_words(value)
 
 
 @register.filter

@@ -1,0 +1,133 @@
+"""The page of one member's dues or one learner's course fee, and the lists of course fees."""
+
+from functools import partial
+from typing import Any
+
+from django.contrib import messages
+from django.contrib.auth.decorators import permission_required
+from django.core.exceptions import PermissionDenied
+from django.db.models import Count, OuterRef, Q
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from core.admin.pages import REFUSED, for_who_may, framed
+from core.forms.errors import refusal_in, refusal_told
+from dues import services
+from dues.balances import OWES_COURSE_FEE, Account, Subject, account_of, accounts_of
+from dues.forms import PaymentForm, ReasonForm, WaiverForm
+from dues.models import Charge, Payment, Receipt, sum_of
+from persian.jalali import today
+from trainings.models import Course, Enrolment
+
+MAY_RECORD = "dues.add_payment"
+MAY_SEE_COURSE_FEES = ("dues.view_payment", "trainings.view_enrolment")
+frame = framed(Charge)
+
+
+class AccountPage:
+    """The forms of the page. A posted button named ``act`` says which one was sent; the others stay unbound."""
+
+    def __init__(self, request: HttpRequest, subject: Subject) -> None:
+        self.request, self.account = request, account_of(subject)
+        self.posted = request.POST.get("act", "")
+        self.receipts = list(subject.receipts.select_related("file")) if isinstance(subject, Charge) else []
+        self.actions: dict[str, tuple[Any, Any, str]] = {}
+        if request.user.has_perm(MAY_RECORD):
+            self.add_actions(self.account)
+
+    def add_actions(self, account: Account) -> None:
+        subject, amount = account.subject, {"amount": account.outstanding or None}
+        pay, waive = partial(services.record_payment, subject=subject), partial(services.waive, subject=subject)
+        self.add("pay", PaymentForm, pay, _("The payment was recorded."), amount | {"paid_on": today()})
+        self.add("waive", WaiverForm, waive, _("The amount was waived."), amount)
+        for payment in account.payments:
+            reverse = partial(services.reverse_payment, payment=payment)
+            self.add(f"reverse{payment.pk}", ReasonForm, reverse, _("The entry was reversed."))
+        for receipt in self.receipts:
+            reject = partial(services.reject_receipt, receipt=receipt)
+            self.add(f"reject{receipt.pk}", ReasonForm, reject, _("The receipt was rejected."))
+            confirm = partial(services.confirm_receipt, receipt=receipt)
+            self.actions[f"confirm{receipt.pk}"] = (None, confirm, _("The receipt was confirmed."))
+        if isinstance(subject, Charge):
+            resize = partial(services.use_current_size, charge=subject)
+            self.actions["resize"] = (None, resize, _("The fee was recalculated."))
+
+    def add(self, name: str, form: Any, service: Any, done: str, initial: dict[str, Any] | None = None) -> None:
+        data = self.request.POST if name == self.posted else None
+        self.actions[name] = (form(data, prefix=name, initial=initial), service, done)
+
+    def form(self, name: str, *, is_possible: bool) -> Any:
+        """A form that was posted stays on the page with its errors, even if its action is no longer possible."""
+        return self.actions[name][0] if name in self.actions and (is_possible or name == self.posted) else None
+
+    def act(self) -> bool:
+        """Run the posted action. Returns False if its form must be shown again."""
+        if not self.actions:
+            raise PermissionDenied
+        if self.posted not in self.actions:
+            return False
+        form, service, done = self.actions[self.posted]
+        if form is not None and not form.is_valid():
+            return False
+        with refusal_told(self.request) if form is None else refusal_in(form, at_fields=True):
+            service(by=self.request.user, **({} if form is None else form.cleaned_data))
+            messages.success(self.request, done)
+        return form is None or not form.errors
+
+    def respond(self, **context: Any) -> HttpResponse:
+        if self.request.method == "POST" and self.act():
+            return redirect(self.request.path)
+        is_owed = self.account.balance > 0
+        context |= {
+            "account": self.account,
+            "may_record": bool(self.actions),
+            "pay_form": self.form("pay", is_possible=is_owed),
+            "waiver_form": self.form("waive", is_possible=is_owed),
+            "payments": [
+                (one, self.form(f"reverse{one.pk}", is_possible=not one.is_reversed)) for one in self.account.payments
+            ],
+            "receipts": [
+                (one, self.form(f"reject{one.pk}", is_possible=one.state == Receipt.State.PENDING))
+                for one in self.receipts
+            ],
+        }
+        status = REFUSED if self.request.method == "POST" else 200
+        return render(self.request, "admin/dues/account.html", frame(self.request, **context), status=status)
+
+
+@for_who_may("dues.view_charge")
+def charge_page(request: HttpRequest, object_id: str) -> HttpResponse:
+    if not (object_id.isascii() and object_id.isdecimal()):
+        raise Http404
+    charge = get_object_or_404(Charge.objects.select_related("schedule", "firm"), pk=object_id)
+    if charge.merged_into_id:
+        return redirect("admin:dues_charge_change", charge.merged_into_id)
+    return AccountPage(request, charge).respond(title=charge.firm, charge=charge)
+
+
+@for_who_may(MAY_SEE_COURSE_FEES)
+def enrolment_page(request: HttpRequest, pk: int) -> HttpResponse:
+    enrolment = get_object_or_404(Enrolment.objects.select_related("course", "learner"), pk=pk)
+    return AccountPage(request, enrolment).respond(title=enrolment.learner, enrolment=enrolment)
+
+
+@require_safe
+@permission_required(MAY_SEE_COURSE_FEES, raise_exception=True)
+def course_list(request: HttpRequest) -> HttpResponse:
+    received = Payment.objects.counting().filter(enrolment__course=OuterRef("pk"), is_waiver=False)
+    has_money = Q(fee__gt=0) | Q(pk__in=Payment.objects.values("enrolment__course"))
+    courses = Course.objects.filter(has_money).exclude(state=Course.State.DRAFT).order_by("-pk")
+    learners = Count("enrolments", filter=Q(enrolments__state__in=OWES_COURSE_FEE))
+    courses = courses.annotate(learners=learners, received=sum_of(received))
+    return render(request, "admin/dues/courses.html", frame(request, title=_("Course fees"), courses=courses))
+
+
+@require_safe
+@permission_required(MAY_SEE_COURSE_FEES, raise_exception=True)
+def course_page(request: HttpRequest, pk: int) -> HttpResponse:
+    course = get_object_or_404(Course, pk=pk)
+    enrolments = list(course.enrolments.select_related("course", "learner").order_by("number"))
+    accounts = [account for account in accounts_of(enrolments) if account.fee or account.payments]
+    return render(request, "admin/dues/course.html", frame(request, title=course, accounts=accounts))

@@ -1,0 +1,182 @@
+"""Admin lists: members' dues with the arrears, receipts to confirm, payments and the yearly fees."""
+
+from typing import Any
+
+from django.contrib import admin
+from django.core.exceptions import PermissionDenied
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.urls import path
+from django.utils.html import format_html
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from core.admin.admin import JalaliModelAdmin, ListedAdmin, choice_filter, column, isolated
+from dues import services
+from dues.admin import accounts
+from dues.balances import year_totals
+from dues.importing import blank_payments, payments_importer
+from dues.models import Charge, FeeSchedule, Payment, Receipt
+from filing.versions import VersionedAdmin
+from members.models import Firm, Network
+from persian.digits import localised
+from persian.forms import JalaliYearField, RialOrZeroField
+from persian.jalali import format_day, today, year_of
+from persian.numbers import number
+from spreadsheets.importing.admin import ImportingAdmin
+
+READ_ONLY = ("add", "change", "delete")
+FIRM_SEARCH = ("name", "name_en", "national_id", "licence_number", "contact_phone")
+STATUSES = {
+    "overdue": (_("In arrears"), lambda rows: rows.filter(pk__in=Charge.objects.overdue().values("pk"))),
+    "open": (_("Not fully paid"), lambda rows: rows.filter(balance__gt=0)),
+    "settled": (_("Settled"), lambda rows: rows.filter(balance__lte=0)),
+}
+
+
+class YearFilter(admin.SimpleListFilter):
+    title, parameter_name = _("year"), "year"
+
+    def lookups(self, request: HttpRequest, model_admin: Any) -> list[tuple[str, str]]:
+        return [(str(year), localised(year)) for year in FeeSchedule.objects.values_list("year", flat=True)]
+
+    def queryset(self, request: HttpRequest, queryset: Any) -> Any:
+        is_known = self.value() in dict(self.lookup_choices)
+        return queryset.filter(schedule__year=self.value()) if is_known else queryset
+
+
+def status_of(charge: Any) -> str:
+    if charge.has_pending_receipt:
+        look, word = "run", gettext("Receipt to confirm")
+    elif charge.balance <= 0:
+        look, word = "done", gettext("Settled")
+    elif charge.due_on < today():
+        look, word = "late", gettext("In arrears")
+    else:
+        look, word = "draft", gettext("Not due yet")
+    note = "" if charge.firm.state == Firm.State.ACTIVE else charge.firm.get_state_display()
+    return format_html('<span class="status {}">{}</span> {}', look, word, note)
+
+
+@admin.register(Charge)
+class ChargeAdmin(ListedAdmin):
+    never = READ_ONLY
+    change_list_template = "admin/dues/charge_list.html"
+    list_display = ("member", "year", "fee", "paid", "waived", "balance", "status")
+    list_filter = (YearFilter, choice_filter(_("status"), "status", STATUSES))
+    search_fields = tuple(f"firm__{name}" for name in FIRM_SEARCH)
+    own_pages = [
+        path("courses/", accounts.course_list, name="dues_course_list"),
+        path("courses/<int:pk>/", accounts.course_page, name="dues_course"),
+        path("enrolments/<int:pk>/", accounts.enrolment_page, name="dues_enrolment"),
+    ]
+
+    member = column(_("member"), "firm", isolated, order="firm__sort_text")
+    year = column(_("year"), "schedule__year", localised)
+    fee = column(_("fee (rials)"), "fee", number)
+    paid = column(_("paid (rials)"), "paid", number)
+    waived = column(_("waived (rials)"), "waived", number)
+    balance = column(_("balance (rials)"), "balance", number)
+    status = column(_("status"), "", status_of)
+
+    def get_queryset(self, request: HttpRequest) -> Any:
+        return Charge.objects.visible_to(request.user).with_balance().select_related("schedule", "firm")
+
+    def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
+        begun = (year for year in year_totals() if year.schedule.starts_on <= today())
+        return super().changelist_view(request, {"totals": next(begun, None)} | (extra_context or {}))
+
+    def change_view(self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any) -> HttpResponse:
+        response: HttpResponse = accounts.charge_page(request, object_id)
+        return response
+
+
+class OpensAccount(ListedAdmin):
+    """A list whose rows open the account that they belong to."""
+
+    never = READ_ONLY
+
+    def change_view(self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any) -> HttpResponse:
+        if not self.has_view_permission(request):
+            raise PermissionDenied
+        row: Any = self.get_object(request, object_id)
+        if row is None:
+            raise Http404
+        if row.charge_id:
+            return redirect("admin:dues_charge_change", row.charge_id)
+        return redirect("admin:dues_enrolment", row.enrolment_id)
+
+
+@admin.register(Receipt)
+class ReceiptAdmin(OpensAccount):
+    list_display = ("dues", "rials", "day", "reference", "state")
+    list_filter = ("state",)
+    search_fields = ("reference", *(f"charge__firm__{name}" for name in FIRM_SEARCH))
+    list_select_related = ("charge__firm", "charge__schedule")
+
+    dues = column(_("dues"), "charge", isolated, order="charge__firm__sort_text")
+    rials = column(_("amount (rials)"), "amount", number)
+    day = column(_("paid on"), "paid_on", format_day)
+
+
+@admin.register(Payment)
+class PaymentAdmin(ImportingAdmin, OpensAccount):
+    list_display = ("paid_for", "rials", "day", "reference", "status")
+    search_fields = ("reference", *(f"charge__firm__{name}" for name in FIRM_SEARCH))
+    list_select_related = (
+        "reversal", "enrolment__course", "enrolment__learner", "charge__firm", "charge__schedule",
+        "charge__merged_into__firm", "charge__merged_into__schedule",
+    )  # fmt: skip
+    import_permission = accounts.MAY_RECORD
+    import_title = _("Import payments of dues")
+    import_about = _(
+        "Each row needs the member (name, national ID or mobile number), the amount and the date. Without a year, a "
+        "payment counts for the year in which it was made."
+    )
+    import_help = "dues"
+
+    paid_for = column(_("paid for"), "subject", isolated, order=None)
+    rials = column(_("amount (rials)"), "amount", number)
+    day = column(_("paid on"), "paid_on", format_day)
+    status = column(_("status"), "status", order=None)
+
+    def get_queryset(self, request: HttpRequest) -> Any:
+        return Payment.objects.visible_to(request.user)
+
+    def importer(self, request: HttpRequest) -> Any:
+        return payments_importer(request.user)
+
+    def blank_sheet(self) -> Any:
+        return blank_payments()
+
+
+@admin.register(FeeSchedule)
+class FeeScheduleAdmin(JalaliModelAdmin, VersionedAdmin):
+    never = ("delete",)
+    fixed = ("year",)
+    fields = (("year", "due_on"), "network", ("micro", "small"), ("medium", "large"), "instructions", "instructions_en")
+    list_display = ("__str__", "network", "due", "is_sample")
+    list_select_related = ("network",)
+
+    due = column(_("due date"), "due_on", format_day)
+
+    def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
+        if db_field.name in Firm.Size.values:
+            return RialOrZeroField(label=db_field.formfield().label)
+        if db_field.name == "year":
+            return JalaliYearField(label=db_field.formfield().label)
+        if db_field.name == "network":
+            kwargs["help_text"] = _("The network that receives the dues. Add it under Networks first.")
+        return super().formfield_for_dbfield(db_field, request, **kwargs)
+
+    def get_changeform_initial_data(self, request: HttpRequest) -> dict[str, Any]:
+        """The next year without fees, with the latest year's amounts."""
+        current, latest = year_of(today()), FeeSchedule.objects.first()
+        if latest is None:
+            return {"year": current, "network": Network.objects.filter(kind=Network.Kind.INCLUSIVE).first()}
+        copied = ("network", *Firm.Size.values, "instructions", "instructions_en")
+        return {name: getattr(latest, name) for name in copied} | {"year": max(current, latest.year + 1)}
+
+    def save_model(self, request: HttpRequest, obj: FeeSchedule, form: Any, change: bool) -> None:
+        super().save_model(request, obj, form, change)
+        services.put_fees_in_force(schedule=obj, by=request.user)

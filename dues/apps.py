@@ -1,0 +1,33 @@
+from django.apps import AppConfig
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import gettext_noop
+
+
+class DuesConfig(AppConfig):
+    name = "dues"
+    verbose_name = _("Dues")
+
+    def ready(self) -> None:
+        from accounts import waiting
+        from actionplans import measures
+        from dues import merging, notifications, panels, services
+        from dues.measures import MEASURES
+        from dues.models import Receipt
+        from filing import access
+        from members.desk import export
+        from members.staff import registry
+        from members.start import firms_on_start
+        from post.tasks import clock
+
+        clock.register(gettext_noop("charge dues to new members"), services.charge_new_members)
+        clock.register(notifications.REMINDER_JOB, notifications.send_reminders)
+        waiting.register(45, panels.waiting_items)
+        registry.figures.register(60, panels.member_figure)
+        registry.actions.register(60, panels.member_action)
+        registry.timeline.register(60, panels.member_timeline)
+        firms_on_start.register(12, panels.dues_to_pay)
+        export.register("dues", panels.firm_export)
+        access.register("dues", lambda user: Receipt.objects.visible_to(user).exclude(file=None).values("file_id"))
+        for measure in MEASURES:
+            measures.register(measure)
+        merging.register_rules()

@@ -1,0 +1,293 @@
+"""Yearly fees, what each member is charged, and the payments against charges and course fees."""
+
+import datetime as dt
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.core.validators import MaxValueValidator, MinValueValidator
+from django.db import models
+from django.db.models import Case, Exists, F, OuterRef, Q, Subquery, Sum, Value, When
+from django.db.models.functions import Coalesce
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+from simple_history.models import HistoricalRecords
+
+from core.db.constraints import always, once
+from filing.append_only import AppendOnlyQuerySet
+from filing.models import StoredFile
+from members.models import Firm, Network
+from persian.digits import localised
+from persian.fields import NormalisedCharField, NormalisedTextField
+from persian.jalali import today, year_bounds, year_of
+from persian.numbers import rial
+from persian.pairs import shown
+from trainings.models import Enrolment
+
+MOST_RIALS = 10**13
+YEARS_BACK = 5
+TIME_TO_PAY = dt.timedelta(days=30)  # for a member who is charged shortly before the due date, or after it
+USER = "accounts.User"
+
+
+def fee_field(label: Any) -> "models.BigIntegerField[int, int]":
+    return models.BigIntegerField(label, validators=[MinValueValidator(0), MaxValueValidator(MOST_RIALS)])
+
+
+def amount_field() -> "models.BigIntegerField[int, int]":
+    return models.BigIntegerField(_("amount (rials)"), validators=[MinValueValidator(1), MaxValueValidator(MOST_RIALS)])
+
+
+class FeeScheduleQuerySet(models.QuerySet["FeeSchedule"]):
+    def visible_to(self, _user: Any) -> "FeeScheduleQuerySet":
+        """The fees are public."""
+        return self
+
+
+class FeeSchedule(models.Model):
+    """The dues of one Jalali year, by size of member. It needs no programme year: the network outlives those."""
+
+    year = models.PositiveSmallIntegerField(_("year"), unique=True)
+    starts_on = models.DateField(editable=False)
+    ends_on = models.DateField(editable=False)
+    network = models.ForeignKey(Network, models.PROTECT, related_name="+", verbose_name=_("payable to"))
+    due_on = models.DateField(_("due date"))
+    micro = fee_field(_("fee for micro members (rials)"))
+    small = fee_field(_("fee for small members (rials)"))
+    medium = fee_field(_("fee for medium members (rials)"))
+    large = fee_field(_("fee for large members (rials)"))
+    instructions = NormalisedTextField(_("how to pay"), max_length=500, blank=True)
+    instructions_en = NormalisedTextField(_("how to pay, in English"), max_length=500, blank=True)
+    is_sample = models.BooleanField(_("sample"), default=False, editable=False)
+    row_version = models.PositiveIntegerField(default=0, editable=False)
+
+    objects = FeeScheduleQuerySet.as_manager()
+    history = HistoricalRecords()
+
+    class Meta:
+        verbose_name = _("yearly fee")
+        verbose_name_plural = _("yearly fees")
+        ordering = ["-year"]
+        constraints = [always(Q(micro__gte=0, small__gte=0, medium__gte=0, large__gte=0), "feeschedule_not_negative")]
+
+    def __str__(self) -> str:
+        return str(_("Dues for %(year)s") % {"year": localised(self.year)})
+
+    shown_instructions = shown("instructions")
+
+    @property
+    def key(self) -> str:
+        return str(self.year)
+
+    @property
+    def fees(self) -> list[tuple[Any, int]]:
+        """Each size's label with its fee."""
+        return [(label, self.fee_for(size)) for size, label in Firm.Size.choices]
+
+    def fee_for(self, size: str) -> int:
+        return int(getattr(self, size))
+
+    def clean(self) -> None:
+        if self.year is None:
+            return
+        current = year_of(today())
+        if self.pk is None and not current - YEARS_BACK <= self.year <= current + 1:
+            years = {"first": localised(current - YEARS_BACK), "last": localised(current + 1)}
+            raise ValidationError({"year": _("Enter a year from %(first)s to %(last)s.") % years})
+        self.starts_on, self.ends_on = year_bounds(self.year)
+        if self.due_on is not None and not self.starts_on <= self.due_on <= self.ends_on:
+            raise ValidationError({"due_on": _("The due date must be within the year of the fee.")})
+
+
+def sum_of(payments: "PaymentQuerySet") -> Coalesce:
+    """The total of a correlated queryset as an expression; 0 if it is empty."""
+    total = payments.order_by().annotate(group=Value(1)).values("group").annotate(total=Sum("amount")).values("total")
+    return Coalesce(Subquery(total), 0, output_field=models.BigIntegerField())
+
+
+class ChargeQuerySet(models.QuerySet["Charge"]):
+    def visible_to(self, user: Any) -> "ChargeQuerySet":
+        """Whoever manages dues sees every member's charges; a firm's people see its own."""
+        return self if user.has_perm("dues.view_charge") else self.filter(firm__in=Firm.objects.of(user).values("pk"))
+
+    def with_balance(self) -> Any:
+        """The charges that count, with ``fee``, ``paid``, ``waived``, ``balance`` and ``has_pending_receipt``."""
+        payments = Payment.objects.counting().filter(Q(charge=OuterRef("pk")) | Q(charge__merged_into=OuterRef("pk")))
+        return self.filter(merged_into=None).annotate(
+            fee=Case(*(When(size=size, then=F(f"schedule__{size}")) for size in Firm.Size.values)),
+            paid=sum_of(payments.filter(is_waiver=False)),
+            waived=sum_of(payments.filter(is_waiver=True)),
+            balance=F("fee") - F("paid") - F("waived"),
+            has_pending_receipt=Exists(Receipt.objects.pending().filter(charge=OuterRef("pk"))),
+        )
+
+    def overdue(self) -> Any:
+        """The arrears: charges with a balance whose ``due_on`` has passed."""
+        day = today()
+        return self.with_balance().filter(balance__gt=0, schedule__due_on__lt=day, charged_on__lt=day - TIME_TO_PAY)
+
+
+class Charge(models.Model):
+    """One member's dues for one year. The fee follows the schedule, for the size that the member had when charged.
+
+    ``merged_into``: when two records of a firm are merged, the payments of this charge count for that one.
+    ``reminder_stage``: the latest of the three reminder dates for which a reminder was written.
+    """
+
+    schedule = models.ForeignKey(FeeSchedule, models.PROTECT, related_name="charges", verbose_name=_("year"))
+    firm = models.ForeignKey(Firm, models.PROTECT, related_name="+", verbose_name=_("member"))
+    size = models.CharField(_("size"), max_length=6, choices=Firm.Size.choices)
+    charged_on = models.DateField(_("charged on"))
+    merged_into = models.ForeignKey("self", models.PROTECT, null=True, related_name="+", editable=False)
+    reminder_stage = models.PositiveSmallIntegerField(default=0, editable=False)
+
+    objects = ChargeQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = _("member’s dues")
+        verbose_name_plural = _("dues")
+        ordering = ["-schedule__year", "firm__sort_text", "pk"]
+        constraints = [once(["schedule", "firm"], "charge_once_a_year")]
+
+    def __str__(self) -> str:
+        return f"{self.firm}: {self.schedule}"
+
+    @property
+    def key(self) -> str:
+        return f"{self.schedule.year}/{self.firm.tracking_code}"
+
+    @property
+    def due_on(self) -> dt.date:
+        return max(self.schedule.due_on, self.charged_on + TIME_TO_PAY)
+
+
+class PaymentQuerySet(AppendOnlyQuerySet):
+    def visible_to(self, user: Any) -> "PaymentQuerySet":
+        """A firm's people see the payments of its dues. Course fees also need the right to see who is enrolled."""
+        if not user.has_perm("dues.view_payment"):
+            own = Charge.objects.visible_to(user).values("pk")
+            return self.filter(Q(charge__in=own) | Q(charge__merged_into__in=own))
+        return self if user.has_perm("trainings.view_enrolment") else self.filter(enrolment=None)
+
+    def counting(self) -> "PaymentQuerySet":
+        return self.filter(reversal=None)
+
+
+class Payment(models.Model):
+    """Money received, or an amount waived, for a member's dues or a course fee. A mistake is reversed, never edited."""
+
+    charge = models.ForeignKey(Charge, models.PROTECT, null=True, blank=True, related_name="payments")
+    enrolment = models.ForeignKey(Enrolment, models.PROTECT, null=True, blank=True, related_name="fee_payments")
+    is_waiver = models.BooleanField(_("waiver"), default=False)
+    amount = amount_field()
+    paid_on = models.DateField(_("paid on"))
+    reference = NormalisedCharField(_("bank reference"), max_length=60, blank=True)
+    reason = NormalisedCharField(_("reason"), max_length=200, blank=True)
+    recorded_by = models.ForeignKey(USER, models.PROTECT, related_name="+", verbose_name=_("recorded by"))
+    recorded_at = models.DateTimeField(_("recorded at"), default=timezone.now)
+
+    objects = PaymentQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = pgettext_lazy("dues", "payment")
+        verbose_name_plural = pgettext_lazy("dues", "payments")
+        ordering = ["-paid_on", "-pk"]
+        constraints = [
+            always(Q(amount__gte=1), "duespayment_amount_positive"),
+            always(
+                Q(charge__isnull=False, enrolment=None) | Q(charge=None, enrolment__isnull=False),
+                "duespayment_for_one_thing",
+            ),
+            always(Q(is_waiver=False) | ~Q(reason=""), "duespayment_waiver_has_reason"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.subject}: {rial(self.amount)}"
+
+    @property
+    def key(self) -> str:
+        return str(self.pk)
+
+    @property
+    def subject(self) -> Any:
+        """The charge or the enrolment that it counts for."""
+        return (self.charge.merged_into or self.charge) if self.charge else self.enrolment
+
+    @property
+    def is_reversed(self) -> bool:
+        return hasattr(self, "reversal")
+
+    @property
+    def status(self) -> Any:
+        if self.is_reversed:
+            return _("Reversed")
+        return _("Waived") if self.is_waiver else _("Received")
+
+
+class ReversalQuerySet(AppendOnlyQuerySet):
+    def visible_to(self, user: Any) -> "ReversalQuerySet":
+        return self.filter(payment__in=Payment.objects.visible_to(user))
+
+
+class Reversal(models.Model):
+    """Takes a payment or waiver out of every sum."""
+
+    payment = models.OneToOneField(Payment, models.PROTECT, related_name="reversal")
+    reason = NormalisedCharField(_("reason"), max_length=500)
+    by = models.ForeignKey(USER, models.PROTECT, related_name="+", verbose_name=_("by"))
+    at = models.DateTimeField(_("at"), default=timezone.now)
+
+    objects = ReversalQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = _("payment reversal")
+        verbose_name_plural = _("payment reversals")
+        constraints = [always(~Q(reason=""), "duesreversal_has_reason")]
+
+    def __str__(self) -> str:
+        return str(self.payment)
+
+
+class ReceiptQuerySet(models.QuerySet["Receipt"]):
+    def visible_to(self, user: Any) -> "ReceiptQuerySet":
+        return self.filter(charge__in=Charge.objects.visible_to(user))
+
+    def pending(self) -> "ReceiptQuerySet":
+        return self.filter(state=Receipt.State.PENDING)
+
+
+class Receipt(models.Model):
+    """A bank receipt that a member sent. It counts for nothing until it is confirmed, which gives it a payment."""
+
+    class State(models.TextChoices):
+        PENDING = "pending", _("awaiting confirmation")
+        CONFIRMED = "confirmed", _("confirmed")
+        REJECTED = "rejected", _("rejected")
+        WITHDRAWN = "withdrawn", pgettext_lazy("a bank receipt", "withdrawn")
+
+    charge = models.ForeignKey(Charge, models.PROTECT, related_name="receipts", verbose_name=_("dues"))
+    amount = amount_field()
+    paid_on = models.DateField(_("paid on"))
+    reference = NormalisedCharField(_("bank reference"), max_length=60, blank=True)
+    file = models.ForeignKey(StoredFile, models.PROTECT, null=True, blank=True, related_name="+")
+    state = models.CharField(_("status"), max_length=9, choices=State.choices, default=State.PENDING)
+    reason = NormalisedCharField(_("reason"), max_length=200, blank=True)
+    payment = models.OneToOneField(Payment, models.PROTECT, null=True, blank=True, related_name="receipt")
+    sent_by = models.ForeignKey(USER, models.PROTECT, related_name="+", verbose_name=_("by"))
+    sent_at = models.DateTimeField(_("sent at"), default=timezone.now)
+    row_version = models.PositiveIntegerField(default=0, editable=False)
+
+    objects = ReceiptQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = _("bank receipt")
+        verbose_name_plural = _("bank receipts")
+        ordering = ["-sent_at", "-pk"]
+        constraints = [always(~Q(state="confirmed") | Q(payment__isnull=False), "receipt_confirmed_has_payment")]
+
+    def __str__(self) -> str:
+        return f"{self.charge}: {rial(self.amount)}"
+
+    @property
+    def key(self) -> str:
+        return str(self.pk)

@@ -1,0 +1,21 @@
+"""Dues are optional, and off until a cluster switches them on."""
+
+from django.utils.translation import gettext_lazy as _
+
+from core.modules import Module, register
+
+register(
+    Module(
+        key="dues",
+        title=_("Dues"),
+        description=_("Yearly membership fees, payments, receipts and arrears, and the payment of course fees."),
+        order=70,
+        is_on_by_default=False,
+        urls=("dues:*", "admin:dues_*"),
+        published=("dues:receipt",),
+        code=("dues.*",),
+        message_kinds=("dues.*",),
+        jobs=("charge dues to new members", "dues reminders"),
+        help_pages=("dues",),
+    )
+)

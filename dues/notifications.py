@@ -1,0 +1,113 @@
+"""Messages to members about their dues: receipts, reversals, rejections and at most three reminders."""
+
+import datetime as dt
+from collections.abc import Callable
+from typing import Any
+
+from django.db import transaction
+from django.utils import translation
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop
+
+from council.documents.addresses import absolute
+from dues import message_kinds as kinds
+from dues.balances import account_of
+from dues.models import Charge, Payment, Receipt, Reversal
+from members.models import Firm
+from members.recipients import Topic, recipients_of
+from persian.digits import localised
+from persian.jalali import format_day, today
+from persian.numbers import rial
+from post.services import send_letter
+from post.tasks.failed_jobs import do_each
+
+REMINDER_JOB = gettext_noop("dues reminders")
+REMINDER_DAYS = (-14, 1, 30)  # counted from the due date
+RECENT = dt.timedelta(days=60)  # entering older payments or fees sends nothing
+
+
+def notify(charge: Charge, about: Any, kind: Any, sentence: Callable[[], str], suffix: str = "") -> None:
+    """Write to the member's people. ``sentence`` is called once for each, in their language."""
+    balance = account_of(charge).balance
+    for person in recipients_of(charge.firm, Topic.MEMBERSHIP):
+        with translation.override(person.language):
+            context = {
+                "person": person.name,
+                "text": sentence(),
+                "balance": rial(balance) if balance > 0 else "",
+                "instructions": charge.schedule.shown_instructions if balance > 0 else "",
+                "link": absolute("dues:firm", charge.firm.tracking_code) if person.user else "",
+            }
+            send_letter(
+                person.address,
+                "dues/email/notice",
+                context,
+                subject=f"{charge.schedule}: {charge.firm}",
+                key=f"{kind.name}/{about.pk}{suffix}/{person.key}",
+                kind=kind,
+                about=about,
+                owner=person.user,
+                facts={"charge": charge.pk, "balance": balance},
+            )
+
+
+def payment_words(payment: Payment) -> dict[str, str]:
+    return {"amount": rial(payment.amount), "day": format_day(payment.paid_on), "number": localised(payment.pk)}
+
+
+def announce_payment(payment: Payment) -> None:
+    def sentence() -> str:
+        if payment.is_waiver:
+            return _("%(amount)s of your dues has been waived.") % payment_words(payment)
+        return _("Receipt %(number)s: we received your payment of %(amount)s on %(day)s.") % payment_words(payment)
+
+    if payment.charge and not payment.charge.schedule.is_sample and payment.paid_on >= today() - RECENT:
+        notify(payment.subject, payment, kinds.PAYMENT, sentence)
+
+
+def announce_reversal(reversal: Reversal) -> None:
+    def sentence() -> str:
+        text = _("The entry of %(amount)s dated %(day)s has been reversed: %(reason)s")
+        return text % (payment_words(reversal.payment) | {"reason": reversal.reason})
+
+    payment = reversal.payment
+    if payment.charge and not payment.charge.schedule.is_sample:
+        notify(payment.subject, payment, kinds.REVERSAL, sentence)
+
+
+def announce_rejection(receipt: Receipt) -> None:
+    def sentence() -> str:
+        text = _("Your bank receipt for %(amount)s was not accepted: %(reason)s")
+        return text % {"amount": rial(receipt.amount), "reason": receipt.reason}
+
+    notify(receipt.charge, receipt, kinds.REJECTION, sentence)
+
+
+def reminder_stage(charge: Charge) -> int:
+    """How many of the reminder dates have come. A scheduler that was down sends only the latest reminder."""
+    return sum(charge.due_on + dt.timedelta(days=days) <= today() for days in REMINDER_DAYS)
+
+
+def send_reminders() -> None:
+    """A scheduled job. The stage only rises, so moving the due date never leads to a fourth reminder."""
+    charges = Charge.objects.filter(
+        reminder_stage__lt=len(REMINDER_DAYS),
+        firm__state=Firm.State.ACTIVE,
+        schedule__is_sample=False,
+        schedule__due_on__lte=today() - dt.timedelta(days=REMINDER_DAYS[0]),
+        schedule__ends_on__gte=today() - RECENT,
+    )
+    unpaid = charges.with_balance().filter(balance__gt=0, has_pending_receipt=False).select_related("schedule", "firm")
+    due = [charge for charge in unpaid if reminder_stage(charge) > charge.reminder_stage]
+    do_each(REMINDER_JOB, due, remind)
+
+
+@transaction.atomic
+def remind(charge: Charge) -> None:
+    def sentence() -> str:
+        text = _("Your dues were due on %(day)s.") if charge.due_on < today() else _("Your dues are due on %(day)s.")
+        return text % {"day": format_day(charge.due_on)}
+
+    stage = reminder_stage(charge)
+    if Charge.objects.filter(pk=charge.pk, reminder_stage__lt=stage).update(reminder_stage=stage):
+        notify(charge, charge, kinds.REMINDER, sentence, suffix=f"-{stage}")

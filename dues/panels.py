@@ -1,0 +1,99 @@
+"""Dues on other apps' pages: the dashboard, a member's page in the admin, and the firm's own home page."""
+
+from typing import Any
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from accounts.start import Ask
+from accounts.waiting import Kind, WaitingItem
+from dues.balances import Account, accounts_of_firms
+from dues.models import Charge, Receipt
+from members.models import Firm
+from members.staff import registry
+from persian.numbers import rial, rial_in_words
+
+DUES = registry.Kind("dues", gettext_lazy("Dues"), "check", "ok")
+
+
+def waiting_items(user: Any) -> list[WaitingItem]:
+    if not user.has_perm("dues.add_payment"):
+        return []
+    receipts = f"{reverse('admin:dues_receipt_changelist')}?state__exact={Receipt.State.PENDING}"
+    arrears = f"{reverse('admin:dues_charge_changelist')}?status=overdue"
+    return [
+        WaitingItem(Receipt.objects.pending().count(), _("Bank receipts to confirm"), receipts, kind=Kind.PERSON),
+        WaitingItem(Charge.objects.overdue().count(), _("Dues in arrears"), arrears, is_task=False),
+    ]
+
+
+def staff_accounts(firm: Firm, user: Any) -> list[Account]:
+    return accounts_of_firms([firm]) if user.has_perm("dues.view_charge") else []
+
+
+def member_figure(firm: Firm, user: Any) -> registry.Figure | None:
+    accounts = staff_accounts(firm, user)
+    if not accounts:
+        return None
+    owed = sum(account.outstanding for account in accounts)
+    note = _("Left to pay: %(balance)s") % {"balance": rial_in_words(owed)} if owed else _("Nothing is owed.")
+    paid = accounts[0].paid
+    return registry.Figure(str(accounts[0].subject.schedule), rial_in_words(paid), _("paid"), note)
+
+
+def member_action(firm: Firm, user: Any) -> registry.Action | None:
+    """Leads to the oldest year that is not settled."""
+    if not user.has_perm("dues.add_payment"):
+        return None
+    unpaid = Charge.objects.with_balance().filter(firm=firm, balance__gt=0).order_by("schedule__year")
+    charge = unpaid.values_list("pk", flat=True).first()
+    return charge and registry.Action(_("Record a payment of dues"), reverse("admin:dues_charge_change", args=[charge]))
+
+
+def member_timeline(firm: Firm, user: Any) -> list[registry.Entry]:
+    return [
+        registry.Entry(
+            DUES,
+            payment.paid_on,
+            (_("Dues waived: %(amount)s") if payment.is_waiver else _("Dues paid: %(amount)s"))
+            % {"amount": rial(payment.amount)},
+            str(account.subject.schedule),
+            reverse("admin:dues_charge_change", args=[account.subject.pk]),
+        )
+        for account in staff_accounts(firm, user)
+        for payment in account.counting
+    ]
+
+
+def dues_to_pay(firms: list[Firm], _user: Any) -> list[Ask]:
+    """Nothing is asked of a firm whose receipt awaits confirmation. One query."""
+    unpaid = Charge.objects.with_balance().filter(firm__in=firms, balance__gt=0, has_pending_receipt=False)
+    return [
+        Ask(
+            title=str(charge.schedule),
+            url=reverse("dues:firm", args=[charge.firm.tracking_code]),
+            button=_("See how to pay"),
+            facts=[_("Left to pay: %(balance)s") % {"balance": rial(charge.balance)}],
+            due=charge.due_on,
+            place=charge.firm.tracking_code,
+            is_sample=charge.schedule.is_sample,
+        )
+        for charge in unpaid.select_related("schedule", "firm")
+    ]
+
+
+def firm_export(firm: Firm, _user: Any) -> tuple[list[dict[str, Any]], list[Any]]:
+    """The firm's dues for its own data export, with the receipts that it sent."""
+    columns = ("amount", "paid_on", "is_waiver", "reference", "reason", "is_reversed")
+    rows = [
+        {
+            "year": account.subject.schedule.year,
+            "fee": account.fee,
+            "balance": account.balance,
+            "payments": [{name: getattr(payment, name) for name in columns} for payment in account.payments],
+        }
+        for account in accounts_of_firms([firm])
+    ]
+    receipts = Receipt.objects.filter(charge__firm=firm).select_related("file")
+    return rows, [(f"dues/{one.pk}-{one.file.name}", one.file) for one in receipts if one.file]

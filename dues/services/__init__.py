@@ -1,0 +1,5 @@
+"""Everything that changes dues. Each function is one transaction with its audit entry and its messages."""
+
+from dues.services.charges import charge_members, charge_new_members, put_fees_in_force, use_current_size
+from dues.services.payments import record_payment, reverse_payment, waive
+from dues.services.receipts import confirm_receipt, reject_receipt, send_receipt, withdraw_receipt

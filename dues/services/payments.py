@@ -1,0 +1,85 @@
+"""Recording, waiving and reversing payments."""
+
+import datetime as dt
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from dues import notifications
+from dues.balances import Account, Subject, account_of
+from dues.models import Charge, Payment, Reversal
+from filing.services import record_change
+from persian import clock
+from persian.jalali import today
+from persian.numbers import rial
+from persian.text import normalise, plain
+
+
+def locked_account(subject: Subject) -> Account:
+    """The account as it is now, locked until the transaction ends."""
+    row: Any = type(subject).objects.select_for_update().order_by().get(pk=subject.pk)
+    return locked_account(row.merged_into) if isinstance(row, Charge) and row.merged_into else account_of(row)
+
+
+def same_reference(one: str, other: str) -> bool:
+    return bool(one) and plain(one).replace(" ", "") == plain(other).replace(" ", "")
+
+
+def check_payment(account: Account, *, amount: int, paid_on: dt.date, reference: str = "") -> None:
+    """Raises ValidationError, by field, for a payment that this account cannot take."""
+    errors = {}
+    if paid_on > today():
+        errors["paid_on"] = _("The date is in the future. Record the payment after it has been made.")
+    if account.balance <= 0:
+        errors["amount"] = _("Nothing is owed.")
+    elif amount > account.balance:
+        errors["amount"] = _("This is more than the balance of %(balance)s.") % {"balance": rial(account.balance)}
+    if any(same_reference(reference, payment.reference) for payment in account.counting):
+        errors["reference"] = _("A payment with this bank reference is already recorded.")
+    if errors:
+        raise ValidationError(errors)
+
+
+def add_payment(subject: Subject, *, by: Any, **facts: Any) -> Payment:
+    account = locked_account(subject)
+    link = {"charge" if isinstance(subject, Charge) else "enrolment": account.subject}
+    payment = Payment(**link, **facts, recorded_by=by, recorded_at=clock.now())
+    payment.clean_fields()
+    check_payment(account, amount=payment.amount, paid_on=payment.paid_on, reference=payment.reference)
+    payment.save(force_insert=True)
+    record_change(payment, by=by, old="", new="recorded")
+    notifications.announce_payment(payment)
+    return payment
+
+
+@transaction.atomic
+def record_payment(*, subject: Subject, amount: int, paid_on: dt.date, by: Any, reference: str = "") -> Payment:
+    """Record money received, in part or in whole. Raises ValidationError for more than the balance."""
+    return add_payment(subject, amount=amount, paid_on=paid_on, reference=reference, by=by)
+
+
+def required_reason(text: str) -> str:
+    if reason := normalise(text, one_line=True):
+        return str(reason)
+    raise ValidationError({"reason": _("Give a reason.")})
+
+
+@transaction.atomic
+def waive(*, subject: Subject, amount: int, reason: str, by: Any) -> Payment:
+    """Reduce the balance without a payment."""
+    return add_payment(subject, is_waiver=True, amount=amount, paid_on=today(), reason=required_reason(reason), by=by)
+
+
+@transaction.atomic
+def reverse_payment(*, payment: Payment, reason: str, by: Any) -> Reversal:
+    """Take a payment or waiver out of the balance. Idempotent: a repeated call returns the first reversal."""
+    locked_account(payment.subject)
+    if earlier := Reversal.objects.filter(payment=payment).first():
+        return earlier
+    reversal = Reversal(payment=payment, reason=required_reason(reason)[:500], by=by, at=clock.now())
+    reversal.save(force_insert=True)
+    record_change(payment, by=by, old="recorded", new="reversed")
+    notifications.announce_reversal(reversal)
+    return reversal

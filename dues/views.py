@@ -1,0 +1,74 @@
+"""The public totals, and a member's own balance, receipts and payments."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_POST, require_safe
+
+from core.admin.pages import REFUSED, read_or_write
+from core.cache.caching import public_page
+from core.forms.errors import refusal_in, refusal_told
+from dues import services
+from dues.balances import FEWEST_PAYERS, Account, accounts_of_firms, year_totals
+from dues.forms import ReceiptForm
+from dues.models import Payment, Receipt
+from members.desk.views import own_firm
+from members.models import Firm
+from persian.jalali import today
+
+
+@require_safe
+@public_page
+def totals(request: HttpRequest) -> HttpResponse:
+    return render(request, "dues/totals.html", {"room": "members", "years": year_totals(), "fewest": FEWEST_PAYERS})
+
+
+def receipt_form(request: HttpRequest, account: Account, pending: int) -> ReceiptForm | None:
+    """The form of one year: bound if it is the one that was posted, and absent if nothing is left to pay."""
+    prefix = f"year{account.subject.schedule.year}"
+    if request.method == "POST" and request.POST.get("form") == prefix:
+        return ReceiptForm(request.POST, request.FILES, prefix=prefix)
+    left = account.balance - pending
+    return ReceiptForm(prefix=prefix, initial={"amount": left, "paid_on": today()}) if left > 0 else None
+
+
+@read_or_write
+@own_firm
+def firm_dues(request: HttpRequest, firm: Firm) -> HttpResponse:
+    receipts = list(Receipt.objects.filter(charge__firm=firm).exclude(state=Receipt.State.WITHDRAWN))
+    years = []
+    for account in accounts_of_firms([firm]):
+        own = [receipt for receipt in receipts if receipt.charge_id == account.subject.pk]
+        form = receipt_form(request, account, sum(one.amount for one in own if one.state == Receipt.State.PENDING))
+        if form is not None and form.is_valid():
+            with refusal_in(form, at_fields=True):
+                services.send_receipt(charge=account.subject, by=request.user, **form.cleaned_data)
+                messages.success(request, _("Your receipt was sent. It will count once the treasurer confirms it."))
+                return redirect("dues:firm", firm.tracking_code)
+        years.append({"account": account, "receipts": own, "form": form})
+    context = {"room": "members", "firm": firm, "here": "dues", "years": years}
+    return render(request, "dues/firm.html", context, status=REFUSED if request.method == "POST" else 200)
+
+
+@require_POST
+@own_firm
+def withdraw_receipt(request: HttpRequest, firm: Firm, pk: int) -> HttpResponse:
+    receipt = get_object_or_404(Receipt, pk=pk, charge__firm=firm)
+    with refusal_told(request):
+        services.withdraw_receipt(receipt=receipt, by=request.user)
+        messages.success(request, _("The receipt was withdrawn."))
+    return redirect("dues:firm", firm.tracking_code)
+
+
+@require_safe
+@never_cache
+@login_required
+def payment_receipt(request: HttpRequest, pk: int) -> HttpResponse:
+    """The printable receipt. A reversed payment keeps its page, which says so."""
+    payments: Any = Payment.objects.visible_to(request.user).filter(is_waiver=False)
+    return render(request, "dues/receipt.html", {"room": "members", "payment": get_object_or_404(payments, pk=pk)})

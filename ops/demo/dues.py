@@ -1,0 +1,73 @@
+"""Dues in the live demo: a fee each year, most of it paid, with a waiver, a reversal and a receipt to confirm."""
+
+import datetime as dt
+
+from core import modules
+from council.models import ProgramYear
+from council.services.modules import switch_modules
+from dues import services
+from dues.balances import Account, accounts_of
+from dues.models import Charge, FeeSchedule
+from members.models import Network
+from ops.demo import dates
+from ops.demo.context import Demo, pick
+
+FEES = {"micro": 12_000_000, "small": 24_000_000, "medium": 48_000_000, "large": 96_000_000}
+
+
+def collect_dues(demo: Demo, year: ProgramYear) -> None:
+    """Of ten members about seven pay in full, one pays half and two pay nothing."""
+    network = Network.objects.filter(kind=Network.Kind.INCLUSIVE).first()
+    if network is None:
+        return
+    if not modules.is_on("dues"):
+        switch_modules(choices={"dues": True}, by=None)
+    schedule = FeeSchedule(
+        year=year.year,
+        network=network,
+        due_on=dates.day_in(year.year, 4, 31),
+        is_sample=True,
+        **{size: demo.price(rials, year.year) for size, rials in FEES.items()},
+        **demo.pair("instructions", "dues instructions"),
+    )
+    with demo.on(year.start):
+        schedule.clean()
+        schedule.save()
+        services.put_fees_in_force(schedule=schedule, by=demo.user("staff"))
+    own = demo.user("firm").representations.values("firm")
+    for account in accounts_of(list(schedule.charges.exclude(firm__in=own).select_related("schedule", "firm"))):
+        pay(demo, account)
+    for account in accounts_of(list(schedule.charges.filter(firm__in=own).select_related("schedule", "firm"))):
+        pay_part(demo, account, account.fee // 2 if year.year == demo.years[-1] else account.fee)
+
+
+def pay(demo: Demo, account: Account) -> None:
+    luck = pick(1, 10, account.subject.firm.slug, account.subject.schedule.year, "dues")
+    if luck <= 8:
+        pay_part(demo, account, account.fee if luck <= 7 else account.fee // 2)
+
+
+def pay_part(demo: Demo, account: Account, amount: int) -> None:
+    salt = (account.subject.firm.slug, account.subject.schedule.year)
+    day = dates.working_day(account.subject.schedule.starts_on + dt.timedelta(days=pick(14, 150, *salt)))
+    if day < demo.today:
+        with demo.on(day):
+            reference = str(pick(100_000, 999_999, *salt))
+            services.record_payment(
+                subject=account.subject, amount=amount, paid_on=day, reference=reference, by=demo.user("staff")
+            )
+
+
+def leave_work_for_the_treasurer(demo: Demo) -> None:
+    unpaid = Charge.objects.with_balance().filter(schedule__year=demo.years[-1] if demo.years else 0, balance__gt=0)
+    staff, person = demo.user("staff"), demo.user("firm")
+    own = person.representations.values("firm")
+    with demo.on(demo.today):
+        for charge in unpaid.exclude(firm__in=own).filter(paid=0)[:1]:
+            mistake = services.record_payment(subject=charge, amount=charge.balance, paid_on=demo.today, by=staff)
+            services.reverse_payment(payment=mistake, reason=demo.text("dues reversal"), by=staff)
+            services.waive(subject=charge, amount=charge.balance // 2, reason=demo.text("dues waiver"), by=staff)
+        for charge in unpaid.filter(firm__in=own)[:1]:
+            services.send_receipt(
+                charge=charge, amount=charge.balance // 2, paid_on=demo.today, reference="482913", by=person
+            )

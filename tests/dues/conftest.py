@@ -1,0 +1,58 @@
+import datetime as dt
+
+import pytest
+import time_machine
+from django.contrib.auth.models import Group
+from django.test import Client
+
+from accounts import roles
+from persian.jalali import to_gregorian
+from tests import build
+from tests.dues import build_dues
+from tests.members import build_firms
+
+
+@pytest.fixture
+def go_to():
+    """``go_to(month, day)`` moves the clock within 1404. It starts on 20 Farvardin."""
+
+    def noon(month, day, year=1404):
+        return dt.datetime.combine(to_gregorian(year, month, day), dt.time(8, 30), dt.UTC)
+
+    with time_machine.travel(noon(1, 20)) as clock:
+        yield lambda *day, **year: clock.move_to(noon(*day, **year))
+
+
+@pytest.fixture
+def firm(db, go_to):
+    """A small member with one representative, in a cluster that uses dues."""
+    build_dues.switch_on()
+    made = build_firms.firm("کارون", active_since=dt.date(2023, 1, 1))
+    made.person = build_firms.representative(made, build.user(email="karun@example.org")).user
+    return made
+
+
+@pytest.fixture
+def charge(firm):
+    """2,000,000 rials for 1404."""
+    build_dues.fees(1404)
+    return build_dues.charge_of(firm)
+
+
+def signed_in(user):
+    client = Client()
+    client.force_login(user)
+    client.user = user
+    return client
+
+
+@pytest.fixture
+def treasurer(firm):
+    user = build.user("خزانه‌دار", is_staff=True)
+    user.groups.add(Group.objects.get(name=roles.TREASURER))
+    return signed_in(user)
+
+
+@pytest.fixture
+def member(firm):
+    return signed_in(firm.person)

@@ -1,0 +1,88 @@
+"""Payments from a spreadsheet, the counts of two handover criteria, and removing the sample."""
+
+import datetime as dt
+from importlib import import_module
+
+from django.apps import apps
+from django.urls import reverse
+
+from dues import sample, services
+from dues.balances import account_of
+from dues.importing import UndoDuesPayments
+from dues.models import Charge, FeeSchedule, Payment
+from filing.models import ImportBatch
+from handover.models import Criterion
+from persian.jalali import today
+from tests import build
+from tests.dues import build_dues
+from tests.filing.sending import go_on, problems, send
+from tests.members import build_firms
+from tests.spreadsheets.sheets import xlsx
+
+IMPORT = "admin:dues_payment_import"
+HEADS = ["نام عضو", "شناسه ملی", "مبلغ (تومان)", "تاریخ واریز", "شماره پیگیری"]
+EARLY = dt.date(2023, 1, 1)
+
+
+def test_payments_come_in_by_name_or_identifier_once_and_can_be_undone(treasurer, firm, charge):
+    rows = xlsx([HEADS, ["كارون", None, 50_000, "1404/01/10", "11"], [None, firm.national_id, "۳۰۰۰۰", "1404/01/12"]])
+
+    page = send(treasurer, reverse(IMPORT), rows)
+    assert problems(page) == []
+    go_on(treasurer, page)
+
+    assert account_of(charge).paid == 800_000
+    assert [text for _label, text in send(treasurer, reverse(IMPORT), rows).context["checked"].figures] == ["۰", "۲"]
+    UndoDuesPayments().undo(ImportBatch.objects.get(), by=treasurer.user, reason="فایل اشتباه")
+    assert account_of(charge).paid == 0
+
+
+def test_rows_that_together_exceed_the_fee_or_name_another_year_are_refused(treasurer, charge):
+    too_much = [["کارون", None, 150_000, f"1404/01/1{day}"] for day in (0, 1)]
+
+    for rows in (too_much, [["کارون", None, 1000, "1403/12/10"]], [["کارون", None, 1000, None]]):
+        assert len(problems(send(treasurer, reverse(IMPORT), xlsx([HEADS, *rows])))) == 1
+    assert not Payment.objects.exists()
+
+
+def test_a_row_whose_name_and_identifier_are_of_two_members_is_asked_about(treasurer, firm):
+    other = build_firms.firm(active_since=EARLY)
+    build_dues.fees(1404)
+
+    page = send(treasurer, reverse(IMPORT), xlsx([HEADS, ["کارون", other.national_id, 1000, "1404/01/10"]]))
+
+    assert len(page.context["checked"].unknown) == 1
+
+
+def test_the_two_criteria_count_payers_and_income(firm):
+    for order, key in enumerate(["committed-members", "own-income"]):
+        Criterion.objects.create(key=key, order=order, text=key, weight=10)
+    import_module("handover.migrations.0008_criteria_count_dues").count_dues(apps, None)
+    others = [build_firms.firm(active_since=EARLY) for _number in range(6)]
+
+    def counts():
+        return [criterion.count for criterion in Criterion.objects.with_counts(today())]
+
+    assert counts() == [None, None]
+    build_dues.fees(1404)
+    for payer in [firm, firm, *others[:3]]:
+        build_dues.pay(build_dues.charge_of(payer), 100_000)
+    services.waive(subject=build_dues.charge_of(others[4]), amount=5, reason="بخشودگی", by=build.user())
+    services.reverse_payment(payment=build_dues.pay(build_dues.charge_of(others[5]), 7), reason="نه", by=build.user())
+    assert counts() == [4, None]
+
+    build_dues.pay(build_dues.charge_of(others[3]), 100_000)
+    assert counts() == [5, 600_000]
+
+
+def test_removing_the_sample_leaves_real_dues(firm, charge):
+    build_firms.firm(active_since=EARLY, is_sample=True)
+    services.charge_new_members()
+    build_dues.fees(1403, is_sample=True)
+    for one in Charge.objects.all():
+        services.reverse_payment(payment=build_dues.pay(one, 10), reason="نمونه", by=firm.person)
+
+    sample.remove_sample()
+
+    assert (list(Charge.objects.all()), Payment.objects.get().charge) == ([charge], charge)
+    assert FeeSchedule.objects.get() == charge.schedule

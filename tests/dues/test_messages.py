@@ -1,0 +1,78 @@
+"""Receipts and reminders that members receive."""
+
+import datetime as dt
+
+from django.core import mail
+
+from dues import services
+from dues.models import FeeSchedule
+from dues.notifications import send_reminders
+from members.models import Firm
+from persian.jalali import to_gregorian, today
+from post.delivery import deliver_due
+from post.models import Message
+from tests import build
+from tests.dues import build_dues
+
+
+def reminders():
+    send_reminders()
+    return Message.objects.filter(key__startswith="dues.reminder").count()
+
+
+def delivered():
+    deliver_due()
+    return [message.body for message in mail.outbox]
+
+
+def test_a_payment_is_acknowledged_with_the_balance(charge):
+    build_dues.pay(charge, 500_000)
+
+    (body,) = delivered()
+    assert ("۵۰۰٬۰۰۰" in body, "۱٬۵۰۰٬۰۰۰" in body, mail.outbox[0].to) == (True, True, ["karun@example.org"])
+
+
+def test_a_payment_that_is_reversed_at_once_is_never_acknowledged(charge):
+    services.reverse_payment(payment=build_dues.pay(charge, 500_000), reason="عضو دیگر", by=build.user())
+
+    assert ["عضو دیگر" in body for body in delivered()] == [True]
+
+
+def test_entering_an_old_payment_sends_nothing(charge):
+    build_dues.pay(charge, 500_000, paid_on=today() - dt.timedelta(days=61))
+
+    assert delivered() == []
+
+
+def test_there_are_three_reminders_at_most_even_if_the_due_date_moves(charge, go_to):
+    counts = []
+    for day in [(4, 16), (4, 17), (4, 31), (5, 1), (5, 29), (5, 30), (9, 1)]:
+        go_to(*day)
+        counts.append(reminders())
+    FeeSchedule.objects.update(due_on=to_gregorian(1404, 9, 10))
+
+    assert (counts, reminders()) == ([0, 1, 1, 2, 2, 3, 3], 3)
+
+
+def test_a_scheduler_that_was_down_sends_one_reminder(charge, go_to):
+    go_to(9, 1)
+
+    assert (reminders(), len(delivered())) == (1, 1)
+
+
+def test_nobody_is_reminded_while_a_receipt_waits_or_after_leaving(firm, charge, go_to):
+    go_to(4, 20)
+    receipt = services.send_receipt(charge=charge, amount=1000, paid_on=today(), reference="1", by=firm.person)
+    assert reminders() == 0
+
+    services.withdraw_receipt(receipt=receipt, by=firm.person)
+    Firm.objects.update(state=Firm.State.LEFT)
+    assert reminders() == 0
+
+
+def test_a_queued_reminder_is_dropped_when_the_member_pays(charge, go_to):
+    go_to(4, 20)
+    assert reminders() == 1
+    build_dues.pay(charge, 2_000_000, paid_on=dt.date(2025, 4, 1))
+
+    assert delivered() == []
