@@ -18,6 +18,7 @@ from filing.uploads import store_file
 from members.models import Firm, FirmReview
 from members.services.directory import publish_firms
 from members.services.enquiries import write_to_firm
+from members.staff.views import TABS
 from persian.digits import to_latin
 from search.pages import refresh_pages
 from tests import build
@@ -121,6 +122,8 @@ def paths_for(world, user):
             yield address(name, parameters, world)
         if is_admin and name.endswith("_change") and parameters == ["object_id"]:
             yield from (reverse(name, args=[row.pk]) for row in admin_model(name).objects.order_by("-pk")[:3])
+    for pk in Firm.objects.values_list("pk", flat=True) if user and user.is_staff else ():
+        yield from (f"{reverse('admin:members_firm_change', args=[pk])}?tab={tab}" for tab in TABS if tab)
     yield from (reverse("filing:file", args=[pk]) for pk in StoredFile.objects.values_list("pk", flat=True))
 
 

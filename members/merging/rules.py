@@ -141,7 +141,9 @@ def register(label: str, rule: Stay | Move) -> None:
 
 def relations() -> list[Relation]:
     """Every foreign key to a firm, those of many-to-many tables included. Versions of rows are never rewritten."""
-    found = [one for one in Firm._meta.get_fields(include_hidden=True) if isinstance(one, models.ManyToOneRel)]
+    found: list[Any] = [
+        one for one in Firm._meta.get_fields(include_hidden=True) if isinstance(one, models.ManyToOneRel)
+    ]
     return [Relation(one.related_model, one.field.name) for one in found if one.field.db_constraint]
 
 

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from council.documents.addresses import absolute
+from council.models import Cluster
 from members import message_kinds as kinds
 from members.models import Firm, FirmReturn, ReturnRound
 from members.recipients import Topic, audience_of
@@ -118,6 +119,7 @@ def write(firm, return_round, reader, key):
             "is_late": return_round.due_on < today(),
             "link": absolute("members:firm_return", firm.tracking_code, return_round.year.year),
             "register_url": "" if reader.user else absolute("members:register_start"),
+            "office_phone": "" if reader.user else Cluster.objects.values_list("office_phone", flat=True).first(),
         }
         subject = _("Annual survey for %(firm)s") % {"firm": firm.name[:120]}
         send_letter(

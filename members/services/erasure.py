@@ -13,6 +13,7 @@ from accounts.drafts import delete_papers
 from accounts.personal_data import blank_letters
 from filing.services import record_change
 from members.exchange.firms import FIRMS
+from members.firm_fields import firm_field
 from members.models import (
     Enquiry,
     ExportJob,
@@ -73,7 +74,7 @@ def erase_record(firm: Firm, *, by: Any = None) -> None:
     take_back(ExportJob.objects.filter(kind=FIRMS))
     with translation.override(settings.LANGUAGE_CODE):
         name = _("Removed producer %(number)s") % {"number": localised(firm.pk)}
-    values = {field: Firm._meta.get_field(field).get_default() for field in BLANKED}
+    values = {field: firm_field(field).get_default() for field in BLANKED}
     values |= {"name": name, "sort_text": sort_key(name), "match_key": "", "match_key_en": "", "is_listed": False}
     for record in records:
         own = values | {"slug": erased_slug(record)}

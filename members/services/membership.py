@@ -32,7 +32,7 @@ def close_gap(firm: Firm) -> bool:
 
 def periods_of(firm: Firm) -> list[Period]:
     end = dt.date.max if firm.state in Firm.MEMBER_STATES else left_day(firm)
-    if end is None:
+    if end is None or firm.active_since is None:
         return []
     gaps = list(firm.gaps.all())
     starts = [firm.active_since, *(gap.rejoined_on for gap in gaps)]

@@ -12,6 +12,7 @@ from accounts.models import User
 from filing.services import record_change
 from filing.versions import RowChanged
 from members.codes import new_code
+from members.firm_fields import firm_field
 from members.models import Channel, Firm, FirmReview, Representative, RepresentativeInvitation, ReturnRound
 from members.models.firm import CONFIRMED_FOR, NO_PRODUCERS, allows_producers
 from members.services.directory import publish_firm
@@ -28,7 +29,7 @@ from post.outcome import can_reach
 Act, State = FirmReview.Act, Firm.State
 LISTS = ("sections", "capabilities")
 CONSENTS = ("is_listed", *Firm.CONSENTS)
-DETAILS = (*Firm.REVIEWED_FIELDS, *Firm.KEPT_FIELDS, "capabilities", *Firm.CONTACTS, "language")
+DETAILS: tuple[str, ...] = (*Firm.REVIEWED_FIELDS, *Firm.KEPT_FIELDS, "capabilities", *Firm.CONTACTS, "language")
 
 
 @transaction.atomic
@@ -179,7 +180,7 @@ def _revoke_invitations_to_former_contacts(firm: Firm, before: Mapping[str, Any]
 
 
 def _labels(names: Iterable[str]) -> str:
-    return _(", ").join(str(Firm._meta.get_field(name).verbose_name) for name in names)
+    return _(", ").join(str(firm_field(name).verbose_name) for name in names)
 
 
 def _log_edit(firm: Firm, names: list[str], before: Mapping[str, Any], after: Mapping[str, Any], by: User) -> Any:

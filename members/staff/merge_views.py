@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy
 from accounts.closed_forms import closed_form
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
+from members.firm_fields import firm_field
 from members.merging import rules
 from members.merging.details import FILLED, IDENTITY, PRECEDENCE, merged_details, merged_state
 from members.models import Firm
@@ -90,14 +91,14 @@ def preview(keep: Firm, duplicate: Firm) -> dict[str, Any]:
     results = {name: details.values[name] for name in (*IDENTITY, *FILLED, "is_listed") if name != "wants_requests"}
     differences = []
     for name, result in (results | {"state": merged_state(keep, duplicate)}).items():
-        field, values = Firm._meta.get_field(name), (getattr(keep, name), getattr(duplicate, name), result)
+        field, values = firm_field(name), (getattr(keep, name), getattr(duplicate, name), result)
         if values[0] != values[1]:
             differences.append((capfirst(field.verbose_name), *(in_words(field, value) for value in values)))
     for name, rows in details.lists.items():
         lists = (list(getattr(keep, name).all()), list(getattr(duplicate, name).all()), rows)
         if lists[0] != lists[1]:
             texts = (_(", ").join(map(str, one)) or "—" for one in lists)
-            differences.append((capfirst(Firm._meta.get_field(name).verbose_name), *texts))
+            differences.append((capfirst(firm_field(name).verbose_name), *texts))
     counts = [
         (capfirst(relation.model._meta.verbose_name_plural), relation.of(duplicate).count())
         for relation, rule in moving
@@ -110,7 +111,7 @@ def preview(keep: Firm, duplicate: Firm) -> dict[str, Any]:
             getattr(keep, name) and getattr(duplicate, name) not in (None, getattr(keep, name))
             for name in ("national_id", "licence_number")
         ),
-        "withdrawn": [Firm._meta.get_field(name).verbose_name for name in details.withdrawn],
+        "withdrawn": [firm_field(name).verbose_name for name in details.withdrawn],
         "counts": [(label, count) for label, count in counts if count],
         "notes": [rule.note for _relation, rule in moving if rule.note],
         "newcomers": list(duplicate.representatives.current().exclude(user__in=known).select_related("user")),

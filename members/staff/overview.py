@@ -22,7 +22,7 @@ NETWORKS = Kind("networks", gettext_lazy("Networks"), "members")
 JOINT_ACTIONS = Kind("joint", gettext_lazy("Joint actions"), "joint")
 JOINING = (Act.APPROVED, Act.ADDED)
 MILESTONES = (*JOINING, Act.REJECTED, Act.SUSPENDED, Act.RESUMED, Act.LEFT, Act.REINSTATED, Act.REJOINED, Act.MERGED)
-STANDING = {
+STANDING: dict[str, list[tuple[str, Any]]] = {
     State.ACTIVE: [("suspend", gettext_lazy("Suspend membership")), ("leave", gettext_lazy("End membership"))],
     State.SUSPENDED: [("resume", gettext_lazy("Lift the suspension")), ("leave", gettext_lazy("End membership"))],
     State.LEFT: [("rejoin", gettext_lazy("Rejoin")), ("reinstate", gettext_lazy("Undo the end of the membership"))],

@@ -9,6 +9,7 @@ from django.utils.text import capfirst
 
 from filing.versions import readable
 from members.desk.returns import desk_returns
+from members.firm_fields import firm_field
 from members.models import Firm, FirmChange, FirmDocument, FirmReview, Representative
 from members.services.colleagues import STAFF_PERMISSION
 from members.staff import registry
@@ -22,7 +23,7 @@ MOST_VERSIONS = 100
 class Version:
     at: Any
     by: Any
-    changes: list[tuple[str, str, str]]
+    changes: list[tuple[Any, str, str]]
 
 
 def entries_of(firm: Firm, user: Any) -> list[registry.Entry]:
@@ -80,7 +81,7 @@ def history(_request: Any, firm: Firm) -> dict[str, Any]:
 def versions_of(firm: Firm) -> list[Version]:
     """Each saved change with its values before and after, the newest first."""
     rows = firm.history.select_related("history_user").order_by("-history_id")[:MOST_VERSIONS]
-    fields = [Firm._meta.get_field(name) for name in VERSIONED]
+    fields = [firm_field(name) for name in VERSIONED]
     found = []
     for new, old in pairwise(rows):
         values = [(field, getattr(old, field.name), getattr(new, field.name)) for field in fields]

@@ -37,7 +37,12 @@ TABS = {
     "surveys": (gettext_lazy("Annual surveys"), "members.view_firmreturn", tabs.surveys),
     "history": (gettext_lazy("History"), "members.view_firm", tabs.history),
 }
-TONES = {State.ACTIVE: "ok", State.APPLIED: "run", State.MORE_INFORMATION: "run", State.SUSPENDED: "risk"}
+TONES: dict[str, str] = {
+    State.ACTIVE: "ok",
+    State.APPLIED: "run",
+    State.MORE_INFORMATION: "run",
+    State.SUSPENDED: "risk",
+}
 frame = framed(Firm)
 
 

@@ -8,11 +8,14 @@ from django.apps import apps
 from django.db import connection
 
 from accounts.personal_data import pseudonymise_user
+from council.models import Cluster
 from members.models import DirectoryEntry, Firm, FirmReview
+from members.notices.returns import remind
 from members.services import imports
 from members.services.duplicates import possible_duplicates
 from members.services.leaving import leave_cluster
 from members.services.staff_entry import invite_contact
+from persian.jalali import today
 from tests import build
 from tests.members import build_firms, build_review, registering
 from tests.members.build_sheets import upload, xlsx
@@ -72,7 +75,7 @@ def test_registration_asks_a_producer_for_a_mobile_number_and_preselects_no_cons
 
 
 def test_nobody_becomes_a_producer_where_the_cluster_has_none(client, staff):
-    type(build.cluster()).objects.update(allows_producers=False)
+    Cluster.objects.update(allows_producers=False)
     token, _draft = registering.begin(client)
 
     refused = registering.fill(client, token, "who", **PRODUCER["who"])
@@ -182,6 +185,17 @@ def test_the_migration_gives_stored_firms_the_keys_of_today():
 
     assert Firm.objects.values_list("match_key", "match_key_en").get() == ("دادهکارون", "karun")
     assert (firm.match_key, firm.match_key_en) == ("دادهکارون", "karun")
+
+
+def test_a_survey_reminder_sends_a_producer_without_an_account_to_the_secretariat():
+    build_firms.producer(active_since=build_firms.LONG_AGO, language="en")
+    Cluster.objects.update(office_phone="03533334444")
+    build_firms.return_round(opened_on=today(), due_on=today())
+
+    remind()
+
+    [(_to, body)] = messages_of("members.survey_reminder")
+    assert body.endswith("Please give your answers to the secretariat. 03533334444")
 
 
 def traces(*words):
