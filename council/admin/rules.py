@@ -78,6 +78,7 @@ class MailRuleForm(RuleForm):
 
 class RuleAdmin(CouncilAdmin, admin.ModelAdmin):
     form: Any
+    formfield_overrides: Any = CouncilAdmin.formfield_overrides
     options: tuple[str, ...] = ()
     change_form_template = "admin/council/rule_form.html"
     readonly_fields = ["in_words"]

@@ -49,7 +49,8 @@ def may_take(meeting: Meeting, state: State, user: Any) -> bool:
     """Nobody is invited to a day that is over, and a meeting is not held before its day."""
     is_early = state == State.HELD and meeting.held_on > today()
     is_late = state == State.CALLED and meeting.held_on < today()
-    return state in Meeting.TRANSITIONS[meeting.state] and not (is_early or is_late) and user.has_perm(MAY_MOVE[state])
+    is_next = state in Meeting.TRANSITIONS[State(meeting.state)]
+    return is_next and not (is_early or is_late) and user.has_perm(MAY_MOVE[state])
 
 
 def next_steps(board: Board, user: Any) -> list[Step]:

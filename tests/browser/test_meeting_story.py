@@ -78,6 +78,13 @@ def tie(page, words, plan, link):
     page.locator("tr", has_text=plan.title).get_by_role("link", name=link).click()
 
 
+def change_finish(page, day):
+    page.fill("[name=activities-0-finish]", day)
+    with page.expect_navigation():
+        page.locator("button[name=_save]").click()
+    page.fill("[name=review-council_reason]", "کار زودتر پایان می‌یابد.")
+
+
 def decide(page, keys, item, text, words, plan, link, fill=None):
     """One item with one proposal that acts on a plan, adopted by consensus."""
     keys.line(f"بند: {item}")
@@ -86,7 +93,7 @@ def decide(page, keys, item, text, words, plan, link, fill=None):
     if fill:
         fill()
     with page.expect_navigation():
-        page.locator("#content-main button.primary").click()
+        page.locator("main button:is(.primary, .default)").click()
     assert page.locator(".proposal details.small li").count() >= 1
     keys.sends("Alt+a")
     keys.press("Escape")
@@ -109,8 +116,8 @@ def test_a_meeting_from_invitation_to_the_public_story(page, year):
     keys.sends("Control+Enter")
     earlier_finish = f"{year.year}/11/01"
     decide(
-        page, keys, "زمان‌بندی برنامه ۵", "برنامه ۵ زودتر پایان یابد.", "تغییر برنامه‌ها", fifth, "پیشنهاد تغییر",
-        fill=lambda: page.fill("#id_a1-finish", earlier_finish),
+        page, keys, "زمان‌بندی برنامه ۵", "برنامه ۵ زودتر پایان یابد.", "تغییر برنامه‌ها", fifth, "ویرایش",
+        fill=lambda: change_finish(page, earlier_finish),
     )  # fmt: skip
     decide(page, keys, "توقف برنامه ۷", "برنامه ۷ متوقف شود.", "تغییر برنامه‌ها", seventh, "پیشنهاد توقف")
     for state in ("confirmed", "published"):

@@ -54,7 +54,7 @@ def test_the_secretary_takes_the_facilitators_role_and_desk(administrator, facil
     )  # fmt: skip
     lines = StateChange.objects.filter(model="accounts.user").order_by("pk")
     assert list(lines.values_list("object_key", "old", "new", "by")) == [
-        (str(facilitator.pk), "facilitator", "role transferred", administrator.pk),
+        (str(facilitator.pk), "facilitator", "role passed on", administrator.pk),
         (str(arriving.pk), "", "facilitator", administrator.pk),
     ]
 
