@@ -95,7 +95,7 @@ class DuesPayments(Records):
         self.by, self.amounts = by, Amounts(sheets, "amount", checked, answers)
         self.accounts = {(str(one.subject.firm_id), one.subject.schedule.year): one for one in accounts}
         self.names, self.choices = members_by_name(firms), tuple((str(firm.pk), str(firm)) for firm in firms)
-        self.recorded = Counter(
+        self.recorded: Counter[tuple[Any, ...]] = Counter(
             (one.subject.pk, payment.amount, payment.paid_on)
             for one in accounts
             for payment in one.counting

@@ -1,11 +1,13 @@
 """Removing sample dues. The sample's files hold none: the live demo adds them."""
 
+from uuid import UUID
+
 from django.db.models import Q
 
 from dues.models import Charge, FeeSchedule, Payment, Receipt, Reversal
 
 
-def remove_sample() -> list[int]:
+def remove_sample() -> list[UUID]:
     """Delete sample fees, and whatever sample firms and sample courses were charged. Returns the receipts' files."""
     charges = Charge.objects.filter(Q(schedule__is_sample=True) | Q(firm__is_sample=True))
     payments = Payment.objects.filter(Q(charge__in=charges) | Q(enrolment__course__is_sample=True))

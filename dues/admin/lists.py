@@ -151,7 +151,7 @@ class PaymentAdmin(ImportingAdmin, OpensAccount):
 
 
 @admin.register(FeeSchedule)
-class FeeScheduleAdmin(JalaliModelAdmin, VersionedAdmin):
+class FeeScheduleAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the mixins are untyped
     never = ("delete",)
     fixed = ("year",)
     fields = (("year", "due_on"), "network", ("micro", "small"), ("medium", "large"), "instructions", "instructions_en")

@@ -52,6 +52,7 @@ def test_a_year_of_dues(visit, person_in):
     office, member = visit(), visit()
     office.sign_in(Client(), user)
     member.sign_in(Client(), build_firms.representative(firm).user)
+    member.forgive("422")  # the receipt that is sent twice
     treasurer, owner = office.page, member.page
     treasurer.set_viewport_size({"width": 1280, "height": 900})
 
