@@ -80,6 +80,7 @@ INSTALLED_APPS = [
     "handover",
     "notices",
     "dues",
+    "reach",
     "reports",
     "editions",
     "opendata",

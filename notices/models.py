@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from accounts.models import ContactProof
+from actionplans.models import ActionPlan
 from core.db.constraints import always, once
 from council.models import Cluster, Institution, InstitutionAgent, Section
 from council.models.cluster import in_language
@@ -83,6 +84,7 @@ class Notice(models.Model):
     ends_at = models.TimeField(_("to"), null=True, blank=True)
     place = NormalisedCharField(_("location"), max_length=200, blank=True)
     place_en = NormalisedCharField(_("location in English"), max_length=200, blank=True)
+    plan = optional_link(ActionPlan, _("related action plan"), on_delete=models.SET_NULL, related_name="+")
     last_day = models.DateField(_("last day"), null=True, blank=True)
     unit = NormalisedCharField(_("unit of measure"), max_length=40, blank=True, db_default="")
     bought = NormalisedCharField(_("what was bought"), max_length=300, blank=True, db_default="", editable=False)

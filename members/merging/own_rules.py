@@ -78,6 +78,7 @@ def join_ballots(retained: VerdictBallot, other: VerdictBallot, _merge: Merge) -
 
 
 def register_rules() -> None:
+    register("members.JointAction_firms.firm", OnePer(fields=("jointaction",), settle=delete_other))
     for label in ("Firm_sections", "Firm_capabilities", "MembershipGap"):
         register(f"members.{label}.firm", Stay(DETAILS))
     register("members.FirmReview.firm", Stay("append-only; the member's history shows those of both records"))

@@ -1,5 +1,6 @@
 """Networks of firms: business networks, and the inclusive network that is to lead the cluster."""
 
+from django.core.validators import MaxValueValidator
 from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
@@ -11,6 +12,8 @@ from council.models.cluster import in_language
 from members.models.firm import Firm
 from persian.fields import NormalisedCharField, NormalisedTextField, SortKeyField, optional_link
 from persian.jalali import today
+
+MOST_RIALS = 10**15
 
 
 class NetworkQuerySet(models.QuerySet):
@@ -120,13 +123,22 @@ class NetworkMember(models.Model):
 
 
 class JointAction(models.Model):
-    """Something that a network did together."""
+    """Something that firms did together, in a network or outside one. Its firms and amount are not published."""
 
-    network = models.ForeignKey(Network, on_delete=models.CASCADE, related_name="actions", verbose_name=_("network"))
+    network = optional_link(Network, _("network"), on_delete=models.CASCADE, related_name="actions")
+    firms = models.ManyToManyField(Firm, blank=True, related_name="joint_actions", verbose_name=_("firms"))
+    plan = optional_link(
+        "actionplans.ActionPlan", _("related action plan"), on_delete=models.SET_NULL, related_name="+"
+    )
+    amount = models.PositiveBigIntegerField(
+        _("amount (rials)"), null=True, blank=True, validators=[MaxValueValidator(MOST_RIALS)]
+    )
     done_on = models.DateField(_("date"))
     title = NormalisedCharField(_("title"), max_length=200)
     title_en = NormalisedCharField(_("title in English"), max_length=200, blank=True)
     result = NormalisedTextField(_("result"), max_length=1000, blank=True)
+    is_sample = models.BooleanField(_("sample"), default=False, db_default=False, editable=False)
+    row_version = models.PositiveIntegerField(default=0, db_default=0, editable=False)
 
     class Meta:
         verbose_name = _("joint action")

@@ -1,0 +1,1 @@
+"""Which firms the cluster reached: visits, gatherings, courses, bids and joint actions."""

@@ -1,0 +1,83 @@
+"""Visits of staff to firms."""
+
+import datetime as dt
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import models
+from django.db.models import F, Q
+from django.utils.translation import gettext_lazy as _
+
+from actionplans.models import ActionPlan
+from core.db.constraints import always
+from members.models import Firm
+from persian.fields import NormalisedCharField, NormalisedTextField
+from persian.jalali import format_day, today
+
+
+class VisitQuerySet(models.QuerySet["Visit"]):
+    def visible_to(self, user: Any) -> "VisitQuerySet":
+        """Staff only, and not the notes on a firm that they represent themselves."""
+        if not user.has_perm("reach.view_visit"):
+            return self.none()
+        return self.exclude(firm__in=Firm.objects.of(user).values("pk"))
+
+    def to_follow_up(self) -> "VisitQuerySet":
+        """Open follow-ups. Those of a firm that has left or was rejected rest until it comes back."""
+        gone = (Firm.State.LEFT, Firm.State.REJECTED)
+        return self.filter(follow_up_on__isnull=False, followed_up_on=None).exclude(firm__state__in=gone)
+
+    def due(self, day: dt.date) -> "VisitQuerySet":
+        return self.to_follow_up().filter(follow_up_on__lte=day)
+
+
+class Visit(models.Model):
+    """``note`` and ``follow_up`` may name people. They are copied to no history table, audit entry or message."""
+
+    firm = models.ForeignKey(Firm, models.PROTECT, related_name="visits", verbose_name=_("firm"))
+    visited_on = models.DateField(_("date"), db_index=True)
+    visited_by = models.ForeignKey("accounts.User", models.PROTECT, related_name="+", verbose_name=_("visited by"))
+    note = NormalisedTextField(_("notes"), max_length=2000, help_text=_("Only staff can read this."))
+    plan = models.ForeignKey(
+        ActionPlan, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name=_("related action plan")
+    )
+    follow_up = NormalisedCharField(_("follow-up"), max_length=200, blank=True)
+    follow_up_on = models.DateField(_("follow up by"), null=True, blank=True)
+    followed_up_on = models.DateField(_("follow-up done on"), null=True, blank=True)
+    is_sample = models.BooleanField(_("sample"), default=False, editable=False)
+    row_version = models.PositiveIntegerField(default=0, editable=False)
+
+    objects = VisitQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = _("visit to a firm")
+        verbose_name_plural = _("visits to firms")
+        ordering = ["-visited_on", "-pk"]
+        constraints = [
+            always(Q(follow_up_on=None) | Q(follow_up_on__gte=F("visited_on")), "visit_follow_up_afterwards"),
+            always(Q(followed_up_on=None) | Q(follow_up_on__isnull=False), "visit_done_needs_follow_up"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.firm}, {format_day(self.visited_on)}"
+
+    @property
+    def key(self) -> str:
+        return str(self.pk)
+
+    @property
+    def has_open_follow_up(self) -> bool:
+        return self.follow_up_on is not None and self.followed_up_on is None
+
+    def clean(self) -> None:
+        errors = {}
+        if self.visited_on and self.visited_on > today():
+            errors["visited_on"] = _("The date cannot be in the future.")
+        if (self.follow_up or self.followed_up_on) and not self.follow_up_on:
+            errors["follow_up_on"] = _("Enter the date by which to follow up.")
+        if self.visited_on and self.follow_up_on and self.follow_up_on < self.visited_on:
+            errors["follow_up_on"] = _("The follow-up cannot be before the visit.")
+        if self.visited_on and self.followed_up_on and not self.visited_on <= self.followed_up_on <= today():
+            errors["followed_up_on"] = _("Enter a date between the visit and today.")
+        if errors:
+            raise ValidationError(errors)
