@@ -48,7 +48,7 @@ def member_action(firm: Firm, user: Any) -> registry.Action | None:
         return None
     unpaid = Charge.objects.with_balance().filter(firm=firm, balance__gt=0).order_by("schedule__year")
     charge = unpaid.values_list("pk", flat=True).first()
-    return charge and registry.Action(_("Record a payment of dues"), reverse("admin:dues_charge_change", args=[charge]))
+    return charge and registry.Action(_("Record a dues payment"), reverse("admin:dues_charge_change", args=[charge]))
 
 
 def member_timeline(firm: Firm, user: Any) -> list[registry.Entry]:

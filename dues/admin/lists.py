@@ -128,7 +128,7 @@ class PaymentAdmin(ImportingAdmin, OpensAccount):
         "charge__merged_into__firm", "charge__merged_into__schedule",
     )  # fmt: skip
     import_permission = accounts.MAY_RECORD
-    import_title = _("Import payments of dues")
+    import_title = _("Import dues payments")
     import_about = _(
         "Each row needs the member (name, national ID or mobile number), the amount and the date. Without a year, a "
         "payment counts for the year in which it was made."
