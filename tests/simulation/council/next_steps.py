@@ -6,6 +6,7 @@ from tests.simulation.council.records import admin_url
 from tests.simulation.machine import invariant, rolled_back
 
 NEXT_STATE = {"draft": "called", "called": "held", "held": "confirmed", "confirmed": "published"}
+REMEDIES = {"decisions": "withdraw-", "attendance": "rest"}  # the button that supplies what a disabled step needs
 
 
 class NextStepInvariants:
@@ -45,7 +46,8 @@ class NextStepInvariants:
 
     def meeting_can_go_on(self, browser, meeting):
         page = browser.open(admin_url("council_meeting_board", meeting.pk))
-        offered = [value for form in page.forms for _name, value in form.buttons if value.startswith("move-")]
+        ways = ("move-", *(REMEDIES[need] for need in page.tree.xpath("//button/@data-needs") if need in REMEDIES))
+        offered = [value for form in page.forms for _name, value in form.buttons if value.startswith(ways)]
         assert offered, f"Meeting {meeting.key} ({meeting.state}) offers no step"
 
     @invariant(every=3)
