@@ -11,6 +11,7 @@ PATHS = {
     "bell": "M6 17v-6a6 6 0 0 1 12 0v6l2 1H4zM10 21h4",
     "briefcase": "M3 8h18v12H3zM9 8V4h6v4M3 13h18",
     "download": "M12 4v11M7 11l5 5 5-5M5 20h14",
+    "external": "M14 4h6v6M20 4l-9 9M18 14v6H4V6h6",
     "factory": "M3 20V10l6 3v-3l6 3V4h5v16z",
     "government": "M3 9l9-5 9 5zM6 12v5M10 12v5M14 12v5M18 12v5M3 20h18",
     "join": "M9 4a3.5 3.5 0 1 0 0 7 3.5 3.5 0 0 0 0-7zM2.5 20c0-3.5 3-6 6.5-6s6.5 2.5 6.5 6M19 8v6M16 11h6",

@@ -5,11 +5,13 @@ from django.urls import path
 from market.cases import firm_views as filing
 from market.cases import public as cases
 from market.findings import views as findings
+from market.needs.buyer_account import buyer_account
 from market.needs.firm import joint
 from market.needs.firm import views as firm
 from market.needs.mine import views as mine
 from market.needs.mine import writing
 from market.needs.public import views as needs
+from market.overview import views as overview
 from market.purchases import views as purchases
 
 app_name = "market"
@@ -28,6 +30,7 @@ urlpatterns = [
     path("cases/mine/<slug:code>/edit/", filing.own_case_edit, name="own_case_edit"),
     path("needs/", needs.need_list, name="need_list"),
     path("needs/feed.atom", needs.need_feed, name="need_feed"),
+    path("needs/buyer-account/", buyer_account, name="buyer_account"),
     path("needs/mine/", mine.need_desk_list, name="need_desk_list"),
     path("needs/mine/new/", mine.need_new, name="need_new"),
     path("needs/mine/purchase/", purchases.purchase_new, name="purchase_new"),
@@ -52,7 +55,7 @@ urlpatterns = [
     path("needs/together/<str:token>/", joint.need_together, name="need_together"),
     path("needs/<int:number>/", needs.need_detail, name="need_detail"),
     path("needs/<int:number>/own/", firm.need_own, name="need_own"),
-    path("", findings.board, name="board"),
+    path("", overview.board, name="board"),
     path("findings/", findings.finding_list, name="finding_list"),
     path("findings/<int:number>/", findings.finding_detail, name="finding_detail"),
 ]

@@ -4,7 +4,7 @@ import uuid
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.exceptions import ValidationError
 from django.core.paginator import Paginator
 from django.db import transaction
 from django.http import Http404
@@ -254,6 +254,14 @@ def show_own(request, name, institutions, *, status=200, **context):
     return render(request, f"market/cases/{name}.html", context, status=status)
 
 
+def reporting_elsewhere(request):
+    """Public pages link here: a member reports for its firm, and anybody else can apply to represent a buyer."""
+    if firm := Firm.objects.of(request.user).active().first():
+        return redirect("market:firm_cases", firm.tracking_code)
+    messages.info(request, _("Purchases are reported by member firms and by representatives of buyers and unions."))
+    return redirect("market:buyer_account")
+
+
 @require_safe
 @never_cache
 @login_required
@@ -261,12 +269,8 @@ def own_cases(request):
     """All that the institutions of this person have filed. Four queries of its own."""
     try:
         institutions = institutions_of(request.user)
-    except Http404:  # a public page leads here
-        text = _(
-            "Only representatives of an institution or union can report purchases here. They are appointed by the "
-            "secretariat."
-        )
-        raise PermissionDenied(text) from None
+    except Http404:
+        return reporting_elsewhere(request)
     cases = reading.listed(own_only(request, institutions))
     page = Paginator(cases, ON_A_PAGE).get_page(request.GET.get("page"))
     return show_own(request, "own_list", institutions, page=page, cases=page.object_list, may_file=True)
@@ -276,7 +280,12 @@ def own_cases(request):
 @never_cache
 @login_required
 def own_case_new(request):
-    institutions = institutions_of(request.user)
+    try:
+        institutions = institutions_of(request.user)
+    except Http404:
+        if request.method == "POST":
+            raise
+        return reporting_elsewhere(request)
     form = CaseForm(
         posted(request), request.FILES or None, by=request.user, institutions=institutions,
         initial={"key": new_key()},

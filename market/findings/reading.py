@@ -30,11 +30,11 @@ def by_weight():
     ]
 
 
-def read_quadrants(findings):
-    """{kind: its weightiest findings, at most ``SHOWN``}. One query for all four."""
+def read_leading(findings):
+    """{kind: its weightiest findings, at most ``SHOWN``}. One query for all kinds."""
     rank = Window(RowNumber(), partition_by=F("kind"), order_by=by_weight())
-    rows = findings.filter(kind__in=QUADRANTS).annotate(place=rank).filter(place__lte=SHOWN)
-    found = {kind: [] for kind in QUADRANTS}
+    rows = findings.annotate(place=rank).filter(place__lte=SHOWN)
+    found = {kind: [] for kind in Finding.Kind}
     for row in rows.with_proof().select_related("section").order_by("place"):
         found[row.kind].append(row)
     return found

@@ -1,4 +1,4 @@
-"""The board of strengths and weaknesses, the register of gaps, and the page of each finding."""
+"""The list of findings and the page of each."""
 
 from dataclasses import asdict, dataclass
 from urllib.parse import urlencode
@@ -83,32 +83,6 @@ def lists(asked, sections):
 
 
 PER_PAGE = 20
-
-
-@require_safe
-@public_page
-def board(request):
-    """Four quadrants and the register of gaps, twenty a page. Seven queries and the frame's one, at any size."""
-    sections = read_sections()
-    asked = asked_of({"section": request.GET.get("section", "")}, sections)
-    findings = asked.of_section(reading.public_findings(request.user))
-    kinds, gaps = reading.read_counts(findings)
-    quadrants = reading.read_quadrants(findings)
-    register = reading.with_register(findings.gaps()).order_by("number")
-    page = Paginator(register, PER_PAGE).get_page(request.GET.get("page"))
-    context = {
-        "room": "market",
-        "asked": asked,
-        "query": asked.query,
-        "sections": section_options(asked, sections),
-        "quadrants": [(kind, quadrants[kind], kinds[kind]) for kind in reading.QUADRANTS],
-        "page": page,
-        "gaps": gaps,
-        "gap_count": sum(gaps.values()),
-        "is_empty": not kinds,
-        "statements": reading.read_statements(),
-    }
-    return render(request, "market/board.html", context)
 
 
 @require_safe

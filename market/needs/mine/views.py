@@ -51,7 +51,7 @@ def buyers_of(user):
 
 
 def for_buyers(view):
-    """403 for who acts for no institution and posts for none. The view finds up to three in ``request.buyers``."""
+    """Sets up to three ``request.buyers``. Others are led to the application form, or get 403 for a POST or a row."""
 
     @never_cache
     @login_required
@@ -59,6 +59,8 @@ def for_buyers(view):
     def guarded(request, *args, **kwargs):
         request.buyers = list(buyers_of(request.user)[:3])
         if not request.buyers and not request.user.has_perm(POST):
+            if request.method in ("GET", "HEAD") and not kwargs:
+                return redirect("market:buyer_account")
             raise PermissionDenied(
                 _(
                     "Only approved buyers can post requests. The secretariat appoints each institution’s "
@@ -246,7 +248,7 @@ def need_page(request, need, status=200, **forms):
     offered = {
         "extend": AddendumForm(is_tender=is_told) if need.is_open else None,
         "withdraw": WhyForm(prefix="withdraw") if need.is_open else None,
-        "outcome": OutcomeForm(answers=answers, initial={"decided_on": today()})
+        "outcome": OutcomeForm(answers=answers, initial=outcome_initial(request, answers))
         if waits and not is_rival and not is_told
         else None,
         "won": won_form(need, request.user) if waits and is_told else None,
@@ -257,6 +259,16 @@ def need_page(request, need, status=200, **forms):
     if need.state == State.DECIDED and not has_case(need):
         context |= {"may_report": True, "is_whole": is_whole(need), "key": uuid.uuid4().hex}
     return show(request, "need", status=status, need=need, answers=answers, **context)
+
+
+def outcome_initial(request, answers):
+    """“Choose” in a row of the bids fills in the outcome form; nothing is final until that is submitted."""
+    chosen = sent_number(request.GET.get("winner", ""), 0)
+    initial = {"decided_on": today()}
+    if bid := next((answer for answer in answers if answer.pk == chosen), None):
+        outcome = Need.Outcome.OUTSIDE if bid.is_from_non_member else Need.Outcome.LOCAL
+        initial |= {"outcome": outcome, "winner": bid.pk, "amount": bid.price}
+    return initial
 
 
 def show(request, name, *, status=200, **context):

@@ -1,0 +1,1 @@
+"""The market page: what is open, where reported purchases went, and the analysis."""

@@ -1,0 +1,26 @@
+"""Deadlines on the cards of requests and tenders."""
+
+import datetime as dt
+
+from django import template
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from persian.digits import localised
+from persian.jalali import day_and_month, today
+
+register = template.Library()
+
+
+@register.filter
+def days_left(deadline: dt.datetime) -> int:
+    """Calendar days from today; 0 on the last day."""
+    return int((timezone.localdate(deadline) - today()).days)
+
+
+@register.filter
+def closing_time(deadline: dt.datetime) -> str:
+    """“Closes 7 Jan, 12:00”."""
+    local = timezone.localtime(deadline)
+    day, month = day_and_month(local.date())
+    return _("Closes %(day)s %(month)s, %(time)s") % {"day": day, "month": month, "time": localised(f"{local:%H:%M}")}
