@@ -21,10 +21,23 @@ def city_name(city: str) -> str:
     return _english().get(_key(city), city)
 
 
+def known_city(name: str) -> str:
+    """The list's spelling of a Persian name, or "". Ports are also known without «بندر»."""
+    return _persian().get(_key(name)) or _persian().get(_key(f"بندر {name}"), "") if name else ""
+
+
+def _rows() -> list[list[str]]:
+    return [line.split("\t") for line in FILE.read_text(encoding="utf-8").splitlines()]
+
+
 @lru_cache(maxsize=1)
 def _english() -> dict[str, str]:
-    lines = FILE.read_text(encoding="utf-8").splitlines()
-    return {_key(persian): english for persian, english in (line.split("\t") for line in lines)}
+    return {_key(persian): english for persian, english in _rows()}
+
+
+@lru_cache(maxsize=1)
+def _persian() -> dict[str, str]:
+    return {_key(persian): persian for persian, _english_name in _rows()}
 
 
 def _key(name: str) -> str:

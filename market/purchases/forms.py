@@ -5,6 +5,7 @@ from typing import Any
 from django import forms
 from django.forms.utils import ErrorDict
 from django.http import QueryDict
+from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
@@ -14,7 +15,8 @@ from filing.versions import RowVersionField
 from market.cases.forms import CaseForm
 from market.models import Need
 from market.needs.mine.forms import DeadlineForm
-from market.purchases.notice import LAST_MINUTE, capabilities_in, read_notice
+from market.purchases.notice import capabilities_in, read_notice
+from market.purchases.notice_deadline import LAST_MINUTE
 from market.services.purchases import CORRECTABLE
 from members.models import Capability
 from persian.forms import NormalisedCharField
@@ -80,6 +82,16 @@ class PurchaseForm(DeadlineForm, forms.ModelForm):
         """Show what is in the boxes without a word about those that are empty: nobody has sent it yet."""
         self._errors, self.cleaned_data = ErrorDict(), {}
 
+    def mark_unread(self) -> list[forms.BoundField]:
+        """The fields that the notice left empty, each with a note beside it."""
+        empty = [name for name in ("setad_number", "title", "buyer_name", "city") if not self[name].value()]
+        empty += [] if all(self["deadline"].value()) else ["deadline"]
+        empty += [] if self["capabilities"].value() else ["capabilities"]
+        note = format_html('<b class="unread">{}</b>', _("Not clear from the notice. Please fill this in."))
+        for name in empty:
+            self[name].help_text = note
+        return [self[name] for name in empty]
+
 
 class TenderCorrectionForm(PurchaseForm):
     """The tender as it is now. It validates on a blank instance, and ``correct_tender`` applies the difference."""
@@ -123,11 +135,12 @@ def filled(data: QueryDict) -> QueryDict:
     """What was sent, with the notice's own words where nothing was typed or ticked."""
     data = data.copy()
     notice = data.get("notice", "")[:LONGEST_NOTICE]
-    for name, value in read_notice(notice).items() if notice.strip() else ():
+    found = read_notice(notice)
+    for name, value in found.items():
         if not data.get(name, "").strip():
             data[name] = value
     if data.get("deadline_0", "").strip() and not data.get("deadline_1", "").strip():
-        data["deadline_1"] = LAST_MINUTE  # a notice may name the day alone
+        data["deadline_1"] = found.get("deadline_1", LAST_MINUTE)  # a day alone, unless its time is unclear
     if not data.getlist("capabilities"):
         buyer = data.get("buyer_name", "").strip()
         rest = notice.replace(buyer, " ") if buyer else notice  # a school's repairs are no training

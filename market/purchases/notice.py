@@ -2,9 +2,11 @@
 
 import re
 
+from market.purchases import notice_prose
+from market.purchases.notice_deadline import read_deadline
 from members.models import Capability
-from persian.jalali import format_day, parse_any_day
-from persian.text import normalise, plain, search_key
+from persian.digits import to_latin
+from persian.text import normalise, search_key
 
 # The notices' own words, not translations of an English text. The longest stands first where one holds another.
 LABELS = {
@@ -15,9 +17,10 @@ LABELS = {
     ),
     "buyer_name": (
         *("نام دستگاه خریدار", "نام سازمان خریدار", "نام دستگاه اجرایی", "دستگاه مناقصه گزار", "مناقصه گزار"),
-        *("دستگاه خریدار", "دستگاه اجرایی", "نام دستگاه", "نام سازمان", "خریدار"),
+        *("دستگاه خریدار", "دستگاه اجرایی", "نام دستگاه", "نام سازمان", "خریدار", "کارفرما"),
     ),
-    "city": ("شهر محل تحویل", "شهر تحویل", "محل تحویل", "شهر"),
+    "city": ("شهر محل تحویل", "شهر تحویل", "محل تحویل", "محل اجرا", "شهرستان", "شهر"),
+    # These only end the value before them: ``notice_deadline`` reads the dates.
     "deadline": (
         *("مهلت ارسال پاسخ", "مهلت ارسال پیشنهاد", "مهلت ارائه پیشنهاد", "مهلت تحویل پیشنهاد", "مهلت دریافت پاسخ"),
         *("آخرین مهلت ارسال پاسخ", "آخرین مهلت", "مهلت پاسخ", "تاریخ پایان", "مهلت"),
@@ -38,36 +41,56 @@ ANY_LABEL = "|".join(
 LABEL = re.compile(
     rf"(?:^|(?<=\t))[ •*-]*({ANY_LABEL})[ \u200c]*(?::|\t|$)|(?<!\w)({ANY_LABEL})[ \u200c]*:", re.MULTILINE
 )
-FIELD_OF = {search_key(label): name for name, labels in LABELS.items() for label in labels}
+FIELD_OF = {search_key(label).replace(" ", ""): name for name, labels in LABELS.items() for label in labels}
 LONG_NUMBER = re.compile(r"(?<!\d)\d{10,20}(?!\d)")
-DAY = re.compile(r"(?<!\d)(\d{4}\s*[/.-]\s*\d{1,2}\s*[/.-]\s*\d{1,2}|\d{1,2}\s*[/.-]\s*\d{1,2}\s*[/.-]\s*\d{4})(?!\d)")
-HOUR = re.compile(r"(?<!\d)(\d{1,2}):(\d{2})(?::\d{2})?(?!\d)|ساعت\s*(\d{1,2})(?![\d:])")
-AFTER_NOON = ("عصر", "بعدازظهر", "بعد از ظهر", "شب")
-AROUND = re.compile(r"(?<!\w)(تا|ساعت|روز|مورخ|مورخه|صبح|ظهر|عصر|شب|بعدازظهر|بعد از ظهر|پایان|وقت اداری|لغایت|و)(?!\w)")
-LAST_MINUTE = "23:59"
-LONGEST = {"title": 160, "buyer_name": 160, "city": 60}
+SETAD_NUMBER = re.compile(r"(?<!\d)\d{16}(?!\d)")
+BANK_NUMBER = re.compile(r"(?:کارت|حساب|شبا|شناسه (?:واریز|پرداخت))[^\d\n]{0,25}\d+")
+DECORATION = re.compile(r"[\u2190-\u2bff\ufe0f\u20e3\U0001f000-\U0001faff#*]")
+LONGEST = {"title": 160, "buyer_name": 160, "city": 60, "setad_number": 40}
 
 
 def read_notice(text: str) -> dict[str, str]:
-    """What stands in the notice, by the names of the form's boxes, as a person would type it."""
-    lines = "\n".join("\t".join(map(_cell, line.split("\t"))) for line in text.replace("\r\n", "\n").split("\n"))
+    """What the notice says for certain, by the names of the form's fields, as a person would type it."""
+    bare = DECORATION.sub(" ", text).replace("_", " ").replace("\r\n", "\n")
+    lines = "\n".join("\t".join(map(_cell, line.split("\t"))) for line in bare.split("\n"))
+    labelled = _labelled(lines)
+    title = labelled.get("title") or notice_prose.subject_in(lines)
+    buyer = labelled.get("buyer_name") or notice_prose.buyer_in(lines)
+    found = {
+        "setad_number": _number(lines, labelled.get("setad_number", "")),
+        "title": title,
+        "buyer_name": buyer,
+        "city": _city(labelled["city"]) if "city" in labelled else notice_prose.city_in(normalise(text), title, buyer),
+    }
+    return {name: value[: LONGEST[name]].strip() for name, value in found.items() if value} | read_deadline(lines)
+
+
+def _labelled(lines: str) -> dict[str, str]:
     found: dict[str, str] = {}
     labels = list(LABEL.finditer(lines))
     for place, label in enumerate(labels):
         end = labels[place + 1].start() if place + 1 < len(labels) else len(lines)
-        name = FIELD_OF[search_key(label[1] or label[2])]
+        name = FIELD_OF[search_key(label[1] or label[2]).replace(" ", "")]
         value = _first_part(lines[label.end() : end])
         if name and value:
             found.setdefault(name, value)
-    if before := _first_part(lines[: labels[0].start()] if labels else lines):
-        found.setdefault("title", before)
-    deadline = found.pop("deadline", "")
-    if numbers := LONG_NUMBER.findall(plain(found.get("setad_number", "") or text)):
-        found["setad_number"] = numbers[0]
-    elif "setad_number" in found:
-        found["setad_number"] = plain(found["setad_number"]).split(" ")[0]
-    found = {name: value[: LONGEST.get(name, 40)].strip() for name, value in found.items()}
-    return found | read_deadline(deadline)
+    return found
+
+
+def _number(lines: str, labelled: str) -> str:
+    """Setad's numbers have 16 digits. The buyer's own reference, a telephone or a bank card is none of them."""
+    everywhere = set(SETAD_NUMBER.findall(BANK_NUMBER.sub(" ", to_latin(lines))))
+    own = to_latin(labelled)
+    numbers = set(SETAD_NUMBER.findall(own)) or everywhere or set(LONG_NUMBER.findall(own))
+    return numbers.pop() if len(numbers) == 1 else ""
+
+
+def _city(labelled: str) -> str:
+    """«اهواز، انبار مرکزی» names a city; «انبار مرکزی» does not. A single word is taken as it is."""
+    parts = {notice_prose.city_at(part.strip()) for part in re.split("[،,–-]| و ", labelled)} - {""}
+    if len(parts) == 1:
+        return parts.pop()
+    return notice_prose.city_in(labelled, "", "") or (labelled if len(labelled.split()) == 1 else "")
 
 
 def _cell(text: str) -> str:
@@ -77,26 +100,6 @@ def _cell(text: str) -> str:
 def _first_part(text: str) -> str:
     """A value ends with its line or its cell; it may begin on the next one."""
     return next(filter(None, (part.strip(" :-–،.") for part in re.split(r"[\t\n]", text))), "")
-
-
-def read_deadline(text: str) -> dict[str, str]:
-    """Day and time of «تا ساعت ۱۴ روز شنبه ۱۴۰۴/۰۵/۱۲»; without a time the day's last minute."""
-    typed = plain(text)
-    hour = HOUR.search(typed)
-    rest = HOUR.sub(" ", typed)
-    numbers = DAY.search(rest)
-    try:
-        day = parse_any_day(numbers[0] if numbers else AROUND.sub(" ", rest))
-    except ValueError:
-        return {}
-    return {"deadline_0": format_day(day, "numeric", "fa"), "deadline_1": _time(hour, typed) if hour else LAST_MINUTE}
-
-
-def _time(found: re.Match[str], typed: str) -> str:
-    hour, minute = int(found[1] or found[3]), int(found[2] or 0)
-    if hour < 12 and any(word in typed for word in AFTER_NOON):
-        hour += 12
-    return f"{hour:02d}:{minute:02d}" if hour < 24 and minute < 60 else LAST_MINUTE
 
 
 def capabilities_in(text: str) -> list[Capability]:

@@ -49,6 +49,7 @@ def purchase_new(request: HttpRequest) -> HttpResponse:
             report_announcement(request, need)
             return redirect("market:need_desk", need.number)
     context = {"form": form, "branches": branches(form), "key": uuid.uuid4().hex, "is_read": is_read_only}
+    context["unread"] = form.mark_unread() if is_read_only else []
     return show(request, "purchase", status=REFUSED if data is not None and not is_read_only else 200, **context)
 
 

@@ -70,9 +70,7 @@ NOTICES = {
     "label and value on lines of their own": PORTAL.replace(": ", "\n"),
     "Arabic letters and Persian digits": PORTAL.replace("ی", "ي").replace("ک", "ك").replace("1405/07/15", "۱۴۰۵/۰۷/۱۵"),
     "all in one line": PORTAL.replace("\n", " "),
-    "This form was already submitted with different details and saved as case": PORTAL.replace(
-        "شماره نیاز", "شماره فراخوان"
-    )
+    "a call for tenders": PORTAL.replace("شماره نیاز", "شماره فراخوان")
     .replace("شرح کلی نیاز", "موضوع مناقصه")
     .replace("نام دستگاه خریدار", "دستگاه مناقصه‌گزار")
     .replace("1405/07/15 14:00", "تا ساعت ۱۴ روز چهارشنبه ۱۵ مهر ۱۴۰۵"),
