@@ -31,6 +31,7 @@ from django.db.models import (
 from django.db.models.functions import Cast
 
 from core import modules
+from council.models import ProgramYear
 from members.directory.searching import Asked, Found, is_short
 from persian.trigrams import looked_up, stands
 from search.firms import RANKS, count_firms, firm_words, firms_with_some, search_firms
@@ -38,7 +39,8 @@ from search.indexing import digest_of
 from search.models import Kind, PortalPage, SearchEntry
 from search.rows import keys_of
 from search.sources import SOURCES
-from search.words import NEWEST, holds, loosened, without, words_of
+from search.words import NEWEST, holds, loosened, without, without_question_words, words_of
+from search.years import split_year
 
 PER_KIND, PER_PAGE = 5, 20
 MOST_PAGES = 200
@@ -71,11 +73,12 @@ def find(key, *, kind="", page=1, place=None, back=False):
     """What holds the words of the key: of each kind the first rows, or one page of the asked ``kind``.
 
     Of firms the page begins after ``place``, as in the directory. Four queries; three more where no row holds
-    all, and up to two where many firms do.
+    all, up to two where many firms do, and three where a year is named.
     """
     asked_for = words_of(key)
-    words = without(asked_for, NEWEST)
+    words = without(without_question_words(asked_for), NEWEST)
     answer = read(Answer(words, " ".join(asked_for)), kind, page)
+    add_pages_of_year(answer)
     asked_place = (place, back) if kind == Kind.FIRM else (None, False)
     asked = Asked(key=" ".join(firm_words(words)), place=asked_place[0], back=asked_place[1])
     answer.firms = search_firms(asked) if kind in ("", Kind.FIRM) else count_firms(asked)
@@ -85,6 +88,16 @@ def find(key, *, kind="", page=1, place=None, back=False):
     if answer.firms.entries:
         answer.ranks[Kind.FIRM] = rank_of_firm(answer, answer.firms.entries[0])
     return answer
+
+
+def add_pages_of_year(answer):
+    """The pages of a year are indexed once, for the current year. Those of the year that is named come first."""
+    year, words = split_year(answer.words)
+    if year is None or not ProgramYear.objects.in_turn().filter(year=year).exists():
+        return
+    found = read(Answer(words, " ".join(words)), Kind.PAGE, 1).rows.get(Kind.PAGE, [])
+    if pages := [data | {"year": year} for data in found if data["year"]]:
+        answer.rows[Kind.PAGE], answer.counts[Kind.PAGE], answer.ranks[Kind.PAGE] = pages, len(pages), WHOLE - 1
 
 
 def rank_of_firm(answer, first):

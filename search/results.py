@@ -17,6 +17,7 @@ from members.directory.searching import is_short
 from persian.cities import city_name
 from persian.codes import canonical_code
 from persian.digits import to_latin
+from persian.jalali import year_name
 from persian.text import ZWNJ, search_key
 from reports.pages.words import sentence
 from search.finding import PER_KIND, PER_PAGE
@@ -194,6 +195,8 @@ def firm_pages(found, text):
 def item(kind, data, words):
     english = get_language() == "en"
     title = sentence(title_of(kind, data))
+    if kind == Kind.PAGE and data["year"]:
+        title = f"{title} ({year_name(int(data['year']))})"
     closed = data["closed"]
     names = _(", ").join(other_names(data)) if kind == Kind.CAPABILITY else ""
     text = told([*texts_of(data, english=english), *filter(None, [names])], words)

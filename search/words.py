@@ -18,6 +18,13 @@ ENGLISH = re.compile("(?<=[a-z]{3}[a-rt-z])s$")
 LOOSE = re.compile("(?<=.{4})ی$")  # «نرم‌افزاری» is about «نرم‌افزار»
 
 NEWEST = gettext_noop("latest last newest recent")  # what is found stands in this order anyway
+# The languages' own words, not translations of each other. “It” is missing on purpose: it is also IT.
+QUESTION_WORDS = (
+    "how much many what which who whom where when why is are was were be been has have had do does did can could will "
+    "i we there the a an of in on at to for so far please "
+    "چند چندتا چقدر چه چی چیست کیست کدام کدامند کجا کجاست کی چرا چگونه چطور آیا است هست هستند بود بوده شد شده شدند اند "
+    "دارد دارند داریم کرد کرده کنم کنیم شوم شود می توان توانم را از در به برای تا که تاکنون لطفا"
+)
 
 
 def bare(key: str) -> list[str]:
@@ -50,6 +57,12 @@ def said(words: str) -> frozenset[str]:
 def without(words: list[str], unsaid: str) -> list[str]:
     """The words that are none of those; all of them where nothing would be left."""
     return [word for word in words if word not in said(unsaid)] or words
+
+
+def without_question_words(words: list[str]) -> list[str]:
+    """“How much money was spent” is about money and spending. All the words, if nothing would be left."""
+    ignored = words_of(search_key(QUESTION_WORDS))
+    return [word for word in words if word not in ignored] or words
 
 
 def name_key(text: str) -> str:
