@@ -44,3 +44,7 @@ class Capability(models.Model):
 
     def __str__(self):
         return in_language(self.name, self.name_en)
+
+    @property
+    def search_words(self):
+        return f"{self.name} {self.name_en} {self.other_words}"

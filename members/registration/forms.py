@@ -258,19 +258,21 @@ class ContactsForm(StepForm):
 class PublicForm(StepForm):
     """One choice lists the firm with all that can be public; what stays hidden is an exception to it."""
 
+    templates = {"hidden": "members/register_shown.html"}
+
     listing = forms.ChoiceField(
         label=_("List your firm in the public directory?"),
         help_text=_("Buyers search the directory. Your own contact details, address and documents are never public."),
         choices=[
-            ("all", _("Yes, with all the details below")),
+            ("all", _("Yes, with the details ticked below")),
             ("none", _("No, keep the firm hidden")),
         ],
         initial="all",
         widget=forms.RadioSelect,
     )
     hidden = forms.MultipleChoiceField(
-        label=_("Except"),
-        help_text=_("Anything you tick here will be hidden."),
+        label=_("Details not shown"),
+        help_text=_("Ticked details will be public. Untick anything you want to keep private."),
         choices=[
             ("shows_sections", _("sectors")),
             ("shows_capabilities", _("capabilities")),

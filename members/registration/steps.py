@@ -55,7 +55,9 @@ def typed_in(step, data):
     """What a POST holds for this step, by field, and nothing else that stands in it. Text of any length is cut."""
     typed = {}
     for name, field in step.form.base_fields.items():
-        if is_multiple(field):
+        if name == "hidden" and "asks_shown" in data:  # the page asks what to show; drafts store the rest
+            values = [value for value, _label in field.choices if value not in data.getlist("shown")]
+        elif is_multiple(field):
             values = [normalise(value[:LONGEST_CHOICE]) for value in data.getlist(name)[:MOST_CHOICES]]
         else:
             values = [cut_lines(value) for value in data.getlist(name)[-1:]]
@@ -165,7 +167,7 @@ def capability_groups(picked, query=""):
 
 
 def found(wanted, leaf, branch):
-    names = search_key(f"{leaf.name} {leaf.name_en} {branch.name} {branch.name_en}")
+    names = search_key(f"{leaf.search_words} {branch.search_words}")
     return all(word in names for word in wanted.split())
 
 
@@ -241,3 +243,8 @@ def both_values(form, theirs):
         for field in form
         if form.data.getlist(field.name) != theirs.data.getlist(field.name)
     ]
+
+
+def lacks_capabilities(draft):
+    """Whether the applicant chose none although there are some to choose."""
+    return not draft.payload.get("what", {}).get("capabilities") and Capability.objects.exists()

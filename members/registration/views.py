@@ -31,6 +31,7 @@ from members.registration.steps import (
     bound,
     capability_groups,
     checked_forms,
+    lacks_capabilities,
     preview_of,
     problems_of,
     shown,
@@ -218,6 +219,7 @@ def form_page(request, token, step, form, **context):
         picked = set(form["capabilities"].value() or [])
         context |= {"query": query, "groups": capability_groups(picked, query)}
     if step.key == "public":
+        context["hidden_details"] = form["hidden"].value() or []
         context["preview"] = preview_of(checked_forms(request.draft))
     return page(request, token, step, "members/register_step.html", form=form, **context)
 
@@ -340,6 +342,7 @@ def check_page(request, token, step, *, forms=None, code=None, typed=None, store
         summary=summary_of(forms, token),
         problems=problems_of([*forms, (step, message)] if message else forms, token),
         papers=BY_KEY["documents"],
+        lacks_capabilities=lacks_capabilities(draft),
         documents=draft.documents.select_related("file"),
         code=code or door.CodeForm(),
         needs_code=not (draft.confirmed_at or request.is_proved),
