@@ -12,7 +12,7 @@ from functools import lru_cache
 from operator import itemgetter
 from urllib.parse import urlencode
 
-from django.db.models import Case, TextField, Value, When
+from django.db.models import Case, Q, TextField, Value, When
 from django.db.models.functions import Cast
 from django.http import Http404
 from django.utils.text import capfirst
@@ -73,12 +73,12 @@ def asked_of(params):
 def find(asked, courses, day):
     """(keys of the courses that answer, counts behind each value of each filter under the others). One query.
 
-    The newest first; of those that are open the soonest first.
+    Open courses, then other current ones, both soonest first; then past and cancelled ones, newest first.
     """
     alike, found, counts = defaultdict(list), [], {name: Counter() for name in FILTERS}
     chosen = [(name, value) for name, value in asked.chosen.items() if name in FILTERS]
-    for starts_on, pk, is_open, kind, provider, city in facts_of(courses, day):
-        alike[is_open, kind, provider, city, month_of(starts_on)].append((starts_on, pk))
+    for starts_on, pk, is_past, is_open, kind, provider, city in facts_of(courses, day):
+        alike[is_open, kind, provider, city, month_of(starts_on)].append((bool(is_past), not is_open, starts_on, pk))
     for facts, rows in alike.items():
         values = dict(zip(FILTERS, facts, strict=True))
         missed = [name for name, value in chosen if values[name] != value]
@@ -87,15 +87,16 @@ def find(asked, courses, day):
         for name in missed or FILTERS:
             if len(missed) < 2 and values[name]:
                 counts[name][values[name]] += len(rows)
-    found.sort(reverse=not asked.open)
-    return [pk for _day, pk in found], counts
+    current, past = sorted(row for row in found if not row[0]), sorted((row for row in found if row[0]), reverse=True)
+    return [row[-1] for row in (*current, *past)], counts
 
 
 def facts_of(courses, day):
     """The first day as text: read as dates, those of all courses take SQLite longer than everything else here."""
     is_open = When(state=Course.State.OPEN, opens_on__lte=day, closes_on__gte=day, then=Value(OPEN))
-    columns = Cast("starts_on", TextField()), "pk", Case(is_open, default=Value("")), "kind", "provider__key", "city"
-    return courses.order_by().values_list(*columns)
+    is_past = When(Q(state__in=[Course.State.CLOSED, Course.State.CANCELLED]) | Q(ends_on__lt=day), then=Value("1"))
+    flags = Case(is_past, default=Value("")), Case(is_open, default=Value(""))
+    return courses.order_by().values_list(Cast("starts_on", TextField()), "pk", *flags, "kind", "provider__key", "city")
 
 
 @lru_cache(maxsize=10_000)

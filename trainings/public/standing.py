@@ -26,6 +26,10 @@ class Standing:
         """Whether anybody may ask for a place now."""
         return self.key in ("free", "queue")
 
+    @property
+    def is_past(self):
+        return self.key in ("ended", "cancelled")
+
 
 def standing_of(course, day):
     """The standing of a course that was read ``with_free()``. A clock that has not run changes nothing of it."""

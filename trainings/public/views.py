@@ -127,10 +127,15 @@ def course_list(request):
         courses = of_section(courses, section, read_tree()[0])
     keys, counts = find(asked, courses, today())
     page = Paginator(keys, PER_PAGE).get_page(request.GET.get("page"))
+    shown = read_courses(page.object_list)
     context = {
         "room": "trainings",
         "page": page,
-        "courses": read_courses(page.object_list),
+        "courses": shown,
+        "open_courses": [course for course in shown if course.standing.is_open],
+        "other_courses": [course for course in shown if not course.standing.is_open and not course.standing.is_past],
+        "past_courses": [course for course in shown if course.standing.is_past],
+        "is_past_shown": bool(asked.chosen) or page.has_previous(),
         "asked": asked,
         "query": asked.query,
         "is_filtered": bool(asked.chosen),
