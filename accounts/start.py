@@ -66,11 +66,14 @@ class Panel:
 
 @dataclass(frozen=True, kw_only=True)
 class Place:
-    """Something the person acts for, such as a firm, under its own heading; ``template`` says how it stands."""
+    """Something the person acts for, such as a firm, under its own heading; ``template`` says how it stands.
+
+    ``navigation``: a template with the links to its other pages. Both read ``context``.
+    """
 
     key: str
     name: str
-    links: Sequence[Desk] = ()
+    navigation: str = ""
     template: str = ""
     context: Mapping[str, Any] = field(default_factory=dict)
     is_sample: bool = False

@@ -49,6 +49,7 @@ class CouncilConfig(AppConfig):
         access.register("agreements", lambda user: Agreement.objects.with_file_for(user).values("file_id"))
         access.register("files of meetings", lambda user: MeetingFile.objects.visible_to(user).values("file_id"))
         public_images.register("home page", lambda: self.get_model("Cluster").objects.values("picture_id"))
+        public_images.register("institutions", lambda: self.get_model("Institution").objects.values("logo_id"))
         personal_data.register("council", erasing.erase_person)
         personal_data.register_addresses("council", erasing.addresses_on_seats)
         clock.register(gettext_noop("action items"), reminders.remind)

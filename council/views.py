@@ -36,6 +36,7 @@ def composition(request):
     context = {
         "room": "council",
         "seats": current,
+        "institutions": list(dict.fromkeys(seat.institution for seat in current if seat.institution)),
         "former": [seat for seat in seats if seat.has_ended(day)],
         "voting": sum(seat.is_voting and seat.alternate_for_id is None for seat in current),
         "rule": CouncilRule.objects.in_force(day),

@@ -23,6 +23,7 @@ from filing.uploads import checked_content, keep_file, refuse_large, safe_name
 BROWSER_CACHE_SECONDS = 24 * 60 * 60
 PNG, JPEG = "image/png", "image/jpeg"
 JPEG_QUALITY = 82
+LOGO_PIXELS = 256
 _sources: dict[str, Callable[[], QuerySet[Any, Any]]] = {}
 
 

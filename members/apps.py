@@ -11,7 +11,7 @@ class MembersConfig(AppConfig):
         from accounts import address_changes, personal_data, waiting
         from accounts.start import on_start
         from council import section_changes
-        from filing import access
+        from filing import access, public_images
         from members import erasing
         from members.addresses import follow_address
         from members.desk.returns import desk_panel
@@ -33,6 +33,7 @@ class MembersConfig(AppConfig):
         from post.tasks import clock
 
         access.register("firm documents", lambda user: FirmDocument.objects.visible_to(user).values("file_id"))
+        public_images.register("directory", lambda: self.get_model("DirectoryEntry").objects.values("logo_id"))
         access.register("exports of lists", exports.files_visible_to)
         clock.register(gettext_noop("expired profiles"), confirming.publish_what_expired)
         clock.register(gettext_noop("confirmation of profiles"), confirming.ask_for_confirmations)

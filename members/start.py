@@ -71,18 +71,12 @@ def at_desk(firm: Firm, name: str = "desk_firm", *more: Any) -> str:
 
 
 def place_of(firm: Firm) -> Place:
-    links = [
-        Desk(_("Profile"), at_desk(firm, "desk_profile")),
-        Desk(_("People"), at_desk(firm, "desk_people")),
-        Desk(_("Documents"), at_desk(firm, "desk_documents")),
-        Desk(_("More about the firm"), at_desk(firm)),
-    ]
     return Place(
         key=firm.tracking_code,
         name=str(firm),
-        links=links,
+        navigation="members/start_tabs.html",
         template="members/start_state.html",
-        context={"state": firm.state, "word": firm.get_state_display()},
+        context={"firm": firm, "state": firm.state, "word": firm.get_state_display()},
         is_sample=firm.is_sample,
     )
 
@@ -178,6 +172,7 @@ def seen_by_all(firm: Firm) -> Panel:
     context = {
         "firm": firm,
         "is_found": is_found,
+        "lacks_capabilities": not firm.capabilities.all() and not firm.is_producer,
         "shown": shown,
         "about": in_language(firm.about, firm.about_en) if shown.shows_about else "",
         "sections": list(firm.sections.all()) if shown.shows_sections else [],

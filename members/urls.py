@@ -5,7 +5,7 @@ A tracking code names the firm of a desk. A firm's slug comes last: it matches w
 
 from django.urls import path
 
-from members.desk import colleagues, people, returns
+from members.desk import colleagues, logo, people, returns
 from members.desk import views as desk
 from members.directory import confirming, views, writing
 from members.directory.redirects import following_merges
@@ -29,6 +29,7 @@ urlpatterns = [
     path(f"{DESK}answer/", desk.desk_answer, name="desk_answer"),
     path(f"{DESK}apply-again/", desk.desk_apply_again, name="desk_apply_again"),
     path(f"{DESK}profile/", desk.desk_profile, name="desk_profile"),
+    path(f"{DESK}logo/", logo.desk_logo, name="desk_logo"),
     path(f"{DESK}change/", desk.desk_change, name="desk_change"),
     path(f"{DESK}change/<int:pk>/withdraw/", desk.desk_change_withdraw, name="desk_change_withdraw"),
     path(f"{DESK}people/", people.desk_people, name="desk_people"),

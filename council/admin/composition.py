@@ -1,7 +1,10 @@
 """Institutions, the seats of the council with their history, and appointments to them."""
 
+from django import forms
 from django.contrib import admin
 from django.contrib.auth import get_user_model
+from django.urls import reverse
+from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
 from core.admin.admin import choice_filter, jalali_year_filter
@@ -12,19 +15,56 @@ from council.importing.seats import blank_seats, seats_importer
 from council.models import Institution, Seat, SeatElection
 from council.proposal_links import asked_proposal, back_to_proposal
 from council.services.elections import tell_seated
+from filing.public_images import LOGO_PIXELS, image_field, store_image
 from filing.versions import VersionedAdmin
 from persian.jalali import today
 from spreadsheets.importing.admin import ImportingAdmin
 
 
+class InstitutionForm(forms.ModelForm):
+    logo_upload = image_field(_("New logo"), _("Optional. A PNG or JPEG, shown beside the name on public pages."))
+    remove_logo = forms.BooleanField(label=_("Remove the logo"), required=False)
+
+    def clean_logo_upload(self):
+        upload = self.cleaned_data["logo_upload"]
+        return upload and store_image(upload, by=self.user, longest_side=LOGO_PIXELS, is_sample=self.instance.is_sample)
+
+
 @admin.register(Institution)
 class InstitutionAdmin(CouncilAdmin, admin.ModelAdmin):
+    form = InstitutionForm
+    readonly_fields = ["shown_logo"]
     list_display = ["name", "short_name", "kind", "is_support_institution", "is_reported", "is_sample"]
     list_filter = ["kind", "is_support_institution", "is_reported", "is_sample"]
     search_fields = ["name", "name_en", "short_name", "key"]
     fields = ["key", ("name", "name_en"), "short_name", ("kind", "is_support_institution"), "website"]
     generated = ("key", "name_en", "name")
     fixed = ["key"]  # the key is the address of the institution's page: it never changes
+
+    def get_fields(self, request, obj=None):
+        fields = super().get_fields(request, obj)
+        if obj and not self.has_change_permission(request, obj):
+            return [*fields, "shown_logo"]
+        return (
+            [*fields, "shown_logo", "logo_upload", "remove_logo"] if obj and obj.logo_id else [*fields, "logo_upload"]
+        )
+
+    def get_form(self, request, obj=None, **kwargs):
+        form = super().get_form(request, obj, **kwargs)
+        form.user = request.user
+        return form
+
+    @admin.display(description=_("logo"))
+    def shown_logo(self, institution):
+        if not institution.logo_id:
+            return "—"
+        url = reverse("filing:image", args=[institution.logo_id])
+        return format_html('<img src="{}" alt="{}" height="64">', url, institution)
+
+    def save_model(self, request, obj, form, change):
+        if form.cleaned_data["logo_upload"] or form.cleaned_data["remove_logo"]:
+            obj.logo = form.cleaned_data["logo_upload"] or None
+        super().save_model(request, obj, form, change)
 
 
 HELD = {

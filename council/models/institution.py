@@ -53,6 +53,7 @@ class Institution(models.Model):
     kind = models.CharField(_("type"), max_length=30, choices=Kind.choices)
     is_support_institution = models.BooleanField(_("support institution"), default=False)
     website = WebsiteField(_("website"), blank=True)
+    logo = optional_link("filing.StoredFile", _("logo"), related_name="+", editable=False)
     is_reported = models.BooleanField(_("named in a source"), default=False, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     sort_text = SortKeyField(source="name")

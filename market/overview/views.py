@@ -27,12 +27,12 @@ MOST_CARDS, MOST_SEGMENTS = 9, 20
 def board(request: HttpRequest) -> HttpResponse:
     """The number of queries does not depend on the number of rows."""
     is_open = Need.objects.open_at(timezone.now())
-    has_tenders, figures = modules.is_on("tenders"), newest()
+    tenders, figures = closing_first(is_open.exclude(setad_number=None)), newest()
     context = {
         "room": "market",
         "requests": closing_first(is_open.filter(setad_number=None).prefetch_related("capabilities")),
-        "has_tenders": has_tenders,
-        "tenders": closing_first(is_open.exclude(setad_number=None)) if has_tenders else [],
+        "has_tenders": bool(tenders) or modules.is_on("tenders"),
+        "tenders": tenders,
         "figures": figures,
         "purchases": summary_of(figures.document) if figures else None,
     }

@@ -92,7 +92,7 @@ def desk_join(request, link):
     form = JoinForm(posted(request), is_new=is_new, initial={"full_name": invited_name(invitation)})
     if request.method == "POST" and form.is_valid() and join(request, invitation, form):
         messages.success(request, _("You now represent %(firm)s.") % {"firm": invitation.firm})
-        return redirect("members:desk_firm", invitation.firm.tracking_code)
+        return redirect("accounts:home")
     return render(request, "members/desk/join.html", context | {"form": form}, status=REFUSED if form.errors else 200)
 
 

@@ -114,11 +114,10 @@ def show(request, firm, name, *, status=200, **context):
 @never_cache
 @login_required
 def desk_choose(request):
-    """Straight to the one firm that the person acts for; of several they choose."""
-    firms = list(Firm.objects.of(request.user))
-    if len(firms) == 1:
-        return redirect("members:desk_firm", firms[0].tracking_code)
-    return render(request, "members/desk/choose.html", {"room": "members", "firms": firms})
+    """A firm's people have one home page. Anybody else is told how a firm gets here."""
+    if Firm.objects.of(request.user).exists():
+        return redirect("accounts:home")
+    return render(request, "members/desk/choose.html", {"room": "members"})
 
 
 @require_safe
@@ -144,8 +143,6 @@ def overview(request, firm, *, status=200, form=None):
         steps=steps,
         asked=last_word(firm, steps),
         change=open_change(firm),
-        is_listed=hasattr(firm, "entry"),
-        enquiries=firm.enquiries.count(),
         panels=desk_panels.of(firm, request.user),
     )
 
@@ -165,9 +162,7 @@ def desk_list(request, firm):
             else _("Consent withdrawn: %(consent)s") % {"consent": profile.SWITCHES[name]}
         )
         messages.success(request, f"{words}.")
-    if "consent" in request.POST:
-        return redirect("accounts:home")
-    return redirect("members:desk_firm", firm.tracking_code)
+    return redirect("accounts:home")
 
 
 @require_POST

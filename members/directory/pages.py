@@ -82,6 +82,7 @@ def card(entry, labels):
         "sections": sections_of(entry, labels),
         "website": entry.website,
         "host": host_of(entry.website),
+        "logo": entry.logo_id,
         "is_stale": entry.is_stale,
         "is_sample": entry.is_sample,
     }

@@ -29,6 +29,7 @@ class DirectoryEntry(models.Model):
     about_en = models.TextField(blank=True)
     website = models.URLField(blank=True)
     public_phone = models.CharField(max_length=30, blank=True, default="", db_default="")
+    logo = models.ForeignKey("filing.StoredFile", null=True, on_delete=models.SET_NULL, related_name="+")
     sections = models.ManyToManyField(Section, related_name="+")
     capabilities = models.ManyToManyField(Capability, related_name="+")
     section_keys = models.JSONField(default=list)  # the same once more, so that a row is read whole without joins

@@ -207,6 +207,7 @@ class Firm(models.Model):
         _("alerts about buyer requests that the firm can supply"), null=True, blank=True
     )  # as it said when it registered; None: nobody asked
 
+    logo = optional_link("filing.StoredFile", _("logo"), related_name="+", editable=False)
     is_listed = models.BooleanField(_("list the firm’s name in the public directory"), default=False)
     shows_sections = models.BooleanField(_("show sectors publicly"), default=False)
     shows_capabilities = models.BooleanField(_("show capabilities publicly"), default=False)

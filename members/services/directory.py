@@ -22,7 +22,7 @@ PARTS = ("sections", "capabilities")
 LINKS = [("sections", "section_keys", "section_id"), ("capabilities", "capability_keys", "capability_id")]
 WRITTEN = [
     "slug", "name", "name_en", *Firm.SHOWN_BY, "member_since", "is_stale", "is_sample", "name_key", "search_text",
-    "sort_text", "search_order", "section_keys", "capability_keys",
+    "sort_text", "search_order", "section_keys", "capability_keys", "logo_id",
 ]  # fmt: skip
 
 
@@ -102,6 +102,7 @@ def entry_of(firm, capabilities):
         name=firm.name,
         name_en=firm.name_en,
         **{name: getattr(firm, name) for name, consent in Firm.SHOWN_BY.items() if getattr(firm, consent)},
+        logo_id=firm.logo_id,
         member_since=firm.active_since,
         is_stale=is_stale(firm),
         is_sample=firm.is_sample,

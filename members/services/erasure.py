@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 
 from accounts.drafts import delete_papers
 from accounts.personal_data import blank_letters
+from filing.made import remove_made
 from filing.services import record_change
 from members.exchange.firms import FIRMS
 from members.firm_fields import firm_field
@@ -27,6 +28,7 @@ from members.models import (
 from members.services.changes import decide
 from members.services.directory import publish_firm
 from members.services.exports import take_back
+from members.services.logos import logos_of
 from members.services.states import lock_firm, move_firm
 from persian.contacts import mobile_of
 from persian.digits import localised
@@ -76,11 +78,13 @@ def erase_record(firm: Firm, *, by: Any = None) -> None:
         name = _("Removed producer %(number)s") % {"number": localised(firm.pk)}
     values = {field: firm_field(field).get_default() for field in BLANKED}
     values |= {"name": name, "sort_text": sort_key(name), "match_key": "", "match_key_en": "", "is_listed": False}
+    logos = logos_of(records)
     for record in records:
-        own = values | {"slug": erased_slug(record)}
+        own = values | {"logo": None, "slug": erased_slug(record)}
         Firm.objects.filter(pk=record.pk).update(**own, row_version=F("row_version") + 1)
         Firm.history.filter(id=record.pk).update(**own)
     publish_firm(firm)
+    remove_made(logos)
     record_change(firm, by=by, old="", new="personal data erased")
 
 

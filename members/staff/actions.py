@@ -10,11 +10,13 @@ from django.http import HttpRequest
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from members.desk.logo import LogoForm
 from members.models import Firm
 from members.notices.staff import write_to_member
 from members.recipients import Topic, recipients_of
 from members.services.confirmation import confirm_firm
 from members.services.erasure import erase_producer, is_erasable
+from members.services.logos import set_logo
 from members.services.staff_entry import invite_contact, takeover_address, without_access
 from members.staff.forms import ConfirmNameForm, MemberMessageForm
 
@@ -30,6 +32,7 @@ class MemberAction:
     run: Callable[[HttpRequest, Firm, dict[str, Any]], None]
     form: Callable[[Any, Firm], forms.Form] = lambda data, _firm: forms.Form(data)
     is_dangerous: bool = False
+    upload_form: Callable[[Any, Any, Firm], forms.Form] | None = None  # instead of ``form``; gets the files too
 
 
 def is_own(firm: Firm, user: Any) -> bool:
@@ -53,6 +56,11 @@ def invite(request: Any, firm: Firm, _data: dict[str, Any]) -> None:
 def confirm(request: Any, firm: Firm, _data: dict[str, Any]) -> None:
     confirm_firm(firm=firm, by=request.user)
     messages.success(request, _("The details are confirmed for a year."))
+
+
+def change_logo(request: Any, firm: Firm, data: dict[str, Any]) -> None:
+    set_logo(firm=firm, upload=data["upload"], by=request.user)
+    messages.success(request, _("Saved."))
 
 
 def erase(request: Any, firm: Firm, _data: dict[str, Any]) -> None:
@@ -82,6 +90,14 @@ ACTIONS = {
         "members.review_firm",
         lambda firm: firm.state == Firm.State.ACTIVE,
         confirm,
+    ),
+    "logo": MemberAction(
+        gettext_lazy("Change the logo"),
+        gettext_lazy("The logo is shown in the directory and on the member’s public page."),
+        EDIT,
+        lambda firm: firm.state in Firm.MEMBER_STATES,
+        change_logo,
+        upload_form=lambda data, files, firm: LogoForm(data, files, firm=firm),
     ),
     "erase": MemberAction(
         gettext_lazy("Erase personal data"),

@@ -143,7 +143,8 @@ def member_action(request: Any, pk: int, name: str) -> HttpResponse:
     action, firm = ACTIONS[name], get_object_or_404(Firm, pk=pk)
     if not request.user.has_perm(action.permission) or is_own(firm, request.user):
         raise PermissionDenied
-    form = action.form(posted(request), firm)
+    data = posted(request)
+    form = action.upload_form(data, request.FILES or None, firm) if action.upload_form else action.form(data, firm)
     if not action.is_possible(firm):
         return closed_form(request, _("This is not possible for this member now."), back=page_of(firm), form=form)
     if form.is_valid():

@@ -152,6 +152,7 @@ def partners(institutions: list[Any], words: Words) -> list[Block]:
             "name": words.name(row.name, row.name_en),
             "url": institution_url(row),
             "icon": ICONS.get(row.kind, "government"),
+            "logo": row.logo_id,
             "is_host": row.is_host,
             "is_sample": None if row.is_reported else row.is_sample,
         }
