@@ -60,6 +60,7 @@ def test_an_internship_is_filled_by_somebody_from_a_course_and_the_plan_counts_i
 
     desk = as_person(owner)
     desk.goto("/members/desk/")
+    press(desk, ".tabs a:last-child")
     press(desk, "#jobs .btn")
     desk.get_by_label("کارآموزی", exact=True).check()
     desk.fill("#id_title", "کارآموز طراحی وب")

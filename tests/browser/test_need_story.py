@@ -163,7 +163,7 @@ def test_one_monday_a_state_purchase_reaches_a_shop_and_a_buyer_finds_it(as_pers
 
     desk = as_person(owner, 360)
     desk.goto("/members/desk/")
-    press(desk, "button:has-text('آوردن بنگاه به فهرست')")
+    press(desk, "[role=switch][aria-checked=false]")
 
     agent = build.user("مینا راد", email="union@example.org")
     build_needs.buyer(agent, name="اتحادیه رایانه اهواز")

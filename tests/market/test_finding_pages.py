@@ -42,10 +42,10 @@ def test_the_board_shows_each_quadrant_the_weightiest_first_and_what_is_closed_l
 
     page = shown(client.get("/market/"))
 
-    parts = {
-        kind: page.one("section", **{"aria-labelledby": f"h-{kind}"}) for kind in ("strength", "weakness", "threat")
-    }
-    assert [part.one("h3").text for part in parts.values()] == ["قوت‌ها (۱)", "ضعف‌ها (۳)", "تهدیدها (۰)"]
+    parts = {kind: page.one("div", id=kind) for kind in ("strength", "weakness", "threat")}
+    assert [(part.one("h4").text, len(part.all("a"))) for part in parts.values()] == [
+        ("قوت‌ها", 1), ("ضعف‌ها", 3), ("تهدیدها", 0),
+    ]  # fmt: skip
     assert [link.text for link in parts["weakness"].all("a")] == ["مهم", "کم‌اهمیت", "رفع‌شده"]
     assert "نپذیرفته" not in page.text
     assert "ناپذیرفتنی" not in page.text
@@ -55,9 +55,9 @@ def test_a_quadrant_holds_six_and_leads_to_the_rest(client, section):
     for _number in range(7):
         make.finding(State.ACCEPTED, kind="opportunity", section=section)
 
-    part = shown(client.get("/market/?section=1")).one("section", **{"aria-labelledby": "h-opportunity"})
+    part = shown(client.get("/market/?section=1")).one("div", id="opportunity")
 
-    assert len(part.one("ul").all("li")) == 6
+    assert len(part.all("a", class_="title")) == 6
     assert part.links()[-1] == ("هر ۷ مورد", "/market/findings/?kind=opportunity&section=1")
     assert len(heads(client.get("/market/findings/?kind=opportunity&section=1"))) == 7
 
@@ -81,7 +81,7 @@ def test_the_register_tells_the_days_the_plan_its_decision_and_the_proof(client,
     row, proof = make.closed(make.approved_plan(4), section=section, title="کمبود نیرو", closed_on=dt.date(2024, 10, 1))
     make.link(row, build.plan(5))  # a draft is nobody's business
 
-    line = shown(client.get("/market/")).one("section", id="gaps")
+    line = shown(client.get("/market/")).one("details", id="register")
 
     assert line.rows()[1] == [
         "۱. کمبود نیرو خدمات ابری · اهمیت: متوسط",
@@ -108,16 +108,18 @@ def test_the_counts_leave_out_what_is_in_doubt_and_say_so(client):
     _row, proof = make.closed(plan)
     make.give_back(proof)
 
-    part = shown(client.get("/market/")).one("section", id="gaps")
+    page = shown(client.get("/market/"))
+    card, part = page.one("section", id="gaps"), page.one("details", id="register")
 
     assert [figure.one("b").text for figure in part.one("ul", class_="funnel").all("li")] == ["۴", "۱", "۱", "۱"]
-    assert "گزارشِ پشتوانه ۱ کمبود دیگر پس از بستن برگشت خورد" in part.text
+    assert "گزارشِ پشتوانه ۱ کمبود دیگر پس از بستن برگشت خورد" in card.text
+    assert (card.one("h3").text, len(card.all("li"))) == ("از ۴ کمبود بازار، ۱ مورد رفع شده است", 3)
     assert [row[4] for row in part.rows()[1:]] == [
         "پذیرفته‌شده، هنوز بی‌برنامه", "دارای برنامه", "بسته‌شده با مستند", "گزارش پشتوانه برگشت خورد",
     ]  # fmt: skip
 
 
-def test_the_sources_statements_stand_above_with_their_source_and_an_empty_board_says_what_will_come(client):
+def test_the_sources_statements_stand_with_their_source_and_an_empty_board_says_what_will_come(client):
     for order, topic in enumerate(["strengths_weaknesses", "market", "trainings"], 1):
         Statement.objects.create(source=build.source(), order=order, topic=topic, speaker="گوینده", text=f"سخن {order}")
 
@@ -126,8 +128,8 @@ def test_the_sources_statements_stand_above_with_their_source_and_an_empty_board
     assert [quote.text for quote in page.all("blockquote")] == [
         "سخن 1 گوینده ۲۶ اردیبهشت ۱۴۰۳ منبع: خبر ۳۲۰۷۵", "سخن 2 گوینده ۲۶ اردیبهشت ۱۴۰۳ منبع: خبر ۳۲۰۷۵",
     ]  # fmt: skip
-    assert page.one("div", class_="empty").one("h2").text == "هنوز یافته‌ای منتشر نشده است"
-    assert {"/market/needs/", "/market/cases/"} <= {address for _words, address in page.links()}
+    assert "هنوز یافته‌ای منتشر نشده است" in page.one("section", id="analysis").text
+    assert {"/market/needs/#recent", "/market/cases/"} <= {address for _words, address in page.links()}
 
 
 # The list ------------------------------------------------------------------------------------------------------------
@@ -273,7 +275,7 @@ def test_the_pages_take_a_fixed_number_of_queries(client, django_assert_num_quer
             for other in plans:
                 row.links.get_or_create(plan=other)
         make.entry(plan)
-    with django_assert_num_queries(8):
+    with django_assert_num_queries(11):
         client.get("/market/")
     with django_assert_num_queries(5):
         client.get("/market/findings/")

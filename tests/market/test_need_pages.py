@@ -239,7 +239,10 @@ def test_who_acts_for_no_buyer_has_no_such_pages(client, cast, who):
     need = build_needs.need()
     client.force_login(cast[who])
 
-    for path in ("", "new/", f"{need.number}/", f"{need.number}/edit/"):
+    for path in ("", "new/"):
+        assert client.get(f"/market/needs/mine/{path}").url == "/market/needs/buyer-account/"
+    assert client.post("/market/needs/mine/new/").status_code == 403
+    for path in (f"{need.number}/", f"{need.number}/edit/"):
         assert client.get(f"/market/needs/mine/{path}").status_code == 403
     assert client.post(f"/market/needs/mine/{need.number}/withdraw/", {"withdraw-why": "من"}).status_code == 403
 

@@ -130,6 +130,16 @@ def test_reading_the_notice_fills_the_boxes_and_tells_nobody_yet(client, union, 
     assert not Need.objects.exists()
 
 
+def test_what_the_notice_does_not_say_stays_empty_and_is_marked(client, union, repair):
+    notice = "سلام دوستان\nخریدار: شهرداری اهواز\nمهلت ارسال پیشنهاد تا پایان وقت اداری ۱۵ مهر"
+
+    page = client.post(NEW, {"notice": notice, "read": "1", "key": "k1"})
+
+    assert [field.name for field in page.context["unread"]] == ["setad_number", "title", "deadline", "capabilities"]
+    assert page.text.count('<b class="unread">') == 4
+    assert 'id="unread"' not in client.post(NEW, {"notice": PORTAL, "read": "1", "key": "k1"}).text
+
+
 def test_the_name_of_the_buyer_finds_no_firms(client, union, repair):
     build_firms.capability("training", "آموزش")
 

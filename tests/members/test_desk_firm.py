@@ -25,20 +25,22 @@ def firm(firm_a):
     return made
 
 
-def test_the_desk_leads_to_the_one_firm_or_lets_choose_between_several(client, firm, firm_a):
+def test_a_firm_s_people_have_one_home_page_for_all_their_firms(client, firm, firm_a):
+    other = build_firms.firm("دیگری")
+    build_firms.representative(other, firm_a)
     client.force_login(firm_a)
-    assert client.get(reverse("members:desk")).headers["Location"] == desk(firm)
 
-    build_firms.representative(build_firms.firm("دیگری"), firm_a)
-    response = client.get(reverse("members:desk"))
-    assert [one.name for one in response.context["firms"]] == ["دیگری", "کارون داده"]
+    response = client.get(reverse("members:desk"), follow=True)
+
+    assert response.redirect_chain == [(reverse("accounts:home"), 302)]
+    assert [f'href="{desk(one)}"' in response.text for one in (firm, other)] == [True, True]
 
 
 def test_who_acts_for_no_firm_or_no_longer_sees_none(client, firm, firm_a):
     firm.representatives.update(left_at=firm.applied_at)
     client.force_login(firm_a)
 
-    assert list(client.get(reverse("members:desk")).context["firms"]) == []
+    assert "You do not represent a firm" in client.get("/en/members/desk/").text
     assert client.get(desk(firm)).status_code == 404
 
 
@@ -180,5 +182,5 @@ def test_the_overview_costs_the_same_whatever_happened_before(
     client.force_login(firm_a)
     client.get(desk(firm))
 
-    with django_assert_num_queries(18):
+    with django_assert_num_queries(16):
         client.get(desk(firm))

@@ -214,7 +214,7 @@ def test_a_website_is_an_address_of_the_web(client, firm, case):
 
 def test_a_firm_that_nobody_finds_is_listed_with_one_press(client, firm):
     client.post(path(firm, "desk_profile"), profile(firm, **dict.fromkeys(("is_listed", *Firm.CONSENTS))))
-    overview = path(firm, "desk_firm")
+    overview = reverse("accounts:home")
     assert path(firm, "desk_list") in client.get(overview).content.decode()
 
     assert client.post(path(firm, "desk_list")).url == overview
@@ -222,4 +222,4 @@ def test_a_firm_that_nobody_finds_is_listed_with_one_press(client, firm):
     firm = Firm.objects.get(pk=firm.pk)
     assert [name for name in ("is_listed", *Firm.CONSENTS) if not getattr(firm, name)] == ["shows_phone"]
     assert firm.entry.city == firm.city
-    assert path(firm, "desk_list") not in client.get(overview).content.decode()
+    assert 'aria-checked="false"' not in client.get(overview).content.decode()

@@ -154,7 +154,7 @@ def test_who_registers_a_firm_that_is_there_comes_to_act_for_it(client, staff, f
     assert ["خوش آمدید" in letters[user.email] for user in (firm_a, firm_b)] == [False, True]
     client.force_login(firm_b)
     desk = client.get(reverse("members:desk"), follow=True)
-    assert desk.redirect_chain[-1][0] == reverse("members:desk_firm", args=[there.tracking_code])
+    assert reverse("members:desk_firm", args=[there.tracking_code]) in desk.text
     track = client.get(reverse("members:register_track", args=[twin.tracking_code])).content.decode()
     assert ("نماینده همان بنگاه" in track, "دوباره درخواست" in track) == (True, False)
     if state == Firm.State.APPLIED:

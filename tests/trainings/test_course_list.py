@@ -49,14 +49,26 @@ def test_a_card_says_what_one_chooses_by(client, autumn):
 
     card = shown(client.get("/trainings/?open=1")).one("li", class_="course")
 
-    assert card.text == ("برنامه‌نویسی ۲ جای خالی ۸ مهر ۱۴۰۵ تا ۱۱ مهر ۱۴۰۵ دانشگاه آزمایشی اهواز ۱۶ ساعت")
+    assert card.text.startswith("۸ مهر ۱۴۰۵ تا ۱۱ مهر ۱۴۰۵ برنامه‌نویسی")
+    assert [fact.text for fact in card.all("dd")] == ["دانشگاه آزمایشی", "اهواز", "۱۶ ساعت"]
+    assert card.one("div", class_="offer-foot").one("p").text == "رایگان ۲ جای خالی"
 
 
-def test_drafts_are_in_no_list_and_the_newest_comes_first(client, autumn, staff):
-    assert titles(client.get("/trainings/")) == ["جوشکاری", "برنامه‌نویسی", "حسابداری"]
-    assert titles(client.get("/en/trainings/")) == ["Welding", "Programming", "حسابداری"]
+def test_an_open_course_shows_its_fee_and_past_ones_are_folded_unless_asked_for(client, autumn):
+    build_trainings.course(title="پولی", fee=2_000_000, days=(5,))
+
+    page, filtered = shown(client.get("/en/trainings/")), shown(client.get("/en/trainings/?provider=tvto"))
+
+    assert [fee.text for fee in page.one("section", id="open").all("b")] == ["2,000,000 rials", "Free"]
+    assert page.one("details", id="past").one("h3").text == "حسابداری"
+    assert ["open" in one.one("details", id="past").attributes for one in (page, filtered)] == [False, True]
+
+
+def test_drafts_are_in_no_list_and_open_courses_come_first(client, autumn, staff):
+    assert titles(client.get("/trainings/")) == ["برنامه‌نویسی", "جوشکاری", "حسابداری"]
+    assert titles(client.get("/en/trainings/")) == ["Programming", "Welding", "حسابداری"]
     client.force_login(staff)
-    assert titles(client.get("/trainings/")) == ["جوشکاری", "برنامه‌نویسی", "حسابداری"]
+    assert titles(client.get("/trainings/")) == ["برنامه‌نویسی", "جوشکاری", "حسابداری"]
 
 
 def test_each_filter_narrows_the_list(client, autumn):
