@@ -5,7 +5,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
     dependencies = [
         ("filing", "0010_english_labels"),
-        ("members", "0032_verdict_and_sales_growth"),
+        ("members", "0033_joint_action_firms_plan_amount"),
     ]
 
     operations = [
