@@ -1,11 +1,11 @@
-# What can be done here. Needs git, make and Python 3.11 or newer (or uv); libraries are installed into .venv.
+# Development tasks. Needs git, make and Python 3.11 or newer (or uv); dependencies are installed into .venv.
 SHELL := /bin/sh
 .DEFAULT_GOAL := help
 .SUFFIXES:
 .PHONY: help run test test-postgresql old-browsers check coverage lint proofs messages lock audit bench deploy-check
 .PHONY: simulate
 
-# Compiled modules are kept, whatever the environment says: without them each of the many processes compiles all anew.
+# Always cache bytecode, whatever the environment says: otherwise every process compiles every module again.
 export PYTHONDONTWRITEBYTECODE :=
 
 PYTHON := .venv/bin/python
@@ -23,18 +23,18 @@ QUIET_ENV := ENV_FILE=/dev/null DEBUG=1 DATABASE_URL=sqlite:///:memory:
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-run: .venv/.installed ## open the portal with its sample year at http://localhost:8000 (PORT, DATABASE_URL)
+run: .venv/.installed ## start the demo at http://localhost:8000 (PORT, DATABASE_URL, DEMO_SAMPLE)
 	@exec $(PYTHON) deploy/demo.py
 
-test: .venv/.installed-dev ## lint, the whole suite on SQLite with the browser, and the marked tests on PostgreSQL
+test: .venv/.installed-dev ## run lint, all tests on SQLite with the browser, and the marked tests on PostgreSQL
 	@$(MAKE) --no-print-directory --jobs=2 lint proofs
 	@deploy/run_tests.sh sqlite postgresql-marked
 
 # `make test test-postgresql` runs the marked tests only once.
-test-postgresql: .venv/.installed-dev ## everything but the browser on PostgreSQL
+test-postgresql: .venv/.installed-dev ## run all but the browser tests on PostgreSQL
 	@deploy/run_tests.sh $(if $(filter test,$(MAKECMDGOALS)),postgresql-unmarked,postgresql)
 
-old-browsers: .venv/.installed-dev ## look at ten pages with Chrome 90 and with Firefox ESR; installs both
+old-browsers: .venv/.installed-dev ## install Chrome 90 and Firefox ESR, and test ten pages in each
 	@deploy/old_browsers.sh
 	$(ON_SQLITE) $(PYTEST) tests/browser/test_old_browsers.py
 
@@ -43,19 +43,19 @@ CHANGED = $(shell { git diff --name-only $$(git merge-base HEAD main || echo HEA
 	| sed -E 's,^(tests|templates/admin|templates)/,,; s,/.*,,' | grep -E '^(test_.*|[^.]*)$$')
 TESTS ?= $(sort $(wildcard $(addprefix tests/,$(CHANGED) test_architecture.py test_house.py test_translations.py)))
 
-check: .venv/.installed-dev ## the short way: lint, and the quick tests of the packages that differ from main (TESTS)
+check: .venv/.installed-dev ## run lint and the quick tests of the packages that differ from main (TESTS)
 	@$(MAKE) --no-print-directory --jobs=2 lint proofs
 	$(ON_SQLITE) $(PYTEST) -n $(WORKERS) -m "not (browser or race or long)" $(TESTS)
 
-simulate: .venv/.installed-dev ## play random years: MINUTES for each machine (MACHINE, SEED, ENGINE=postgresql, SHRINK seconds)
+simulate: .venv/.installed-dev ## simulate random years, for MINUTES per state machine (MACHINE, SEED, ENGINE=postgresql, SHRINK)
 	SIMULATE_MINUTES=$(MINUTES) SIMULATE_SEED=$(SEED) SIMULATE_SHRINK_SECONDS=$(or $(SHRINK),300) \
 		$(if $(filter postgresql,$(ENGINE)),$(PYTHON) deploy/with_postgres.py,$(ON_SQLITE)) \
 		$(PYTEST) tests/simulation -m simulation -k "$(MACHINE)" -s --tb=short --timeout=0 -o faulthandler_timeout=0
 
-coverage: .venv/.installed-dev ## which lines the suite runs, on SQLite; fails under 95 percent
+coverage: .venv/.installed-dev ## measure test coverage on SQLite; fails below 95%
 	$(ON_SQLITE) $(PYTEST) -n $(WORKERS) -m "not browser" --cov --cov-report=term:skip-covered
 
-lint: .venv/.installed-dev ## format, rules, import order of the rooms, types of newer files, width and repeats of templates
+lint: .venv/.installed-dev ## check formatting, lint rules, import layers, types and templates
 	$(PYTHON) -m ruff format --check --quiet
 	$(PYTHON) -m ruff check --quiet
 	.venv/bin/lint-imports --no-logo --no-cache
@@ -67,7 +67,7 @@ proofs: .venv/.installed-dev
 	$(PRODUCTION) $(PYTHON) manage.py check --deploy --fail-level WARNING
 	$(PYTHON) locale/messages.py check
 
-messages: .venv/.installed-dev ## bring the Persian catalogue up to date; prints what lacks a translation
+messages: .venv/.installed-dev ## update the Persian catalogue and list missing translations
 	$(PYTHON) locale/messages.py
 
 lock: ## pin the newest allowed versions with their hashes (needs uv)
@@ -76,10 +76,10 @@ lock: ## pin the newest allowed versions with their hashes (needs uv)
 	uv pip compile --quiet --upgrade --no-strip-extras --generate-hashes --custom-compile-command "make lock" --no-emit-index-url --python-version 3.11 requirements-dev.in -o requirements-dev.txt
 	uv pip compile --quiet --upgrade --no-strip-extras --generate-hashes --custom-compile-command "make lock" --no-emit-index-url --python-version 3.11 requirements-s3.in -o requirements-s3.txt
 
-audit: .venv/.installed-dev ## ask the public list of advisories about every pinned version (needs the network)
+audit: .venv/.installed-dev ## check the pinned dependencies for known vulnerabilities (needs the network)
 	$(PYTHON) -m pip_audit --requirement requirements-dev.txt --disable-pip --require-hashes --strict
 
-bench: .venv/.installed-dev ## measure the promised ratios
+bench: .venv/.installed-dev ## run the benchmarks
 	CHROMIUM=$$(deploy/chromium.sh) $(PYTHON) -m benchmarks.good
 	$(PYTHON) -m benchmarks
 	$(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.directory
@@ -91,10 +91,10 @@ bench: .venv/.installed-dev ## measure the promised ratios
 	$(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.open_data
 	$(PYTHON) -m benchmarks.growth; s=$$?; $(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.growth && exit $$s
 
-deploy-check: .venv/.installed ## start the kit of deploy/ on this machine, in a folder of its own, and try it
+deploy-check: .venv/.installed ## test the production configuration on this machine, in a temporary folder
 	$(PYTHON) deploy/check_kit.py
 
-# An upgrade of the system takes away the Python that .venv leads to: then all is installed anew.
+# A system upgrade can remove the Python that .venv links to; everything is then reinstalled.
 LOST := $(shell test -x $(PYTHON) || echo lost-python)
 .PHONY: $(LOST)
 

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Get a certificate that browsers trust, from Let's Encrypt, for every name that nginx serves; certbot renews it by itself.
-# As root, after deploy/setup.sh. The names must lead to this machine, and port 80 must be open.
+# Get a Let's Encrypt certificate for every name that nginx serves; certbot renews it automatically.
+# Run as root, after deploy/setup.sh. The names must resolve to this machine, and port 80 must be open.
 set -eu
 names=$(sed -n 's/^ *server_name \([^"].*\);$/\1/p' /etc/nginx/conf.d/cluster-portal.conf | head -n 1)
 set --

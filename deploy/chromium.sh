@@ -20,5 +20,5 @@ with sync_playwright() as playwright: print(playwright.chromium.executable_path)
     # The download does not include the system libraries that the browser needs.
     "$path" --version >&2 && echo "$path" && exit 0
 fi
-echo "The browser tests need Chromium: install chromium or Chrome, or put the path of one into CHROMIUM." >&2
+echo "The browser tests need Chromium: install Chromium or Chrome, or set CHROMIUM to its path." >&2
 exit 1

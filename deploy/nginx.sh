@@ -1,5 +1,5 @@
 #!/bin/sh
-# Print the path of nginx; install Debian's when there is none and we may.
+# Print the path of nginx; install Debian's if it is missing and we have the rights.
 set -eu
 find_one() {
     for name in "${NGINX:-}" nginx /usr/sbin/nginx /usr/local/sbin/nginx; do
@@ -9,5 +9,5 @@ find_one() {
 }
 find_one && exit 0
 "$(dirname "$0")/apt_install.sh" nginx && find_one && exit 0
-echo "The check needs nginx: install it, or put the path of one into NGINX." >&2
+echo "nginx was not found. Install it, or set NGINX to its path." >&2
 exit 1

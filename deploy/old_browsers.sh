@@ -1,10 +1,10 @@
 #!/bin/sh
-# Install what the tests of old browsers look with: Chrome 90, which comes with Qt 6.2, and Firefox ESR of Debian.
+# Install the old browsers that the tests use: Chrome 90, which comes with Qt 6.2, and Debian's Firefox ESR.
 set -eu
 cd "$(dirname "$0")/.."
-command -v firefox-esr >/dev/null || deploy/apt_install.sh firefox-esr || echo "Firefox ESR was not installed." >&2
+command -v firefox-esr >/dev/null || deploy/apt_install.sh firefox-esr || echo "Could not install Firefox ESR." >&2
 deploy/apt_install.sh libegl1 libgl1 libnss3 libasound2 libxkbcommon0 libdbus-1-3 libxcomposite1 libxdamage1 \
-    libxrandr2 libxtst6 libxkbfile1 libfontconfig1 || echo "The libraries of Chrome 90 were not installed." >&2
+    libxrandr2 libxtst6 libxkbfile1 libfontconfig1 || echo "Could not install the libraries that Chrome 90 needs." >&2
 if ! .run/chrome90/bin/python -c "import PyQt6.QtWebEngineWidgets" 2>/dev/null; then
     rm -rf .run/chrome90
     python3 -m venv .run/chrome90

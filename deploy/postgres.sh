@@ -1,5 +1,5 @@
 #!/bin/sh
-# Print the folder that holds PostgreSQL's own programs; install Debian's when there is none and we may.
+# Print the folder that holds PostgreSQL's programs; install Debian's if it is missing and we have the rights.
 set -eu
 find_one() {
     for folder in "${POSTGRES_BIN:-}" $(ls -d /usr/lib/postgresql/*/bin /usr/pgsql-*/bin 2>/dev/null | sort -rV) \
@@ -10,5 +10,5 @@ find_one() {
 }
 find_one && exit 0
 "$(dirname "$0")/apt_install.sh" postgresql && find_one && exit 0
-echo "No PostgreSQL of the distribution was found: install it, or put the folder of its initdb into POSTGRES_BIN." >&2
+echo "PostgreSQL was not found. Install it, or set POSTGRES_BIN to the folder that contains initdb." >&2
 exit 1

@@ -19,17 +19,17 @@ REFUSALS = (DataFileError, ValidationError)
 
 class Command(TranslatedCommand):
     help = (
-        "Load a cluster from its data file (docs/cluster-file.md), or write a template of one to fill in; "
-        "with --sample also the sample year."
+        "Load a cluster from its file (see docs/cluster-file.md), or write a template to fill in. "
+        "Loading the same file again changes nothing."
     )
 
     def add_arguments(self, parser):
-        parser.add_argument("file", nargs="?", help="such as samples/khuzestan/reported.toml")
-        parser.add_argument("--sample", action="store_true", help="load sample-*.toml and sample accounts (demo only)")
+        parser.add_argument("file", nargs="?", help="the cluster file, such as samples/khuzestan/reported.toml")
+        parser.add_argument("--sample", action="store_true", help="also load the sample data and accounts (demo only)")
         parser.add_argument(
-            "--live", action="store_true", help="with --sample: continue it up to today (empty database only)"
+            "--live", action="store_true", help="continue the sample up to today (with --sample; empty database only)"
         )
-        parser.add_argument("--template", metavar="NEW_FILE", help="write a commented template there, and load nothing")
+        parser.add_argument("--template", metavar="NEW_FILE", help="write a template with comments to this file")
 
     def handle(self, *args, **options):
         if options["live"] and not options["sample"]:
