@@ -34,7 +34,7 @@ class Link:
 PROGRESS = Entry(_("Progress"), "reports:progress_index", "progress")
 MENU = (
     PROGRESS,
-    Entry(pgettext_lazy("menu", "Results"), "reports:comparison", "results"),
+    Entry(pgettext_lazy("menu", "Results"), "reports:results", "results"),
     Entry(pgettext_lazy("menu", "Requests and tenders"), "market:board", "market", (("tenders", _("Buyer requests")),)),
     Entry(_("Members"), "members:firm_list", "members"),
     Entry(pgettext_lazy("menu", "Courses and jobs"), "trainings:course_list", "trainings", (("jobs", _("Courses")),)),

@@ -20,6 +20,7 @@ PAGES = [
     "reports:home",
     "reports:progress_index",
     "reports:comparison",
+    "reports:results",
     "council:composition",
     "council:meeting_list",
     "council:decision_list",

@@ -12,6 +12,7 @@ class EditionsConfig(AppConfig):
         from council import effects, subjects, table_words
         from council.panels import decision_panels, proposal_panels
         from editions import compared, freezing_jobs, kinds, loading, year_editions
+        from editions.closing.views import is_published
         from editions.interim import views
         from editions.models import EditionFile
         from editions.services import publishing
@@ -21,10 +22,12 @@ class EditionsConfig(AppConfig):
         from reports import comparing
         from reports.loading import register
         from reports.pages import year_notices
+        from reports.results.page import register_closing_report
         from reports.year_counts import register_count
 
         register(loading)
         year_guards.register(year_editions.refuse_reopening)
+        register_closing_report(is_published)
         comparing.register_frozen(compared.frozen_figures)
         effects.register(
             "publish an edition",

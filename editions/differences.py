@@ -27,6 +27,7 @@ KEYS = {
     "notes": ("about", "subject"),
     "corrections": ("subject", "on", "field", "value"),
     "institutions": ("key",),
+    "verdict": ("question",),
     "series": ("day",),
 }
 APART = {"schema", "chain"}  # of the envelope: these differ between any two editions

@@ -11,6 +11,7 @@ from council.models import Seat
 from editions.models import EditionNote
 from market.models import Finding
 from members.models import Firm
+from members.verdict import Question
 from reports.pages.status import FINAL_WORDS
 from reports.pages.words import STATUS_WORDS
 from trainings.models import Course
@@ -22,6 +23,7 @@ LABELS = {
     "money": dict(Funding.Kind.choices),
     "course": dict(Course.Kind.choices),
     "size": dict(Firm.Size.choices),
+    "question": dict(Question.choices),
     "gap": dict(Finding.State.choices),
     "verdict": dict(Verification.Verdict.choices),
     "note": dict(EditionNote.Kind.choices),

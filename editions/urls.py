@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from editions.closing import views as closing
 from editions.interim import views as interim
 from editions.public import checking, files, views, word
 
@@ -10,6 +11,9 @@ urlpatterns = [
     path("editions/schema-1.json", views.schema, name="schema"),
     path("editions/schema-2.json", views.schema, {"number": 2}, name="schema_2"),
     path("editions/schema-3.json", views.schema, {"number": 3}, name="schema_3"),
+    path("editions/schema-4.json", views.schema, {"number": 4}, name="schema_4"),
+    path("closing-report.pdf", closing.closing_pdf, name="closing_pdf"),
+    path("closing-report.docx", closing.closing_word, name="closing_word"),
     path("editions/feed.atom", files.edition_feed, name="feed"),
     path("check/", checking.check, name="check"),
     path("<int:year>/state.pdf", interim.state_pdf, name="state_pdf"),

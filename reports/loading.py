@@ -30,6 +30,7 @@ from ideas import loading as ideas_part
 from market import loading as market_part
 from members import loading as members_part
 from notices import loading as notices_part
+from reports import price_loading
 from trainings import loading as trainings_part
 
 LISTS_LOADED = "lists loaded"
@@ -39,6 +40,7 @@ LAST = []
 PARTS = [
     *(council_part, plans_part, members_part, trainings_part, market_part, ideas_part, handover_part),
     notices_part,
+    price_loading,
 ]
 SAMPLE_HEAD = {"sample": files.yes, "year?": files.whole}
 MOST_NAMED = 10
@@ -188,7 +190,7 @@ def remove_sample():
     Gives (plans, files, accounts deleted, accounts emptied). Raises SampleInUseError, and then nothing is removed.
     """
     try:
-        first = (*LAST, *LATER, dues_part, notices_part, handover_part, ideas_part, market_part)
+        first = (*LAST, *LATER, dues_part, notices_part, handover_part, ideas_part, market_part, price_loading)
         papers = [file_id for part in first for file_id in part.remove_sample()]
         papers += [*trainings_part.remove_courses(), *members_part.remove_firms()]
         plans, file_ids = plans_part.remove_plans()

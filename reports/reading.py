@@ -72,7 +72,7 @@ def years_with_returns(user):
 
 
 def years_with_counts(user):
-    return list(counted_years().visible_to(user).select_related("return_round").order_by("year"))
+    return list(counted_years().visible_to(user).select_related("return_round", "price_index").order_by("year"))
 
 
 def list_years(user):

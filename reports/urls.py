@@ -3,11 +3,13 @@
 from django.urls import path
 
 from reports import feeds, sharing, views
+from reports.results.page import results_page
 
 app_name = "reports"
 urlpatterns = [
     path("", views.home, name="home"),
     path("sections/<int:order>/", views.section_detail, name="section_detail"),
+    path("results/", results_page, name="results"),
     path("progress/", views.progress_index, name="progress_index"),
     path("progress/compare/", views.comparison, name="comparison"),
     path("progress/<int:year>/", views.year_detail, name="year_detail"),

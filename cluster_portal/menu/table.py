@@ -162,6 +162,8 @@ REPORTS = Group(
         view(pgettext_lazy("menu", "Annual reports"), "admin:editions_years", "editions.view_yearedition"),
         rows(_("All versions"), "editions.yearedition", _("Each draft and final annual report appears here.")),
     ),
+    Entry(rows(_("Closing report"), "editions.closingreport", _("It sums up all published annual reports."))),
+    Entry(rows(_("Price index"), "reports.priceindex", _("One index a year lets amounts be compared across years."))),
     Entry(
         view(_("Monthly close"), "admin:actionplans_month_locks", "actionplans.lock_month", "actionplans.unlock_month"),
         rows(_("Closed months"), "actionplans.monthlock", _("The figures of a closed month can no longer change.")),

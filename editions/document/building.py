@@ -12,6 +12,7 @@ from council.models import Cluster, Meeting
 from editions.document.corrections import correction_rows
 from editions.document.plans import approved_targets, far_behind, institution, plan_rows, series, statuses
 from editions.document.records import Records, institution_rows
+from editions.document.results import result_facts
 from editions.document.values import day, share, texts
 from editions.document.year import (
     decision_rows,
@@ -25,7 +26,7 @@ from editions.document.year import (
 from editions.models import EditionNote
 from reports.reading import read_year, read_years
 
-SCHEMA, SCHEMA_2, SCHEMA_3 = (f"https://schema.cluster-portal.org/edition/{number}" for number in (1, 2, 3))
+SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4 = (f"https://schema.cluster-portal.org/edition/{number}" for number in range(1, 5))
 BETWEEN = f"-{Meeting.BETWEEN:02d}"  # how the key ends under which a year's decisions by mail stand
 FACTS, SAMPLE = "facts", "sample"
 
@@ -59,6 +60,8 @@ def edition_document(edition, tail_of):
     }
     if corrections := correction_rows(year):
         document["corrections"] = corrections
+    if results := result_facts(year, years, edition.as_of):
+        document |= {"results": results, "corrections": corrections}
     document["schema"] = schema_of(document)
     document["institutions"] = institution_rows(document)
     sample = year.is_sample or holds_sample(document)
@@ -72,8 +75,10 @@ def schema_of(document):
     """The oldest schema with room for all that the document says: whoever reads that one can read it.
 
     Schema 2 knows how the chair decided a tie and what was decided by mail, schema 3 also what was corrected and taken
-    back.
+    back, schema 4 also the results for firms.
     """
+    if "results" in document:
+        return SCHEMA_4
     if "corrections" in document:
         return SCHEMA_3
     decisions = document["decisions"]

@@ -10,6 +10,7 @@ from editions.outputs.mark import mark_of
 from editions.outputs.reader import Reader
 from editions.outputs.report import cover, parts, plans
 from editions.outputs.report.cells import report_text
+from editions.outputs.report.results import results
 from editions.told import date_of
 
 TEMPLATE = Path(__file__).with_name("report.typ")
@@ -46,5 +47,5 @@ def blocks(reader):
     yield from plans.plan_parts(reader)
     for part in (parts.behind, parts.decisions, parts.meetings, parts.money, parts.trainings, parts.firms):
         yield from part(reader)
-    for part in (parts.gaps, parts.handover, parts.notes, parts.corrections, cover.method):
+    for part in (results, parts.gaps, parts.handover, parts.notes, parts.corrections, cover.method):
         yield from part(reader)

@@ -279,6 +279,8 @@ class Titles:
         for field in ("title", "text", "section", "subject", "name"):
             if isinstance(row.get(field), dict):
                 return name(row[field], self.words)
+        if "question" in row:
+            return label("question", row["question"])
         if "size" in row:
             return label("size", row["size"])
         if "section" in row:

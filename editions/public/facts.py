@@ -6,6 +6,7 @@ from django.utils.translation import pgettext
 
 from editions.labels import label
 from editions.public.values import date, decision, exact, name, percent, plan_number
+from editions.result_lines import count_words, figure_lines, index_source, verdict_head, verdict_lines
 from editions.told import correction_words, report_words, votes
 from persian.numbers import rial, rial_in_words
 from reports.pages.addresses import decision_url
@@ -21,6 +22,7 @@ def facts(document, words):
         "money": money(document["money"], words),
         "trainings": trainings(document["trainings"], words),
         "firms": firms(document["firms"], words),
+        "results": results(document, words),
         "gaps": gaps(document["findings"], words),
         "handover": handover(document["handover"], words),
         "notes": [note_row(row, words) for row in document["notes"] if row["about"] == "unverified"],
@@ -111,6 +113,21 @@ def firms(found, words):
         ],
         "sizes": [table_row(label("size", row["size"]), row, words) for row in found["sizes"]],
         "has_hidden": any(row["sums"] is None for row in (*found["sections"], *found["sizes"])),
+    }
+
+
+def results(document, words):
+    if "results" not in document:
+        return None
+    head = verdict_head()
+    return {
+        "figures": [(title, words.figure(value)) for title, value in figure_lines(document)],
+        "source": index_source(document, words),
+        "head": head,
+        "verdict": [
+            (statement, [(title, count_words(count, words)) for title, count in zip(head[1:], counts, strict=True)])
+            for statement, counts in verdict_lines(document)
+        ],
     }
 
 

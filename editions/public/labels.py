@@ -6,6 +6,8 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from editions.labels import LABELS
+from editions.result_lines import FIGURES as RESULT_FIGURES
+from members.verdict import Answer
 
 
 class Unit(Enum):
@@ -27,6 +29,7 @@ SECTIONS = {
     "money": _("Money"),
     "trainings": pgettext_lazy("editions", "Courses"),
     "firms": _("Firms and jobs"),
+    "results": _("Results for firms"),
     "findings": pgettext_lazy("editions", "Market gaps"),
     "handover": _("Transfer"),
     "decisions": _("Decisions of the year"),
@@ -45,7 +48,10 @@ UNITS = {
         ("pledged", "approved", "paid", "paid_cash", "paid_in_kind", "exports", "local_sales"), Unit.RIALS
     ),
     **dict.fromkeys(("trained", "completed", "staff", "women", "graduates"), Unit.PEOPLE),
-    **dict.fromkeys(("firms", "firms_taught", "asked"), Unit.FIRMS),
+    **dict.fromkeys(("firms", "firms_taught", "asked", "reached", "members", *Answer.values), Unit.FIRMS),
+    **dict.fromkeys(("local_sales_change", "exports_change"), Unit.POINTS),
+    "jobs_added": Unit.PEOPLE,
+    "index": Unit.NUMBER,
     **dict.fromkeys(
         ("weight", "courses", "certified", "addressed", "closed", "met", "must_haves", "score", "threshold",
          "target", "value", "baseline", "reported_plan_count", "ordinal"),
@@ -157,6 +163,9 @@ FIELDS = {
     "reported_plan_count": _("Action plans, as reported"),
     "in_force_on": pgettext_lazy("editions", "In force from"),
     "number": _("Number"),
+    "question": pgettext_lazy("verdict", "Statement"),
+    **{name: title for name, (_part, title) in RESULT_FIGURES.items()},
+    **dict(Answer.choices),
     **LABELS["status"],
 }
 
@@ -189,4 +198,5 @@ SUMMARY = {
     "institutions": ("name",),
     "evidence": ("caption",),
     "baselines": ("decision",),
+    "verdict": ("firms",),
 }

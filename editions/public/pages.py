@@ -5,7 +5,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3
+from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4
 from editions.models import YearEdition
 from editions.public.changes import change_rows, first_figures
 from editions.public.content import content
@@ -23,7 +23,12 @@ FORMATS = {
     "csv": (gettext_lazy("Progress for the year, its plans and activities, one row each"), "report_csv"),
     "json": (gettext_lazy("Final data"), "snapshot"),
 }
-SCHEMA_PAGES = {SCHEMA: "editions:schema", SCHEMA_2: "editions:schema_2", SCHEMA_3: "editions:schema_3"}
+SCHEMA_PAGES = {
+    SCHEMA: "editions:schema",
+    SCHEMA_2: "editions:schema_2",
+    SCHEMA_3: "editions:schema_3",
+    SCHEMA_4: "editions:schema_4",
+}
 
 
 def edition_context(rows):

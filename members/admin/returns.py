@@ -124,7 +124,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
 
 
 def verdict_rows(return_round):
-    """The same totals as the public sees: the statement, then the firms that answered, agreed, did neither, disagreed."""
+    """The totals that the public sees: each statement with its respondents and their three answers."""
     return [
         (Question(row.question).label, [row.firms, row.agree, row.neutral, row.disagree])
         for row in tallies(return_round.verdict)

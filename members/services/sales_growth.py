@@ -13,8 +13,8 @@ from members.snapshots import MONEY, Version, section_order, snapshot_of, with_e
 
 def publish_sales_growth() -> None:
     """Decide it for every closed survey that follows a closed one and has no decision yet. One query if none has."""
-    undecided = dict(ReturnRound.objects.exclude(closed_on=None).values_list("year__year", "sales_growth"))
-    if any(growth is None and year - 1 in undecided for year, growth in undecided.items()):
+    closed = dict(ReturnRound.objects.exclude(closed_on=None).values_list("year__year", "sales_growth"))
+    if any(growth is None and year - 1 in closed for year, growth in closed.items()):
         _decide()
 
 

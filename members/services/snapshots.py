@@ -70,7 +70,8 @@ def publish_due_snapshots() -> None:
 
     due = [survey for survey in surveys if survey.sums and snapshot_of(survey).day != today().isoformat()]
     do_each("survey snapshots", due, publish)
-    do_each("survey snapshots", [survey for survey in surveys if survey.is_open], count_verdict)
+    running = [survey for survey in surveys if survey.is_open]
+    do_each("survey snapshots", running, count_verdict, name=lambda survey: f"{survey.key}/verdict")
     if any(not survey.is_open and survey.sales_growth is None for survey in surveys[1:]):
         publish_sales_growth()
 

@@ -6,6 +6,7 @@ from opendata.tables.indicators import INDICATORS, READINGS
 from opendata.tables.jobs import JOBS
 from opendata.tables.money import FUNDING, PAYMENTS
 from opendata.tables.plans import ACTIVITIES, ENTRIES, PLANS
+from opendata.tables.results import RESULTS
 from opendata.tables.rooms import CAPABILITIES, COURSES, FINDINGS, FIRMS
 
 TABLES = {
@@ -13,6 +14,6 @@ TABLES = {
     for table in (
         YEARS, PLANS, ACTIVITIES, ENTRIES, PROGRESS, MEETINGS, DECISIONS, FIRMS, COURSES, JOBS, FINDINGS,
         FIRM_RETURNS, PROCUREMENT, EDITIONS, SECTIONS, INSTITUTIONS, CAPABILITIES, INDICATORS, READINGS, FUNDING,
-        PAYMENTS,
+        PAYMENTS, RESULTS,
     )
 }  # fmt: skip

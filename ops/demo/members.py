@@ -9,8 +9,10 @@ from members.models import Capability, Firm, FirmReturn, ReturnRound
 from members.services.returns import close_round, file_return, open_round
 from members.services.review import approve_firm
 from members.services.snapshots import publish_snapshot
+from members.services.verdict import count_verdict
 from ops.demo import dates
 from ops.demo.context import Demo, pick
+from ops.demo.results import give_verdict
 
 
 def survey_previous_year(demo: Demo, year: ProgramYear) -> None:
@@ -29,6 +31,7 @@ def survey_previous_year(demo: Demo, year: ProgramYear) -> None:
             close_round(return_round=survey, by=by)
         else:
             publish_snapshot(survey)
+            count_verdict(survey)
 
 
 def file_answers(demo: Demo, survey: ReturnRound, *, is_open: bool) -> None:
@@ -43,6 +46,7 @@ def file_answers(demo: Demo, survey: ReturnRound, *, is_open: bool) -> None:
         if day <= demo.today and pick(1, 10, *salt, "answers") > 1:
             with demo.on(day):
                 file_return(firm=row.firm, return_round=survey, figures=grown(demo, row, survey.year), by=None)
+                give_verdict(demo, row.firm, survey)
 
 
 def grown(demo: Demo, row: FirmReturn, year: ProgramYear) -> dict[str, Any]:

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from council.models import ProgramYear
-from ops.demo import closing, dues, handover, market, meetings, members, plans, progress, trainings
+from ops.demo import closing, dues, handover, market, meetings, members, plans, progress, results, trainings
 from ops.demo.context import Demo
 
 # For each year after the sample's last, up to the current one. A step writes nothing that lies after today.
@@ -12,6 +12,7 @@ EACH_YEAR: list[Callable[[Demo, ProgramYear], None]] = [
     meetings.approve_plans,
     closing.close_previous_year,
     members.survey_previous_year,
+    results.enter_price_index,
     closing.freeze_previous_report,
     meetings.hold_quarterly_meetings,
     trainings.hold_courses,
@@ -33,6 +34,7 @@ TODAY: list[Callable[[Demo], None]] = [
     market.decide_old_cases,
     dues.leave_work_for_the_treasurer,
     handover.move_duties_on,
+    results.write_closing_report,
     meetings.call_next_meeting,
     meetings.fail_one_invitation,
 ]

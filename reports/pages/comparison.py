@@ -11,6 +11,7 @@ from reports.pages.progress_chart import ProgressChart
 from reports.pages.status import is_final, status_word, year_state
 from reports.pages.words import Words, sentence, status_key
 from reports.pages.year import ORDER
+from reports.prices import Prices, index_of
 
 UNKNOWN = "—"
 FIT = 3  # years that a telephone shows side by side
@@ -68,13 +69,7 @@ def groups(rows, words):
                 line(_("Jobs in these firms"), [known(row.staff, figure) for row in rows]),
             ],
         },
-        {
-            "title": _("Money"),
-            "lines": [
-                line(_("Approved by council decisions"), [known(row.approved, money) for row in rows]),
-                line(paid_words(rows), [known(row.paid, money) for row in rows]),
-            ],
-        },
+        *money_groups(rows, words),
         {
             "title": _("Market gaps and handover"),
             "lines": [
@@ -84,6 +79,47 @@ def groups(rows, words):
             ],
         },
     ]
+
+
+def prices_of(rows):
+    return Prices.of(row.year for row in rows if row.approved is not None)
+
+
+def money_groups(rows, words):
+    """At constant prices first, once two years with a budget have a price index; then at current prices."""
+    prices = prices_of(rows)
+
+    def lines(convert):
+        return [
+            line(name, [known(convert(getattr(row, field), row.year.year), money) for row in rows])
+            for name, field in ((_("Approved by council decisions"), "approved"), (paid_words(rows), "paid"))
+        ]
+
+    current = lines(lambda amount, _year: amount)
+    if prices.base is None:
+        return [{"title": _("Money"), "lines": current}]
+    title = _("Money at constant %(year)s prices") % {"year": words.year_name(prices.base)}
+    return [
+        {"title": title, "lines": lines(prices.constant)},
+        {"title": _("Money at current prices"), "lines": current},
+    ]
+
+
+def price_notes(rows, words):
+    """What the amounts are adjusted by, and which years have no index."""
+    prices = prices_of(rows)
+    if prices.base is None:
+        return [_("Amounts are in rials and are not adjusted for inflation: that needs a price index for two years.")]
+    found = []
+    for row in (row for row in rows if row.approved is not None):
+        year, index = words.year_name(row.year.year), index_of(row.year)
+        if index is None:
+            found.append(_("No price index has been entered for %(years)s.") % {"years": year})
+            continue
+        facts = {"year": year, "value": words.figure(index.value), "source": words.plain(index.source, index.source_en)}
+        text = _("Price index for %(year)s: %(value)s. Source: %(source)s.") % facts
+        found.append(f"{text} {_('The price index is sample data.')}" if index.is_sample else text)
+    return found
 
 
 def paid_words(rows):
@@ -194,10 +230,5 @@ def notes(rows, words):
             "the workload was."
         )
     )
-    found.append(
-        _(
-            "Amounts are in rials and are not adjusted for inflation. Payments made after a year ends count towards "
-            "the year of their plan."
-        )
-    )
-    return found
+    found.append(_("Payments made after a year ends count towards the year of their plan."))
+    return found + price_notes(rows, words)

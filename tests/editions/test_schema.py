@@ -11,7 +11,7 @@ from jsonschema import Draft202012Validator
 from council.models import Meeting
 from editions import document as document_package
 from editions import told
-from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3
+from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4
 from editions.verifying import faults
 from reports.pages.words import Words
 from tests import build
@@ -24,7 +24,7 @@ def validator(number):
     return Draft202012Validator(json.loads(path.read_text(encoding="utf-8")))
 
 
-VALIDATOR, SECOND, THIRD = validator(1), validator(2), validator(3)
+VALIDATOR, SECOND, THIRD, FOURTH = map(validator, (1, 2, 3, 4))
 
 
 def objects(part):
@@ -39,7 +39,9 @@ def objects(part):
             yield from objects(value)
 
 
-@pytest.mark.parametrize(("found", "name"), [(VALIDATOR, SCHEMA), (SECOND, SCHEMA_2), (THIRD, SCHEMA_3)])
+@pytest.mark.parametrize(
+    ("found", "name"), [(VALIDATOR, SCHEMA), (SECOND, SCHEMA_2), (THIRD, SCHEMA_3), (FOURTH, SCHEMA_4)]
+)
 def test_it_is_a_schema_and_names_itself(found, name):
     Draft202012Validator.check_schema(found.schema)
 
@@ -47,7 +49,7 @@ def test_it_is_a_schema_and_names_itself(found, name):
 
 
 def test_every_field_is_described_and_asked_for_and_no_other_is_allowed():
-    for part in [part for one in (VALIDATOR, SECOND, THIRD) for part in objects(one.schema)]:
+    for part in [part for one in (VALIDATOR, SECOND, THIRD, FOURTH) for part in objects(one.schema)]:
         assert part["additionalProperties"] is False
         assert sorted(part["required"]) == sorted(part["properties"])
         assert [name for name, field in part["properties"].items() if not field.get("description")] == []

@@ -7,6 +7,7 @@ from editions.outputs.tables.council import corrections, decisions, meetings, mo
 from editions.outputs.tables.plans import activities, baselines, curve, indicators, plans
 from editions.outputs.tables.reach import courses, criteria, firms, gaps
 from editions.outputs.tables.reports import entries, evidence, readings, verdicts
+from editions.outputs.tables.results import results, verdict
 from editions.outputs.tables.summary import summary
 
 MAKERS = [
@@ -25,6 +26,8 @@ MAKERS = [
     money,
     courses,
     firms,
+    results,
+    verdict,
     gaps,
     criteria,
     notes,

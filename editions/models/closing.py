@@ -1,0 +1,73 @@
+"""The closing report's typed part. All of its figures come from the published annual reports."""
+
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import models
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from core.db.constraints import always
+from editions.models.edition import YearEdition
+from persian.fields import NormalisedTextField
+
+CRITERIA = ("relevance", "coherence", "effectiveness", "efficiency", "impact", "sustainability")
+LONGEST = 6000
+
+
+def judgement(name: Any, question: Any) -> Any:
+    return NormalisedTextField(name, max_length=LONGEST, blank=True, help_text=question)
+
+
+def english() -> Any:
+    return NormalisedTextField(_("English version"), max_length=LONGEST, blank=True)
+
+
+class ClosingReportQuerySet(models.QuerySet["ClosingReport"]):
+    def visible_to(self, user: Any) -> "ClosingReportQuerySet":
+        return self if user.has_perm("editions.view_closingreport") else self.filter(is_published=True)
+
+
+class ClosingReport(models.Model):
+    """The judgements under the six usual evaluation headings. A programme has one."""
+
+    id = models.PositiveSmallIntegerField(primary_key=True, default=1, editable=False)
+    relevance = judgement(pgettext_lazy("evaluation", "relevance"), _("Did the programme address what firms needed?"))
+    relevance_en = english()
+    coherence = judgement(pgettext_lazy("evaluation", "coherence"), _("How well did it fit with other programmes?"))
+    coherence_en = english()
+    effectiveness = judgement(pgettext_lazy("evaluation", "effectiveness"), _("Did it achieve its objectives?"))
+    effectiveness_en = english()
+    efficiency = judgement(pgettext_lazy("evaluation", "efficiency"), _("Were money and time used well?"))
+    efficiency_en = english()
+    impact = judgement(pgettext_lazy("evaluation", "impact"), _("What wider difference did it make, good or bad?"))
+    impact_en = english()
+    sustainability = judgement(pgettext_lazy("evaluation", "sustainability"), _("What will last after it ends?"))
+    sustainability_en = english()
+    is_published = models.BooleanField(
+        _("published"), default=False, help_text=_("Anyone can then download the report from the results page.")
+    )
+    is_sample = models.BooleanField(_("sample"), default=False, editable=False)
+
+    objects = ClosingReportQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = _("closing report")
+        verbose_name_plural = _("closing report")
+        constraints = [always(models.Q(id=1), "closingreport_is_single")]
+
+    def __str__(self) -> str:
+        return str(_("Closing report"))
+
+    @property
+    def key(self) -> str:
+        return str(self.pk)
+
+    def clean(self) -> None:
+        if not self.is_published:
+            return
+        problems = {name: _("Write this before publishing the report.") for name in CRITERIA if not getattr(self, name)}
+        if not YearEdition.objects.published().exists():
+            problems["is_published"] = _("The closing report needs at least one published annual report.")
+        if problems:
+            raise ValidationError(problems)

@@ -1,0 +1,123 @@
+"""Each year's results, from public sums only. The page, its open data table and the annual reports all read these."""
+
+import datetime as dt
+from dataclasses import dataclass, field
+from decimal import Decimal
+from fractions import Fraction
+from typing import Any
+
+from django.db.models import Q
+
+from council.models import ProgramYear
+from members.aggregates import Sums, shown_growth
+from members.models import Firm, FirmReview
+from members.models.firm import was_member_on
+from members.snapshots import snapshot_of
+from members.verdict import Tally, tallies
+from persian.jalali import today
+from reach.counts import firms_reached
+from reports.models import PriceIndex
+from reports.prices import Prices, index_of
+from reports.reading import read_years, round_of
+
+AMOUNTS = ("local_sales", "exports")
+
+
+@dataclass(frozen=True)
+class Survey:
+    """What is public of one annual survey. ``jobs_added`` and ``growth`` (percent) are of the same firms."""
+
+    total: Sums
+    asked: int | None
+    is_open: bool
+    jobs_added: int | None
+    growth: dict[str, Decimal]
+
+    def amount(self, name: str) -> int | None:
+        """A sum of money stays at zero until five firms have reported one, so zero is unknown."""
+        return getattr(self.total, name) or None
+
+
+@dataclass(frozen=True)
+class YearResults:
+    """None is unknown, never zero."""
+
+    year: int
+    is_running: bool
+    index: PriceIndex | None = None
+    survey: Survey | None = None
+    verdict: list[Tally] = field(default_factory=list)
+    trained: int | None = None
+    reached: int | None = None
+    members: int | None = None
+    is_sample: bool = False
+
+
+@dataclass(frozen=True)
+class Results:
+    years: list[YearResults]
+    prices: Prices
+
+    @property
+    def surveyed(self) -> list[tuple[int, Survey]]:
+        return [(row.year, row.survey) for row in self.years if row.survey]
+
+    def real_growth(self, year: int, survey: Survey, name: str) -> Fraction | None:
+        return self.prices.in_real_terms(survey.growth.get(name), year - 1, year)
+
+
+def read_results(user: Any) -> Results:
+    """The years that have begun, oldest first. Constant prices are those of the last surveyed year with an index."""
+    years = [year for year in read_years(user, counted=True) if year.start <= today()]
+    rows = [results_of(year, years, today()) for year in years]
+    return Results(rows, Prices.of(year for year, row in zip(years, rows, strict=True) if row.survey))
+
+
+def results_of(year: Any, years: list[Any], upto: dt.date) -> YearResults:
+    """``year`` is one of ``years``, which were read with their counts. Three queries at most."""
+    survey, return_round = survey_of(year, years), round_of(year)
+    verdict = tallies(return_round.verdict) if return_round else []
+    has_sample_answers = bool(survey and survey.total.samples) or bool(verdict and return_round.is_sample)
+    reached = firms_reached(year.start, min(year.end, upto)).firm_ids
+    members = _members(year, min(year.end, upto)) if reached else {}
+    return YearResults(
+        year=year.year,
+        is_running=upto <= year.end,
+        index=index_of(year),
+        survey=survey,
+        verdict=verdict,
+        trained=year.trained if year.courses else None,
+        reached=len(reached) or None,
+        members=len(reached | members.keys()) or None,
+        is_sample=has_sample_answers or bool(year.sample_courses) or any(members.values()),
+    )
+
+
+def survey_of(year: ProgramYear, years: list[ProgramYear]) -> Survey | None:
+    """None until its totals are public. One query while it is open."""
+    return_round, total = round_of(year), _total_of(year)
+    if total is None:
+        return None
+    before = next((_total_of(row) for row in years if row.year == year.year - 1), None)
+    same_firms = shown_growth(snapshot_of(return_round).growth, total, before) if before else {}
+    asked = Firm.objects.asked_for(year).count() if return_round.is_open else return_round.asked
+    return Survey(
+        total=total,
+        asked=asked and max(asked, total.firms),
+        is_open=return_round.is_open,
+        jobs_added=same_firms.get("staff"),
+        growth={name: Decimal(value) for name, value in (return_round.sales_growth or {}).items()},
+    )
+
+
+def _members(year: ProgramYear, day: dt.date) -> dict[int, bool]:
+    """Whether each is sample data, for the firms that were members in the year up to that day, even if they left."""
+    left = FirmReview.objects.filter(act=FirmReview.Act.LEFT, at__date__gte=year.start).values("firm")
+    stayed = Q(state__in=Firm.MEMBER_STATES) & was_member_on(day)
+    firms = Firm.objects.filter(stayed | Q(pk__in=left), active_since__lte=day).exclude(state=Firm.State.MERGED)
+    return dict(firms.order_by().values_list("pk", "is_sample"))
+
+
+def _total_of(year: ProgramYear) -> Sums | None:
+    return_round = round_of(year)
+    return snapshot_of(return_round).total() if return_round else None

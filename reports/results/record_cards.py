@@ -1,0 +1,119 @@
+"""The findings from the cluster's own records: firms reached, people trained, public purchases, firms by town."""
+
+from fractions import Fraction
+from typing import Any
+
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+
+from core.charts.trends import Period, column_chart
+from market.cases.public import name_of, newest
+from market.cases.sums import WINNERS
+from market.models import ProcurementCase
+from members.models import DirectoryCell
+from persian.cities import city_name
+from persian.jalali import year_name
+from persian.numbers import number, percent, with_percent_sign
+from reports.prices import change
+from reports.results.figures import Results, YearResults
+from reports.results.wording import Card, moved, share
+
+MOST_TOWNS = 12
+
+
+def reach_card(results: Results) -> Card | None:
+    rows = [row for row in results.years if row.reached is not None and row.members]
+    if not rows:
+        return None
+    row = _latest_full_year(rows)
+    facts = {"share": share(row.reached or 0, row.members or 1), "year": year_name(row.year)}
+    if row.is_running:
+        heading = _("The cluster has reached %(share)s of its members so far in %(year)s") % facts
+    else:
+        heading = _("The cluster reached %(share)s of its members in %(year)s") % facts
+    periods = [
+        _period(one, _("of %(count)s") % {"count": number(one.members)} if one in rows else "") for one in results.years
+    ]
+    wholes = [one.members if one in rows else None for one in results.years]
+    chart = column_chart(_("Firms"), periods, [one.reached for one in results.years], wholes=wholes)
+    note = _("A firm counts once a year if it had a visit, or joined a gathering, course, joint action or bid.")
+    return Card("reach", _("Firms reached"), heading, note, chart, is_sample=row.is_sample)
+
+
+def training_card(results: Results) -> Card | None:
+    rows = [row for row in results.years if row.trained is not None]
+    if not rows:
+        return None
+    row = _latest_full_year(rows)
+    before = next((one.trained for one in rows if one.year == row.year - 1), None)
+    facts = {"count": number(row.trained), "year": year_name(row.year)}
+    if row.is_running:
+        heading = _("%(count)s people have been trained so far in %(year)s") % facts
+    elif (growth := change(before, row.trained)) is None:
+        heading = _("%(count)s people were trained in %(year)s") % facts
+    else:
+        heading = _("The number of people trained %(moved)s in %(year)s") % (facts | {"moved": moved(growth)})
+    chart = column_chart(_("People"), [_period(one) for one in results.years], [one.trained for one in results.years])
+    note = _("Each person counts once a year, however many courses they took.")
+    return Card("trained", _("People trained"), heading, note, chart, is_sample=row.is_sample)
+
+
+def _latest_full_year(rows: list[YearResults]) -> YearResults:
+    return next((row for row in reversed(rows) if not row.is_running), rows[-1])
+
+
+def _period(row: YearResults, note: str = "") -> Period:
+    return Period(year_name(row.year), _("so far") if row.is_running else note)
+
+
+def purchases() -> dict[str, Any] | None:
+    """The published shares by where the winners were from. They exist for all years together only. One query."""
+    figures = newest()
+    if figures is None or not figures.document["all"]:
+        return None
+    total, rows = figures.document["all"], figures.document["tables"].get(WINNERS, [])
+    shown = [row for row in rows if not row.get("hidden")]
+    shares = {row["key"]: Fraction(100 * row["amount"], total["amount"] or 1) for row in shown}
+    if ProcurementCase.Winner.LOCAL in shares:
+        text, part = _("Local firms won %(share)s of reported purchases, by value"), shares["local"]
+    elif outside := figures.document["outside"]:
+        text = _("Suppliers outside the province won %(share)s of reported purchases, by value")
+        part = Fraction(100 * outside["amount"], total["amount"] or 1)
+    else:
+        return None
+    return {
+        "heading": text % {"share": with_percent_sign(percent(part))},
+        "rows": [
+            {
+                "name": capfirst(name_of(WINNERS, row)),
+                "share": shares.get(row["key"]),
+                "is_local": row["key"] == "local",
+            }
+            for row in rows
+        ],
+        "count": number(total["cases"]),
+        "is_sample": figures.is_sample,
+    }
+
+
+def towns() -> dict[str, Any] | None:
+    """The listed members by town, from the directory's own counts. One query."""
+    cells = DirectoryCell.objects.filter(section=0, capability=0, size="", count__gt=0)
+    counts = dict(cells.values_list("city", "count"))
+    listed = counts.pop("", 0)
+    ranked = sorted(((city_name(city), count) for city, count in counts.items()), key=lambda row: (-row[1], row[0]))
+    if not ranked:
+        return None
+    rows, (town, most) = ranked[:MOST_TOWNS], ranked[0]
+    rest = listed - sum(count for _town, count in rows)
+    if len(ranked) > 1 and ranked[1][1] == most:
+        heading = _("No town has more than %(share)s of listed members")
+    else:
+        heading = _("%(share)s of listed members are in %(town)s")
+    return {
+        "heading": heading % {"share": share(most, listed), "town": town},
+        "listed": number(listed),
+        "rows": rows,
+        "rest": rest,
+        "scale": max(most, rest),
+    }

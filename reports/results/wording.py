@@ -1,0 +1,51 @@
+"""Phrases and the card that the findings of the results page share."""
+
+from dataclasses import dataclass
+from fractions import Fraction
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from core.charts.bars import Number
+from persian.numbers import number, rounded_percent, with_percent_sign
+
+
+@dataclass(frozen=True)
+class Card:
+    """A chart under its finding. ``trend``: the sign of the change that the heading states, if it is a sound one."""
+
+    key: str
+    topic: str
+    heading: str
+    note: str = ""
+    chart: str = ""
+    trend: int | None = None
+    is_sample: bool = False
+
+
+def whole_percent(value: Number) -> str:
+    return str(with_percent_sign(number(rounded_percent(value, 0), 0)))
+
+
+def share(part: int, whole: int) -> str:
+    return whole_percent(Fraction(100 * part, whole))
+
+
+def direction(percent: Number) -> int:
+    """1, -1, or 0 for a change that rounds to nothing."""
+    shown = rounded_percent(abs(percent), 0)
+    return 0 if not shown else 1 if percent > 0 else -1
+
+
+def moved(percent: Number) -> str:
+    """“rose 10%”, “fell 31%” or “did not change”."""
+    phrases = {1: _("rose %(percent)s"), -1: _("fell %(percent)s"), 0: _("did not change")}
+    return phrases[direction(percent)] % {"percent": whole_percent(abs(percent))}
+
+
+def firms(count: int) -> str:
+    return ngettext("%(count)s firm", "%(count)s firms", count) % {"count": number(count)}
+
+
+def sentences(*parts: str) -> str:
+    return " ".join(part for part in parts if part)

@@ -1,0 +1,190 @@
+"""The results page states what the public sums show, bad news too, and invents nothing."""
+
+import pytest
+from django.urls import reverse
+
+from council.services.modules import switch_modules
+from filing.models import StateChange
+from reports.loading import remove_sample
+from reports.models import PriceIndex
+from tests import build
+from tests.reports.build_results import BILLION, index, members, survey, visit
+
+pytestmark = pytest.mark.django_db
+PAGE = "/en/results/"
+
+
+def headings(client):
+    context = client.get(PAGE).context
+    return {card.key: card.heading for card in (*context.get("cards", ()), *context["records"])}
+
+
+@pytest.fixture
+def equal_sales():
+    firms = members(10)
+    survey(1402, firms, local_sales=BILLION, verdict=["agree"] * 5 + ["disagree"] * 5)
+    survey(1403, firms, local_sales=BILLION, staff=9, verdict=["agree"] * 7 + ["disagree"] * 3)
+    return firms
+
+
+def test_equal_sales_with_an_index_of_100_and_145_are_a_fall(client, equal_sales):
+    index(1402, 100)
+    index(1403, 145)
+
+    page = client.get(PAGE).text
+
+    assert headings(client) == {
+        "jobs": "The same firms lost 10 jobs in 2024/25",
+        "local_sales": "The same firms’ local sales fell 31% in real terms in 2024/25",
+        "exports": "Too few firms reported exports for a total to be shown",
+    }
+    assert "member firms lost jobs. Local sales fell in real terms." in page
+    assert "At current prices the amount did not change, while prices rose 45%." in page
+    assert "10 of 10 firms responded for 2024/25 (100%)" in page
+    assert "Change is not proof of impact" in page
+    assert "فروش استانی بنگاه‌های یکسان در سال ۱۴۰۳ به قیمت ثابت ۳۱" in client.get("/results/").text
+
+
+def test_without_an_index_the_page_says_so(client, equal_sales):
+    index(1403, 145)
+
+    page = client.get(PAGE).text
+
+    assert "No price index has been entered for 2023/24, so amounts are not adjusted for inflation." in page
+    assert headings(client)["local_sales"] == "The same firms’ local sales did not change at current prices in 2024/25"
+    assert "in real terms" not in page
+
+
+def test_new_firms_are_not_growth(client):
+    same = members(6)
+    survey(1402, same, local_sales=BILLION)
+    survey(1403, same + members(6), local_sales=BILLION)
+    index(1402, 100)
+    index(1403, 100)
+
+    found = headings(client)
+
+    assert found["jobs"] == "The same firms employed as many people in 2024/25 as the year before"
+    assert found["local_sales"] == "The same firms’ local sales did not change in real terms in 2024/25"
+
+
+def test_totals_are_compared_and_called_so_where_the_same_firms_would_expose_a_newcomer(client):
+    same = members(9)
+    survey(1402, same, local_sales=BILLION)
+    survey(1403, same + members(1), local_sales=BILLION)
+    index(1402, 100)
+    index(1403, 145)
+
+    found = headings(client)
+
+    assert found["jobs"] == "Reported jobs rose 11% between 2023/24 and 2024/25"
+    assert found["local_sales"] == "Reported local sales fell 23% in real terms between 2023/24 and 2024/25"
+
+
+def test_a_survey_that_few_have_answered_so_far_is_no_fall(client):
+    firms = members(12)
+    survey(1402, firms, local_sales=BILLION)
+    survey(1403, firms[:5], local_sales=BILLION, closed=False)
+    index(1402, 100)
+    index(1403, 100)
+
+    assert headings(client)["local_sales"] == "Firms reported local sales of 5 billion rials in 2024/25"
+    assert "5 of 12 firms responded for 2024/25 (42%)" in client.get(PAGE).text
+
+
+def test_the_verdict_names_its_best_and_worst_answer_beside_the_year_before(client, equal_sales):
+    verdict = client.get(PAGE).context["verdict"]
+
+    assert verdict["heading"] == (
+        "70% of firms say membership is worth their time, but only 30% say they won customers through the cluster"
+    )
+    assert [(row["firms"], row["earlier"]) for row in verdict["rows"]] == [("10 firms", "50%")] * 2
+
+
+def test_firms_reached_are_counted_once_among_the_years_members(client):
+    firms = members(4)
+    visit(1403, firms[:3] + firms[:1])
+
+    assert headings(client) == {"reach": "The cluster reached 75% of its members in 2024/25"}
+
+
+def test_an_empty_portal_and_a_survey_of_four_show_no_figures(client):
+    assert "No survey results yet" in client.get(PAGE).text
+    survey(1403, members(4), staff=777, verdict=["agree"] * 4)
+
+    response = client.get(PAGE)
+
+    assert ("No survey results yet" in response.text, response.context["verdict"]) == (True, None)
+    assert client.get("/api/v1/results").json()["rows"][0]["staff"] is None
+
+
+def test_with_the_surveys_module_off_only_the_clusters_records_remain(client, equal_sales):
+    build.cluster()
+    visit(1403, equal_sales[:5])
+    switch_modules(choices={"surveys": False}, by=None)
+
+    main = client.get(PAGE).text.partition("<main")[2]
+
+    assert list(headings(client)) == ["reach"]
+    assert "survey" not in main
+    assert "verdict" not in main
+
+
+def test_the_open_data_table_has_the_pages_figures(client, equal_sales):
+    index(1402, 100)
+    index(1403, 145)
+    visit(1403, equal_sales[:4])
+
+    earlier, later = client.get("/api/v1/results").json()["rows"]
+
+    assert (earlier["local_sales"], earlier["local_sales_constant"]) == (10 * BILLION, 14_500_000_000)
+    assert (later["local_sales_change"], later["local_sales_real_change"]) == ("0.00", "-31.00")
+    assert (later["jobs_added"], later["worthwhile_agree"], later["worthwhile_firms"]) == (-10, 7, 10)
+    assert (later["firms_reached"], later["members"], later["exports"], earlier["firms_reached"]) == (4, 10, None, None)
+    assert client.get("/open-data/results.csv").status_code == 200
+
+
+def test_the_comparison_of_years_leads_with_constant_prices(client):
+    for year in (1402, 1403):
+        plan = build.plan(year=build.year(year))
+        build.activity(plan)
+        build.approve(plan)
+        build.funding(plan, approved=2 * BILLION)
+    index(1402, 100, is_sample=True)
+    index(1403, 145)
+
+    response = client.get("/en/progress/compare/")
+
+    money = [group for group in response.context["groups"] if group["title"].startswith("Money")]
+    assert [(group["title"], [cell["words"] for cell in group["lines"][0]["cells"]]) for group in money] == [
+        ("Money at constant 2024/25 prices", ["2.9 billion rials", "2 billion rials"]),
+        ("Money at current prices", ["2 billion rials", "2 billion rials"]),
+    ]
+    assert "Price index for 2023/24: 100. Source: SCI. The price index is sample data." in response.text
+
+
+def test_staff_enter_one_index_a_year_with_its_source(client, staff):
+    client.force_login(staff)
+    add, typed = (
+        reverse("admin:reports_priceindex_add"),
+        {"year": build.year().pk, "value": "۱۴۵٫۵", "source": "مرکز آمار"},
+    )
+
+    def errors(**changes):
+        return list(client.post(add, typed | changes).context["adminform"].form.errors)
+
+    assert (errors(source=""), errors(value="0")) == (["source"], ["value"])
+    assert client.post(add, typed).status_code == 302
+    assert errors(value="150") == ["year"]
+    assert str(PriceIndex.objects.get().value) == "145.50"
+    assert StateChange.objects.get(model="reports.priceindex").by == staff
+
+
+def test_a_sample_index_is_marked_and_leaves_with_the_sample(client, equal_sales):
+    index(1402, 100, is_sample=True)
+    real = index(1403, 145)
+    assert "The price index is sample data." in client.get(PAGE).text
+
+    remove_sample()
+
+    assert list(PriceIndex.objects.all()) == [real]
