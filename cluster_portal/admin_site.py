@@ -74,6 +74,7 @@ class PortalAdminSite(admin.AdminSite):
         from cluster_portal.dashboard.views import setup  # noqa: PLC0415  (models load after the site)
         from cluster_portal.data_review import review  # noqa: PLC0415  (models load after the site)
         from cluster_portal.help import help_urls  # noqa: PLC0415  (models load after the site)
+        from cluster_portal.lists_pages import list_urls  # noqa: PLC0415  (models load after the site)
         from cluster_portal.menu.views import badges  # noqa: PLC0415  (models load after the site)
         from cluster_portal.modules_page import choose_modules  # noqa: PLC0415  (models load after the site)
         from cluster_portal.status_report import status_report  # noqa: PLC0415  (models load after the site)
@@ -85,7 +86,7 @@ class PortalAdminSite(admin.AdminSite):
         own.append(path("status-report/", self.admin_view(status_report), name="status_report"))
         own.append(path("setup/", self.admin_view(setup), name="setup"))
         own.append(path("modules/", self.admin_view(choose_modules), name="modules"))
-        return [*own, *help_urls(self), *watch_urls(self), *desk_urls(self), *super().get_urls()]
+        return [*own, *help_urls(self), *list_urls(self), *watch_urls(self), *desk_urls(self), *super().get_urls()]
 
     def get_app_list(self, request, app_label=None):
         """Lazy, because Django hands it to every page and only the index of an app shows it."""

@@ -119,7 +119,12 @@ def serve(words: list[str]) -> None:
     """The demo with all its processes, or the pages alone as a server needs them."""
     parser = ArgumentParser(prog=f"cluster-portal {words[0]}", description=SERVERS[words[0]])
     parser.add_argument("--port", help="the port on this machine (default: PORT, a local SITE_URL's, or 8000)")
-    port = parser.parse_args(words[1:]).port
+    if words[0] == "demo":
+        parser.add_argument("--sample", help="the sample cluster to open: khuzestan (default) or handicraft")
+    options = parser.parse_args(words[1:])
+    port = options.port
+    if sample := getattr(options, "sample", None):
+        os.environ["DEMO_SAMPLE"] = sample
     if port is not None:
         os.environ["PORT"] = port
         os.environ.pop("BIND", None)  # it would win

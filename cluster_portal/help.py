@@ -8,7 +8,6 @@ from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from cluster_portal.module_gate import switched_off
 from core import modules
 
 PAGES = {
@@ -50,8 +49,7 @@ def help_page(request, name):
     """One page in the reader's language, with the ones before and after it."""
     if name not in PAGES:
         raise Http404
-    if module := modules.blocking("help_pages", name):
-        return switched_off(request, module)
+    modules.require("help_pages", name)
     names = offered()
     place = names.index(name)
     context = frame(

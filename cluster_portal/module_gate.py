@@ -9,19 +9,19 @@ from django.shortcuts import render
 from django.utils.cache import add_never_cache_headers
 
 from cluster_portal.context import cluster_of
-from core import modules
+from core import cluster_settings, modules
 
 SAFE_METHODS = ("GET", "HEAD")
 
 
 class ModuleMiddleware:
-    """The choices come from the cluster's row, which the page frame reads anyway."""
+    """Within a request, the cluster's settings come from the row that the page frame reads anyway."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        with modules.choices_from(lambda: getattr(cluster_of(request), "modules", None)):
+        with cluster_settings.read_from(lambda: cluster_of(request)):
             return self.get_response(request)
 
     def process_view(self, request: Any, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:
@@ -31,6 +31,9 @@ class ModuleMiddleware:
             if not modules.matches(name, stays_open) and not modules.is_on(module.key):
                 return switched_off(request, module)
         return None
+
+    def process_exception(self, request: Any, error: Exception) -> HttpResponse | None:
+        return switched_off(request, error.module) if isinstance(error, modules.SwitchedOffError) else None
 
 
 def switched_off(request: Any, module: modules.Module) -> HttpResponse:

@@ -8,6 +8,7 @@ from django.views.decorators.http import require_safe
 
 from accounts.urls import code_pages
 from cluster_portal.sitemaps import SITEMAPS
+from cluster_portal.theme import theme
 from ops import health
 from ops.monitoring.views import metrics
 from post.views import follow
@@ -28,6 +29,7 @@ urlpatterns = [
     ),
     path("sitemap-<section>.xml", require_safe(sitemap), {"sitemaps": SITEMAPS}, name="sitemap_section"),
     path(".well-known/security.txt", health.security_txt, name="security_txt"),
+    path("theme/<slug:colour>.css", theme, name="theme"),
     path("s/<str:code>/", follow, name="short_link"),
     path("", include("opendata.fixed_urls")),  # the API and whole tables: the same in every language
     *i18n_patterns(

@@ -4,15 +4,15 @@ An app declares what belongs to a module in its own ``modules.py``. Menus, the d
 the scheduler and the outbox ask this registry, so the module's own code needs no condition.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import contextmanager
-from contextvars import ContextVar
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any, Literal
 
 from django.utils.module_loading import autodiscover_modules
+
+from core import cluster_settings
 
 Choices = Mapping[str, bool]
 Part = Literal["urls", "code", "message_kinds", "jobs", "search_kinds", "help_pages", "fields", "topics"]
@@ -47,9 +47,15 @@ class Module:
     topics: tuple[str, ...] = ()
 
 
+class SwitchedOffError(Exception):
+    """Raised in a view, it is answered with the page which says that the module is not in use."""
+
+    def __init__(self, module: Module) -> None:
+        super().__init__(module.key)
+        self.module = module
+
+
 _modules: dict[str, Module] = {}
-_stored_choices: list[Callable[[], Choices | None]] = []
-_scoped_choices: ContextVar[Callable[[], Choices | None] | None] = ContextVar("module_choices", default=None)
 
 
 def register(module: Module) -> Module:
@@ -57,21 +63,6 @@ def register(module: Module) -> Module:
         raise ValueError(f"The module {module.key} is already registered.")
     _modules[module.key] = module
     return module
-
-
-def register_storage(read: Callable[[], Choices | None]) -> None:
-    """``read()`` gives the cluster's choices from the database. The app that stores them calls this in ``ready()``."""
-    _stored_choices[:] = [read]
-
-
-@contextmanager
-def choices_from(read: Callable[[], Choices | None]) -> Iterator[None]:
-    """Within the block, take the choices from ``read``, which should cache them. Every request runs in one."""
-    token = _scoped_choices.set(read)
-    try:
-        yield
-    finally:
-        _scoped_choices.reset(token)
 
 
 @cache
@@ -89,7 +80,7 @@ def is_on(key: str, choices: Choices | None = None) -> bool:
 
 
 def current_choices() -> Choices:
-    return (_scoped_choices.get() or _stored_choices[0])() or {}
+    return getattr(cluster_settings.cluster(), "modules", None) or {}
 
 
 def switched_off() -> list[Module]:
@@ -101,7 +92,7 @@ def matches(name: str, patterns: Iterable[str]) -> bool:
     return any(fnmatchcase(name, pattern) for pattern in patterns)
 
 
-@cache
+@lru_cache(maxsize=4096)
 def owners(part: Part, name: str) -> tuple[Module, ...]:
     return tuple(module for module in registered().values() if matches(name, getattr(module, part)))
 
@@ -114,6 +105,12 @@ def blocking(part: Part, name: str) -> Module | None:
 def allows(part: Part, name: str) -> bool:
     """For example ``allows("urls", "ideas:idea_list")``."""
     return blocking(part, name) is None
+
+
+def require(part: Part, name: str) -> None:
+    """For a view whose arguments, not its URL name, say which module it serves."""
+    if module := blocking(part, name):
+        raise SwitchedOffError(module)
 
 
 def active(providers: Iterable[tuple[int, Callable[..., Any]]]) -> list[Callable[..., Any]]:

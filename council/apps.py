@@ -9,7 +9,7 @@ class CouncilConfig(AppConfig):
 
     def ready(self):
         from accounts import personal_data, waiting
-        from core import modules
+        from core import cluster_settings
         from council import (
             correcting,
             effects,
@@ -27,14 +27,13 @@ class CouncilConfig(AppConfig):
         from council.panels import decision_panels, proposal_panels
         from council.queues import desks, landing, waiting_items
         from council.services.elections import run_elections, undo_elections
-        from council.services.modules import stored_choices
         from council.services.words import keep_missing
         from filing import access, corrections, data_checks, public_images
         from filing.audit import labels
         from persian import trigrams
         from post.tasks import clock
 
-        modules.register_storage(stored_choices)
+        cluster_settings.register_storage(self.get_model("Cluster").objects.first)
         labels.name_by("council.institution", "key", also=["council.institutionagent"])
         corrections.register(correcting.meeting_kind())
         corrections.register(correcting.decision_kind())
@@ -50,6 +49,7 @@ class CouncilConfig(AppConfig):
         access.register("files of meetings", lambda user: MeetingFile.objects.visible_to(user).values("file_id"))
         public_images.register("home page", lambda: self.get_model("Cluster").objects.values("picture_id"))
         public_images.register("institutions", lambda: self.get_model("Institution").objects.values("logo_id"))
+        public_images.register("logo", lambda: self.get_model("BrandVersion").objects.values("logo_id"))
         personal_data.register("council", erasing.erase_person)
         personal_data.register_addresses("council", erasing.addresses_on_seats)
         clock.register(gettext_noop("action items"), reminders.remind)

@@ -16,6 +16,7 @@ import socket
 import subprocess
 import sys
 import time
+import tomllib
 import urllib.request
 from contextlib import contextmanager, redirect_stdout
 from pathlib import Path
@@ -31,7 +32,9 @@ FOLDER, ENV_FILE = data_folder(), settings_path()
 STATE = FOLDER / ".run"
 MESSAGES = STATE / "sample-messages.txt"
 SAMPLE = ROOT / "samples" / "khuzestan" / "reported.toml"
+SAMPLES = {"khuzestan": SAMPLE, "handicraft": ROOT / "samples" / "handicraft" / "cluster.toml"}
 ON_ANOTHER_PORT = "cluster-portal demo --port 8001" if IS_INSTALLED else "PORT=8001 make run"
+IN_ANOTHER_FOLDER = "add --folder NEW_FOLDER." if IS_INSTALLED else "move the database away, and start again."
 ACCOUNTS = ["facilitator", "supervisor", "council", "staff", "admin", "firm", "buyer"]
 END_WITHIN = 12
 THREADS = 8
@@ -92,6 +95,7 @@ def main():
     parent = os.getppid()
     listen_for_the_end()
     port = chosen_port()
+    chosen_sample()
     if not os.access(FOLDER, os.W_OK):
         raise DemoError(f"Nothing can be written into {FOLDER}: call this in a folder of your own.")
     secret = remembered_secrets()
@@ -138,6 +142,26 @@ def chosen_port():
         except OSError:
             raise DemoError(f"Port {text} is taken by another program; choose another: {ON_ANOTHER_PORT}.") from None
     return int(text)
+
+
+def chosen_sample():
+    """The cluster file that DEMO_SAMPLE names; None if it names none."""
+    name = os.environ.get("DEMO_SAMPLE")
+    if name and name not in SAMPLES:
+        raise DemoError(f"There is no sample named {name!r}. Choose one of: {', '.join(SAMPLES)}.")
+    return SAMPLES.get(name)
+
+
+def sample_to_load():
+    """A database keeps the sample that it was started with."""
+    from council.models import Cluster  # noqa: PLC0415  (it needs Django's apps)
+
+    names = {tomllib.loads(path.read_text(encoding="utf-8"))["cluster"]["name"]: path for path in SAMPLES.values()}
+    cluster, chosen = Cluster.objects.first(), chosen_sample()
+    loaded = cluster and names.get(cluster.name)
+    if loaded and chosen and loaded != chosen:
+        sys.exit(f"This database holds the other sample. To open this one: {IN_ANOTHER_FOLDER}")
+    return chosen or loaded or SAMPLE
 
 
 def remembered_secrets():
@@ -192,9 +216,9 @@ def prepare():
             call_command("check", stdout=io.StringIO())
             call_command("migrate", interactive=False, verbosity=0)
             call_command("apply_roles", verbosity=0)
-        is_new = is_empty()
+        is_new, sample = is_empty(), sample_to_load()
         with progress("2/4 Loading the sample up to today" if is_new else "2/4 Checking the sample"):
-            call_command("load_cluster", str(SAMPLE), sample=True, live=is_new, verbosity=0)
+            call_command("load_cluster", str(sample), sample=True, live=is_new, verbosity=0)
     except CommandError as error:
         sys.exit(str(error))
     with progress("3/4 Running the scheduled jobs"):

@@ -9,6 +9,8 @@ from functools import cache
 
 from django.conf import settings
 
+from documents.brand import BRAND_TEMPLATE, DEFAULT_BRAND
+
 FONTS = settings.BASE_DIR / "static" / "vendor" / "vazirmatn-33.0.3" / "ttf"
 TURNING = "\u061c\u200e\u200f\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069"
 MISSING = "\ufffd"
@@ -31,12 +33,12 @@ def printable(value, text=known_signs):
     return [printable(part, text) for part in value] if isinstance(value, list | tuple) else value
 
 
-def set_pdf(template, data, text=known_signs, parts=()):
+def set_pdf(template, data, text=known_signs, parts=(), brand=DEFAULT_BRAND):
     """The bytes of a PDF. Texts reach the template (a path) as data, so that none can be markup.
 
     ``text`` makes each of them printable; ``str`` where they are that already. ``parts``: what the template imports.
     """
-    return set_by_typst(template, data, text, parts, format="pdf", pdf_standards=["ua-1"])
+    return set_by_typst(template, data, text, parts, brand, format="pdf", pdf_standards=["ua-1"])
 
 
 def set_picture(template, data, text=known_signs, parts=(), pixels_per_inch=200):
@@ -44,16 +46,21 @@ def set_picture(template, data, text=known_signs, parts=(), pixels_per_inch=200)
     return set_by_typst(template, data, text, parts, format="png", ppi=pixels_per_inch)
 
 
-def set_by_typst(template, data, text, parts, **output):
+def set_by_typst(template, data, text, parts, brand=DEFAULT_BRAND, **output):
     import typst  # noqa: PLC0415  (slow to import, needed for PDF only)
 
     return typst.compile(
-        {"main": template.read_bytes()} | {part.name: part.read_bytes() for part in parts},
-        sys_inputs={"data": as_input(data, text)},
+        sources(template, parts),
+        sys_inputs={"data": as_input(data, text), "brand": brand.as_input()},
         font_paths=[str(FONTS)],
         ignore_system_fonts=True,
         **output,
     )
+
+
+def sources(template, parts=()):
+    """The template and what it may import."""
+    return {"main": template.read_bytes()} | {part.name: part.read_bytes() for part in (BRAND_TEMPLATE, *parts)}
 
 
 def as_input(data, text=known_signs):

@@ -7,11 +7,13 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from simple_history.utils import bulk_create_with_history
 
-from council.loading import DataFile, files
+from council.loading import DataFile, files, settings
 from council.loading.files import made, noon, rows_of
 from council.loading.removal import delete_with_history
 from council.models import ProgramYear, Section
+from council.services.lists import save_list
 from filing.services import record_change
+from members import sales_bands
 from members.aggregates import cell_of
 from members.models import (
     Capability,
@@ -86,7 +88,7 @@ TALLY = {"question": files.one_of(Question.values)} | dict.fromkeys(Answer.value
 ROUND = {"year": files.whole} | files.columns(ReturnRound, "opened_on due_on closed_on?") | {"verdict?": [TALLY]}
 BRANCH = {"capability": files.text, "section": files.whole}
 SCHEMAS = {
-    "reported": LISTS,
+    "reported": LISTS | {"survey?": {"sales_band_limits": [files.whole]}},
     "sample": {"branch?": [BRANCH], "round?": [ROUND], "firm?": [FIRM], "network?": [NETWORK]},
 }
 
@@ -111,6 +113,13 @@ def load_lists(file, *, context):
             with context.going_on():
                 context.save(place, ReviewReason(**row))
     context.refuse_whole()
+
+
+def load_sales_bands(file, *, context):
+    if "survey" in file.content and settings.is_unedited(FirmReturn.SALES_BANDS):
+        with context.going_on(), file.at("survey").at("sales_band_limits"):
+            entries = sales_bands.entries_for(file.content["survey"]["sales_band_limits"])
+            save_list(choice_list=FirmReturn.SALES_BANDS, entries=entries, is_whole=True)
 
 
 def load_capability(place, row, context, **fields):

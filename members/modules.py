@@ -14,7 +14,7 @@ register(
             "members:firm_return",
             "reports:year_firms*",
             "admin:members_returnround_*",
-            "admin:members_salesband_*",
+            "admin:sales_bands",
             "admin:members_firm_survey",
         ),
         published=("reports:year_firms*",),

@@ -143,13 +143,19 @@ def table_context(table):
     }
 
 
+def choices_of(field):
+    if field.choice_list:
+        return field.choice_list.offered()
+    return [pair for pair in zip(field.choices, field.words, strict=True) if pair[0]]
+
+
 def field_row(field):
     return {
         "name": field.name,
         "means": gettext(field.means),
         "kind": gettext(KINDS[field.kind]),
         "optional": field.optional,
-        "choices": [pair for pair in zip(field.choices, field.words, strict=True) if pair[0]],
+        "choices": choices_of(field),
         "rule": field.rule,
     }
 

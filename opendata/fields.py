@@ -14,6 +14,7 @@ from django.utils.translation import gettext_noop
 from pydantic import AfterValidator, BeforeValidator, StringConstraints, WithJsonSchema
 from pydantic import Field as Described
 
+from core.choice_lists import ChoiceList
 from opendata.addresses import page_of
 from persian.jalali import MAX_YEAR, MIN_YEAR, format_day, parse_any_day
 from persian.numbers import rounded_percent
@@ -67,6 +68,7 @@ class Field:
     example: Any = None
     choices: tuple[str, ...] = ()
     words: tuple[Any, ...] = ()  # what the choices are called, in their order
+    choice_list: ChoiceList | None = None  # in place of both, where the cluster can add choices
     optional: bool = False
     rule: str = ""
     of: str = ""  # the Gregorian day beside which this Jalali one stands
@@ -93,6 +95,11 @@ def word(name, means, choices, words=(), **more):
     values = tuple(str(value) for value in choices)
     words = tuple(words) or tuple(getattr(value, "label", "") for value in choices)
     return Field(name, Kind.CODE, means, values[0], choices=values, words=words, **more)
+
+
+def listed(name, means, choice_list):
+    """A key of a list that the cluster can extend, so the schema names no fixed set."""
+    return Field(name, Kind.CODE, means, "other", choice_list=choice_list)
 
 
 def codes(name, means, *example, **more):
@@ -236,6 +243,15 @@ class Filter:
 
     def condition(self, value):
         return Q(**{self.which: value}) if isinstance(self.which, str) else self.which(value)
+
+
+def one_listed(name, choice_list, means):
+    def known(key):
+        if not choice_list.has(key):
+            raise ValueError("Input should be one of: " + ", ".join(key for key, _label in choice_list.choices()))
+        return key
+
+    return Filter(name, Annotated[str, AfterValidator(known)], means, "other", name)
 
 
 def one_of(name, choices, means, which=""):

@@ -14,10 +14,12 @@ from contextvars import ContextVar
 from email.utils import parseaddr
 
 from django.conf import settings
-from django.core.mail import EmailMessage, get_connection
+from django.core.mail import EmailMultiAlternatives, get_connection
 from django.db import connections
 from django.utils import timezone
 from django.utils.module_loading import import_string
+
+from post.branded_mail import html_version
 
 logger = logging.getLogger(__name__)
 NO_GATEWAY = "post.channels.ConsoleSms"
@@ -95,8 +97,8 @@ def hang_up(line):
         logger.info("the mail server was gone before the farewell")
 
 
-def send_mail(message):
-    mail = EmailMessage(
+def send_mail(message, html=""):
+    mail = EmailMultiAlternatives(
         subject=message.subject,
         body=message.body,
         to=[message.to],
@@ -107,6 +109,8 @@ def send_mail(message):
     if message.stop_url:
         mail.extra_headers["List-Unsubscribe"] = f"<{message.stop_url}>"
         mail.extra_headers["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
+    if html:
+        mail.attach_alternative(html, "text/html")
     if message.attachment:
         mail.attach(message.attachment_name, message.attachment, message.attachment_type)
     line = _mail_line.get()
@@ -114,6 +118,11 @@ def send_mail(message):
         mail.send()
     else:
         send_over(line, mail)
+
+
+def send_branded_mail(message):
+    """From the outbox. Alerts use ``send_mail`` itself, because they must leave while the database is down."""
+    send_mail(message, html_version(message.body, message.language))
 
 
 def send_over(line, mail):
@@ -212,7 +221,7 @@ def is_stuck():
     return len(_hanging) >= MOST_HANGING
 
 
-SENDERS = {"mail": send_mail, "sms": send_sms}
+SENDERS = {"mail": send_branded_mail, "sms": send_sms}
 
 
 # What a mail server answered; ``post.failures`` says whose fault it is -----------

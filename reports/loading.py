@@ -134,6 +134,8 @@ def load_facts(file, context, loaded):
         context.source = known if isinstance(known, Source) else None
         return
     council_part.load([file], context=context)
+    trainings_part.load_kinds(file, context=context)
+    members_part.load_sales_bands(file, context=context)
     members_part.load_lists(file, context=context)
     record_change(context.subject, by=None, old="", new=LOADED, why=digest)
     loaded.is_new = True

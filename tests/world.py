@@ -92,6 +92,7 @@ def make_world(cast):
     return {
         "accounts:invitation token": invitations.token_of(person, person.email),
         "year": 1403,
+        "theme colour": "9a2b35",
         "number": plan.number,
         "key": institution.key,
         "council:meeting_detail slug": meeting.key,

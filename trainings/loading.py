@@ -11,7 +11,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from actionplans.loading import named_plan
-from council.loading import files
+from council.loading import files, settings
 from council.loading.files import made, noon, offset
 from council.loading.removal import delete_with_history
 from council.models import Section
@@ -74,7 +74,7 @@ COURSE = (
         "people?": [PERSON],
     }
 )
-SCHEMAS = {"reported": {}, "sample": {"course?": [COURSE]} | jobs_part.SCHEMA}
+SCHEMAS = {"reported": {"course_kind?": [settings.KIND]}, "sample": {"course?": [COURSE]} | jobs_part.SCHEMA}
 
 
 @dataclass
@@ -102,6 +102,10 @@ def load(data, *, context):
     """The courses of all files, then the jobs; files of facts hold none. Raises DataFileError."""
     load_courses(data, context)
     jobs_part.load(data, context=context)
+
+
+def load_kinds(file, *, context):
+    settings.load_kinds(file, "course_kind", Course.KINDS, context)
 
 
 def load_courses(data, context):

@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from core import modules
 from council.electorate import quorum_of
 from council.models import ActionItem, Invitation, Meeting
 from council.papers import missing_papers, next_meeting
@@ -52,7 +53,7 @@ def no_meeting_card(*, calls: bool) -> MeetingCard:
 
 def what_goes_on_its_agenda() -> list[str]:
     """Open action items and shortlisted ideas, in words; an empty list without any. Two queries."""
-    items, ideas = ActionItem.objects.open().count(), Idea.objects.to_decide().count()
+    items, ideas = ActionItem.objects.open().count(), Idea.objects.to_decide().count() if modules.is_on("ideas") else 0
     words = []
     if items:
         words.append(ngettext("%(count)s open action item", "%(count)s open action items", items))

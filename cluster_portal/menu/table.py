@@ -194,6 +194,9 @@ SETTINGS = Group(
     Entry(
         rows(_("Sectors"), "council.section", _("The lines of work in your cluster, such as weaving and dyeing.")),
         rows(_("Capabilities"), "members.capability", _("Members choose from these to say what they offer.")),
+        view(_("Course types"), "admin:course_kinds", "council.change_cluster"),
+        view(_("Institution types"), "admin:institution_kinds", "council.change_cluster"),
+        view(_("Sales bands"), "admin:sales_bands", "council.change_cluster"),
         rows(_("Review reasons"), "members.reviewreason", _("Standard reasons for returning an application.")),
         rows(_("Purchase reasons"), "market.casereason", _("Standard reasons why buyers go outside the province.")),
         title=_("Categories"),

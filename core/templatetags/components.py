@@ -99,3 +99,8 @@ def act(context: Context, content: SafeString, name: str, title: str, button: st
 def is_available(url_name: str) -> bool:
     """For a link into another feature: False while that page's module is switched off."""
     return modules.allows("urls", url_name)
+
+
+@register.filter
+def is_on(module_key: str) -> bool:
+    return modules.is_on(module_key)

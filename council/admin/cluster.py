@@ -10,9 +10,10 @@ from core.admin.admin import column, jalali_year_filter
 from council import section_changes
 from council.admin.base import CouncilAdmin
 from council.models import Cluster, ProgramYear, Section, Source, Statement
+from council.services.brand import record_brand
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from filing.public_images import image_field, store_image
-from persian.digits import localised
+from persian.digits import localised, to_latin
 from persian.jalali import today, year_of
 
 
@@ -21,9 +22,27 @@ class ClusterForm(forms.ModelForm):
         _("New home page picture"), _("Optional. A PNG or JPEG, shown beside the headline on wide screens.")
     )
     remove_picture = forms.BooleanField(label=_("Remove the picture"), required=False)
+    logo_upload = image_field(
+        _("New logo"), _("Optional. A PNG or JPEG, best square. It appears on pages, emails and new documents.")
+    )
+    remove_logo = forms.BooleanField(label=_("Remove the logo"), required=False)
+    accent = forms.CharField(
+        label=_("Accent colour"),
+        help_text=_("A colour code such as #8a2b3c, for headers, links and buttons. Leave it empty for the default."),
+        required=False,
+        widget=forms.TextInput({"dir": "ltr", "size": 9}),
+    )
 
     class Meta:
         widgets = {name: forms.Textarea({"rows": 3}) for name in ("purpose", "purpose_en")}
+
+    def clean_accent(self):
+        typed = to_latin(self.cleaned_data["accent"]).strip("#\u2066\u2069\u200e").lower()
+        return typed and f"#{typed}"
+
+    def clean_logo_upload(self):
+        upload = self.cleaned_data["logo_upload"]
+        return upload and store_image(upload, by=self.user, longest_side=Cluster.LOGO_PIXELS)
 
     def clean_picture_upload(self):
         upload = self.cleaned_data["picture_upload"]
@@ -45,6 +64,9 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
         ("first_year", "years", "reported_years"),
         ("reported_section_count", "handover_due_year"),
         "allows_producers",
+        "shown_logo",
+        ("logo_upload", "remove_logo"),
+        "accent",
         ("office_phone", "office_email"),
         ("office_address", "office_address_en"),
         ("office_hours", "office_hours_en"),
@@ -54,7 +76,7 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
         "shown_picture",
         ("picture_upload", "remove_picture"),
     ]
-    readonly_fields = ["reported_years", "shown_picture"]
+    readonly_fields = ["reported_years", "shown_logo", "shown_picture"]
     never = ("delete",)
     is_single = True
 
@@ -68,6 +90,13 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
         form = super().get_form(request, obj, **kwargs)
         form.user = request.user
         return form
+
+    @admin.display(description=_("logo"))
+    def shown_logo(self, cluster):
+        if not cluster.logo_id:
+            return "—"
+        url = reverse("filing:image", args=[cluster.logo_id])
+        return format_html('<img src="{}" alt="{}" height="64">', url, cluster.logo)
 
     @admin.display(description=_("home page picture"))
     def shown_picture(self, cluster):
@@ -83,7 +112,10 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
             obj.drop_sample_introduction(kept=typed)
         if form.cleaned_data["picture_upload"] or form.cleaned_data["remove_picture"]:
             obj.picture = form.cleaned_data["picture_upload"] or None
+        if form.cleaned_data["logo_upload"] or form.cleaned_data["remove_logo"]:
+            obj.logo = form.cleaned_data["logo_upload"] or None
         super().save_model(request, obj, form, change)
+        record_brand(cluster=obj)
 
 
 @admin.register(Section)

@@ -1,11 +1,13 @@
 // Invitations on paper, one page for each guest. Everything that is written here comes in as data
 // (council/calling/paper.py), ready to be set.
 
+#import "brand.typ": *
+
 #let data = json(bytes(sys.inputs.data))
 #let labels = data.labels
 #let is-persian = data.language == "fa"
 #let muted = rgb("#4d5f66")
-#let karun = rgb("#0b5a66")
+#let karun = brand-colour("karun", "#0b5a66")
 #let hairline = 0.5pt + rgb("#c9d3d6")
 
 #set document(
@@ -50,6 +52,7 @@
 
 #for (place, guest) in data.guests.enumerate() {
   if place > 0 { pagebreak() }
+  brand-logo(1.6cm)
   let top = [
     #text(fill: muted)[#data.cluster#if data.sample != "" [ · #data.sample]]
     #heading(level: 1, labels.heading)

@@ -14,6 +14,7 @@ from council.calling.proposals import shown_proposals
 from council.documents.calendar import titles
 from council.models import Cluster, Invitation, Meeting
 from council.models.invitation import NOT_DELIVERED
+from council.services.brand import brand_at
 from documents.typesetting import set_pdf
 from persian.digits import localised
 from persian.jalali import format_day
@@ -34,7 +35,7 @@ def unreached(meeting: Meeting, rows: list[Invitation] | None = None) -> list[Gu
 
 def invitations_pdf(meeting: Meeting, guests: list[Guest]) -> bytes:
     """In the language that is active."""
-    return set_pdf(TEMPLATE, paper_data(meeting, guests))
+    return set_pdf(TEMPLATE, paper_data(meeting, guests), brand=brand_at())
 
 
 def paper_data(meeting: Meeting, guests: list[Guest]) -> dict[str, Any]:

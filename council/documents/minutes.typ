@@ -1,12 +1,14 @@
 // The minutes of one meeting. Everything that is written here comes in as data (council/documents/pdf.py), ready to be
 // set; the date of the file is the day of the meeting, so that the same minutes give the same bytes.
 
+#import "brand.typ": *
+
 #let data = json(bytes(sys.inputs.data))
 #let labels = data.labels
 #let is-persian = data.language == "fa"
 #let ink = rgb("#16262b")
 #let muted = rgb("#4d5f66")
-#let karun = rgb("#0b5a66")
+#let karun = brand-colour("karun", "#0b5a66")
 #let sun = rgb("#8a5300")
 #let hairline = 0.5pt + rgb("#c9d3d6")
 
@@ -65,6 +67,7 @@
 #set table(stroke: (x, y) => (bottom: hairline), inset: (x: 5pt, y: 5pt), align: start + top)
 #show table.cell.where(y: 0): set text(weight: "bold", size: 9pt, fill: muted)
 
+#brand-logo(1.6cm)
 = #data.heading
 #if data.cluster != "" [#text(fill: muted, data.cluster)]
 

@@ -9,6 +9,7 @@ from council.documents.addresses import absolute
 from council.documents.calendar import titles
 from council.documents.shown import minutes_words
 from council.models import Cluster
+from council.services.brand import brand_at
 from documents.typesetting import set_pdf
 from persian.digits import localised
 from persian.jalali import format_day
@@ -18,7 +19,8 @@ TEMPLATE = Path(__file__).with_name("minutes.typ")
 
 def minutes_pdf(reading):
     """The bytes of the PDF in the language that is active. Accessible (PDF/UA-1); takes some 50 ms of the processor."""
-    return set_pdf(TEMPLATE, pdf_data(reading))
+    brand = brand_at(reading.frozen.confirmed_at if reading.frozen else None)
+    return set_pdf(TEMPLATE, pdf_data(reading), brand=brand)
 
 
 def pdf_data(reading):

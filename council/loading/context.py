@@ -110,8 +110,8 @@ class Context:
                 self.papers[name] = store_file(upload, by=by, is_sample=True)
         return self.papers[name]
 
-    def picture(self, place, name):
-        """The home page's picture, which lies beside the file that names it; None where it names none."""
+    def picture(self, place, name, longest_side=Cluster.PICTURE_PIXELS):
+        """A picture or logo, which lies beside the file that names it; None where it names none."""
         if not name:
             return None
         path = self.folder / name
@@ -119,7 +119,7 @@ class Context:
             raise place.refuse(_("The file does not exist or cannot be read."))
         with place:
             upload = SimpleUploadedFile(path.name, path.read_bytes())
-            return store_image(upload, by=None, longest_side=Cluster.PICTURE_PIXELS, is_sample=self.is_sample)
+            return store_image(upload, by=None, longest_side=longest_side, is_sample=self.is_sample)
 
     def tell(self, row, way, *, by=None):
         """The lines of the book for a row that is loaded in a later state. ``way``: its states, each with its time."""

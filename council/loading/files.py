@@ -19,6 +19,7 @@ from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from core.choice_lists import ListField
 from council.loading.toml_text import read_toml
 from persian import jalali
 from persian.amounts import read_percent, read_whole
@@ -329,7 +330,7 @@ def columns(model, names):
 
 
 def rule_of(field):
-    if field.choices:
+    if field.choices and not isinstance(field, ListField):  # such a key is checked when its row is saved
         return one_of([value for value, _label in field.flatchoices])
     return next((rule for kind, rule in RULES.items() if isinstance(field, kind)), text)
 

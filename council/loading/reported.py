@@ -7,7 +7,7 @@ refused is noted, and the rest is looked at too, so that one refusal tells all.
 from django.db.models import Max
 from django.utils.translation import gettext as _
 
-from council.loading import files
+from council.loading import files, settings
 from council.loading.files import made, read_text
 from council.models import (
     AgendaItem,
@@ -23,6 +23,7 @@ from council.models import (
     Statement,
 )
 from council.services import adopt_reported_decision
+from council.services.brand import record_brand
 from persian.digits import localised
 from persian.jalali import year_bounds
 
@@ -44,10 +45,14 @@ CLUSTER = files.columns(Cluster, "name name_en? province province_en? first_year
     "host_institution?": files.text,
     "section_count?": files.whole,
     "allows_producers?": files.yes,
+    "logo?": files.text,
+    "accent?": settings.accent,
 }
 SCHEMA = {
     "source?": files.columns(Source, "title title_en? number published_on agency"),
     "cluster": CLUSTER | INTRODUCTION,
+    "modules?": settings.MODULES,
+    "institution_kind?": [settings.KIND],
     "section?": [files.columns(Section, "name name_en? market? market_en? text? text_en?")],
     "institution?": [INSTITUTION],
     "meeting?": [MEETING],
@@ -66,9 +71,12 @@ def load_reported(data, *, context):
         refuse_another(file)
         if "source" in file.content:
             context.source = load_source(file, context)
-        load_institutions(file, context)
+        with settings.expecting_kinds(file, "institution_kind", Institution.KINDS):
+            load_institutions(file, context)
         with context.going_on():
             load_cluster_row(file.at("cluster"), file.content["cluster"], context)
+        settings.load_modules(file, context)
+        settings.load_kinds(file, "institution_kind", Institution.KINDS, context)
         for order, (place, row) in enumerate(file.rows("section"), 1):
             with context.going_on():
                 if not Section.objects.filter(order=order).exists():
@@ -119,6 +127,7 @@ def load_institution(place, row, context, **marks):
     found = Institution.objects.filter(key=row["key"]).first()
     context.institutions[row["key"]] = found or Institution(**row, **marks)  # also one that is refused may be named
     if found is None:
+        settings.check_kind(place, row, Institution.KINDS)
         context.save(place, context.institutions[row["key"]])
 
 
@@ -132,7 +141,11 @@ def load_cluster_row(place, facts, context):
             cluster.host_institution = context.institution(place.at("host_institution"), facts.get("host_institution"))
         with context.going_on():
             cluster.picture = context.picture(place.at("picture"), facts.get("picture"))
+        with context.going_on():
+            cluster.logo = context.picture(place.at("logo"), facts.get("logo"), longest_side=Cluster.LOGO_PIXELS)
         context.save(place, cluster)
+        if cluster.pk:
+            record_brand(cluster=cluster, is_new=True)
     for ordinal in range(1, cluster.years + 1) if cluster.pk else ():
         load_year(place.at("first_year"), cluster.first_year + ordinal - 1, ordinal, context)
 

@@ -2,6 +2,7 @@
 
 from council.models.agent import InstitutionAgent
 from council.models.ballot import Ballot, BallotPaper, MailRule
+from council.models.brand import BrandVersion
 from council.models.cluster import Cluster, ProgramYear, Section, Source, Statement
 from council.models.decision import Decision
 from council.models.followup import ActionItem, Agreement

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import always, once
+from core.palette import validate_accent
 from persian.digits import localised
 from persian.fields import EmailField, NormalisedCharField, NormalisedTextField, PhoneField, optional_link
 from persian.jalali import MAX_YEAR, MIN_YEAR, year_bounds
@@ -65,12 +66,14 @@ class Cluster(models.Model):
     picture = optional_link("filing.StoredFile", _("home page picture"), related_name="+", editable=False)
     has_sample_introduction = models.BooleanField(default=False, db_default=False, editable=False)
     logo = optional_link("filing.StoredFile", _("logo"), related_name="+", editable=False)
-    accent = models.CharField(_("accent colour"), max_length=7, blank=True, db_default="")
+    accent = models.CharField(_("accent colour"), max_length=7, blank=True, db_default="", validators=[validate_accent])
+    lists = models.JSONField(null=True, blank=True, editable=False)  # the edited ones of core.choice_lists
     modules = models.JSONField(null=True, blank=True, editable=False)  # {key: is on}; null until the cluster has chosen
     is_only = models.BooleanField(default=True, editable=False)
 
     INTRODUCTION = ("headline", "headline_en", "purpose", "purpose_en")
     PICTURE_PIXELS = 1120
+    LOGO_PIXELS = 320
     OFFICE = ("office_phone", "office_email", "office_address", "office_address_en", "office_hours", "office_hours_en")
 
     class Meta:

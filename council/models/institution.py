@@ -10,6 +10,7 @@ from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 from simple_history.models import HistoricalRecords
 
+from core.choice_lists import ChoiceList, ListField
 from core.db import periods
 from core.db.constraints import always, once
 from council.models.cluster import in_language
@@ -46,11 +47,13 @@ class Institution(models.Model):
         NETWORK = "network", _("network")
         OTHER = "other", _("other")
 
+    KINDS = ChoiceList("institution_kinds", Kind.choices)
+
     key = models.SlugField(_("key"), max_length=60, unique=True)
     name = NormalisedCharField(_("name"), max_length=200)
     name_en = NormalisedCharField(_("name in English"), max_length=200, blank=True)
     short_name = NormalisedCharField(_("short name"), max_length=60, blank=True)
-    kind = models.CharField(_("type"), max_length=30, choices=Kind.choices)
+    kind = ListField(_("type"), choice_list=KINDS)
     is_support_institution = models.BooleanField(_("support institution"), default=False)
     website = WebsiteField(_("website"), blank=True)
     logo = optional_link("filing.StoredFile", _("logo"), related_name="+", editable=False)

@@ -12,12 +12,6 @@ from council.models import Cluster
 from filing.services import record_change
 
 
-def stored_choices() -> dict[str, bool] | None:
-    """None until the cluster has chosen."""
-    choices: dict[str, bool] | None = Cluster.objects.values_list("modules", flat=True).first()
-    return choices
-
-
 def check_choices(choices: Mapping[str, bool], stored: Mapping[str, bool]) -> None:
     """Raise ValidationError for an unknown module, and for one that is switched on without the module it requires."""
     known = modules.registered()

@@ -15,6 +15,7 @@ from reports.pages.firms import tables_of
 from reports.pages.trainings import SUMS
 from reports.reading import ended_courses, read_trainings, round_of
 from trainings.distributions import GRADES
+from trainings.models import Course
 
 FIRM_SUMS = ("firms", "staff", "women", "graduates", "exports", "local_sales")
 
@@ -107,6 +108,7 @@ def sums_of(lines):
 def training_facts(year):
     """Courses that ended in the year and whom they reached; ``year`` was read with its counts. One query."""
     rows = sorted(read_trainings(ended_courses(year)), key=lambda row: (row.ends_on, row.slug))
+    names = {entry.key: texts(entry.name, entry.name_en) for entry in Course.KINDS.entries() if entry.name}
     return {
         "sums": {name: int(getattr(year, name)) for name in SUMS},
         "grades": {str(grade): int(getattr(year, f"grade_{grade}")) for grade in GRADES},
@@ -115,6 +117,7 @@ def training_facts(year):
                 "slug": row.slug,
                 "title": texts(row.title, row.title_en),
                 "kind": row.kind,
+                **({"kind_name": names[row.kind]} if row.kind in names else {}),
                 "provider": institution(row.provider),
                 "plan": row.plan.key if row.plan_id and row.plan.approved_by_id else None,
                 "ended_on": day(row.ends_on),

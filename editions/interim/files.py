@@ -7,6 +7,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from council.documents.addresses import absolute
+from council.services.brand import brand_at
 from documents.cells import quiet
 from documents.typesetting import printable, set_pdf
 from documents.word.file import WordFile
@@ -28,7 +29,7 @@ TEMPLATE = Path(__file__).with_name("state.typ")
 
 def state_pdf(document: Document) -> bytes:
     """The bytes in the language that is active; takes some 300 ms of the processor."""
-    return set_pdf(TEMPLATE, state_data(printable(document, report_text)), text=str, parts=[BLOCKS])
+    return set_pdf(TEMPLATE, state_data(printable(document, report_text)), text=str, parts=[BLOCKS], brand=brand_at())
 
 
 def state_word(document: Document) -> bytes:

@@ -23,6 +23,7 @@
   },
 )
 
+#brand-logo(1.2cm, dy: -0.2cm)
 #heading(level: 1, text(size: 17pt, data.title))
 #text(fill: muted, data.author)
 

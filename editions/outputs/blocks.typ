@@ -1,13 +1,15 @@
 // How our printed reports set each kind of cell and block (documents/cells.py). Everything that is written here
 // comes in as data, ready to be set.
 
+#import "brand.typ": *
+
 #let data = json(bytes(sys.inputs.data))
 #let is-persian = data.language == "fa"
 #let ink = rgb("#16262b")
 #let muted = rgb("#4a5c63")
-#let karun = rgb("#0b6e75")
-#let deep = rgb("#074a50")
-#let wash = rgb("#e2f1f1")
+#let karun = brand-colour("karun", "#0b6e75")
+#let deep = brand-colour("karun-ink", "#074a50")
+#let wash = brand-colour("karun-wash", "#e2f1f1")
 #let palm = rgb("#2a7548")
 #let sun = rgb("#8f5b00")
 #let amber = rgb("#e8a93a")

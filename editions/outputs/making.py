@@ -2,9 +2,11 @@
 
 import json
 from dataclasses import dataclass
+from functools import partial
 
 from django.utils import translation
 
+from documents.brand import DEFAULT_BRAND
 from editions.models import EditionFile
 from editions.outputs.listing import listing
 from editions.outputs.pdf import report_pdf
@@ -24,14 +26,15 @@ class Made:
     content: bytes
 
 
-def made_files(text, sha256, seal, tell=lambda _share: None):
+def made_files(text, sha256, seal, tell=lambda _share: None, brand=DEFAULT_BRAND):
     """The files of the document with this text; hash and seal are printed in them. ``tell(share)``: 0 to 1 done.
 
     Nothing else is read: no row, no clock, no language of the caller. Only the portal's own address (SITE_URL), at
-    which files are checked, is not of the document.
+    which files are checked, and the ``brand`` of the PDFs are not of the document.
     """
     document = json.loads(text)
-    steps = [(snapshot, "")] + [(maker, language) for maker in (pdf, xlsx, csv) for language in LANGUAGES]
+    makers = partial(pdf, brand=brand), xlsx, csv
+    steps = [(snapshot, "")] + [(maker, language) for maker in makers for language in LANGUAGES]
     made = []
     for done, (maker, language) in enumerate(steps, 1):
         with translation.override(language or LANGUAGES[0]):
@@ -51,8 +54,8 @@ def snapshot(document, text, _sha256, _seal, _language):
     return Made(Kind.JSON, "", f"{stem(document)}-snapshot.json", "application/json", text.encode())
 
 
-def pdf(document, _text, sha256, seal, language):
-    content = report_pdf(document, sha256, seal, language)
+def pdf(document, _text, sha256, seal, language, *, brand=DEFAULT_BRAND):
+    content = report_pdf(document, sha256, seal, language, brand)
     return Made(Kind.PDF, language, f"{stem(document)}-{language}.pdf", "application/pdf", content)
 
 

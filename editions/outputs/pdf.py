@@ -4,6 +4,7 @@ from pathlib import Path
 
 from django.utils.translation import gettext as _
 
+from documents.brand import DEFAULT_BRAND
 from documents.typesetting import printable, set_pdf
 from editions.outputs.checking import title_of
 from editions.outputs.mark import mark_of
@@ -17,10 +18,10 @@ TEMPLATE = Path(__file__).with_name("report.typ")
 BLOCKS = TEMPLATE.with_name("blocks.typ")
 
 
-def report_pdf(document, sha256, seal, language):
+def report_pdf(document, sha256, seal, language, brand=DEFAULT_BRAND):
     """The bytes; its language is active."""
     data = report_data(Reader(printable(document, report_text), language), sha256, seal)
-    return set_pdf(TEMPLATE, data, text=str, parts=[BLOCKS])
+    return set_pdf(TEMPLATE, data, text=str, parts=[BLOCKS], brand=brand)
 
 
 def report_data(reader, sha256, seal):

@@ -16,6 +16,7 @@
 #page(paper: "a4", margin: (x: 2.2cm, top: 0cm, bottom: 2cm))[
   #block(fill: deep, width: 100%, outset: (x: 2.2cm), inset: (top: 2.6cm, bottom: 1.6cm))[
     #set text(fill: white)
+    #brand-logo(1.8cm, dy: -2cm)
     #text(size: 12pt, cell(cover.cluster))
     #if cover.place != "" [ #text(size: 12pt)[· #cover.place]]
     #if cover.host != "" [#linebreak() #text(size: 10pt, cover.host)]

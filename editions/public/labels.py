@@ -112,6 +112,7 @@ FIELDS = {
     "paid_cash": _("Paid in cash"),
     "paid_in_kind": _("Paid in kind"),
     "kind": _("Kind"),
+    "kind_name": _("Kind"),
     "subject": _("Subject"),
     "decision": _("Decision"),
     "institution": _("Institution"),

@@ -7,7 +7,7 @@ files. Everything else on the page comes out of the document.
 import json
 from dataclasses import dataclass
 
-from django.db.models import Case, F, JSONField, OuterRef, Q, Subquery, TextField, Value, When
+from django.db.models import Case, F, JSONField, OuterRef, Q, Subquery, TextField, UUIDField, Value, When
 from django.db.models.functions import JSONObject
 
 from council.models import Cluster, Decision
@@ -72,7 +72,8 @@ def find_edition(year, number, user):
     later = Decision.objects.adopted().filter(supersedes=OuterRef("decision")).order_by("pk").values("number")[:1]
     rows = YearEdition.objects.visible_to(user).select_related("year", "decision")
     rows = rows.annotate(superseded_by=Subquery(later))
-    site = {f"site_{name}": Subquery(Cluster.objects.values(name)[:1]) for name in ("modules", "accent", "logo_id")}
+    site = {f"site_{name}": Subquery(Cluster.objects.values(name)[:1]) for name in ("modules", "accent")}
+    site["site_logo_id"] = Subquery(Cluster.objects.values("logo_id")[:1], output_field=UUIDField())
     return rows.filter(year__year=year, number=number).annotate(**site).first()
 
 

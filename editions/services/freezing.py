@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from core.db.moment import one_moment
 from council.documents.canonical import canonical
 from council.models import Cluster
+from council.services.brand import brand_at
 from editions.book import FrozenWords, files_digest
 from editions.document import edition_document
 from editions.document.building import edition_facts, note_rows
@@ -39,7 +40,7 @@ def freeze_edition(*, edition, by, tell=lambda _share: None, at=None):
         document, notes = read_document(edition)
         seal = newest_seal()
         text = canonical(document)
-        files = made_files(text, sha256_of(text), seal, tell)
+        files = made_files(text, sha256_of(text), seal, tell, brand_at())
         frozen = keep(edition, document, text, seal, files, notes=notes, by=by, at=at)
         if frozen is not None:
             seal_changes()

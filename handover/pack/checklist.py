@@ -12,6 +12,7 @@ from accounts import roles
 from accounts.middleware import FACTORS
 from council.documents.addresses import absolute
 from council.models import Cluster
+from council.services.brand import brand_at
 from documents.typesetting import set_pdf
 from handover.models import Criterion, Duty, HandoverClosing
 from handover.standing import missing_of, readiness_of
@@ -23,7 +24,7 @@ TEMPLATE = Path(__file__).with_name("checklist.typ")
 
 def checklist_pdf(day=None):
     """The bytes of the PDF in the language that is active, of today unless a day is given. Accessible (PDF/UA-1)."""
-    return set_pdf(TEMPLATE, pdf_data(day or today()))
+    return set_pdf(TEMPLATE, pdf_data(day or today()), brand=brand_at())
 
 
 def pdf_data(day):

@@ -1,12 +1,14 @@
 // The checklist of the hand-over. Everything that is written here comes in as data (handover/pack/checklist.py), ready to
 // be set; the date of the file is the day of the list, so that the same rows give the same bytes.
 
+#import "brand.typ": *
+
 #let data = json(bytes(sys.inputs.data))
 #let labels = data.labels
 #let is-persian = data.language == "fa"
 #let ink = rgb("#16262b")
 #let muted = rgb("#4d5f66")
-#let karun = rgb("#0b5a66")
+#let karun = brand-colour("karun", "#0b5a66")
 #let sun = rgb("#8a5300")
 #let hairline = 0.5pt + rgb("#c9d3d6")
 
@@ -53,6 +55,7 @@
 #set table(stroke: (x, y) => (bottom: hairline), inset: (x: 4pt, y: 5pt), align: start + top)
 #show table.cell.where(y: 0): set text(weight: "bold", size: 8.5pt, fill: muted)
 
+#brand-logo(1.2cm, dy: -0.3cm)
 = #data.heading
 #text(fill: muted)[#name(data.cluster) · #data.day]
 

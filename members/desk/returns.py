@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from core.admin.pages import read_or_write
+from core.choice_lists import ListSelect
 from council.forms import WholeNumberField, WholeNumberInput
 from members.desk.verdict import VerdictForm
 from members.desk.views import own_firm
@@ -46,7 +47,8 @@ class ReturnForm(forms.Form):
     graduates = people(gettext_lazy("Of whom university graduates"))
     sales_band = forms.ChoiceField(
         label=gettext_lazy("Annual sales"),
-        choices=[("", gettext_lazy("Choose a range")), *FirmReturn.SalesBand.choices],
+        choices=lambda: [("", gettext_lazy("Choose a range")), *FirmReturn.SALES_BANDS.choices()],
+        widget=ListSelect(FirmReturn.SALES_BANDS),
     )
     local_sales = money(
         gettext_lazy("Of which sales within the province, in rials"),

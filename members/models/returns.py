@@ -8,8 +8,10 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 from simple_history.models import HistoricalRecords
 
+from core.choice_lists import ChoiceList, ListField
 from core.db.constraints import always, once
 from council.models import ProgramYear
+from members import sales_bands
 from members.models.firm import Firm
 from members.models.membership import Channel
 from persian.fields import user_link
@@ -103,20 +105,17 @@ class FirmReturn(models.Model):
         TO_200 = "50_to_200", _("50 to 200 billion rials")
         OVER_200 = "over_200", _("over 200 billion rials")
 
+    SALES_BANDS = ChoiceList("sales_bands", SalesBand.choices, sales_bands.describe)
+
     BILLION = 10**9
-    MOST_SALES = {
-        SalesBand.UNDER_1: BILLION,
-        SalesBand.TO_10: 10 * BILLION,
-        SalesBand.TO_50: 50 * BILLION,
-        SalesBand.TO_200: 200 * BILLION,
-    }
+    MOST_SALES = {key: upper for key, (_lower, upper) in sales_bands.BUILT_IN.items() if upper}
 
     firm = models.ForeignKey(Firm, on_delete=models.PROTECT, related_name="returns", verbose_name=_("firm"))
     year = models.ForeignKey(ProgramYear, on_delete=models.PROTECT, related_name="returns", verbose_name=_("year"))
     staff = models.PositiveIntegerField(_("people employed"))
     women = models.PositiveIntegerField(_("of whom women"))
     graduates = models.PositiveIntegerField(_("of whom graduates"))
-    sales_band = models.CharField(_("annual sales"), max_length=10, choices=SalesBand.choices)
+    sales_band = ListField(_("annual sales"), choice_list=SALES_BANDS)
     exports = models.PositiveBigIntegerField(_("exports, in rials"), default=0)
     local_sales = models.PositiveBigIntegerField(_("sales within the province, in rials"), default=0)
     cell = models.CharField(default="", editable=False)  # sections and size when it was filed
@@ -163,7 +162,7 @@ class FirmReturn(models.Model):
             problems["women"] = _("The number of women cannot exceed the number of people employed.")
         if None not in (self.staff, self.graduates) and self.graduates > self.staff:
             problems["graduates"] = _("The number of graduates cannot exceed the number of people employed.")
-        most = self.MOST_SALES.get(self.sales_band)
+        most = sales_bands.limits_of(self.sales_band)[1]
         if most and (self.exports or 0) + (self.local_sales or 0) > most:
             problems["sales_band"] = _("Exports and sales within the province add up to more than total sales.")
         if problems:

@@ -7,6 +7,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from council.models import Cluster
+from council.services.brand import brand_at
 from documents.typesetting import set_pdf
 from notices.models import Notice
 from notices.services import coming
@@ -20,7 +21,7 @@ EMPTY_LINES = 12  # for who comes without having answered
 
 def sheet_pdf(notice: Notice) -> bytes:
     """A line for each person announced, with the name where the firm gave it, and some that are empty."""
-    return set_pdf(TEMPLATE, sheet_data(notice))
+    return set_pdf(TEMPLATE, sheet_data(notice), brand=brand_at())
 
 
 def sheet_data(notice: Notice) -> dict[str, object]:

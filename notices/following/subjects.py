@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 
+from core import modules
 from post.tasks.failed_jobs import do_each
 
 JOB = "letters to followers"
@@ -95,7 +96,8 @@ def names_of(topics: Iterable[str]) -> dict[str, Named]:
 
 def offered_topics() -> dict[str, Named]:
     """What a follower's own page offers."""
-    return names_of([topic_of(kind, key) for kind, subject in _subjects.items() for key in subject.offered()])
+    kinds = [kind for kind in _subjects if modules.allows("topics", kind)]
+    return names_of([topic_of(kind, key) for kind in kinds for key in _subjects[kind].offered()])
 
 
 def news_of(topics: Iterable[str], since: dt.datetime, until: dt.datetime) -> dict[str, Fresh]:
@@ -103,7 +105,7 @@ def news_of(topics: Iterable[str], since: dt.datetime, until: dt.datetime) -> di
     asked = by_kind(topics)
 
     def read(kind: str) -> dict[str, Fresh]:
-        news = _subjects[kind].news(asked[kind], since, until)
+        news = _subjects[kind].news(asked[kind], since, until) if modules.allows("topics", kind) else {}
         names = _subjects[kind].names([key for key, found in news.items() if found]) if any(news.values()) else {}
         return {topic_of(kind, key): Fresh(names.get(key), news.get(key, [])) for key in asked[kind]}
 

@@ -18,10 +18,11 @@ from accounts.links import LinkRefusedError, Refusal, refusal_page
 from accounts.services import confirmed_addresses
 from accounts.sign_in_fields import ContactField
 from accounts.throttle import STRANGERS, Throttle, too_many
+from core import modules
 from core.admin.pages import REFUSED, read_or_write
 from notices.following import services
 from notices.following.links import MINE, code_token, find_coded, find_stopping, mine_token
-from notices.following.subjects import Fresh, Named, News, names_of, news_of, offered_topics
+from notices.following.subjects import Fresh, Named, News, kind_of, names_of, news_of, offered_topics
 from notices.following.telling import WEEK
 from notices.models import Follow, Follower
 from persian.direction import contact
@@ -55,6 +56,7 @@ class AddForm(forms.Form):
 
 def named(topic: str) -> Named:
     """What everybody may see, else Http404."""
+    modules.require("topics", kind_of(topic))
     found = names_of([topic]).get(topic)
     if found is None:
         raise Http404

@@ -19,6 +19,8 @@ from opendata.fields import (
     day,
     flag,
     in_two_languages,
+    listed,
+    one_listed,
     one_of,
     page_link,
     text,
@@ -72,7 +74,7 @@ SECTIONS = Table(
     key=(Part("order", ORDINAL, 1, gettext_noop("The sector number.")),),
     fields=(
         whole("order", gettext_noop("The sector number."), 1),
-        *in_two_languages("name", gettext_noop("The name."), "نرم‌افزار", "Software"),
+        *in_two_languages("name", gettext_noop("The name."), "بسته‌بندی", "Packaging"),
         *in_two_languages("market", gettext_noop("The market it opens up."), "", ""),
         SAMPLE,
     ),
@@ -90,13 +92,13 @@ INSTITUTIONS = Table(
     fields=(
         code("key", gettext_noop("The institution’s key."), "fanni-herfei"),
         *in_two_languages("name", gettext_noop("The name."), "آموزش فنی و حرفه‌ای", "Vocational training"),
-        word("kind", gettext_noop("The type of institution."), Institution.Kind),
+        listed("kind", gettext_noop("The type of institution."), Institution.KINDS),
         flag("is_support_institution", gettext_noop("Whether it is one of the programme’s support institutions.")),
         text("website", gettext_noop("The website; empty if unknown."), "https://example.org/"),
         SAMPLE,
         page_link("/council/institutions/fanni-herfei/", "council:institution_detail", "key"),
     ),
-    filters=(one_of("kind", Institution.Kind, gettext_noop("Only institutions of this type.")),),
+    filters=(one_listed("kind", Institution.KINDS, gettext_noop("Only institutions of this type.")),),
     source=Stored(
         lambda: Institution.objects.visible_to(NOBODY),
         find=lambda key: Q(key=key),

@@ -57,13 +57,13 @@ JOBS = Table(
         word("kind", gettext_noop("The type of vacancy."), Vacancy.Kind),
         *in_two_languages("title", gettext_noop("The title."), "طراح وب", "Web designer"),
         *in_two_languages("text", gettext_noop("A short description."), "", ""),
-        text("offered_by", gettext_noop("The name of the firm or institution."), "نرم‌افزار کارون"),
+        text("offered_by", gettext_noop("The name of the firm or institution."), "شرکت نمونه"),
         code(
             "firm", gettext_noop("The firm’s URL slug, if it is listed in the directory."), "karun-soft", optional=True
         ),
         code("institution", gettext_noop("The key of the institution, if posted by one."), "tvto", optional=True),
         code("capability", gettext_noop("The key of the required capability."), "web"),
-        text("city", gettext_noop("The city."), "اهواز"),
+        text("city", gettext_noop("The city."), "تهران"),
         whole("places", gettext_noop("The number of positions."), 1),
         *day("posted_on", gettext_noop("The date it was posted."), "2024-06-01"),
         *day("last_day", gettext_noop("The application deadline."), "2024-07-01"),
@@ -72,7 +72,7 @@ JOBS = Table(
     ),
     filters=(
         one_of("kind", Vacancy.Kind, gettext_noop("Only vacancies of this type.")),
-        Filter("city", NAME, gettext_noop("Only vacancies in this city."), "اهواز", "city"),
+        Filter("city", NAME, gettext_noop("Only vacancies in this city."), "تهران", "city"),
         Filter(
             "capability",
             SLUG,

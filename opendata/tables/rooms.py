@@ -22,6 +22,8 @@ from opendata.fields import (
     day,
     flag,
     in_two_languages,
+    listed,
+    one_listed,
     one_of,
     page_link,
     rials,
@@ -46,7 +48,7 @@ CAPABILITIES = Table(
     fields=(
         code("key", gettext_noop("The key of the capability."), "web"),
         *in_two_languages("name", gettext_noop("The name."), "طراحی وب", "Web design"),
-        code("part_of", gettext_noop("The parent capability."), "software", optional=True),
+        code("part_of", gettext_noop("The parent capability."), "packaging", optional=True),
     ),
     source=Stored(
         Capability.objects.all,
@@ -84,12 +86,12 @@ FIRMS = Table(
     key=(Part("slug", SLUG, "karun-soft", gettext_noop("The firm’s URL slug.")),),
     fields=(
         code("slug", gettext_noop("The firm’s URL slug."), "karun-soft"),
-        *in_two_languages("name", gettext_noop("The firm's name."), "نرم‌افزار کارون", "Karun Software"),
-        text("city", gettext_noop("The city."), "اهواز", **CONSENT),
+        *in_two_languages("name", gettext_noop("The firm's name."), "شرکت نمونه", "Example Company"),
+        text("city", gettext_noop("The city."), "تهران", **CONSENT),
         word("size", gettext_noop("Size by number of employees; empty if the firm has not consented."), SIZES,
             **CONSENT),
         codes("sections", gettext_noop("The numbers of the sectors it works in."), "1", **CONSENT),
-        codes("capabilities", gettext_noop("The keys of its capabilities, including their branches."), "software",
+        codes("capabilities", gettext_noop("The keys of its capabilities, including their branches."), "packaging",
             "web",
               **CONSENT),
         *in_two_languages("about", gettext_noop("What the firm does."), "", ""),
@@ -105,7 +107,7 @@ FIRMS = Table(
         Filter("capability", SLUG, gettext_noop("Only firms with this capability or one of its subcategories."), "web",
                "capabilities__key"),
         one_of("size", Firm.Size, gettext_noop("Only firms of this size.")),
-        Filter("city", NAME, gettext_noop("Only firms in this city."), "اهواز", "city"),
+        Filter("city", NAME, gettext_noop("Only firms in this city."), "تهران", "city"),
     ),
     source=Stored(
         lambda: DirectoryEntry.objects.exclude(slug__in=RESERVED), find=lambda slug: Q(slug=slug), order="slug",
@@ -154,14 +156,14 @@ COURSES = Table(
     fields=(
         code("slug", gettext_noop("The course’s URL slug."), "python-1"),
         *in_two_languages("title", gettext_noop("The title."), "پایتون مقدماتی", "Python for beginners"),
-        word("kind", gettext_noop("The type of course."), Course.Kind),
+        listed("kind", gettext_noop("The type of course."), Course.KINDS),
         word("level", gettext_noop("The course level."), Course.Level),
         code("provider", gettext_noop("The key of the institution that runs it."), "fanni-herfei"),
         code("plan", gettext_noop("The plan it supports: year and number."), "1403/3", optional=True),
         *in_two_languages("summary", gettext_noop("What the course teaches."), "", ""),
         whole("hours", gettext_noop("The duration in hours."), 24),
         rials("fee", gettext_noop("The fee in rials; 0 means free."), 2500000),
-        text("city", gettext_noop("The city."), "اهواز"),
+        text("city", gettext_noop("The city."), "تهران"),
         whole("seats", gettext_noop("The number of places."), 20),
         word("eligibility", gettext_noop("Who can enrol."), Course.Eligibility),
         *day("opens_on", gettext_noop("The date enrolment opens."), "2024-06-01"),
@@ -179,7 +181,7 @@ COURSES = Table(
         page_link("/trainings/python-1/", "trainings:course_detail", "slug"),
     ),
     filters=(
-        one_of("kind", Course.Kind, gettext_noop("Only courses of this type.")),
+        one_listed("kind", Course.KINDS, gettext_noop("Only courses of this type.")),
         one_of("level", Course.Level, gettext_noop("Only courses at this level.")),
         one_of("state", COURSE_STATES, gettext_noop("Only courses with this status.")),
         Filter(

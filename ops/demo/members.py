@@ -6,6 +6,7 @@ from council.models import ProgramYear, Section
 from members import loading
 from members.checklist import CHECKS, RIGHT
 from members.models import Capability, Firm, FirmReturn, ReturnRound
+from members.sales_bands import limits_of
 from members.services.returns import close_round, file_return, open_round
 from members.services.review import approve_firm
 from members.services.snapshots import publish_snapshot
@@ -57,9 +58,9 @@ def grown(demo: Demo, row: FirmReturn, year: ProgramYear) -> dict[str, Any]:
     }
     for name in ("exports", "local_sales"):
         figures[name] = getattr(row, name) and round(getattr(row, name) * prices // 100, -6)
-    sales, bands = (figures["exports"] or 0) + (figures["local_sales"] or 0), list(FirmReturn.SalesBand)
-    larger = bands[bands.index(row.sales_band) :]
-    return figures | {"sales_band": next(band for band in larger if sales <= FirmReturn.MOST_SALES.get(band, sales))}
+    sales = max((figures["exports"] or 0) + (figures["local_sales"] or 0), limits_of(row.sales_band)[0] + 1)
+    bands = [key for key, _label in FirmReturn.SALES_BANDS.offered()]
+    return figures | {"sales_band": next(band for band in bands if sales <= (limits_of(band)[1] or sales))}
 
 
 def decide_old_applications(demo: Demo) -> None:

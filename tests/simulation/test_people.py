@@ -9,10 +9,11 @@ from tests.simulation.people.interruptions import Interruptions
 from tests.simulation.people.market import MarketActions
 from tests.simulation.people.members import MemberActions
 from tests.simulation.people.messages import MessageChecks
+from tests.simulation.people.modules import ModuleActions
 from tests.simulation.people.notices import NoticeActions
 from tests.simulation.people.pages import PageChecks
 from tests.simulation.people.records import RecordActions
-from tests.simulation.running import simulate
+from tests.simulation.running import replay, simulate
 
 
 class People(
@@ -22,6 +23,7 @@ class People(
     MarketActions,
     CourseActions,
     JobActions,
+    ModuleActions,
     Erasure,
     Interruptions,
     MessageChecks,
@@ -38,3 +40,8 @@ def test_people(db):
     statistics = simulate(People)
     assert statistics.done.total() > 0.9 * statistics.steps, "Most steps must be accepted, or nothing is tested."
     assert len(statistics.done) >= 35, "The histories have become too narrow."
+
+
+@pytest.mark.simulation
+def test_each_module_can_be_switched_off_in_a_history(db):
+    replay(People, [("switch_a_module_off_for_a_while", number) for number in range(6)])

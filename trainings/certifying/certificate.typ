@@ -1,12 +1,14 @@
 // One certificate on one landscape page. Everything that is written here comes in as data (trainings/certifying/pdf.py),
 // ready to be set; the date of the file is the day of issue, so that the same certificate gives the same bytes.
 
+#import "brand.typ": *
+
 #let data = json(bytes(sys.inputs.data))
 #let labels = data.labels
 #let is-persian = data.language == "fa"
 #let ink = rgb("#16262b")
 #let muted = rgb("#4d5f66")
-#let karun = rgb("#0b5a66")
+#let karun = brand-colour("karun", "#0b5a66")
 #let sun = rgb("#8a5300")
 #let hairline = 0.5pt + rgb("#c9d3d6")
 
@@ -48,6 +50,7 @@
 #show heading: set text(size: 30pt, fill: karun, weight: "bold")
 #show heading: set block(above: 0.5em, below: 0.9em)
 
+#brand-logo(2.4cm, dy: -0.4cm)
 #align(center)[
   #if data.cluster != "" { text(size: 14pt, fill: muted, name(data.cluster)) }
   #if data.sample != "" [#linebreak() #text(size: 12pt, weight: "bold", fill: sun)[#labels.sample_note]]

@@ -10,6 +10,7 @@ from enum import StrEnum
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from core.choice_lists import Entry
 from council.documents.addresses import absolute, host
 from council.documents.canonical import digest
 from council.models.cluster import in_language
@@ -81,7 +82,7 @@ def certificate_words(payload):
     return {
         "person": payload["person"],
         "course": in_language(payload["course"]["title"], payload["course"]["title_en"]),
-        "kind": str(Course.Kind(payload["course"]["kind"]).label),
+        "kind": kind_label(payload["course"]),
         "hours": _("%(hours)s hours") % {"hours": number(payload["course"]["hours"])},
         "provider": in_language(payload["provider"]["name"], payload["provider"]["name_en"]),
         "cluster": in_language(payload["cluster"]["name"], payload["cluster"]["name_en"]),
@@ -92,6 +93,10 @@ def certificate_words(payload):
         "host": payload["host"],
         "is_sample": payload["is_sample"],
     }
+
+
+def kind_label(course):
+    return Course.KINDS.label(Entry(course["kind"], course.get("kind_name", ""), course.get("kind_name_en", "")))
 
 
 def fact_rows(words):

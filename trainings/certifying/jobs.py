@@ -8,6 +8,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from council.services.brand import BrandHistory
+from documents.brand import DEFAULT_BRAND
 from filing.made import keep_made
 from filing.services import record_change
 from filing.uploads import safe_name
@@ -61,25 +63,25 @@ def run(job):
 def fill(job, out):
     """Issue and set what is missing, some dozen at a time; gives the certificates whose PDFs stand in the file."""
     keys = list(completed(job.course).order_by("number").values_list("pk", flat=True))
-    compiler, packed, new = make_compiler(), [], 0
+    compiler, brands, packed, new = make_compiler(), BrandHistory(), [], 0
     tell(job, total=len(keys))
     with zipfile.ZipFile(out, "w", zipfile.ZIP_STORED) as pack:  # a PDF is packed already
         for start in range(0, len(keys), AT_A_TIME):
             pairs = issue_batch(keys[start : start + AT_A_TIME], by=job.by)
             for certificate, _is_new in pairs:
                 packed.append(certificate.pk)
-                add(pack, certificate, len(packed), compiler)
+                add(pack, certificate, len(packed), compiler, brands.at(certificate.issued_at))
             new += sum(is_new for _certificate, is_new in pairs)
             tell(job, done=min(start + AT_A_TIME, len(keys)), issued=new)
     return packed
 
 
-def add(pack, certificate, place, compiler):
+def add(pack, certificate, place, compiler, brand=DEFAULT_BRAND):
     """One PDF, named so that a folder of them is sorted as the list is and each is found by its person."""
     payload = certificate.payload
     name = safe_name(f"{place:04d} {payload['person'].replace('/', '-')}.pdf")
     entry = zipfile.ZipInfo(name, dt.date.fromisoformat(payload["issued_on"]).timetuple()[:6])
-    pack.writestr(entry, certificate_pdf(payload, certificate.sha256, compiler))
+    pack.writestr(entry, certificate_pdf(payload, certificate.sha256, compiler, brand))
 
 
 @transaction.atomic

@@ -1,4 +1,4 @@
-"""A certificate as PDF, from its payload alone: the same payload gives the same bytes, today and in ten years."""
+"""A certificate as PDF, from its payload and the brand at its issue: these always give the same bytes."""
 
 import datetime as dt
 import io
@@ -7,24 +7,25 @@ from pathlib import Path
 from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
 
-from documents.typesetting import FONTS, as_input
+from documents.brand import DEFAULT_BRAND
+from documents.typesetting import FONTS, as_input, sources
 from trainings.certifying.checking import certificate_words, check_address
 
 TEMPLATE = Path(__file__).with_name("certificate.typ")
 QR_MASK = 2  # any is read as well; trying all eight for the prettiest costs 20 ms a certificate
 
 
-def certificate_pdf(payload, sha256, compiler=None):
+def certificate_pdf(payload, sha256, compiler=None, brand=DEFAULT_BRAND):
     """The bytes in the language that is active, accessible (PDF/UA-1). ``compiler`` from ``make_compiler`` for many."""
     made, data = compiler or make_compiler(), as_input(pdf_data(payload, sha256))
-    return made.compile(format="pdf", sys_inputs={"data": data}, pdf_standards=["ua-1"])
+    return made.compile(format="pdf", sys_inputs={"data": data, "brand": brand.as_input()}, pdf_standards=["ua-1"])
 
 
 def make_compiler():
     """Knows template and fonts; one of them sets any number of certificates."""
     import typst  # noqa: PLC0415  (slow to import, needed for PDF only)
 
-    return typst.Compiler(TEMPLATE, root=TEMPLATE.parent, font_paths=[str(FONTS)], ignore_system_fonts=True)
+    return typst.Compiler(sources(TEMPLATE), font_paths=[str(FONTS)], ignore_system_fonts=True)
 
 
 def pdf_data(payload, sha256):

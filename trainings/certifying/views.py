@@ -5,6 +5,7 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from council.services.brand import brand_at
 from trainings import throttle
 from trainings.certifying.checking import Verdict, certificate_words, check_code, fact_rows
 from trainings.certifying.pdf import certificate_pdf
@@ -75,7 +76,8 @@ def certificate_file(request, code):
     if check.verdict != Verdict.VALID:
         return shown(request, code, check)
     certificate = check.certificate
-    response = HttpResponse(certificate_pdf(certificate.payload, certificate.sha256), content_type="application/pdf")
+    content = certificate_pdf(certificate.payload, certificate.sha256, brand=brand_at(certificate.issued_at))
+    response = HttpResponse(content, content_type="application/pdf")
     response.headers["Content-Disposition"] = f'inline; filename="certificate-{certificate.code}.pdf"'
     response.headers["X-Robots-Tag"] = "noindex"
     return response

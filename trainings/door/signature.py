@@ -7,6 +7,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from council.models import Cluster
+from council.services.brand import brand_at
 from documents.typesetting import set_pdf
 from persian.digits import localised
 from persian.jalali import format_day
@@ -19,7 +20,7 @@ COLUMNS = 4  # sessions that one paper has room for
 
 def signature_pdf(session):
     """The bytes of the PDF in the language that is active. Accessible (PDF/UA-1). Four queries."""
-    return set_pdf(TEMPLATE, pdf_data(session))
+    return set_pdf(TEMPLATE, pdf_data(session), brand=brand_at())
 
 
 def pdf_data(session):

@@ -1,12 +1,14 @@
 // The list to sign at the door. Everything that is written here comes in as data (trainings/door/signature.py), ready to
 // be set; the date of the file is the day of the session, so that the same list gives the same bytes.
 
+#import "brand.typ": *
+
 #let data = json(bytes(sys.inputs.data))
 #let labels = data.labels
 #let is-persian = data.language == "fa"
 #let ink = rgb("#16262b")
 #let muted = rgb("#4d5f66")
-#let karun = rgb("#0b5a66")
+#let karun = brand-colour("karun", "#0b5a66")
 #let sun = rgb("#8a5300")
 #let hairline = 0.5pt + rgb("#8fa0a5")
 
@@ -45,6 +47,7 @@
 #show heading: set text(fill: karun)
 #show heading.where(level: 1): set text(size: 15pt)
 
+#brand-logo(1cm, dy: -0.4cm)
 #heading(level: 1)[#data.title]
 #block(above: 0.9em, below: 1.2em, for fact in data.facts [#text(fill: muted)[#fact.at(0):] #name(fact.at(1)) #h(1.5em)])
 

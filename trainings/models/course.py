@@ -12,6 +12,7 @@ from django.utils.translation import pgettext_lazy
 from simple_history.models import HistoricalRecords
 
 from actionplans.models import ActionPlan
+from core.choice_lists import ChoiceList, ListField
 from core.db.constraints import always, once
 from core.db.pagination import how_many
 from council.models import Institution, Section
@@ -74,6 +75,8 @@ class Course(models.Model):
         ICT = "ict", _("information and communication technology")
         OTHER = "other", _("other")
 
+    KINDS = ChoiceList("course_kinds", Kind.choices)
+
     class Level(models.TextChoices):
         BASIC = "basic", _("basic")
         INTERMEDIATE = "intermediate", _("intermediate")
@@ -101,7 +104,7 @@ class Course(models.Model):
     title = NormalisedCharField(_("title"), max_length=160)
     title_en = NormalisedCharField(_("title in English"), max_length=160, blank=True)
     slug = models.SlugField(_("address"), max_length=80, unique=True, editable=False)
-    kind = models.CharField(_("type"), max_length=5, choices=Kind.choices)
+    kind = ListField(_("type"), choice_list=KINDS)
     level = models.CharField(_("level"), max_length=12, choices=Level.choices, default=Level.BASIC)
     provider = required_link(Institution, _("held by"), related_name="courses")
     plan = optional_link(ActionPlan, _("related action plan"), related_name="courses")

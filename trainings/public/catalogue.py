@@ -58,7 +58,7 @@ class Asked:
 def asked_of(params):
     """The question of an address. Raises Http404 for a kind or month that does not exist; a city may be any."""
     kind, month = params.get("kind", ""), to_latin(params.get("month", "")[:20])
-    if (kind and kind not in Course.Kind.values) or (month and not MONTH.fullmatch(month)):
+    if (kind and not Course.KINDS.has(kind)) or (month and not MONTH.fullmatch(month)):
         raise Http404
     return Asked(
         open=OPEN if params.get("open") else "",
@@ -121,7 +121,7 @@ def lists(asked, counts, sections):
     if asked.provider and asked.provider not in names:
         raise Http404
     values = {
-        "kind": [(value, capfirst(label)) for value, label in Course.Kind.choices],
+        "kind": [(value, capfirst(label)) for value, label in Course.KINDS.choices()],
         "provider": list(names.items()),
         "city": [
             (city, city_name(city)) for city in sorted(counts["city"], key=lambda city: rank_of(city, counts["city"]))

@@ -114,7 +114,7 @@ def payload_of(enrolment, *, sessions, code, cluster, day):
             "code": code,
             "cluster": {"name": cluster.name if cluster else "", "name_en": cluster.name_en if cluster else ""},
             "person": learner.full_name,
-            "course": {"title": course.title, "title_en": course.title_en, "kind": course.kind, "hours": course.hours},
+            "course": {"title": course.title, "title_en": course.title_en, "hours": course.hours} | kind_of(course),
             "provider": {"name": course.provider.name, "name_en": course.provider.name_en},
             "first_day": course.starts_on.isoformat(),
             "last_day": course.ends_on.isoformat(),
@@ -124,6 +124,12 @@ def payload_of(enrolment, *, sessions, code, cluster, day):
             "is_sample": course.is_sample or learner.is_sample,
         }
     )
+
+
+def kind_of(course):
+    """With the name that the cluster gave the type, if any, so that renaming it later changes no certificate."""
+    entry = Course.KINDS.find(course.kind)
+    return {"kind": course.kind} | ({"kind_name": entry.name, "kind_name_en": entry.name_en} if entry.name else {})
 
 
 def tell_many(certificates):

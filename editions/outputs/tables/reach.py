@@ -23,7 +23,7 @@ def courses(reader):
     columns = [
         key_column(of="slug"),
         Column(_("Title"), lambda row: reader.text(row["title"]), width=LONG),
-        Column(_("Kind"), lambda row: reader.export_label("course", row["kind"])),
+        Column(_("Kind"), lambda row: reader.text(row.get("kind_name")) or reader.export_label("course", row["kind"])),
         Column(_("Held by"), lambda row: reader.institution(row["provider"]), width=LONG),
         key_column(_("Action plan"), "plan"),
         *day_columns(_("Ended on"), "ended_on"),

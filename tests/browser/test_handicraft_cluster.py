@@ -1,0 +1,109 @@
+"""A handicraft cluster goes from an empty portal to a published annual report. No member has an email address."""
+
+from django.test import Client
+
+from accounts.models import User
+from editions.freezing_jobs import run_waiting
+from editions.models import YearEdition
+from members.models import Firm
+from persian.jalali import today, year_of
+from post.models import Message
+from tests.browser import test_first_hour as first_hour
+from tests.browser.test_first_hour import Newcomer
+from tests.cluster_portal.test_brand import IMAGE
+from tests.images import image
+
+WEAVERS = {"Golnar Ahmadi": "09130000001", "Zivar Karimi": "09130000002", "Rahim Moradi": "09130000003"}
+UNUSED = ("market", "ideas", "jobs", "handover", "english")
+DARK_RED = "rgb(154, 43, 53)"
+
+
+def describe_the_cluster(owner):
+    owner.press("Name the cluster")
+    owner.write("#id_name", "Kilim Cluster")
+    owner.write("#id_province", "Fars")
+    owner.tick("#id_allows_producers")
+    owner.write("#id_accent", "#9a2b35")
+    owner.page.set_input_files(
+        "#id_logo_upload", {"name": "logo.png", "mimeType": "image/png", "buffer": image().read()}
+    )
+    owner.save()
+    owner.dashboard("Choose modules")
+    for key in UNUSED:
+        owner.tick(f"#id_{key}")
+    owner.save()
+    owner.press("Add sectors")
+    owner.write("#id_name", "Weaving")
+    owner.save()
+
+
+def add_the_weavers(facilitator):
+    facilitator.press("Add members")
+    for place, (name, mobile) in enumerate(WEAVERS.items(), 1):
+        facilitator.write("#id_name", name)
+        facilitator.write("#id_contact_phone", mobile)
+        facilitator.tick("label:has([name=channel][value=paper])")
+        facilitator.save(is_last=place == len(WEAVERS))
+    facilitator.press("Dashboard", "#nav-sidebar")
+
+
+def finalise_the_report(facilitator):
+    facilitator.menu("Reports", "Annual reports")
+    facilitator.page.get_by_role("link", name="Prepare an annual report").first.click()
+    facilitator.press("Start", "main")
+    for box in facilitator.page.locator("#notes :is([name$=-reason], [name$=-corrective_action])").all():
+        box.fill("The wool arrived late.")
+    facilitator.press("Finalise the annual report")
+    assert run_waiting() == 1
+
+
+def publish_the_report(facilitator):
+    facilitator.page.goto("/en/admin/council/meeting/add/")
+    facilitator.write("#id_held_on", today().isoformat())
+    facilitator.write("#id_starts_at", "16:00")
+    facilitator.write("#id_place", "Crafts House")
+    facilitator.save()
+    for line, shown in (("item: Annual report", "[name$=-title]"), ("decision: Publish the report.", ".proposal")):
+        facilitator.write("#c-text", line)
+        facilitator.page.keyboard.press("Enter")
+        facilitator.page.wait_for_selector(shown, state="attached")
+    facilitator.tick("details.ties > summary")
+    facilitator.press("Publication of an annual report")
+    facilitator.page.select_option("[name=edition]", index=1)
+    facilitator.press("Link the report to this decision")
+    for step in ("Call the meeting", "Mark as held", "Mark the rest present"):
+        facilitator.press(step)
+    facilitator.tick(".proposal label:has-text('consensus')")
+    facilitator.press("Adopted")
+
+
+def test_a_cluster_of_weavers_publishes_its_annual_report(visit):
+    browser = visit(language="en-GB")
+    browser.sign_in(Client(), User.objects.create_superuser("owner@example.org", full_name="Sara Karimi"))
+    browser.page.goto("/en/admin/")
+    owner = Newcomer(browser.page)
+
+    describe_the_cluster(owner)
+    first_hour.seat_the_council(owner)
+    first_hour.invite_colleagues(owner)
+    facilitator = first_hour.accept_the_invitation(visit, "reza@example.org")
+    add_the_weavers(facilitator)
+    first_hour.draft_the_plans(facilitator)
+    first_hour.hold_the_meeting(facilitator)
+    first_hour.start_the_year_and_report(facilitator)
+    first_hour.verify(first_hour.accept_the_invitation(visit, "nasrin@example.org"))
+    finalise_the_report(facilitator)
+    publish_the_report(facilitator)
+
+    visitor, report = visit(language="en-GB").page, f"/en/progress/{year_of(today())}/editions/1/"
+    visitor.goto("/en/members/")
+    assert [name for name in WEAVERS if name in visitor.inner_text("main")] == list(WEAVERS)
+    visitor.goto(report)
+    assert YearEdition.objects.get().state == "published"
+    assert "Joint purchasing" in visitor.inner_text("main")
+    assert visitor.locator("main a.btn").first.evaluate("one => getComputedStyle(one).backgroundColor") == DARK_RED
+    assert visitor.locator("header .brand img").evaluate("logo => logo.naturalWidth") > 0
+    assert visitor.locator("a[href*='/market/'], a[href*='/ideas/']").count() == 0
+    assert IMAGE.search(visitor.context.request.get(f"{report}report.pdf").body())
+    assert set(Firm.objects.values_list("contact_email", flat=True)) == {""}
+    assert set(Message.objects.filter(channel="sms").values_list("to", flat=True)) >= set(WEAVERS.values())

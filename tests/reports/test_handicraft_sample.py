@@ -1,0 +1,100 @@
+"""The second sample, and the keys of the cluster file with which it states its modules, lists and identity."""
+
+import re
+import shutil
+from collections import Counter
+
+import pytest
+from django.conf import settings as django_settings
+from django.contrib.auth import get_user_model
+from django.core.management import CommandError, call_command
+from django.urls import resolve
+from django.utils import translation
+
+from actionplans.models import ActionPlan
+from core import modules
+from council.models import Cluster
+from council.services.modules import switch_modules
+from editions.models import YearEdition
+from members.models import Firm
+from reports.loading import load_cluster, remove_sample
+from tests.cluster_portal.test_brand import IMAGE
+from tests.simulation.browser import Browser
+
+pytestmark = pytest.mark.django_db
+FILE = django_settings.BASE_DIR / "samples" / "handicraft" / "cluster.toml"
+FOREIGN = re.compile(
+    r"(?i:khuzestan|ahvaz|information (and communication )?technolog)|\bIC?T\b|خوزستان|اهواز|فناوری اطلاعات|فاوا"
+)
+
+
+def pages_seen_by(user, start, seen):
+    """One page of each kind to which links lead."""
+    browser, waiting = Browser(user, before_request=lambda: None), [start]
+    while waiting:
+        path = waiting.pop()
+        if "." in path.rpartition("/")[2] or path.startswith("/en/") != start.startswith("/en/"):
+            continue  # a file, or the other language
+        match = resolve(path.partition("?")[0])
+        kind = match.view_name, match.kwargs.get("name"), path.startswith("/en/")
+        if not seen[kind]:
+            seen[kind] += 1
+            page = browser.get(path)
+            waiting += page.links
+            yield page
+
+
+@pytest.mark.long
+def test_the_live_sample_is_a_handicraft_cluster_on_every_page(settings):
+    settings.DEMO = True
+
+    load_cluster(FILE, with_sample=True, live=True)
+    call_command("tick")
+
+    assert {"market", "tenders", "ideas"} <= {module.key for module in modules.switched_off()}
+    assert set(Firm.objects.values_list("legal_kind", "contact_email")) == {("producer", "")}
+    assert ActionPlan.objects.filter(year__year=1403).count() == 4
+    report = YearEdition.objects.published().get(year__year=1403)
+    visitor = Browser(None, before_request=lambda: None)
+    assert IMAGE.search(visitor.open(f"/progress/1403/editions/{report.number}/report.pdf").content)
+    assert "Weaving and dyeing techniques" in visitor.open("/en/progress/1403/editions/1/report.xlsx").text
+    call_command("verify_editions", verbosity=0)
+    facilitator, seen = get_user_model().objects.get(email="facilitator@sample.example"), Counter()
+    found = []
+    for user, language, start in ((None, "fa", "/"), (None, "en", "/en/"), (facilitator, "en", "/en/admin/")):
+        with translation.override(language):
+            pages = pages_seen_by(user, start, seen)
+            found += [(page.url, match[0]) for page in pages if (match := FOREIGN.search(page.source))]
+    assert (found, seen.total() > 150) == ([], True)
+    remove_sample()
+    assert not Firm.objects.exists()
+
+
+def test_loading_a_changed_file_leaves_the_clusters_own_choices(tmp_path):
+    path = shutil.copytree(FILE.parent, tmp_path / "cluster") / FILE.name
+    load_cluster(path)
+    switch_modules(choices={"ideas": True})
+    before = Cluster.objects.values().get()
+
+    path.write_text(path.read_text().replace("200_000_000, ", "").replace("Selling and pricing", "Sales"))
+    load_cluster(path)
+
+    assert Cluster.objects.values().get() == before
+
+
+def test_mistakes_are_named_with_their_key_and_nothing_is_loaded(tmp_path, case):
+    path = shutil.copytree(FILE.parent, tmp_path / "cluster") / FILE.name
+    for right, wrong, said in [
+        ('"#9a2b35"', '"#ffd700"', "cluster.accent: This colour is too light"),
+        ('"logo.png"', '"missing.png"', "cluster.logo: The file does not exist"),
+        ("ideas = false", "idea = false", "modules.idea: Unknown key. Did you mean “ideas”?"),
+        ("tenders = false", "tenders = true", "modules: "),
+        ("200_000_000,", "200,", "survey.sales_band_limits: "),
+        ('key = "other"', 'key = "sewing"', "course_kind[2].name: "),
+        ('kind = "cooperative"', 'kind = "bank"', "institution[1].kind: Expected one of: "),
+    ]:
+        with case(wrong=wrong):
+            path.write_text(FILE.read_text().replace(right, wrong, 1))
+            with pytest.raises(CommandError, match=re.escape(said)):
+                call_command("load_cluster", str(path), language="en")
+            assert not Cluster.objects.exists()
