@@ -6,7 +6,7 @@ import re
 import pytest
 from django.utils import translation
 
-from council.models import InstitutionAgent
+from council.models import Cluster, InstitutionAgent
 from market.models import CaseFigures
 from market.overview.purchases import summary_of
 from post.models import Message
@@ -63,7 +63,7 @@ def test_more_than_nine_lead_to_the_list_with_filters(client):
 
 
 def test_the_headline_and_its_charts_are_built_from_the_publication(client):
-    CaseFigures.objects.create(number=1, document=document(), made_by=build.user())
+    CaseFigures.objects.create(number=1, added=15, document=document(), made_by=build.user())
 
     page = shown(client.get("/en/market/")).one("main")
 
@@ -89,13 +89,15 @@ def test_a_withheld_row_is_not_drawn():
 
 
 def test_a_visitor_applies_for_a_buyer_account_and_staff_get_the_form_filled_in(client, staff):
+    build.cluster()
+    Cluster.objects.update(office_email="office@example.org")
     typed = {"organisation": "بیمارستان کارون", "name": "مینا راد", "contact": "mina@example.org", "key": "k"}
     refused = client.post(APPLY, typed | {"organisation": ""})
     assert (refused.status_code, "mina@example.org" in refused.text) == (422, True)
 
     assert [client.post(APPLY, typed).url for _twice in range(2)] == [APPLY, APPLY]
 
-    message = Message.objects.get(to=staff.email)
+    message = Message.objects.get(to="office@example.org")
     assert "بیمارستان کارون" in message.body
     assert not InstitutionAgent.objects.exists()
     client.force_login(staff)

@@ -52,7 +52,7 @@ def test_an_invited_stranger_opens_an_account_with_the_link_once(client, firm, f
     response = client.post(link(message), {"full_name": "سارا کریمی", "position": "مدیر فروش"})
 
     new = get_user_model().objects.get(email="new@example.org")
-    assert response.headers["Location"] == path(firm, "desk_firm")
+    assert response.headers["Location"] == reverse("accounts:home")
     assert (acting(firm), new.full_name) == ([firm_a, new], "سارا کریمی")
     assert client.get(path(firm, "desk_firm")).status_code == 200
     client.logout()

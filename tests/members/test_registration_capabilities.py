@@ -48,6 +48,8 @@ def test_a_tick_means_show(client, token, ticked):
     fill(client, token, "public", hidden=[], asks_shown=marker, shown=ticked)
 
     expected = {name: name in ticked for name in Firm.BY_ONE_CHOICE}
-    values = values_of(checked_forms(draft_of(token)))
+    forms = checked_forms(draft_of(token))
+    assert all(form.is_valid() for _step, form in forms)
+    values = values_of(forms)
     assert {name: values[name] for name in expected} == expected
     assert boxes(client.get(address(token, "public")), "shown") == expected

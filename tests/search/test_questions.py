@@ -41,6 +41,6 @@ def test_a_result_names_its_year_and_a_year_outside_the_programme_is_no_match(cl
     def search(text):
         return client.get("/en/search/", {"q": text})
 
-    assert "2023/24" in search("annual report 2023").context["groups"][0]["items"][0]["title"]
+    assert "(<mark>2023</mark>/24)" in search("annual report 2023").context["groups"][0]["items"][0]["title"]
     assert search("annual report 2011").context["is_partial"]
     assert "/progress/1390/" not in search("annual report 2011").text
