@@ -220,7 +220,7 @@ def test_each_firm_stands_on_one_page_only(client, monkeypatch):
     firms = {build_firms.firm("یک نام").slug for _number in range(5)}
     slugs, page = [], client.get(LIST)
     while True:
-        slugs += re.findall(r'<h3><a href="/members/([\w-]+)/"', page.text)
+        slugs += re.findall(r'<h3><a class="title" href="/members/([\w-]+)/"', page.text)
         if not page.context["following"]:
             break
         page = client.get(page.context["following"])
