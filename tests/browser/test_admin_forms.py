@@ -110,7 +110,6 @@ def test_another_row_is_made_in_a_window_of_its_own(visit, root):
     with page.expect_popup() as opened:
         page.locator("#add_id_institution").click()
     window = opened.value
-    window.fill("#id_key", "union")
     window.fill("#id_name", "اتحادیه رایانه")
     window.select_option("#id_kind", index=1)
     with window.expect_event("close"):

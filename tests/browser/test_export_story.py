@@ -8,6 +8,7 @@ from django.utils import timezone
 from members.exchange import sending
 from members.models import ExportJob
 from members.services import exports
+from post.tasks import leases
 from tests.members import build_firms
 
 
@@ -28,9 +29,12 @@ def test_a_long_list_is_ordered_left_found_again_and_downloaded(
 
     page.goto("/admin/members/firm/export/xlsx/")
     looked_at()
-    page.locator("button.primary").click()
-    page.wait_for_selector("progress")
-    looked_at()
+    with monkeypatch.context() as patch:
+        patch.setattr(leases, "LOOK_AGAIN", 3600)  # a refresh would interrupt axe
+        page.locator("button.primary").click()
+        page.wait_for_selector("progress")
+        looked_at()
+    page.reload()
     ExportJob.objects.update(state="running", claimed_at=timezone.now() - timedelta(hours=1), done=1, total=3)
     page.wait_for_selector("text=۱ از ۳ سطر")  # the page finds out by itself
     page.goto("/admin/members/exportjob/")
