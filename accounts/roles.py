@@ -10,7 +10,7 @@ SUPERVISOR = "technical supervisor"
 FACILITATOR = "facilitator"
 STAFF = "industrial-towns staff"
 ADMINISTRATOR = "administrator"
-TREASURER = "treasurer"
+TREASURER = "dues treasurer"
 
 WORDS = {
     FACILITATOR: _("facilitator"),

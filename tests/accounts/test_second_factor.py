@@ -263,5 +263,5 @@ def test_every_page_of_the_account_opens_in_our_frame_and_is_never_kept(client, 
 
     assert page.status_code == 200
     assert page.text.count("<h1>") == 1
-    assert '<header class="site">' in page.text
+    assert '<header class="masthead' in page.text
     assert "no-store" in page.headers["Cache-Control"]

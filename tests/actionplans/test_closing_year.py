@@ -90,7 +90,7 @@ def test_what_the_next_year_has_taken_along_is_not_asked_about(client, facilitat
         f"{plan} › {untouched}, in 1404"
     ]
     [said] = refusal(services.close_year, year=plan.year, by=facilitator, ending=[untouched])
-    assert said.endswith("has already been continued in a later year")
+    assert said.endswith("has already been continued in a later year.")
 
 
 def test_visits_that_are_due_lapse_when_the_year_is_closed(client, supervisor, facilitator, plan):

@@ -154,5 +154,5 @@ def test_a_visit_to_come_carries_no_verdict(plan, supervisor):
     with time_machine.travel("2024-07-21T12:00+03:30", tick=False):
         to_come = build.visit([plan], visited_on=DAY + dt.timedelta(days=1))
 
-        with pytest.raises(ValidationError, match="date is in the future"):
+        with pytest.raises(ValidationError, match="has not taken place yet"):
             verdicts(plan, supervisor, to_come)[0]()

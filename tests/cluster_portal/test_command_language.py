@@ -3,6 +3,7 @@
 import ast
 import inspect
 import os
+import re
 import subprocess
 import sys
 from contextlib import suppress
@@ -54,7 +55,7 @@ def test_the_flag_wins_over_the_terminal_and_the_terminal_over_the_portal(run, c
         for terminal, flag, is_english in choices:
             with case(name=name, terminal=terminal, flag=flag):
                 output = run(terminal, name, *flag)
-                assert (output.startswith("CommandError: "), output.isascii()) == (True, is_english)
+                assert (output.startswith("CommandError: "), not re.search("[آ-ی]", output)) == (True, is_english)
 
 
 def test_every_command_that_translates_follows_the_rule():

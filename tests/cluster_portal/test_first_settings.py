@@ -44,4 +44,4 @@ def test_who_does_not_know_all_of_it_yet_leaves_nothing_half_written(tmp_path):
     ended = answered(file, "portal.example.org")
 
     assert (ended.returncode, file.exists()) == (1, False)
-    assert "start again" in ended.stderr
+    assert "Start again" in ended.stderr

@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from cluster_portal.help import PAGES
 from tests import build
+from tests.dues import build_dues
 from tests.ideas import build_ideas
 from tests.market import build_findings
 from tests.trainings import build_trainings
@@ -20,6 +21,7 @@ def text_of(response):
 
 @pytest.mark.parametrize("name", PAGES)
 def test_each_page_is_there_in_both_languages(client, facilitator, name):
+    build_dues.switch_on()
     client.force_login(facilitator)
 
     persian = text_of(client.get(f"/admin/help/{name}/"))
@@ -31,6 +33,7 @@ def test_each_page_is_there_in_both_languages(client, facilitator, name):
 
 
 def test_the_pages_follow_each_other(client, facilitator):
+    build_dues.switch_on()
     client.force_login(facilitator)
     seen, address = [], "/admin/help/setup/"
     while address:

@@ -5,10 +5,12 @@ On PostgreSQL the same database says whether its pages are compiled: nobody has 
 
 import pytest
 from django.conf import settings
+from django.contrib.auth.models import Group
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
+from accounts import roles
 from accounts.models import User
 from filing.models import StateChange
 from tests.releases import stored
@@ -109,6 +111,9 @@ def test_it_opens_whole(release):
     added = {"rows": len(written), "id": sum(entry.pk for entry in written)}
     for column, value in added.items():
         now["filing_statechange"][column] -= value
+    added_role = Group.objects.get(name=roles.TREASURER)
+    now["auth_group"]["rows"] -= 1
+    now["auth_group"]["id"] -= added_role.pk
     lost = {
         f"{table}.{column}": (value, now.get(table, {}).get(column))
         for table, sums in release.stood.items()

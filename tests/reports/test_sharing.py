@@ -51,8 +51,8 @@ def test_a_badge_shows_the_figures_of_its_page_in_both_languages(client, year):
     assert texts(english) == [
         "Year 1403 (March 2024 – March 2025)",
         "20 March 2025",
-        f"Verified {hero['verified']}%",
-        f"Planned {hero['planned']}%",
+        f"Verified {hero['verified']}",
+        f"Planned {hero['planned']}",
     ]
     assert texts(client.get(BADGE))[0] == "پیشرفت سال ۱۴۰۳"
 

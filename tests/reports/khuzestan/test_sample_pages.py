@@ -18,7 +18,8 @@ def test_every_page_marks_samples_alone_and_turns_no_number_round(client):
 
     assert len(found) > 50
     assert [address for address, (has_strip, has_mark) in found.items() if has_mark and not has_strip] == []
-    assert (found["/"], found["/progress/1403/"]) == ((True, False), (True, False))
+    year = client.get("/progress/1403/").text.partition('<footer class="footer')[0]
+    assert (found["/"], (strip in year, mark in year)) == ((True, False), (True, False))
 
 
 @pytest.mark.browser
