@@ -107,7 +107,9 @@ RUN_THE_IDEAS = (
     | _all("ideas.ideacall")
     | {"ideas.screen_idea", "ideas.shortlist_idea", "ideas.convert_idea"}
 )
-RUN_THE_FIRMS = _all("members.network", "members.networkmember", "members.jointaction", "members.reviewreason") | {
+RUN_THE_FIRMS = _all(
+    "members.network", "members.networkmember", "members.jointaction", "members.reviewreason", "reach.visit",
+) | {
     "members.review_firm", "members.add_firmreview", "members.open_returnround", "members.add_returnround",
     "members.change_returnround", "members.import_firm", "members.export_firm", "members.add_firmreturn",
 }  # fmt: skip

@@ -27,6 +27,7 @@ PAGES = {
     "minutes": gettext_lazy("Minutes, corrections and action items"),
     "slips": gettext_lazy("Revoking and correcting"),
     "members": gettext_lazy("Adding, editing and merging members"),
+    "visits": gettext_lazy("Visits and gatherings"),
     "dues": gettext_lazy("Dues and course fees"),
     "courses": gettext_lazy("Running a course"),
     "market": gettext_lazy("Market gaps, outside purchases and requests"),

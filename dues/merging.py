@@ -12,6 +12,8 @@ def join_charges(retained: Charge, other: Charge, _merge: Merge) -> None:
     Charge.objects.filter(merged_into=other).update(merged_into=retained)
     Charge.objects.filter(pk=other.pk).update(merged_into=retained)
     Receipt.objects.filter(charge=other).update(charge=retained)
+    is_behind = Charge.objects.filter(pk=retained.pk, reminder_stage__lt=other.reminder_stage)
+    is_behind.update(reminder_stage=other.reminder_stage)  # nobody gets a fourth reminder
 
 
 def register_rules() -> None:

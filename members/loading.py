@@ -313,7 +313,7 @@ def load_network(place, row, loading):
         firm = at.find(member, "firm", loading.firms)
         loading.context.save(at, made(NetworkMember, member, network=network, firm=firm))
     for at, action in place.each(row, "action"):
-        loading.context.save(at, JointAction(network=network, **action))
+        loading.context.save(at, JointAction(network=network, is_sample=True, **action))
 
 
 def remove_firms():
@@ -323,6 +323,7 @@ def remove_firms():
     sample firm in a real network.
     """
     firms = Firm.objects.filter(is_sample=True)
+    JointAction.objects.filter(is_sample=True).delete()
     Network.objects.filter(is_sample=True, kind=Network.Kind.BUSINESS).delete()
     Network.objects.filter(is_sample=True).delete()
     remove_returns(firms)

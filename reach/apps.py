@@ -7,6 +7,23 @@ class ReachConfig(AppConfig):
     verbose_name = _("Visits and gatherings")
 
     def ready(self) -> None:
+        from accounts import personal_data, waiting
+        from actionplans import measures
         from members.merging.rules import Move, register
+        from members.services.erasure import register_eraser
+        from members.staff import registry
+        from reach import erasing, panels, timeline
+        from reach.measures import MEASURES
 
         register("reach.Visit.firm", Move())
+        register_eraser(erasing.erase_notes)
+        personal_data.register("notes of visits", erasing.erase_person)
+        waiting.register(28, panels.waiting_items)
+        registry.actions.register(70, panels.record_visit)
+        registry.cards.register(10, panels.follow_ups)
+        registry.figures.register(10, panels.last_visit)
+        registry.figures.register(20, panels.participation)
+        registry.timeline.register(10, timeline.visits)
+        registry.timeline.register(20, timeline.participation)
+        for measure in MEASURES:
+            measures.register(measure)

@@ -1,14 +1,17 @@
-"""The number of different firms that were reached in a period."""
+"""The number of different firms that were reached in a period, and the members who were not."""
 
 import datetime as dt
 from collections import defaultdict
 from dataclasses import dataclass
+from typing import Any
 
-from django.db.models import BigIntegerField, F, Value
+from django.db.models import BigIntegerField, F, Max, Value
 from django.db.models.functions import Cast
 
 from persian.jalali import today
 from reach.sources import KINDS, sources
+
+YEAR = dt.timedelta(days=365)
 
 
 @dataclass(frozen=True)
@@ -50,3 +53,16 @@ def firms_reached(first: dt.date, last: dt.date) -> Reach:
         by_kind={kind: len(firms) for kind, firms in by_kind.items()},
         by_plan={plan: len(firms) for plan, firms in by_plan.items()},
     )
+
+
+def members_not_reached(user: Any, firms: Any) -> list[tuple[int, dt.date | None]]:
+    """The active ones of ``firms`` that nothing reached in the last 365 days, each with the day it was last reached.
+
+    Those never reached come first, then the longest ago. Only bids that ``user`` may read count. Two queries.
+    """
+    day = today()
+    parts = [source.between(dt.date.min, day).values_list("reached").annotate(Max("day")) for source in sources(user)]
+    latest = dict(sorted(parts[0].union(*parts[1:])))
+    members = firms.active().order_by("active_since", "sort_text", "pk").values_list("pk", flat=True)
+    found = [(pk, latest.get(pk)) for pk in members if latest.get(pk, dt.date.min) <= day - YEAR]
+    return sorted(found, key=lambda pair: pair[1] or dt.date.min)

@@ -11,8 +11,14 @@ from django.utils.translation import gettext_lazy as _
 from actionplans.models import ActionPlan
 from core.db.constraints import always
 from members.models import Firm
+from members.services.erasure import erased_slug
 from persian.fields import NormalisedCharField, NormalisedTextField
 from persian.jalali import format_day, today
+
+
+def can_be_visited(firm: Firm) -> bool:
+    """Applicants and former members too, unless their data was erased."""
+    return firm.state not in (Firm.State.DRAFT, Firm.State.MERGED) and firm.slug != erased_slug(firm)
 
 
 class VisitQuerySet(models.QuerySet["Visit"]):
@@ -23,9 +29,7 @@ class VisitQuerySet(models.QuerySet["Visit"]):
         return self.exclude(firm__in=Firm.objects.of(user).values("pk"))
 
     def to_follow_up(self) -> "VisitQuerySet":
-        """Open follow-ups. Those of a firm that has left or was rejected rest until it comes back."""
-        gone = (Firm.State.LEFT, Firm.State.REJECTED)
-        return self.filter(follow_up_on__isnull=False, followed_up_on=None).exclude(firm__state__in=gone)
+        return self.filter(follow_up_on__isnull=False, followed_up_on=None)
 
     def due(self, day: dt.date) -> "VisitQuerySet":
         return self.to_follow_up().filter(follow_up_on__lte=day)
@@ -59,15 +63,12 @@ class Visit(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.firm}, {format_day(self.visited_on)}"
+        """Without the firm: the admin's log stores this text, and a producer's name may have to be erased."""
+        return str(_("Visit on %(day)s") % {"day": format_day(self.visited_on)})
 
     @property
     def key(self) -> str:
         return str(self.pk)
-
-    @property
-    def has_open_follow_up(self) -> bool:
-        return self.follow_up_on is not None and self.followed_up_on is None
 
     def clean(self) -> None:
         errors = {}
@@ -79,5 +80,8 @@ class Visit(models.Model):
             errors["follow_up_on"] = _("The follow-up cannot be before the visit.")
         if self.visited_on and self.followed_up_on and not self.visited_on <= self.followed_up_on <= today():
             errors["followed_up_on"] = _("Enter a date between the visit and today.")
+        same = Visit.objects.filter(firm=self.firm_id, visited_on=self.visited_on, note=self.note)
+        if self.firm_id and self.visited_on and self.pk is None and same.exists():
+            errors["note"] = _("This visit is already recorded, with the same date and notes.")
         if errors:
             raise ValidationError(errors)

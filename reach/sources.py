@@ -1,5 +1,6 @@
 """What counts as reaching a firm. The counts, the timeline and the list of members not reached all read this."""
 
+import datetime as dt
 from dataclasses import dataclass
 from typing import Any
 
@@ -7,6 +8,7 @@ from django.db.models import F, QuerySet
 from django.db.models.functions import Coalesce, TruncDate
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from market.models import AnswerPartner, Need, NeedAnswer
 from members.models import JointAction
@@ -19,7 +21,7 @@ KINDS = {
     VISITS: _("Visits"),
     GATHERINGS: _("Gatherings"),
     COURSES: _("Courses"),
-    BIDS: _("Bids"),
+    BIDS: pgettext_lazy("made by a member", "Bids"),
     JOINT_ACTIONS: _("Joint actions"),
 }
 
@@ -66,19 +68,19 @@ def enrolments() -> QuerySet[Any]:
     return dated(rows, F("course__ends_on"))
 
 
-def open_bids(user: Any) -> Any:
+def open_bids(user: Any, now: dt.datetime | None) -> Any:
     """Bids that are no longer sealed: those that ``user`` may read, or all of them for a total."""
-    rows = NeedAnswer.objects.standing().filter(need__in=Need.objects.unsealed(timezone.now()).values("pk"))
+    rows = NeedAnswer.objects.standing().filter(need__in=Need.objects.unsealed(now or timezone.now()).values("pk"))
     return rows if user is None else rows.visible_to(user)
 
 
-def bids(user: Any = None) -> QuerySet[Any]:
+def bids(user: Any = None, now: dt.datetime | None = None) -> QuerySet[Any]:
     """A bid is dated by its deadline, so that it never changes the count of a day on which it was sealed."""
-    return dated(open_bids(user), TruncDate("need__deadline"))
+    return dated(open_bids(user, now), TruncDate("need__deadline"))
 
 
-def bid_partners(user: Any = None) -> QuerySet[Any]:
-    rows = AnswerPartner.objects.confirmed().filter(answer__in=open_bids(user).values("pk"))
+def bid_partners(user: Any, now: dt.datetime | None) -> QuerySet[Any]:
+    rows = AnswerPartner.objects.confirmed().filter(answer__in=open_bids(user, now).values("pk"))
     return dated(rows, TruncDate("answer__need__deadline"))
 
 
@@ -87,14 +89,14 @@ def participations() -> QuerySet[Any]:
     return dated(JointAction.firms.through.objects.all(), F("jointaction__done_on"))
 
 
-def sources(user: Any = None) -> list[Source]:
+def sources(user: Any = None, now: dt.datetime | None = None) -> list[Source]:
     """Pass ``user`` wherever firms are named: only the bids that this person may read are then included."""
     return [
         Source(VISITS, dated(Visit.objects.all(), F("visited_on")), "plan"),
         Source(GATHERINGS, attendances(), "notice__plan"),
         Source(COURSES, enrolments(), "course__plan"),
-        Source(BIDS, bids(user)),
-        Source(BIDS, bid_partners(user)),
+        Source(BIDS, bids(user, now)),
+        Source(BIDS, bid_partners(user, now)),
         Source(JOINT_ACTIONS, participations(), "jointaction__plan"),
         Source(JOINT_ACTIONS, purchases()),
     ]

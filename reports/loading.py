@@ -30,6 +30,7 @@ from ideas import loading as ideas_part
 from market import loading as market_part
 from members import loading as members_part
 from notices import loading as notices_part
+from reach import erasing as reach_part
 from reports import price_loading
 from trainings import loading as trainings_part
 
@@ -192,8 +193,8 @@ def remove_sample():
     Gives (plans, files, accounts deleted, accounts emptied). Raises SampleInUseError, and then nothing is removed.
     """
     try:
-        first = (*LAST, *LATER, dues_part, notices_part, handover_part, ideas_part, market_part, price_loading)
-        papers = [file_id for part in first for file_id in part.remove_sample()]
+        first = (*LAST, *LATER, reach_part, dues_part, notices_part, handover_part, ideas_part, market_part)
+        papers = [file_id for part in (*first, price_loading) for file_id in part.remove_sample()]
         papers += [*trainings_part.remove_courses(), *members_part.remove_firms()]
         plans, file_ids = plans_part.remove_plans()
         council_part.remove_council()

@@ -52,6 +52,7 @@ from tests.members.build_sheets import firm_row, upload, xlsx
 from tests.notices import notice_rows
 from tests.opendata import open_rows
 from tests.papers import PDF
+from tests.reach import build_reach
 from tests.trainings import build_trainings, certifying, job_rows
 from trainings.asking.views import feedback_token
 from trainings.certifying.jobs import begin_issue
@@ -174,6 +175,7 @@ def make_world(cast):
         "admin:trainings_course_act act": "begin",
         **{f"admin:trainings_learner_{name} pk": course.enrolments.get().learner_id for name in ("address", "erase")},
         **build_dues.rows(cast, firm, course),
+        **build_reach.rows(cast, firm),
         **notice_rows.rows(cast, firm),
         **open_rows.rows(plan, activity, meeting, firm, institution),
         "ending": "csv",

@@ -104,6 +104,13 @@ MEMBERS = Group(
     ),
     Entry(view(_("Applications"), "admin:members_review_queue", "members.review_firm")),
     Entry(
+        rows(_("Visits"), "reach.visit", _("Record a visit here or on a member’s page.")),
+        view(_("Gatherings"), "admin:reach_gathering_list", "notices.view_notice"),
+        rows(_("Joint actions"), "members.jointaction", _("Record what firms did together, such as a shared stand.")),
+        view(_("Not reached for a year"), "admin:reach_not_reached", "reach.view_visit"),
+        title=_("Visits and gatherings"),
+    ),
+    Entry(
         rows(_("Dues"), "dues.charge", _("Set a yearly fee, and each member’s balance appears here.")),
         rows(_("Bank receipts"), "dues.receipt", _("The bank receipts that members send appear here.")),
         rows(_("Payments"), "dues.payment", _("Open a member’s dues to record a payment.")),

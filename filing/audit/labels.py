@@ -56,6 +56,7 @@ WORDS: dict[str, Any] = {
     "approved": _("approved"),
     "reversed": _("reversed"),
     "fee recalculated": _("fee recalculated"),
+    "follow-up done": _("follow-up done"),
     "exported": _("exported"),
     "invited": _("invited"),
     "edited by staff": _("details changed by staff"),

@@ -62,6 +62,7 @@ class JointActionInline(VersionedInlineMixin, TypedAdmin, admin.StackedInline):
     model = JointAction
     fields = ["done_on", ("title", "title_en"), "result"]
     extra = 0
+    show_change_link = True  # to its firms, plan and amount
 
 
 @admin.register(Network)

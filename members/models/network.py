@@ -147,3 +147,7 @@ class JointAction(models.Model):
 
     def __str__(self):
         return in_language(self.title, self.title_en)
+
+    @property
+    def key(self):
+        return str(self.pk)

@@ -1,5 +1,6 @@
 """Erasing an individual producer, whose record is personal data. What it reported stays, under a number."""
 
+from collections.abc import Callable
 from typing import Any
 
 from django.conf import settings
@@ -37,6 +38,12 @@ from post.models import Message
 
 State = Firm.State
 BLANKED = ("name_en", "city", *(name for name in Firm.KEPT_FIELDS if name != "size"), *Firm.CONTACTS)
+_erasers: list[Callable[[list[Firm]], None]] = []
+
+
+def register_eraser(eraser: Callable[[list[Firm]], None]) -> None:
+    """For apps above: ``eraser(records)`` blanks what they hold on a producer's record and those merged into it."""
+    _erasers.append(eraser)
 
 
 def erased_slug(firm: Firm) -> str:
@@ -67,7 +74,8 @@ def erase_record(firm: Firm, *, by: Any = None) -> None:
     for change in firm.changes.filter(state=FirmChange.State.PENDING):
         decide(change, by=by, state=FirmChange.State.WITHDRAWN)
     records = list(Firm.objects.filter(pk__in=firm.records))
-    _erase_messages(records)
+    for eraser in (_erase_messages, *_erasers):
+        eraser(records)
     firm.representatives.current().update(left_at=timezone.now())
     firm.changes.update(before={}, after={}, reason="", message="")
     delete_papers(FirmDocument.objects.filter(firm=firm))

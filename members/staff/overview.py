@@ -76,14 +76,15 @@ def membership_entries(firm: Firm, _user: Any) -> list[Entry]:
 
 
 def network_entries(firm: Firm, _user: Any) -> list[Entry]:
-    """With what its networks did while it belonged to them and to the cluster."""
+    """With what its networks did while it belonged to them and to the cluster, unless the firms are named."""
     periods, found = list(firm.networks.select_related("network")), []
     for row in periods:
         url, name = reverse("members:network_detail", args=[row.network.key]), {"network": row.network}
         found.append(Entry(NETWORKS, row.joined_on, _("Joined “%(network)s”") % name, url=url))
         found += [Entry(NETWORKS, row.left_on, _("Left “%(network)s”") % name, url=url)] if row.left_on else []
     left_on, gaps = left_day(firm), list(firm.gaps.all()) if firm.rejoined_on else []
-    for action in JointAction.objects.filter(network__in=[row.network_id for row in periods]).select_related("network"):
+    actions = JointAction.objects.filter(network__in=[row.network_id for row in periods], firms=None)
+    for action in actions.select_related("network"):
         day, own = action.done_on, [row for row in periods if row.network_id == action.network_id]
         is_away = (left_on and left_on <= day) or any(gap.left_on <= day < gap.rejoined_on for gap in gaps)
         if not is_away and any(row.joined_on <= day <= (row.left_on or day) for row in own):

@@ -6,6 +6,7 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
+from actionplans.plan_field import PlanField, check_plan_year
 from core.forms.layouts import English, Group, laid_out
 from council.models import Section
 from members.models import Capability, Network
@@ -36,13 +37,14 @@ class NoticeForm(forms.ModelForm):
         ),
         required=False,
     )
+    plan = PlanField()
     helper = laid_out(
         Group(
             "sender", "audience", "title", "text", "website", "last_day", English("title_en", "text_en", "place_en"),
             title=gettext_lazy("Message to members"),
         ),
         Group(
-            "held_on", "starts_at", "ends_at", "place",
+            "held_on", "starts_at", "ends_at", "place", "plan",
             title=gettext_lazy("Gathering"),
             hint=gettext_lazy(
                 "If you enter a date, firms can say with one click whether they will attend. Leave empty for an "
@@ -79,6 +81,8 @@ class NoticeForm(forms.ModelForm):
             setattr(self.instance, f"{circle}_id", int(key) if circle == name else None)
         for day in ("held_on", "starts_at", "ends_at", "last_day"):
             setattr(self.instance, day, data.get(day))
+        self.instance.plan = data.get("plan") if self.instance.held_on else None
+        check_plan_year(self, self.instance.held_on)
         return data
 
 

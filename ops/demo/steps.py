@@ -3,13 +3,14 @@
 from collections.abc import Callable
 
 from council.models import ProgramYear
-from ops.demo import closing, dues, handover, market, meetings, members, plans, progress, results, trainings
+from ops.demo import closing, dues, handover, market, meetings, members, plans, progress, reach, results, trainings
 from ops.demo.context import Demo
 
 # For each year after the sample's last, up to the current one. A step writes nothing that lies after today.
 EACH_YEAR: list[Callable[[Demo, ProgramYear], None]] = [
     plans.draft_plans,
     meetings.approve_plans,
+    reach.reach_firms_in_the_sample,
     closing.close_previous_year,
     members.survey_previous_year,
     results.enter_price_index,
@@ -18,6 +19,7 @@ EACH_YEAR: list[Callable[[Demo, ProgramYear], None]] = [
     trainings.hold_courses,
     trainings.fill_jobs,
     market.award_tenders,
+    reach.reach_firms,
     progress.report_progress,
     progress.read_indicators,
     progress.lock_months,

@@ -1,0 +1,99 @@
+"""The admin's forms for visits, joint actions and gatherings."""
+
+from typing import Any
+
+from django import forms
+from django.contrib import admin
+from django.contrib.admin.widgets import AutocompleteSelectMultiple
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from actionplans.plan_field import PlanField, check_plan_year, offer_current_plan
+from members.models import Firm, JointAction
+from notices.models import Notice
+from persian.jalali import today
+from reach.models import can_be_visited
+from reach.services import takes_attendance
+
+FEWEST_FIRMS = 2
+
+
+def surviving(firms: Any) -> list[Firm]:
+    """A record may have been merged while the form was open."""
+    return list(dict.fromkeys(firm.merged_into or firm for firm in firms))
+
+
+class VisitForm(forms.ModelForm):
+    plan = PlanField()
+    user: Any = None
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        offer_current_plan(self)
+
+    def clean_firm(self) -> Firm:
+        [firm] = surviving([self.cleaned_data["firm"]])
+        if Firm.objects.of(self.user).filter(pk=firm.pk).exists():
+            raise forms.ValidationError(_("You represent this firm. Ask a colleague to record the visit."))
+        if firm.pk != self.instance.firm_id and not can_be_visited(firm):
+            raise forms.ValidationError(_("This is not possible for this member now."))
+        return firm
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        check_plan_year(self, self.cleaned_data.get("visited_on"))
+        return self.cleaned_data
+
+
+class JointActionForm(forms.ModelForm):
+    plan = PlanField()
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        offer_current_plan(self)
+
+    def clean_done_on(self) -> Any:
+        if "done_on" in self.changed_data and self.cleaned_data["done_on"] > today():
+            raise forms.ValidationError(_("The date cannot be in the future."))
+        return self.cleaned_data["done_on"]
+
+    def clean_firms(self) -> list[Firm]:
+        """Older records name only their network, and can still be corrected."""
+        firms = surviving(self.cleaned_data["firms"])
+        if len(firms) < FEWEST_FIRMS and (self.instance.pk is None or "firms" in self.changed_data):
+            raise forms.ValidationError(_("Choose at least two firms."))
+        return firms
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        check_plan_year(self, self.cleaned_data.get("done_on"))
+        return self.cleaned_data
+
+
+class GatheringForm(forms.Form):
+    """It only ever adds firms, so two people who fill it in at once lose nothing."""
+
+    plan = PlanField()
+    firms = forms.ModelMultipleChoiceField(
+        Firm.objects.exclude(state=Firm.State.DRAFT),
+        label=gettext_lazy("Add firms that attended"),
+        help_text=gettext_lazy("Also firms that did not reply. Each is recorded with one person."),
+        required=False,
+        widget=AutocompleteSelectMultiple(JointAction._meta.get_field("firms"), admin.site),
+    )
+
+    def __init__(self, *args: Any, notice: Notice) -> None:
+        super().__init__(*args, initial={"plan": notice.plan_id})
+        self.instance = notice
+        self.fields["plan"].show_hidden_initial = True
+        offer_current_plan(self)
+        if not takes_attendance(notice) and "firms" not in self.data:
+            del self.fields["firms"]
+
+    def clean_firms(self) -> list[Firm]:
+        return surviving(self.cleaned_data["firms"])
+
+    def clean(self) -> dict[str, Any]:
+        if "plan" in self.changed_data:
+            check_plan_year(self, self.instance.held_on)
+        return self.cleaned_data

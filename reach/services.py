@@ -1,0 +1,71 @@
+"""Recording visits, their follow-ups, and who came to a gathering."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import F
+from django.utils.translation import gettext as _
+
+from actionplans.models import ActionPlan
+from filing.services import record_change
+from members.models import Firm
+from notices.models import Notice, NoticeReply
+from notices.services import lock_notice
+from persian import clock
+from persian.jalali import today
+from reach.models import Visit
+
+
+@transaction.atomic
+def save_visit(*, visit: Visit, by: Any) -> Visit:
+    """Record a new visit or a correction. Raises ValidationError."""
+    visit.full_clean()
+    is_new = visit.pk is None
+    visit.is_sample = visit.firm.is_sample
+    visit.save()
+    record_change(visit, by=by, old="" if is_new else "recorded", new="recorded" if is_new else "corrected")
+    return visit
+
+
+@transaction.atomic
+def delete_visit(*, visit: Visit, by: Any) -> None:
+    record_change(visit, by=by, old="recorded", new="deleted")
+    visit.delete()
+
+
+@transaction.atomic
+def complete_follow_up(*, visit: Visit, by: Any) -> None:
+    """Idempotent: a follow-up that is done keeps its date."""
+    still_open = Visit.objects.to_follow_up().filter(pk=visit.pk)
+    if still_open.update(followed_up_on=today(), row_version=F("row_version") + 1):
+        record_change(visit, by=by, old="", new="follow-up done")
+
+
+@transaction.atomic
+def set_gathering_plan(*, notice: Notice, plan: ActionPlan | None, by: Any) -> None:
+    """Members are not told, so it is possible afterwards too."""
+    notice = lock_notice(notice)
+    if notice.plan != plan:
+        notice.plan = plan
+        notice.save(update_fields=["plan"])
+        record_change(notice, by=by, old=notice.state, new=notice.state, why="corrected: plan")
+
+
+def takes_attendance(notice: Notice) -> bool:
+    return notice.held_on is not None and notice.held_on <= today() and not notice.is_cancelled
+
+
+@transaction.atomic
+def add_attendees(*, notice: Notice, firms: Iterable[Firm]) -> None:
+    """Record that these firms came, whatever they had replied. A number that is already recorded stays."""
+    notice = lock_notice(notice)
+    if not takes_attendance(notice):
+        raise ValidationError(_("Attendance can be recorded only for a gathering that has taken place."))
+    for firm in firms:
+        new = {"is_coming": True, "answered_at": clock.now()}
+        reply, _is_new = NoticeReply.objects.get_or_create(notice=notice, firm=firm, defaults=new)
+        if not reply.came:
+            reply.is_coming, reply.people, reply.came = True, max(reply.people, 1), 1
+            reply.save(update_fields=["is_coming", "people", "came"])

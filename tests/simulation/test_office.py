@@ -1,0 +1,35 @@
+"""Visits and dues through random years, with members who join, leave and are merged."""
+
+from contextlib import closing
+
+import pytest
+
+from tests.simulation.office.dues import MOST_REMINDERS, Dues
+from tests.simulation.office.visits import Visits
+from tests.simulation.running import simulate
+
+
+class VisitsAndDues(Visits, Dues):
+    history_length = 140
+    seeds = (1,)
+
+
+@pytest.mark.simulation
+def test_visits_and_dues(db):
+    statistics = simulate(VisitsAndDues)
+    assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
+    assert len(statistics.done) >= 20, "The histories have become too narrow."
+    assert {"a new year", "both merged records were charged", "a receipt was sent twice"} <= set(statistics.reached)
+
+
+def test_a_merge_with_a_newer_record_does_not_start_the_reminders_again(db):
+    with closing(VisitsAndDues()) as machine:
+        for days in (50, 15, 30):
+            machine.advance(days=days)
+        reminded = machine.firms[0]
+        assert machine.reminders[reminded.people[0].email, machine.year] == MOST_REMINDERS
+        machine.perform("join", 1)
+        machine.advance(days=1)
+        machine.merge_pair(machine.firms[-1], reminded)
+        machine.advance(days=40)
+        assert machine.reminders[reminded.people[0].email, machine.year] == MOST_REMINDERS
