@@ -1,7 +1,8 @@
 import django.db.models.deletion
-import persian.fields
 from django.conf import settings
 from django.db import migrations, models
+
+import persian.fields
 
 
 class Migration(migrations.Migration):

@@ -7,6 +7,7 @@ import pytest
 from actionplans.measures import breakdown_of, choices, with_live
 from actionplans.models import Indicator
 from dues.measures import MEASURES as DUES_MEASURES
+from reach.measures import MEASURES as REACH_MEASURES
 from reports.measures import MEASURES
 from tests import build
 from tests.members import build_firms
@@ -123,5 +124,6 @@ def test_a_course_of_another_year_or_without_results_does_not_count():
 
 
 def test_the_form_offers_every_measure_with_its_words():
-    assert [key for key, _label in choices()] == ["", *(measure.key for measure in (*MEASURES, *DUES_MEASURES))]
+    offered = (*MEASURES, *DUES_MEASURES, *REACH_MEASURES)
+    assert [key for key, _label in choices()] == ["", *(measure.key for measure in offered)]
     assert [str(label) for _key, label in choices()][1] == "آموزش‌دیدگان دوره‌ها"
