@@ -25,6 +25,7 @@
 )
 
 #block(fill: deep, width: 100%, inset: (x: 0.8cm, y: 1.1cm), radius: 4pt)[
+  #brand-logo(1.6cm)
   #set text(fill: white)
   #text(size: 12pt, data.author)
   #show heading: set text(fill: white, size: 26pt)

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from council.services.brand import brand_at
 from documents.cells import beside, quiet
 from documents.typesetting import printable, set_pdf
 from documents.word.file import WordFile
@@ -22,7 +23,8 @@ TEMPLATE = Path(__file__).with_name("closing.typ")
 
 
 def closing_pdf(report: ClosingReport, editions: list[YearEdition]) -> bytes:
-    content: bytes = set_pdf(TEMPLATE, closing_data(report, editions, report_text), text=str, parts=[BLOCKS])
+    data = closing_data(report, editions, report_text)
+    content: bytes = set_pdf(TEMPLATE, data, text=str, parts=[BLOCKS], brand=brand_at())
     return content
 
 

@@ -1,11 +1,11 @@
 """The view of the results page."""
 
+from collections import defaultdict
 from collections.abc import Callable
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
@@ -69,22 +69,20 @@ def _survey_context(results: Results) -> dict[str, Any]:
 
 
 def _summary(cards: list[Card], words: Words) -> str:
-    jobs, *money = cards
-    on_jobs = {
-        1: _("In the latest comparable year, member firms added jobs."),
-        0: _("In the latest comparable year, employment in member firms held steady."),
-        -1: _("In the latest comparable year, member firms lost jobs."),
-    }
+    """A sentence for each period that the headings speak of."""
+    on_jobs = {1: _("member firms added jobs"), 0: _("employment held steady"), -1: _("member firms lost jobs")}
     on_money = {
-        1: _("%(what)s grew faster than prices."),
-        0: _("%(what)s kept pace with prices."),
-        -1: _("%(what)s fell in real terms."),
+        1: _("%(what)s grew faster than prices"),
+        0: _("%(what)s kept pace with prices"),
+        -1: _("%(what)s fell in real terms"),
     }
-    parts = ["" if jobs.trend is None else on_jobs[jobs.trend]]
-    for trend, text in on_money.items():
-        if names := [str(survey_cards.NAMES[card.key]) for card in money if card.trend == trend]:
-            parts.append(capfirst(text % {"what": words.listed(names)}))
-    return sentences(*parts)
+    clauses = defaultdict(list)
+    for card in cards:
+        if card.trend:
+            name, sign = survey_cards.NAMES.get(card.key), card.trend.sign
+            clauses[card.trend.period].append(on_money[sign] % {"what": name} if name else on_jobs[sign])
+    text = _("%(period)s, %(findings)s.")
+    return sentences(*(text % {"period": period, "findings": words.listed(found)} for period, found in clauses.items()))
 
 
 def _response(results: Results) -> dict[str, Any]:

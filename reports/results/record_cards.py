@@ -6,7 +6,7 @@ from typing import Any
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
-from core.charts.trends import Period, column_chart
+from core.charts.trends import ROOMY, Period, column_chart
 from market.cases.public import name_of, newest
 from market.cases.sums import WINNERS
 from market.models import ProcurementCase
@@ -25,17 +25,15 @@ def reach_card(results: Results) -> Card | None:
     rows = [row for row in results.years if row.reached is not None and row.members]
     if not rows:
         return None
-    row = _latest_full_year(rows)
+    row, shown = _latest_full_year(rows), _charted(results, rows)
     facts = {"share": share(row.reached or 0, row.members or 1), "year": year_name(row.year)}
     if row.is_running:
         heading = _("The cluster has reached %(share)s of its members so far in %(year)s") % facts
     else:
         heading = _("The cluster reached %(share)s of its members in %(year)s") % facts
-    periods = [
-        _period(one, _("of %(count)s") % {"count": number(one.members)} if one in rows else "") for one in results.years
-    ]
-    wholes = [one.members if one in rows else None for one in results.years]
-    chart = column_chart(_("Firms"), periods, [one.reached for one in results.years], wholes=wholes)
+    periods = [_period(one, _("of %(count)s") % {"count": number(one.members)} if one in rows else "") for one in shown]
+    wholes = [one.members if one in rows else None for one in shown]
+    chart = column_chart(_("Firms"), periods, [one.reached for one in shown], wholes=wholes)
     note = _("A firm counts once a year if it had a visit, or joined a gathering, course, joint action or bid.")
     return Card("reach", _("Firms reached"), heading, note, chart, is_sample=row.is_sample)
 
@@ -44,7 +42,7 @@ def training_card(results: Results) -> Card | None:
     rows = [row for row in results.years if row.trained is not None]
     if not rows:
         return None
-    row = _latest_full_year(rows)
+    row, shown = _latest_full_year(rows), _charted(results, rows)
     before = next((one.trained for one in rows if one.year == row.year - 1), None)
     facts = {"count": number(row.trained), "year": year_name(row.year)}
     if row.is_running:
@@ -53,9 +51,14 @@ def training_card(results: Results) -> Card | None:
         heading = _("%(count)s people were trained in %(year)s") % facts
     else:
         heading = _("The number of people trained %(moved)s in %(year)s") % (facts | {"moved": moved(growth)})
-    chart = column_chart(_("People"), [_period(one) for one in results.years], [one.trained for one in results.years])
+    chart = column_chart(_("People"), [_period(one) for one in shown], [one.trained for one in shown])
     note = _("Each person counts once a year, however many courses they took.")
     return Card("trained", _("People trained"), heading, note, chart, is_sample=row.is_sample)
+
+
+def _charted(results: Results, with_data: list[YearResults]) -> list[YearResults]:
+    """From the first year with data; earlier ones only while all labels still fit."""
+    return results.years[min(results.years.index(with_data[0]), max(len(results.years) - ROOMY, 0)) :]
 
 
 def _latest_full_year(rows: list[YearResults]) -> YearResults:

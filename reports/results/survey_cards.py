@@ -18,7 +18,7 @@ from persian.numbers import number, rial_in_words
 from reports.pages.money import unit_for
 from reports.prices import change
 from reports.results.figures import Results, Survey
-from reports.results.wording import Card, direction, firms, moved, sentences, share
+from reports.results.wording import Card, Trend, direction, firms, moved, sentences, share
 
 Surveyed = list[tuple[int, Survey]]
 SIMILAR = Fraction(4, 5)  # totals are compared if the smaller group of respondents is at least this share of the larger
@@ -38,7 +38,8 @@ def jobs_card(results: Results) -> Card:
             overall = text % {"moved": moved(percent), "first": year_name(first), "last": year_name(last)}
     if same := [(at, survey.jobs_added) for at, survey in rows if survey.jobs_added is not None]:
         at, added = same[-1]
-        heading, trend = _jobs_added(added) % {"year": year_name(at), "count": number(abs(added))}, direction(added)
+        heading = _jobs_added(added) % {"year": year_name(at), "count": number(abs(added))}
+        trend = Trend(direction(added), at - 1, at)
         overall = overall and _("%(finding)s, counting all firms that responded.") % {"finding": overall}
     elif overall:
         heading, overall = overall, _not_the_same_firms()
@@ -68,26 +69,29 @@ def money_card(results: Results, name: str) -> Card:
         heading = _("Too few firms reported %(what)s for a total to be shown") % {"what": NAMES[name]}
         return Card(name, topic, heading, _("A total needs amounts from at least five firms."), is_sample=is_sample)
     heading, note, trend = _same_firms(results, rows, name) or _totals(results, rows, name) or _level(rows, name)
-    return Card(name, topic, capfirst(heading), note, _money_chart(results, name), trend, is_sample)
+    chart = _money_chart(results, name)
+    return Card(name, topic, capfirst(heading), note, chart, trend, is_sample)
 
 
-def _same_firms(results: Results, rows: Surveyed, name: str) -> tuple[str, str, int | None] | None:
+def _same_firms(results: Results, rows: Surveyed, name: str) -> tuple[str, str, Trend | None] | None:
     known = [(year, survey) for year, survey in rows if name in survey.growth]
     if not known:
         return None
     year, survey = known[-1]
     real, facts = results.real_growth(year, survey, name), {"what": NAMES[name], "year": year_name(year)}
     chart = _("The chart shows all firms that responded.")
+    if overall := _totals(results, rows, name):
+        chart = _("%(finding)s, counting all firms that responded.") % {"finding": overall[0]}
     if real is None:
         text = _("The same firms’ %(what)s %(moved)s at current prices in %(year)s")
         unadjusted = _("Without a price index for both years, this is not adjusted for inflation.")
         return text % (facts | {"moved": moved(survey.growth[name])}), sentences(unadjusted, chart), None
     text = _("The same firms’ %(what)s %(moved)s in real terms in %(year)s")
     note = _at_current_prices(survey.growth[name], results.prices.rise(year - 1, year))
-    return text % (facts | {"moved": moved(real)}), sentences(note, chart), direction(real)
+    return text % (facts | {"moved": moved(real)}), sentences(note, chart), Trend(direction(real), year - 1, year)
 
 
-def _totals(results: Results, rows: Surveyed, name: str) -> tuple[str, str, int | None] | None:
+def _totals(results: Results, rows: Surveyed, name: str) -> tuple[str, str, Trend | None] | None:
     pair = _comparable([row for row in rows if row[0] in results.prices.levels])
     if pair is None:
         return None
@@ -97,7 +101,7 @@ def _totals(results: Results, rows: Surveyed, name: str) -> tuple[str, str, int 
     text = _("Reported %(what)s %(moved)s in real terms between %(first)s and %(last)s")
     facts = {"what": NAMES[name], "moved": moved(real), "first": year_name(first), "last": year_name(last)}
     note = sentences(_at_current_prices(current, results.prices.rise(first, last)), _not_the_same_firms())
-    return text % facts, note, direction(real)
+    return text % facts, note, Trend(direction(real), first, last)
 
 
 def _level(rows: Surveyed, name: str) -> tuple[str, str, None]:

@@ -7,19 +7,35 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from core.charts.bars import Number
+from persian.jalali import year_name
 from persian.numbers import number, rounded_percent, with_percent_sign
 
 
 @dataclass(frozen=True)
+class Trend:
+    """``sign``: 1 for up, -1 for down and 0 for flat, between two years."""
+
+    sign: int
+    first: int
+    last: int
+
+    @property
+    def period(self) -> str:
+        if self.last == self.first + 1:
+            return _("In %(year)s") % {"year": year_name(self.last)}
+        return _("Between %(first)s and %(last)s") % {"first": year_name(self.first), "last": year_name(self.last)}
+
+
+@dataclass(frozen=True)
 class Card:
-    """A chart under its finding. ``trend``: the sign of the change that the heading states, if it is a sound one."""
+    """A chart under its finding. ``trend``: what the heading states, if it is a sound comparison."""
 
     key: str
     topic: str
     heading: str
     note: str = ""
     chart: str = ""
-    trend: int | None = None
+    trend: Trend | None = None
     is_sample: bool = False
 
 

@@ -15,7 +15,7 @@ FIGURES = ["/", "/progress/", "/progress/1403/?as_of=1403-06-31", "/progress/140
 PLANS, MONEY = "/progress/1403/plans/?as_of=1403-06-31", "/progress/1403/money/"
 COUNCIL = ["/council/", "/council/meetings/", "/council/meetings/1403-01/", "/council/decisions/",
            "/council/decisions/1403-01-01/", "/council/institutions/host/"]  # fmt: skip
-FOUND = ["/progress/compare/", "/search/?q=برنامه"]
+FOUND = ["/progress/compare/", "/results/", "/search/?q=برنامه"]
 REFUSED = ["/progress/1403/?as_of=1403-13-01", "/progress/1399/"]
 TABLES_ON_PAPER = """async () => {
     await document.fonts.ready

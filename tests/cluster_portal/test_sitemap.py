@@ -67,6 +67,7 @@ def test_every_public_page_and_no_draft_is_listed_in_both_languages(client, rows
         "/",
         "/progress/",
         "/progress/compare/",
+        "/results/",
         "/progress/check/",
         "/open-data/",
         "/council/",

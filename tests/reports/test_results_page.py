@@ -38,7 +38,7 @@ def test_equal_sales_with_an_index_of_100_and_145_are_a_fall(client, equal_sales
         "local_sales": "The same firms’ local sales fell 31% in real terms in 2024/25",
         "exports": "Too few firms reported exports for a total to be shown",
     }
-    assert "member firms lost jobs. Local sales fell in real terms." in page
+    assert "In 2024/25, member firms lost jobs and local sales fell in real terms." in page
     assert "At current prices the amount did not change, while prices rose 45%." in page
     assert "10 of 10 firms responded for 2024/25 (100%)" in page
     assert "Change is not proof of impact" in page
