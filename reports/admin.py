@@ -3,27 +3,25 @@
 from typing import Any
 
 from django.contrib import admin
-from django.db import models
 from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as _
 
-from actionplans.forms import FigureInput, ModelFigureField
+from actionplans.admin.base import FigureAdminMixin
 from core.admin.admin import column
-from council.admin.base import CouncilAdmin
 from filing.services import record_change
+from filing.versions import VersionedAdmin
 from persian.digits import localised
 from persian.numbers import number
 from reports.models import PriceIndex
 
 
 @admin.register(PriceIndex)
-class PriceIndexAdmin(CouncilAdmin):
+class PriceIndexAdmin(FigureAdminMixin, VersionedAdmin):
     list_display = ["shown_year", "shown_value", "source", "is_sample"]
     list_select_related = ["year"]
     fields = ["year", "value", "source", "source_en"]
     fixed = ["year"]
     actions = None
-    formfield_overrides = {models.DecimalField: {"form_class": ModelFigureField, "widget": FigureInput}}
 
     shown_year = column(_("year"), "year__year", localised)
     shown_value = column(_("price index"), "value", number)

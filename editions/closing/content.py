@@ -182,9 +182,10 @@ class Content:
     def evaluation(self) -> Iterator[Block]:
         yield heading(_("Evaluation"))
         yield words(quiet(_("These judgements were written by the cluster’s staff. They are not calculated.")))
+        titles = {field.name: field.verbose_name for field in ClosingReport._meta.fields}
         for name in CRITERIA:
             pair = self.judgements[name]
-            yield words(strong(str(capfirst(ClosingReport._meta.get_field(name).verbose_name))))
+            yield words(strong(capfirst(str(titles[name]))))
             yield words(self.reader.said(pair)) if self.reader.text(pair) else nothing(_("Not written yet"))
 
     def sources(self) -> Iterator[Block]:

@@ -1,5 +1,6 @@
 """The closing report as PDF and Word files, in the active language."""
 
+import datetime as dt
 import json
 from pathlib import Path
 from typing import Any
@@ -34,7 +35,7 @@ def closing_word(report: ClosingReport, editions: list[YearEdition]) -> bytes:
         language=data["language"],
         title=data["title"],
         author=data["author"],
-        day=editions[-1].as_of,
+        day=dt.date(*data["date"]),
         marks=[mark for mark, _note in data["marks"]],
         foot=[data["title"]],
     )

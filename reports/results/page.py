@@ -32,7 +32,7 @@ def register_closing_report(is_published: Callable[[], bool]) -> None:
 @public_page
 def results_page(request: HttpRequest) -> HttpResponse:
     results, has_surveys = read_results(request.user), modules.is_on("surveys")
-    context = {
+    context: dict[str, Any] = {
         "room": "results",
         "has_surveys": has_surveys,
         "records": [card for card in (record_cards.reach_card(results), record_cards.training_card(results)) if card],

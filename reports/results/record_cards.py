@@ -51,7 +51,7 @@ def training_card(results: Results) -> Card | None:
         heading = _("%(count)s people were trained in %(year)s") % facts
     else:
         heading = _("The number of people trained %(moved)s in %(year)s") % (facts | {"moved": moved(growth)})
-    chart = column_chart(_("People"), [_period(one) for one in shown], [one.trained for one in shown])
+    chart = column_chart(_("People trained"), [_period(one) for one in shown], [one.trained for one in shown])
     note = _("Each person counts once a year, however many courses they took.")
     return Card("trained", _("People trained"), heading, note, chart, is_sample=row.is_sample)
 

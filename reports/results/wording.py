@@ -56,7 +56,7 @@ def direction(percent: Number) -> int:
 def moved(percent: Number) -> str:
     """“rose 10%”, “fell 31%” or “did not change”."""
     phrases = {1: _("rose %(percent)s"), -1: _("fell %(percent)s"), 0: _("did not change")}
-    return phrases[direction(percent)] % {"percent": whole_percent(abs(percent))}
+    return phrases[direction(percent)] % {"percent": whole_percent(abs(Fraction(percent)))}
 
 
 def firms(count: int) -> str:

@@ -141,7 +141,7 @@ def test_the_open_data_table_has_the_pages_figures(client, equal_sales):
     assert (later["local_sales_change"], later["local_sales_real_change"]) == ("0.00", "-31.00")
     assert (later["jobs_added"], later["worthwhile_agree"], later["worthwhile_firms"]) == (-10, 7, 10)
     assert (later["firms_reached"], later["members"], later["exports"], earlier["firms_reached"]) == (4, 10, None, None)
-    assert client.get("/open-data/results.csv").status_code == 200
+    assert b"14500000000" in client.get("/open-data/results.csv").getvalue()
 
 
 def test_the_comparison_of_years_leads_with_constant_prices(client):
