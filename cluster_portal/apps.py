@@ -13,6 +13,7 @@ class ClusterPortalConfig(AppConfig):
         from accounts import waiting
         from cluster_portal import data_review
         from core import modules
+        from core.admin import list_filters
         from filing import data_checks
         from filing.audit import labels
         from filing.services import seal_changes
@@ -21,6 +22,7 @@ class ClusterPortalConfig(AppConfig):
         clock.register(gettext_noop("seal the book of changes"), seal_changes)
         clock.register(gettext_noop("check stored records"), data_checks.scan_if_due)
         labels.REASONS.update({f"module {key}": module.title for key, module in modules.registered().items()})
+        list_filters.register()
         waiting.register(94, data_review.waiting_items)
 
 

@@ -25,6 +25,7 @@ from reports.pages.year import counts, decisions, downloads, known_note, plans_t
 from reports.pages.year_notices import notices_of
 from reports.pages.year_plans import reasons, year_chart
 from reports.reading import YearRows
+from core import modules
 
 FIRST = 3  # plans that a phone shows unfolded
 Block = dict[str, Any]
@@ -162,7 +163,7 @@ def firm_facts(firms: Block | None) -> Iterator[Block]:
         title = _("people employed in %(filed)s") % {"filed": firms["total"]["filed"]}
         note = firms["total"]["changes"].get("staff", "")
         yield fact("firms", firms["total"]["staff"], title, note, firms["url"], sample=firms["sample"])
-    elif firms:
+    elif firms and modules.is_on("surveys"):
         yield fact("firms", "—", _("people employed in member firms"), firms["too_few"], firms["url"], sample=None)
 
 

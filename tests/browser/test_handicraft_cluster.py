@@ -37,14 +37,13 @@ def describe_the_cluster(owner):
     owner.save()
 
 
-def add_the_weavers(facilitator):
-    facilitator.press("Add members")
+def add_the_weavers(owner):
+    owner.dashboard("Add members")
     for place, (name, mobile) in enumerate(WEAVERS.items(), 1):
-        facilitator.write("#id_name", name)
-        facilitator.write("#id_contact_phone", mobile)
-        facilitator.tick("label:has([name=channel][value=paper])")
-        facilitator.save(is_last=place == len(WEAVERS))
-    facilitator.press("Dashboard", "#nav-sidebar")
+        owner.write("#id_name", name)
+        owner.write("#id_contact_phone", mobile)
+        owner.tick("label:has([name=channel][value=paper])")
+        owner.save(is_last=place == len(WEAVERS))
 
 
 def finalise_the_report(facilitator):
@@ -86,8 +85,8 @@ def test_a_cluster_of_weavers_publishes_its_annual_report(visit):
     describe_the_cluster(owner)
     first_hour.seat_the_council(owner)
     first_hour.invite_colleagues(owner)
+    add_the_weavers(owner)
     facilitator = first_hour.accept_the_invitation(visit, "reza@example.org")
-    add_the_weavers(facilitator)
     first_hour.draft_the_plans(facilitator)
     first_hour.hold_the_meeting(facilitator)
     first_hour.start_the_year_and_report(facilitator)

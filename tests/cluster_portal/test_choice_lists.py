@@ -48,7 +48,7 @@ def test_an_added_type_reaches_forms_pages_and_the_api(office, client):
     assert "Weavers’ cooperative" in client.get("/en/council/institutions/").text
     assert "تعاونی" in client.get(f"/council/institutions/{key}/").text
     assert f'"{key}"' in client.get("/api/v1/institutions?kind=weavers_cooperative").text
-    assert client.get("/api/v1/institutions?kind=unknown").status_code == 400
+    assert client.get("/api/v1/institutions?kind=unknown").status_code == 422
     with pytest.raises(ValidationError):
         Institution(key="other", name="دیگر", kind="unknown").full_clean()
 
@@ -60,6 +60,9 @@ def test_a_retired_type_is_offered_only_to_the_record_that_has_it(office):
 
     assert "university" not in options(office.open("/en/admin/council/institution/add/"), "kind")
     assert "university" in options(office.open(f"/en/admin/council/institution/{university.pk}/change/"), "kind")
+    edit(office, INSTITUTIONS, {"row-network-is_offered": None})
+    filters = " ".join(office.open("/en/admin/council/institution/").links)
+    assert ("kind__exact=university " in filters, "kind__exact=network" in filters) == (True, False)
 
 
 def test_the_catalogue_filters_by_an_added_type(office):

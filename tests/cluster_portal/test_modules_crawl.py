@@ -8,8 +8,11 @@ from tests.addresses import address
 from tests.crawling import Drawing, Visitor
 from tests.test_access import ROLES, addresses, media, read_table, world  # noqa: F401  (the crawl's fixtures)
 
-# Records that cite a published page of a module as their evidence.
-CITING = ("reports:plan_detail", "council:decision_detail", "opendata:table_detail", "editions:*")
+# Records that cite a published page of a module as their evidence, and the list of what somebody already follows.
+CITING = (
+    *("reports:plan_detail", "reports:year_detail", "council:decision_detail", "opendata:table_detail", "editions:*"),
+    "notices:follow_mine",
+)
 READERS = {}  # by URL name: the roles that have read the page
 
 

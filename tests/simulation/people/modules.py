@@ -19,7 +19,7 @@ def rows_of(key):
 
 
 def belongs_to(module, path):
-    return module in modules.owners("urls", resolve(path.partition("?")[0]).view_name)
+    return path.startswith("/en/") and module in modules.owners("urls", resolve(path.partition("?")[0]).view_name)
 
 
 class ModuleActions:
