@@ -28,7 +28,7 @@ def test_an_unknown_address_gets_an_account_and_a_known_one_keeps_its_own(staff)
     assert (old.user, old.user.full_name) == (known, known.full_name)
     assert institutions_of(known) == [buyer.pk]
     lines = StateChange.objects.filter(model="council.institutionagent").values_list("object_key", "new", "by")
-    assert set(lines) == {(f"buyer/{row.user_id}", "representative appointed", staff.pk) for row in (new, old)}
+    assert set(lines) == {(f"buyer/{row.user_id}", "agent appointed", staff.pk) for row in (new, old)}
 
 
 def test_nobody_acts_twice_at_once_and_who_was_dismissed_may_come_again(staff):
@@ -40,7 +40,7 @@ def test_nobody_acts_twice_at_once_and_who_was_dismissed_may_come_again(staff):
     dismiss_agent(agent=agent, by=staff)
     dismiss_agent(agent=agent, by=staff)
     assert institutions_of(agent.user) == []
-    assert StateChange.objects.filter(new="representative removed").count() == 1
+    assert StateChange.objects.filter(new="agent dismissed").count() == 1
 
     appoint_agent(institution=buyer, contact="a@example.org", full_name="مینا", by=staff)
     assert institutions_of(agent.user) == [buyer.pk]

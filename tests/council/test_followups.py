@@ -210,7 +210,7 @@ def test_the_mail_is_in_the_language_of_its_reader_and_leads_to_the_desk(item):
 
     mail = Message.objects.get()
     assert (mail.subject, mail.language) == ("Action item: پیگیری آزمایشی", "en")
-    assert "Last day: 5 July 2024" in mail.body
+    assert "Deadline: 5 July 2024" in mail.body
     assert "https://portal.example/en/council/desk/" in mail.body
 
 

@@ -63,7 +63,7 @@ def test_the_decision_stays_as_it_is_and_a_row_of_its_own_takes_it_back(decision
     assert (revocation.reason, revocation.by) == (WHY, facilitator)
     assert list(Decision.objects.adopted()) == []
     lines = StateChange.objects.filter(object_key="1403/01-01").order_by("pk").values_list("old", "new", "why")
-    assert list(lines) == [("proposed", "adopted", ""), ("adopted", "withdrawn", WHY)]
+    assert list(lines) == [("proposed", "adopted", ""), ("adopted", "taken back", WHY)]
     assert ActionItem.objects.get(pk=follow_up.pk).state == "cancelled"
 
 

@@ -56,7 +56,7 @@ def test_published_editions_of_all_years_stand_there_the_newest_first(client, ye
         {
             "id": "tag:portal.example,2024:edition/1403/2",
             "title": "Final annual report 1403, version 2",
-            "summary": "A report was verified. · Figures for 20 March 2025 · "
+            "summary": "A report was verified. · Figures as of 20 March 2025 · "
             f"Published on 1 May 2025 by decision {numbers[second]} · SHA-256 {second}",
             "published": "2025-05-01T08:00:00+00:00",
             "updated": "2025-05-01T08:00:00+00:00",
@@ -65,7 +65,7 @@ def test_published_editions_of_all_years_stand_there_the_newest_first(client, ye
         {
             "id": "tag:portal.example,2024:sample-edition/1402/1",
             "title": "Sample: Final annual report 1402, version 1",
-            "summary": "Figures for 20 March 2025 · "
+            "summary": "Figures as of 20 March 2025 · "
             f"Published on 1 April 2025 by decision {numbers[sample]} · SHA-256 {sample}",
             "published": "2025-04-01T08:00:00+00:00",
             "updated": "2025-04-01T08:00:00+00:00",
@@ -74,7 +74,7 @@ def test_published_editions_of_all_years_stand_there_the_newest_first(client, ye
         {
             "id": "tag:portal.example,2024:edition/1403/1",
             "title": "Final annual report 1403, version 1 (superseded)",
-            "summary": "Figures for 20 March 2025 · "
+            "summary": "Figures as of 20 March 2025 · "
             f"Published on 1 March 2025 by decision {numbers[first]} · SHA-256 {first}",
             "published": "2025-03-01T08:00:00+00:00",
             "updated": "2025-05-01T08:00:00+00:00",

@@ -233,7 +233,7 @@ def test_what_is_behind_and_why_is_the_same_on_the_page_and_in_the_report():
         ("1", "قرارداد نبود (in Persian)", "پیگیری (in Persian)", "21 September 2024")
     ]
     assert [row[2:] for row in table["rows"]] == [
-        [["+", [persian_only("قرارداد نبود"), ["m", "report of 21 September 2024"]]], persian_only("پیگیری")]
+        [["+", [persian_only("قرارداد نبود"), ["m", "report dated 21 September 2024"]]], persian_only("پیگیری")]
     ]
 
 
@@ -248,7 +248,7 @@ def test_the_report_names_who_stands_behind_a_figure_and_what_was_said_about_it(
     assert "58.3technicalsupervisorverified·2024-07-01" in printed
     assert "Version1,inforcefrom15May2024bydecision1403/02-01" in printed
     assert "1403/02-02Sample15May2024Confidentialuntiltheendof1January2030." in printed
-    assert "Whatthiseditioncorrects" in printed
+    assert "Whatthisversioncorrects" in printed
     for mark in (files.sha256, build_here.PREVIOUS, build_here.SEAL, "/en/progress/check/"):
         assert mark in printed
 
@@ -395,6 +395,6 @@ def test_a_text_of_any_length_fits():
 def test_a_year_without_plans_has_all_files_too():
     empty = Files(build_here.nearly_empty())
 
-    assert "Thedocumentholdsnosumovertheyear" in empty.printed()
+    assert "Thereisnototalfortheyear" in empty.printed()
     assert [(row["edition"], row["sha256"]) for row in empty.listing()] == [("1403/edition/2", empty.sha256)]
     assert empty.sheet("Firms and jobs") == []

@@ -64,8 +64,8 @@ def test_charts_are_pictures_with_words_for_who_does_not_see_them():
     pictures = drawn(build_here.document()).each("wp:docPr")
 
     assert [picture.get("descr").split(",")[0] for picture in pictures] == [
-        "Planned 91.2",
-        "Plan timeline",
+        "Planned 91.2%",
+        "Plan timeline: each plan’s start and end dates and verified share",
     ]
 
 

@@ -80,8 +80,8 @@ def test_a_file_with_another_name_is_taken_under_its_true_one(name, content, rig
     ("name", "content", "cause"),
     [
         ("IMG_0412.jpg", HEIC, "HEIC"),
-        ("photo.jpg", WEBP, "format WEBP"),
-        ("scan.pdf", picture("TIFF"), "format TIF"),
+        ("photo.jpg", WEBP, "WEBP format"),
+        ("scan.pdf", picture("TIFF"), "TIF format"),
         ("film.mp4", b"\0\0\0\x18ftypmp42\0\0\0\0isommp42" + bytes(40), "recording"),
         ("all.zip", archive(("a.pdf", PDF)), "Extract"),
         ("letter.pages", archive(("Index/Document.iwa", "x")), "Export it to Word"),

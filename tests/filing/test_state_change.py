@@ -178,7 +178,7 @@ def test_the_book_names_objects_and_reasons_as_people_do(client, staff):
 
     assert shown[::-1] == [[key, why] for *_stored, key, why in said]
     found = {part.title: part.rows for part in client.get(reverse("admin:find"), {"q": "host"}).context["found"]}
-    assert plain_of(found["تغییرهای وضعیت"][0].title) == "نماینده نهاد شرکت میزبان · ۷: x"
+    assert plain_of(found["سابقه تغییرات"][0].title) == "نماینده نهاد شرکت میزبان · ۷: x"
 
 
 def plain_of(text):
