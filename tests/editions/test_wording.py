@@ -105,7 +105,9 @@ def test_partners_and_plans_have_their_names():
 
 
 def test_a_grade_says_what_it_is_of():
-    assert rows(lambda new: new["trainings"]["grades"].update({"5": 54})) == [("Responses rated 5 out of 5", "53", "54")]
+    assert rows(lambda new: new["trainings"]["grades"].update({"5": 54})) == [
+        ("Responses rated 5 out of 5", "53", "54")
+    ]
 
 
 def leaves(value, path=()):

@@ -8,6 +8,7 @@ from django.utils import timezone
 from council.models import Statement
 from ideas.models import Idea, IdeaCall
 from persian.jalali import format_day, today
+from persian.numbers import with_percent_sign
 from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms
@@ -104,7 +105,7 @@ def test_a_call_shows_its_days_weights_and_ideas(client):
 
     text = shown(page).text
     assert f"{format_day(call.opens_on)} تا {format_day(call.closes_on)}" in text
-    assert "اثرگذاری ۴۰ درصد هزینه ۱۰ درصد" in text
+    assert f"اثرگذاری {with_percent_sign('۴۰')} هزینه {with_percent_sign('۱۰')}" in text
     assert titles(page) == ["از این فراخوان"]
     assert f"/ideas/submit/?call={call.slug}" in page.text
     assert client.get("/ideas/calls/nothing/").status_code == 404

@@ -211,4 +211,4 @@ def test_every_page_says_my_account_whoever_looks(client, firm_a):
 def test_a_refusal_says_who_may_where_the_page_knows(client, firm_a):
     client.force_login(firm_a)
 
-    assert "دبیرخانه نمایندگان را معرفی می‌کند." in client.get("/market/needs/mine/").text
+    assert "You are not an officer of any network." in client.get("/en/handover/desk/").text

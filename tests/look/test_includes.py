@@ -95,7 +95,7 @@ def test_a_download_names_its_format_and_size():
 def test_a_second_saver_sees_both_values():
     page = drawn("version_conflict", rows=[("Title", "theirs <b>", "yours")], by="Sara")
 
-    assert "<bdi>Sara</bdi> saved this before you." in page
+    assert "<bdi>Sara</bdi> saved this while you were editing." in page
     assert (
         '<tr><th scope="row">Title</th><td><bdi>theirs &lt;b&gt;</bdi></td><td><b><bdi>yours</bdi></b></td></tr>'
         in page

@@ -197,7 +197,7 @@ def test_plans_of_what_is_over_stay(facilitator, state):
         lambda: services.unlink_plan(link=row.links.get(), by=facilitator),
         lambda: services.link_plan(finding=row, plan=build.plan(), by=facilitator),
     ):
-        assert ("Reopen first" in refusal(act)) == (state == State.CLOSED)
+        assert ("Reopen it first" in refusal(act)) == (state == State.CLOSED)
     assert row.links.count() == 1
 
 
@@ -221,7 +221,7 @@ def test_a_report_that_was_returned_closes_nothing(facilitator):
 def test_a_report_without_evidence_closes_nothing(facilitator):
     row, plan = make.addressed()
     for proof in ({"reading": make.reading(plan, evidence=False)}, {"entry": make.entry(plan, evidence=False)}):
-        assert "No evidence attached" in refusal(services.close_finding, finding=row, by=facilitator, **proof)
+        assert "has no evidence" in refusal(services.close_finding, finding=row, by=facilitator, **proof)
 
 
 def test_a_report_of_another_plan_closes_nothing(facilitator):
@@ -234,7 +234,7 @@ def test_a_report_of_another_plan_closes_nothing(facilitator):
 
 def test_a_report_from_before_the_finding_closes_nothing(facilitator):
     row, plan = make.addressed(identified_on=dt.date(2024, 9, 22))
-    assert "before the finding (22 September 2024)" in refusal(
+    assert "predates the finding (22 September 2024)" in refusal(
         services.close_finding, finding=row, by=facilitator, reading=make.reading(plan)
     )
 
