@@ -165,3 +165,20 @@ def test_applicants_who_heard_that_a_job_is_off_hear_nothing_of_its_last_day(job
     vacancies.ask_outcomes()
 
     assert sent() == []
+
+
+@pytest.mark.parametrize(
+    ("days_ago", "state", "is_told"), [(1, "active", True), (31, "suspended", True), (1, "suspended", False)]
+)
+def test_closing_an_expired_job_that_was_paused_tells_applicants_who_may_be_waiting(
+    job, firm, boss, sent, days_ago, state, is_told
+):
+    sent()
+    type(job).objects.update(last_day=today() - dt.timedelta(days=days_ago))
+    set_state(firm, "suspended")
+    sent()
+    set_state(firm, state)
+
+    vacancies.close_vacancy(vacancy=job, taken_on=0, from_course=0, by=boss)
+
+    assert sent() == [("applicant", "No longer available: Intern")] * is_told

@@ -108,7 +108,7 @@ def follow_membership(vacancy: Vacancy) -> None:
     keep(vacancy, "is_paused")
     if vacancy.last_day >= today():
         mark_revised(vacancy)
-    if vacancy.is_offered or (is_paused and vacancy.last_day >= today() - ASKED_FOR):
+    if vacancy.is_offered or is_announced_as_off(vacancy):
         notices.tell_applicants(vacancy, vacancy.applications.originals())
 
 
@@ -136,7 +136,8 @@ def close_and_tell(
     lock_hires()
     vacancy, people = lock_vacancy(vacancy), people or set()
     check_outcome(taken_on, from_course, len(people))
-    was_announced = vacancy.state == State.CLOSED or vacancy.is_paused
+    learners_know = vacancy.state == State.CLOSED or vacancy.is_paused
+    applicants_know = vacancy.state == State.CLOSED or is_announced_as_off(vacancy)
     hired = list(vacancy.applications.filter(pk__in=people, is_taken_on=False).values_list("pk", flat=True))
     old, vacancy.state = vacancy.state, State.CLOSED
     vacancy.taken_on, vacancy.from_course = taken_on, from_course
@@ -149,10 +150,16 @@ def close_and_tell(
         rows.update(is_taken_on=is_taken_on)
     record_change(vacancy, by=by, old=old, new=State.CLOSED, why=f"{taken_on}/{from_course}")
     publish_hires(closed_on=vacancy.closed_on, is_sample=vacancy.is_sample)
-    if not was_announced and vacancy.last_day >= today():
+    if not learners_know and vacancy.last_day >= today():
         mark_revised(vacancy)
     applicants = vacancy.applications.originals()
-    return vacancy, notices.tell_applicants(vacancy, applicants.filter(pk__in=hired) if was_announced else applicants)
+    return vacancy, notices.tell_applicants(vacancy, applicants.filter(pk__in=hired) if applicants_know else applicants)
+
+
+def is_announced_as_off(vacancy: Vacancy) -> bool:
+    """Not if its firm is back, which the scheduler may not have seen yet, or if it is too old for that message."""
+    is_recent = vacancy.last_day >= today() - ASKED_FOR
+    return vacancy.is_paused and is_recent and vacancy.firm.state != Firm.State.ACTIVE
 
 
 def check_outcome(taken_on: int, from_course: int, named: int) -> None:
