@@ -10,6 +10,7 @@ from typing import Annotated
 from django.conf import settings
 from django.http import Http404
 from django.http.request import QueryDict
+from django.shortcuts import redirect
 from ninja import NinjaAPI, Path, Query, Schema
 from ninja.errors import ValidationError
 from ninja.renderers import BaseRenderer
@@ -29,6 +30,7 @@ REFUSALS = ["400", "404", "405", "422"]  # ``problem`` makes them; ninja would k
 SCHEMAS = "#/components/schemas/"
 PHRASES = {  # Python's own differ from version to version
     "200": "OK",
+    "301": "Moved Permanently",
     "304": "Not Modified",
     "400": "Bad Request",
     "404": "Not Found",
@@ -133,14 +135,16 @@ def add_row(table, row):
     key_of = key_model(table)
 
     def one(request, key: Path[key_of]):
-        found = table.one([getattr(key, part.name) for part in table.key])
-        if found is None:
-            raise Http404
-        return found
+        parts = [getattr(key, part.name) for part in table.key]
+        if (found := table.one(parts)) is not None:
+            return found
+        if table.moved and (successor := table.moved(*parts)):
+            return redirect(f"api-v1:{table.name}-row", *successor, permanent=True)
+        raise Http404
 
     api.get(
         f"/{table.name}/" + "/".join(f"{{{part.name}}}" for part in table.key),
-        response={200: row, 304: None},
+        response={200: row, 304: None} | ({301: None} if table.moved else {}),
         operation_id=f"get_{table.name.replace('-', '_')}",
         summary=f"{table.title}: one row",
         description=table.about,

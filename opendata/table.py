@@ -87,7 +87,10 @@ class Computed:
 
 @dataclass(frozen=True)
 class Table:
-    """``name`` stands in addresses and never changes. ``page``: the name of the portal's page about it."""
+    """``name`` stands in addresses and never changes. ``page``: the name of the portal's page about it.
+
+    ``moved(*key)``: the key of the row that has taken the place of one that is gone, or None.
+    """
 
     name: str
     title: str
@@ -98,6 +101,7 @@ class Table:
     key: tuple[Part, ...] = ()
     page: str = ""
     notes: tuple[str, ...] = field(default=())
+    moved: Callable[..., tuple[Any, ...] | None] | None = None
 
     @property
     def is_stored(self):

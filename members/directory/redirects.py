@@ -11,17 +11,20 @@ from members.models import DirectoryEntry
 View = Callable[..., HttpResponse]
 
 
-def following_merges(view: View, url_name: str) -> View:
-    """Only to a listed member: a redirect must not tell that an unlisted one exists."""
+def successor_of(slug: str) -> tuple[str] | None:
+    """The slug of the record that was kept, if it is listed: a redirect must not tell that an unlisted one exists."""
+    return DirectoryEntry.objects.filter(firm__merged_records__slug=slug).values_list("slug").first()
 
+
+def following_merges(view: View, url_name: str) -> View:
     @wraps(view)
     def respond(request: HttpRequest, slug: str) -> HttpResponse:
         try:
             return view(request, slug=slug)
         except Http404:
-            entry = DirectoryEntry.objects.filter(firm__merged_records__slug=slug).first()
-            if entry is None:
+            successor = successor_of(slug)
+            if successor is None:
                 raise
-            return redirect(url_name, entry.slug, permanent=True)
+            return redirect(url_name, *successor, permanent=True)
 
     return respond

@@ -16,7 +16,10 @@ PRECEDENCE = (State.SUSPENDED, State.ACTIVE, State.APPLIED, State.MORE_INFORMATI
 
 @dataclass(frozen=True)
 class Details:
-    """``withdrawn``: consents that end, since a value comes from a record that did not agree to publish it."""
+    """``withdrawn``: consents that end.
+
+    Either a value comes from a record that did not agree to publish it, or only a record that has ended agreed.
+    """
 
     values: dict[str, Any]
     lists: dict[str, list[Any]]
@@ -37,6 +40,9 @@ def merged_details(first: Firm, second: Firm) -> Details:
         taken += [name] if lists[name] != own else []
     consents = dict.fromkeys(CONSENT_OF[name] for name in taken if name in CONSENT_OF)
     withdrawn = [name for name in consents if values[name] and not (second.is_listed and getattr(second, name))]
+    if first.state in (State.LEFT, State.REJECTED) and second.state not in (State.LEFT, State.REJECTED):
+        refused = [name for name in ("is_listed", *Firm.CONSENTS) if values[name] and not getattr(second, name)]
+        withdrawn = list(dict.fromkeys([*withdrawn, *refused]))
     return Details(values | dict.fromkeys(withdrawn, False), lists, withdrawn)
 
 

@@ -7,6 +7,7 @@ from actionplans.models import Verification
 from council.models import Meeting
 from market.models import Finding, FindingPlan
 from members.directory.asking import read_labels
+from members.directory.redirects import successor_of
 from members.directory.views import RESERVED
 from members.models import Capability, DirectoryEntry, Firm
 from opendata.fields import (
@@ -114,6 +115,7 @@ FIRMS = Table(
         before_all="", more=firm_rows, also=("section_keys", "capability_keys"),
     ),
     page="members:firm_list",
+    moved=successor_of,
 )  # fmt: skip
 
 

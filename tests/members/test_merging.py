@@ -125,6 +125,8 @@ def test_the_old_addresses_lead_to_the_record_that_was_kept(client, office, staf
 
     moved = client.get("/members/karun-co/")
     assert (moved.status_code, moved["Location"]) == (301, "/members/karun/")
+    row = client.get("/api/v1/firms/karun-co", follow=True)
+    assert (row.redirect_chain, row.json()["slug"]) == ([("/api/v1/firms/karun", 301)], "karun")
     assert client.get("/members/karun-co/write/")["Location"] == "/members/karun/write/"
     assert own.open(f"/members/desk/{duplicate.tracking_code}/people/").url.endswith(f"{keep.tracking_code}/people/")
     assert page_of(office, duplicate).url == page_of(office, keep).url
@@ -135,7 +137,7 @@ def test_the_old_addresses_lead_to_the_record_that_was_kept(client, office, staf
     merge(office, last, keep)
     assert client.get("/members/karun-co/")["Location"] == "/members/last/"
     leave_cluster(firm=last, by=staff)
-    assert client.get("/members/karun-co/").status_code == 404
+    assert [client.get(path).status_code for path in ("/members/karun-co/", "/api/v1/firms/karun-co")] == [404, 404]
 
 
 @pytest.mark.engines
@@ -244,6 +246,16 @@ def test_blanks_are_filled_but_nothing_that_the_duplicate_hid_becomes_public(off
 
     assert (keep.about, keep.city) == ("راز", "اهواز")
     assert list(DirectoryEntry.objects.values_list("firm", "about", "website")) == [(keep.pk, "", details["website"])]
+
+
+def test_the_consent_of_a_record_that_left_does_not_list_a_member_who_refuses_it_today(office, staff):
+    old = build_firms.producer("زهرا بافنده", is_listed=True, active_since=LONG_AGO)
+    leave_cluster(firm=old, by=staff)
+    new = build_firms.producer("زهرا بافنده", is_listed=False, active_since=today())
+
+    merge(office, old, new)
+
+    assert (old.state, old.is_listed, DirectoryEntry.objects.exists()) == ("active", False, False)
 
 
 def test_an_old_record_that_left_takes_over_the_membership_with_the_gap_between(office, staff, keep):

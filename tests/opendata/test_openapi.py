@@ -42,7 +42,8 @@ def test_it_is_openapi_3_1_and_documents_each_answer():
     assert document["info"]["license"]["name"] == "CC BY 4.0"
     for path, operations in document["paths"].items():
         assert list(operations) == ["get"], path
-        assert set(operations["get"]["responses"]) == {"200", "304", "400", "404", "405", "422"}, path
+        moved = {"301"} if path.endswith("/firms/{slug}") else set()
+        assert set(operations["get"]["responses"]) == {"200", "304", "400", "404", "405", "422"} | moved, path
 
 
 def test_every_field_has_a_meaning_an_example_of_its_own_kind_and_a_rule_that_exists():
