@@ -35,7 +35,13 @@ OPEN_ROWS = {
     "ideas.IdeaScore": Q(is_final=True) | Q(given_at__isnull=True),
 }
 # Their pages promise that only the firm reads them, so whoever orders an export does not.
-PRIVATE = {"members.Enquiry", "members.EnquiryReply", "trainings.Application", "trainings.ApplicationReply"}
+PRIVATE = {
+    "members.Enquiry",
+    "members.EnquiryReply",
+    "members.VerdictBallot",
+    "trainings.Application",
+    "trainings.ApplicationReply",
+}
 KNOWN = {"post.Message": {"secret_until"}}  # a time; the codes themselves are left out, see ``rows_of``
 
 

@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from filing.models import StateChange
+from handover.pack.writing import table_lines
 from members.models import FirmReturn, ReturnRound, VerdictBallot
 from members.services.merging import merge_firms
 from members.services.returns import close_round
@@ -131,3 +132,10 @@ def test_a_merged_firm_is_not_counted_again(staff):
 
     ballot = VerdictBallot.objects.get(firm=keep)
     assert (ballot.pending, ballot.counted) == ({}, ["heard"])
+
+
+def test_the_export_of_the_portal_holds_no_answer_that_waits_to_be_counted():
+    answer("disagree")
+
+    assert VerdictBallot.objects.get().pending == {"heard": "disagree"}
+    assert list(table_lines(VerdictBallot, lambda _rows: None)) == []
