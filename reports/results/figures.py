@@ -7,11 +7,11 @@ from fractions import Fraction
 from typing import Any
 
 from django.db.models import Q
+from django.db.models.functions import Coalesce
 
 from council.models import ProgramYear
 from members.aggregates import Sums, shown_growth
-from members.models import Firm, FirmReview
-from members.models.firm import was_member_on
+from members.models import Firm, FirmReview, MembershipGap
 from members.snapshots import snapshot_of
 from members.verdict import Tally, tallies
 from persian.jalali import today
@@ -112,9 +112,11 @@ def survey_of(year: ProgramYear, years: list[ProgramYear]) -> Survey | None:
 
 def _members(year: ProgramYear, day: dt.date) -> dict[int, bool]:
     """Whether each is sample data, for the firms that were members in the year up to that day, even if they left."""
-    left = FirmReview.objects.filter(act=FirmReview.Act.LEFT, at__date__gte=year.start).values("firm")
-    stayed = Q(state__in=Firm.MEMBER_STATES) & was_member_on(day)
-    firms = Firm.objects.filter(stayed | Q(pk__in=left), active_since__lte=day).exclude(state=Firm.State.MERGED)
+    endings = FirmReview.objects.filter(act=FirmReview.Act.LEFT, at__date__gte=year.start)
+    left_later = endings.values(record=Coalesce("firm__merged_into", "firm"))
+    away = MembershipGap.objects.filter(left_on__lt=year.start, rejoined_on__gt=day).values("firm")
+    firms = Firm.objects.filter(Q(state__in=Firm.MEMBER_STATES) | Q(pk__in=left_later), active_since__lte=day)
+    firms = firms.exclude(pk__in=away)
     return dict(firms.order_by().values_list("pk", "is_sample"))
 
 

@@ -1,10 +1,17 @@
 """The results page states what the public sums show, bad news too, and invents nothing."""
 
+import datetime as dt
+
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from council.services.modules import switch_modules
 from filing.models import StateChange
+from members.models import Firm, FirmReview, MembershipGap
+from members.services.leaving import leave_cluster
+from members.services.merging import merge_firms
+from persian.jalali import today
 from reports.loading import remove_sample
 from reports.models import PriceIndex
 from tests import build
@@ -106,6 +113,21 @@ def test_firms_reached_are_counted_once_among_the_years_members(client):
     visit(1403, firms[:3] + firms[:1])
 
     assert headings(client) == {"reach": "The cluster reached 75% of its members in 2024/25"}
+
+
+def test_a_years_members_follow_gaps_and_merges(client, staff):
+    reached, away, merged, duplicate = members(4)
+    year = build.year(1403)
+    visit(1403, [reached])
+    MembershipGap.objects.create(firm=away, left_on=year.start - dt.timedelta(days=9), rejoined_on=today())
+    leave_cluster(firm=away, by=staff)
+    assert client.get("/api/v1/results").json()["rows"][0]["members"] == 3
+
+    Firm.objects.filter(pk=merged.pk).update(state="left")
+    FirmReview.objects.create(firm=merged, round=1, act="left", at=timezone.now() - dt.timedelta(days=1500))
+    leave_cluster(firm=duplicate, by=staff)
+    merge_firms(keep=merged, duplicate=duplicate, by=staff)
+    assert headings(client) == {"reach": "The cluster reached 50% of its members in 2024/25"}
 
 
 def test_an_empty_portal_and_a_survey_of_four_show_no_figures(client):
