@@ -85,6 +85,7 @@ class YearTotals:
     schedule: FeeSchedule
     members: int = 0
     payers: int = 0
+    not_paid_in_full: int = 0
     charged: int = 0
     paid: int = 0
     waived: int = 0
@@ -93,6 +94,11 @@ class YearTotals:
     @property
     def is_public(self) -> bool:
         return self.payers >= FEWEST_PAYERS
+
+    @property
+    def is_charged_public(self) -> bool:
+        """Charged less received is the arrears and waivers of those who have not paid in full."""
+        return self.is_public and not 0 < self.not_paid_in_full < FEWEST_PAYERS
 
 
 def year_totals() -> list[YearTotals]:
@@ -103,6 +109,7 @@ def year_totals() -> list[YearTotals]:
         year = totals[schedule]
         year.members += 1
         year.payers += paid > 0
+        year.not_paid_in_full += paid < fee
         year.charged += fee
         year.paid += paid
         year.waived += waived

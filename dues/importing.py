@@ -1,6 +1,6 @@
 """Payments of dues from a spreadsheet, through the shared import wizard."""
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
@@ -13,6 +13,7 @@ from dues.balances import accounts_of
 from dues.models import Charge, Payment
 from dues.services import record_payment, reverse_payment
 from dues.services.payments import check_payment
+from dues.services.receipts import is_same_transfer
 from filing.models import ImportBatch
 from members.models import Firm
 from persian.contacts import mobile_of
@@ -95,12 +96,9 @@ class DuesPayments(Records):
         self.by, self.amounts = by, Amounts(sheets, "amount", checked, answers)
         self.accounts = {(str(one.subject.firm_id), one.subject.schedule.year): one for one in accounts}
         self.names, self.choices = members_by_name(firms), tuple((str(firm.pk), str(firm)) for firm in firms)
-        self.recorded: Counter[tuple[Any, ...]] = Counter(
-            (one.subject.pk, payment.amount, payment.paid_on)
-            for one in accounts
-            for payment in one.counting
-            if not payment.is_waiver
-        )
+        self.recorded: dict[str, list[tuple[int, Payment]]] = defaultdict(list)
+        for (member, year), account in self.accounts.items():
+            self.recorded[member] += [(year, payment) for payment in account.counting if not payment.is_waiver]
 
     def questions(self) -> tuple[Missing, ...]:
         return (Missing("paid_on", _("Paid on"), hint=_("A Jalali date, such as 1403/06/31.")),)
@@ -126,15 +124,22 @@ class DuesPayments(Records):
         if not year:
             line.refuse("paid_on", _("Enter the date of the payment."))
             raise PassedOver
+        payment = Payment(amount=amount, paid_on=day, reference=line.text("reference"))  # ``validate`` checks them
+        if self.take_recorded(member, payment, year if line.text("year") else None):
+            raise PassedOver(_("This payment is already recorded."))
         if (member, year) not in self.accounts:
             line.refuse("member", _("This member has no dues for %(year)s.") % {"year": localised(year)})
             raise PassedOver
-        charge = self.accounts[member, year].subject
-        if self.recorded[charge.pk, amount, day] > 0:
-            self.recorded[charge.pk, amount, day] -= 1
-            raise PassedOver(_("A payment of this amount is already recorded for this member and date."))
-        facts = {"amount": amount, "paid_on": day}  # ``validate`` refuses what is missing
-        return Payment(charge=charge, reference=line.text("reference"), **facts)
+        payment.charge = self.accounts[member, year].subject
+        return payment
+
+    def take_recorded(self, member: str, payment: Payment, year: int | None) -> bool:
+        """Each recorded payment stands for one row. A row without a year may have paid any year's dues."""
+        for its_year, other in self.recorded[member]:
+            if year in (None, its_year) and other.amount == payment.amount and is_same_transfer(payment, other):
+                self.recorded[member].remove((its_year, other))
+                return True
+        return False
 
     def finish(self) -> None:
         self.amounts.finish()

@@ -18,6 +18,7 @@ from dues import services
 from dues.balances import OWES_COURSE_FEE, Account, Subject, account_of, accounts_of
 from dues.forms import PaymentForm, ReasonForm, WaiverForm
 from dues.models import Charge, Payment, Receipt, sum_of
+from dues.services.payments import may_waive
 from persian.jalali import today
 from trainings.models import Course, Enrolment
 
@@ -79,12 +80,12 @@ class AccountPage:
     def respond(self, **context: Any) -> HttpResponse:
         if self.request.method == "POST" and self.act():
             return redirect(self.request.path)
-        is_owed = self.account.balance > 0
+        is_owed, is_other = self.account.balance > 0, may_waive(self.account.subject, self.request.user)
         context |= {
             "account": self.account,
             "may_record": bool(self.actions),
             "pay_form": self.form("pay", is_possible=is_owed),
-            "waiver_form": self.form("waive", is_possible=is_owed),
+            "waiver_form": self.form("waive", is_possible=is_owed and is_other),
             "payments": [
                 (one, self.form(f"reverse{one.pk}", is_possible=not one.is_reversed)) for one in self.account.payments
             ],

@@ -11,6 +11,7 @@ from dues import notifications
 from dues.balances import Account, Subject, account_of
 from dues.models import Charge, Payment, Reversal
 from filing.services import record_change
+from members.recipients import represents
 from persian import clock
 from persian.jalali import today
 from persian.numbers import rial
@@ -66,9 +67,16 @@ def required_reason(text: str) -> str:
     raise ValidationError({"reason": _("Give a reason.")})
 
 
+def may_waive(subject: Subject, user: Any) -> bool:
+    """A treasurer is usually a member too. Payments can be checked against the bank's statement; waivers cannot."""
+    return not (isinstance(subject, Charge) and represents(user, subject.firm_id))
+
+
 @transaction.atomic
 def waive(*, subject: Subject, amount: int, reason: str, by: Any) -> Payment:
     """Reduce the balance without a payment."""
+    if not may_waive(locked_account(subject).subject, by):
+        raise ValidationError(_("You represent this member, so someone else must waive its dues."))
     return add_payment(subject, is_waiver=True, amount=amount, paid_on=today(), reason=required_reason(reason), by=by)
 
 

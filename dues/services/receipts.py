@@ -20,7 +20,7 @@ from persian.numbers import rial
 State = Receipt.State
 
 
-def is_same_transfer(one: Receipt, other: Receipt | Payment) -> bool:
+def is_same_transfer(one: Receipt | Payment, other: Receipt | Payment) -> bool:
     """The bank reference decides where both have one; otherwise the amount and the date do."""
     if one.reference and other.reference:
         return same_reference(one.reference, other.reference)

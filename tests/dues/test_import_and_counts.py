@@ -37,6 +37,24 @@ def test_payments_come_in_by_name_or_identifier_once_and_can_be_undone(treasurer
     assert account_of(charge).paid == 0
 
 
+def test_a_statement_does_not_count_again_what_was_recorded_for_last_years_dues(treasurer, firm, charge):
+    build_dues.fees(1403)
+    build_dues.pay(build_dues.charge_of(firm, 1403), 500_000)
+    rows = [["کارون", None, 50_000, "1404/01/20"], ["کارون", None, 1000, "1404/01/20"]]
+
+    go_on(treasurer, send(treasurer, reverse(IMPORT), xlsx([HEADS, *rows])))
+
+    assert account_of(charge).paid == 10_000
+
+
+def test_an_equal_transfer_on_the_same_day_with_another_reference_is_imported(treasurer, charge):
+    build_dues.pay(charge, 500_000, reference="11")
+
+    go_on(treasurer, send(treasurer, reverse(IMPORT), xlsx([HEADS, ["کارون", None, 50_000, "1404/01/20", "12"]])))
+
+    assert account_of(charge).paid == 1_000_000
+
+
 def test_rows_that_together_exceed_the_fee_or_name_another_year_are_refused(treasurer, charge):
     too_much = [["کارون", None, 150_000, f"1404/01/1{day}"] for day in (0, 1)]
 

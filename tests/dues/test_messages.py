@@ -8,11 +8,13 @@ from dues import services
 from dues.models import FeeSchedule
 from dues.notifications import send_reminders
 from members.models import Firm
+from members.services.merging import merge_firms
 from persian.jalali import to_gregorian, today
 from post.delivery import deliver_due
 from post.models import Message
 from tests import build
 from tests.dues import build_dues
+from tests.members import build_firms
 
 
 def reminders():
@@ -76,3 +78,15 @@ def test_a_queued_reminder_is_dropped_when_the_member_pays(charge, go_to):
     build_dues.pay(charge, 2_000_000, paid_on=dt.date(2025, 4, 1))
 
     assert delivered() == []
+
+
+def test_a_merge_does_not_start_the_reminders_again(firm, charge, go_to, staff):
+    go_to(7, 1)
+    assert reminders() == 1
+    second = build_firms.firm(active_since=today())
+    services.charge_new_members()
+
+    merge_firms(keep=second, duplicate=firm, by=staff)
+    go_to(9, 10)
+
+    assert reminders() == 1

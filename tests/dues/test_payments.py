@@ -103,6 +103,15 @@ def test_a_wrong_payment_is_refused_at_its_field(treasurer, charge, fields, wron
     assert (errors(response), Payment.objects.count()) == ([wrong], 1)
 
 
+def test_a_treasurer_cannot_waive_the_dues_of_their_own_firm(treasurer, firm, charge):
+    assert treasurer.get(page_of(charge)).context["waiver_form"] is not None
+    build_firms.representative(firm, treasurer.user)
+
+    assert treasurer.get(page_of(charge)).context["waiver_form"] is None
+    response = act(treasurer, page_of(charge), "waive", amount="5", reason="خودم")
+    assert (errors(response), "باید شخص دیگری" in response.text, balance(charge)) == (["__all__"], True, 2_000_000)
+
+
 def test_a_payment_typed_while_somebody_else_settled_the_account_is_not_lost(treasurer, charge):
     build_dues.pay(charge, 2_000_000)
 
@@ -196,6 +205,18 @@ def test_the_public_sees_totals_from_five_payers_on_and_no_name(client, firm):
     build_dues.pay(build_dues.charge_of(firm), 1_100_000)
     page = client.get("/en/dues/").text
     assert ("5,500,000" in page, "5 of 6 members" in page, firm.name in page) == (True, True, False)
+
+
+def test_the_public_page_does_not_state_what_a_single_member_owes(client, firm):
+    others = [build_firms.firm(active_since=EARLY) for _number in range(5)]
+    build_dues.fees(1404)
+    for payer in others:
+        build_dues.pay(build_dues.charge_of(payer), 2_000_000)
+    page = client.get("/en/dues/").text
+    assert ("10,000,000" in page, "12,000,000" in page) == (True, False)
+
+    build_dues.pay(build_dues.charge_of(firm), 2_000_000)
+    assert client.get("/en/dues/").text.count("12,000,000") == 2
 
 
 def test_merged_records_owe_the_fee_once_and_keep_both_payments(firm, staff, member):
