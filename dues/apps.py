@@ -10,11 +10,12 @@ class DuesConfig(AppConfig):
     def ready(self) -> None:
         from accounts import waiting
         from actionplans import measures
-        from dues import merging, notifications, panels, services
+        from dues import erasing, merging, notifications, panels, services
         from dues.measures import MEASURES
         from dues.models import Receipt
         from filing import access
         from members.desk import export
+        from members.services.erasure import register_eraser
         from members.staff import registry
         from members.start import firms_on_start
         from post.tasks import clock
@@ -31,3 +32,4 @@ class DuesConfig(AppConfig):
         for measure in MEASURES:
             measures.register(measure)
         merging.register_rules()
+        register_eraser(erasing.erase_receipts)

@@ -47,7 +47,7 @@ def notify(charge: Charge, about: Any, kind: Any, sentence: Callable[[], str], s
                 kind=kind,
                 about=about,
                 owner=person.user,
-                facts={"charge": charge.pk, "balance": balance},
+                facts={"firm": charge.firm_id, "charge": charge.pk, "balance": balance},
             )
 
 

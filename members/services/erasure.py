@@ -1,12 +1,15 @@
 """Erasing an individual producer, whose record is personal data. What it reported stays, under a number."""
 
+import json
 from collections.abc import Callable
 from typing import Any
 
 from django.conf import settings
+from django.contrib.admin.models import LogEntry
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import F, Q
+from django.db.models import F, Q, Value
+from django.db.models.functions import Replace
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
@@ -52,7 +55,8 @@ def erased_slug(firm: Firm) -> str:
 
 def is_erasable(firm: Firm) -> bool:
     """A member's membership is ended first, so that nobody is erased by one mistaken click."""
-    return firm.is_producer and firm.state in (State.LEFT, State.REJECTED) and firm.slug != erased_slug(firm)
+    is_erased = firm.slug == erased_slug(firm) and not firm.contact_phone  # staff may have entered details again
+    return firm.is_producer and firm.state in (State.LEFT, State.REJECTED) and not is_erased
 
 
 @transaction.atomic
@@ -86,6 +90,7 @@ def erase_record(firm: Firm, *, by: Any = None) -> None:
         name = _("Removed producer %(number)s") % {"number": localised(firm.pk)}
     values = {field: firm_field(field).get_default() for field in BLANKED}
     values |= {"name": name, "sort_text": sort_key(name), "match_key": "", "match_key_en": "", "is_listed": False}
+    _rename_in_admin_log(records, name)
     logos = logos_of(records)
     for record in records:
         own = values | {"logo": None, "slug": erased_slug(record)}
@@ -106,3 +111,11 @@ def _erase_messages(records: list[Firm]) -> None:
     addresses = {address for email, phone in contacts for address in (email, mobile_of(phone))}
     blank_letters(Message.objects.filter(about))
     Message.objects.filter(about, to__in=addresses).update(to=f"removed-producer-{ids[0]}@removed.invalid")
+
+
+def _rename_in_admin_log(records: list[Firm], name: str) -> None:
+    """A network's history names, as JSON strings, the members that were added to it or removed."""
+    entries = LogEntry.objects.filter(content_type__app_label="members", content_type__model="network")
+    versions = Firm.history.filter(id__in=[record.pk for record in records]).values_list("name", "name_en")
+    for old in {text for pair in versions for text in pair if text}:
+        entries.update(change_message=Replace("change_message", Value(json.dumps(old)), Value(json.dumps(name))))

@@ -3,11 +3,14 @@
 import datetime as dt
 
 from django.core import mail
+from django.core.files.uploadedfile import SimpleUploadedFile
 
 from dues import services
+from dues.balances import account_of
 from dues.models import FeeSchedule
 from dues.notifications import send_reminders
 from members.models import Firm
+from members.services.erasure import erase_record
 from members.services.merging import merge_firms
 from persian.jalali import to_gregorian, today
 from post.delivery import deliver_due
@@ -15,6 +18,8 @@ from post.models import Message
 from tests import build
 from tests.dues import build_dues
 from tests.members import build_firms
+from tests.papers import PDF
+from tests.simulation.people.erasure import all_rows
 
 
 def reminders():
@@ -90,3 +95,18 @@ def test_a_merge_does_not_start_the_reminders_again(firm, charge, go_to, staff):
     go_to(9, 10)
 
     assert reminders() == 1
+
+
+def test_erasing_a_producer_removes_its_receipts_and_messages_but_not_the_money(firm, staff):
+    producer = build_firms.producer("Zahra Weaver", contact_email="zahra@example.org", active_since=firm.active_since)
+    build_dues.fees(1404)
+    charge = build_dues.charge_of(producer)
+    build_dues.pay(charge, 1000)
+    upload = SimpleUploadedFile("Zahra.pdf", PDF)
+    services.send_receipt(charge=charge, amount=5, paid_on=today(), reference="Zahra-7", upload=upload, by=staff)
+    assert Message.objects.filter(to="zahra@example.org").exists()
+
+    erase_record(producer)
+
+    assert [key for key, text in all_rows().items() if "zahra" in text.lower()] == []
+    assert account_of(charge).paid == 1000

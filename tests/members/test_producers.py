@@ -9,10 +9,11 @@ from django.db import connection
 
 from accounts.personal_data import pseudonymise_user
 from council.models import Cluster
-from members.models import DirectoryEntry, Firm, FirmReview
+from members.models import DirectoryEntry, Firm, FirmReview, Network
 from members.notices.returns import remind
 from members.services import imports
 from members.services.duplicates import possible_duplicates
+from members.services.erasure import erase_record
 from members.services.leaving import leave_cluster
 from members.services.staff_entry import invite_contact
 from persian.jalali import today
@@ -215,6 +216,33 @@ def test_staff_erase_a_former_producer_who_has_no_account(staff):
     office.open(address).form("name").submit({"name": "زهرا بافنده"}).accepted()
 
     assert traces("زهرا", "Zahra", "zahra", "9131112233", "نرگس") == []
+
+
+def test_an_erased_producer_is_not_named_in_a_networks_history(staff):
+    office, firm = browser_of(staff), build_firms.producer("Zahra Weaver")
+    network = Network.objects.create(key="weavers", name="بافندگان", kind="inclusive", legal_form="association")
+    page = url("admin:members_network_change", network.pk)
+    form = office.open(page).form("name")
+    prefix = office.open(page).response.context["inline_admin_formsets"][0].formset.prefix
+    row = {f"{prefix}-TOTAL_FORMS": 1, f"{prefix}-0-firm": firm.pk, f"{prefix}-0-joined_on": "2024-06-01"}
+    form.submit(row).accepted()
+    assert "Zahra Weaver" in office.open(url("admin:members_network_history", network.pk)).text
+
+    erase_record(firm)
+
+    assert traces("Zahra") == []
+
+
+def test_details_that_were_entered_after_an_erasure_can_be_erased_too(staff):
+    office, firm = browser_of(staff), build_firms.producer("زهرا بافنده")
+    address = url("admin:members_firm_action", firm.pk, "erase")
+    erase_record(firm)
+    assert office.get(address).status == 409
+
+    edit(office, firm, name="زهرا بافنده", contact_phone="09131112233").accepted()
+    office.open(address).form("name").submit({"name": "زهرا بافنده"}).accepted()
+
+    assert traces("زهرا", "9131112233") == []
 
 
 def test_erasing_an_account_erases_the_producer_of_that_name_and_no_other(administrator):
