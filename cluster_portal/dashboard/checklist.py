@@ -102,7 +102,10 @@ STEPS = [
         _("Add your members"),
         _("The companies and individual producers of your cluster."),
         lambda: Firm.objects.active().exists(),
-        [adding(_("Add members"), "members.firm"), adding(_("Import members"), "members.importjob")],
+        [
+            view(_("Add members"), "admin:members_firm_add", "members.add_firm"),
+            adding(_("Import members"), "members.importjob"),
+        ],
         "admin:members_firm_changelist",
         roles.FACILITATOR,
     ),

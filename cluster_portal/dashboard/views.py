@@ -14,11 +14,11 @@ from cluster_portal.dashboard.checklist import HIDDEN, Checklist, checklist_for
 from cluster_portal.dashboard.meetings import meeting_card
 from cluster_portal.dashboard.recent import recent_actions
 from cluster_portal.dashboard.years import budget_of, year_summaries
-from cluster_portal.menu.items import adding, view
+from cluster_portal.menu.items import view
 from cluster_portal.menu.sidebar import Menu
 from core.admin.pages import read_or_write
 
-ADD_MEMBER = adding(_("Add member"), "members.firm")
+ADD_MEMBER = view(_("Add member"), "admin:members_firm_add", "members.add_firm")
 DAILY_WORK = [
     view(_("Record progress"), "admin:actionplans_progress_desk", "actionplans.record_progress"),
     view(pgettext_lazy("actionplans", "Verification"), "admin:actionplans_verify_desk", "actionplans.verify_progress"),
