@@ -84,7 +84,7 @@ class Seats(Records):
     def questions(self) -> tuple[Missing, ...]:
         return (
             Missing("role", _("Role in the council"), tuple(Seat.Role.choices)),
-            Missing("valid_from", _("From day"), hint=_("A Jalali date, such as 1403/06/31.")),
+            Missing("valid_from", _("Start date"), hint=_("A Jalali date, such as 1403/06/31.")),
         )
 
     def read(self, line: Line) -> Seat:

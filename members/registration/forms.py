@@ -108,7 +108,7 @@ class WhoForm(StepForm):
     )
     guild = NormalisedCharField(label=_("Guild union"), max_length=120, required=False, widget=box())
     name = NormalisedCharField(
-        label=_("Name of the firm"),
+        label=_("Firm name"),
         help_text=_("As registered, or as shown on the licence."),
         max_length=160,
         widget=box(autocomplete="organization"),
@@ -117,7 +117,7 @@ class WhoForm(StepForm):
         label=_("Name in English"), max_length=160, required=False, widget=box(dir="ltr", lang="en")
     )
     founded = JalaliYearField(
-        label=_("Founded in year"),
+        label=_("Year founded"),
         help_text=_("Four digits, such as 1395."),
         required=False,
         min_value=OLDEST,
@@ -285,7 +285,7 @@ class PublicForm(StepForm):
         widget=forms.CheckboxSelectMultiple,
     )
     public_phone = PhoneField(
-        label=_("Telephone for customers"),
+        label=_("Customer phone number"),
         help_text=_(
             "This number will be public, so enter it only if anyone may call it. Otherwise, people can message you "
             "through the portal."

@@ -46,7 +46,7 @@ FIELDS = (
     whole("asked", gettext_noop("The number of firms surveyed."), 55, **UNKNOWN),
     whole("responded", gettext_noop("The number of firms in the published survey totals."), 50, **HIDDEN),
     whole("staff", gettext_noop("People employed in those firms."), 854, **HIDDEN),
-    whole("women", gettext_noop("Women among them."), 333, **HIDDEN),
+    whole("women", gettext_noop("How many of them are women."), 333, **HIDDEN),
     whole("jobs_added", gettext_noop("Jobs added since the year before, in the same firms."), 84, **HIDDEN),
     *(field for name in AMOUNTS for field in amount_fields(name)),
     decimal("price_index", gettext_noop("The year’s price index."), "145.00", **UNKNOWN),

@@ -141,9 +141,7 @@ def sections(found, return_round, words):
     rows = return_round.sections
     return [
         (
-            _("without a section")
-            if key == NO_SECTION
-            else words.name(rows[str(key)]["name"], rows[str(key)]["name_en"]),
+            _("no sector") if key == NO_SECTION else words.name(rows[str(key)]["name"], rows[str(key)]["name_en"]),
             sums,
         )
         for key, sums in found.sections.items()

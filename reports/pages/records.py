@@ -60,7 +60,7 @@ def recorded(row, people, words):
 def notes(entry, words):
     """What else the report says, each with its word."""
     pairs = [
-        (_("Why it fell"), entry.fall_reason, ""),
+        (_("Reason for the decrease"), entry.fall_reason, ""),
         (_("Obstacle"), entry.obstacle, entry.obstacle_en),
         (_("Corrective action"), entry.corrective_action, entry.corrective_action_en),
     ]
