@@ -23,7 +23,7 @@ ROLES = {
     "supervisor": (_("Technical supervisor"), _("Verifies reported progress, or returns it.")),
     "staff": (_("Council staff"), _("Confirms minutes, admits members and closes the year.")),
     "council": (_("Council member"), _("Answers invitations, comments on proposals and votes.")),
-    "firm": (_("Member firm"), _("Keeps its profile, bids on tenders and answers the annual survey.")),
+    "firm": (_("Member firm"), _("Maintains its profile, bids on tenders and answers the annual survey.")),
     "buyer": (_("Buyer"), _("Publishes tenders and chooses among the bids.")),
     "admin": (_("Administrator"), _("Manages accounts, roles and backups.")),
 }

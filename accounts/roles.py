@@ -25,8 +25,8 @@ ADMIN_ROLES = (FACILITATOR, SUPERVISOR, STAFF, COUNCIL_MEMBER, ADMINISTRATOR, TR
 DESCRIPTIONS = {
     FACILITATOR: _("Drafts plans, runs meetings and reports progress."),
     SUPERVISOR: _("Verifies the progress that others report."),
-    STAFF: _("Does what a facilitator does, and also approves members and manages seats and voting rules."),
-    COUNCIL_MEMBER: _("Reads the council’s drafts and confidential papers, and scores ideas."),
+    STAFF: _("Has a facilitator’s permissions, and also approves members and manages seats and voting rules."),
+    COUNCIL_MEMBER: _("Reads the council’s drafts and confidential documents, and scores ideas."),
     ADMINISTRATOR: _("Manages users and their roles."),
     TREASURER: _("Sets the network’s dues and records payments."),
     FIRM_REPRESENTATIVE: _("Manages a member’s own profile. Has no access to the admin."),

@@ -111,7 +111,7 @@ class SalesBandsForm(forms.Form):
     template = "admin/lists/sales_bands.html"
     limits = forms.CharField(
         label=gettext_lazy("Limits between the bands, in rials"),
-        help_text=gettext_lazy("One amount on each line. Earlier responses keep the band that was chosen."),
+        help_text=gettext_lazy("Enter one amount per line. Earlier responses keep the band that was chosen."),
         widget=forms.Textarea({"rows": 6, "dir": "ltr"}),
         max_length=500,
     )

@@ -82,7 +82,7 @@ def register_rules() -> None:
             settle=withdraw_other,
             subject=subject_of_bids,
             describe=describe_bid,
-            outcome=gettext_lazy("One bid stands. A decision that the buyer has made does not change."),
+            outcome=gettext_lazy("Only one bid is kept. Any decision the buyer has made is unaffected."),
             is_confidential=True,
             note=SEALED,
         ),

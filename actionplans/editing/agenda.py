@@ -48,7 +48,7 @@ class AgendaForm(forms.Form):
             label=_("Add to the agenda of"),
             choices=choices,
             help_text=_("The decision is drafted for you."),
-            error_messages={"invalid_choice": _("That meeting takes no more proposals. Choose another one.")},
+            error_messages={"invalid_choice": _("That meeting is closed to new proposals. Choose another one.")},
         )
 
     def clean(self) -> dict[str, Any]:

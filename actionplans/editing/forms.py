@@ -171,7 +171,10 @@ class RowForm(forms.Form):
         if self.mode in (Mode.DETAILS, Mode.CORRECTIONS):
             for name in CORRECTABLE & set(cleaned) & set(self.changed_data):
                 if not is_translation(name, self.row[name]) and not is_typo(self.row[name], cleaned[name]):
-                    self.add_error(name, _("Only a few letters can be corrected here, and no number or negation."))
+                    self.add_error(
+                        name,
+                        _("Only small typos can be corrected here. Numbers and words such as “not” cannot be changed."),
+                    )
         return cleaned
 
     def check_dates(self, cleaned: dict[str, Any]) -> None:

@@ -86,7 +86,7 @@ def plan_edit(request: HttpRequest, pk: int) -> HttpResponse:
     for _attempt in range(TRIES):
         with suppress(RowChanged):
             return edit(request, pk)
-    return closed_form(request, _("Somebody else keeps changing this plan. Please try again."), back=request.path)
+    return closed_form(request, _("Someone else is editing this plan. Please try again."), back=request.path)
 
 
 def edit(request: HttpRequest, pk: int) -> HttpResponse:

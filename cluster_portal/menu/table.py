@@ -14,7 +14,7 @@ PLANS = Group(
         ),
         rows(_("Activities"), "actionplans.activity", _("Activities are added on their plan’s page.")),
         rows(_("Indicators"), "actionplans.indicator", _("Indicators are added on their plan’s page.")),
-        rows(_("Approved versions"), "actionplans.baseline", _("Each plan is stored here as the council approved it.")),
+        rows(_("Approved versions"), "actionplans.baseline", _("The approved version of each plan is stored here.")),
         title=_("All plans"),
     ),
     Entry(
@@ -63,13 +63,17 @@ COUNCIL = Group(
     _("Council"),
     "council",
     Entry(
-        rows(_("Meetings"), "council.meeting", _("A meeting holds its agenda, attendance, decisions and minutes.")),
+        rows(
+            _("Meetings"),
+            "council.meeting",
+            _("Each meeting has an agenda, an attendance list, decisions and minutes."),
+        ),
         rows(_("Agenda items"), "council.agendaitem", _("Agenda items are added in a meeting.")),
     ),
     Entry(rows(_("Decisions"), "council.decision", _("Decisions are made in a meeting or by correspondence."))),
     Entry(rows(_("Action items"), "council.actionitem", _("Tasks that the council assigns appear here."))),
     Entry(
-        rows(_("Seats"), "council.seat", _("A seat says who sits on the council, and for which institution.")),
+        rows(_("Seats"), "council.seat", _("Each seat records a council member and the institution they represent.")),
         rows(_("Appointments"), "council.seatelection", _("Elections and appointments to seats appear here.")),
     ),
     Entry(
@@ -131,8 +135,8 @@ COURSES = Group(
         rows(_("Courses"), "trainings.course", _("Announce a course, and people can enrol on the public site.")),
         title=_("All courses"),
     ),
-    Entry(rows(_("Enrolments"), "trainings.enrolment", _("People who enrol in a course appear here."))),
-    Entry(rows(_("Learners"), "trainings.learner", _("People who enrol in a course appear here."))),
+    Entry(rows(_("Enrolments"), "trainings.enrolment", _("People who enrol on a course appear here."))),
+    Entry(rows(_("Learners"), "trainings.learner", _("People who enrol on a course appear here."))),
     Entry(
         rows(_("Certificates"), "trainings.certificate", _("Certificates are issued from a completed course.")),
         rows(_("Batches"), "trainings.certificatejob", _("Certificates are issued from a completed course.")),
@@ -170,14 +174,18 @@ REPORTS = Group(
         rows(_("All versions"), "editions.yearedition", _("Each draft and final annual report appears here.")),
     ),
     Entry(rows(_("Closing report"), "editions.closingreport", _("It sums up all published annual reports."))),
-    Entry(rows(_("Price index"), "reports.priceindex", _("One index a year lets amounts be compared across years."))),
+    Entry(
+        rows(
+            _("Price index"),
+            "reports.priceindex",
+            _("Enter one index per year so that amounts can be compared across years."),
+        )
+    ),
     Entry(
         view(_("Monthly close"), "admin:actionplans_month_locks", "actionplans.lock_month", "actionplans.unlock_month"),
         rows(_("Closed months"), "actionplans.monthlock", _("The figures of a closed month can no longer change.")),
     ),
-    Entry(
-        rows(pgettext_lazy("menu", "Exports"), "members.exportjob", _("Exports of the list of members appear here."))
-    ),
+    Entry(rows(pgettext_lazy("menu", "Exports"), "members.exportjob", _("Member list exports appear here."))),
 )
 
 MESSAGES = Group(
@@ -200,7 +208,7 @@ SETTINGS = Group(
     ),
     Entry(
         rows(_("Sectors"), "council.section", _("The lines of work in your cluster, such as weaving and dyeing.")),
-        rows(_("Capabilities"), "members.capability", _("Members choose from these to say what they offer.")),
+        rows(_("Capabilities"), "members.capability", _("Members choose from these to describe what they offer.")),
         view(_("Course types"), "admin:course_kinds", "council.change_cluster"),
         view(_("Institution types"), "admin:institution_kinds", "council.change_cluster"),
         view(_("Sales bands"), "admin:sales_bands", "council.change_cluster"),

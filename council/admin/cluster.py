@@ -23,7 +23,7 @@ class ClusterForm(forms.ModelForm):
     )
     remove_picture = forms.BooleanField(label=_("Remove the picture"), required=False)
     logo_upload = image_field(
-        _("New logo"), _("Optional. A PNG or JPEG, best square. It appears on pages, emails and new documents.")
+        _("New logo"), _("Optional. A PNG or JPEG, ideally square. It appears on pages, emails and new documents.")
     )
     remove_logo = forms.BooleanField(label=_("Remove the logo"), required=False)
     accent = forms.CharField(

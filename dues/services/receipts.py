@@ -50,7 +50,7 @@ def send_receipt(
     check_payment(account, amount=amount, paid_on=paid_on, reference=receipt.reference)
     left = account.balance - sum(other.amount for other in earlier if other.state == State.PENDING)
     if amount > left:
-        text = _("After the receipts that await confirmation, only %(left)s is left to pay.")
+        text = _("Allowing for receipts awaiting confirmation, only %(left)s is left to pay.")
         raise ValidationError({"amount": text % {"left": rial(max(left, 0))}})
     if upload:
         receipt.file = store_file(upload, by=by, is_sample=account.subject.schedule.is_sample)

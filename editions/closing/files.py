@@ -79,5 +79,5 @@ def _introduction(content: Content) -> list[str]:
         found.append(_("No annual report has been published for %(years)s.") % {"years": words.listed(missing)})
     return [
         *found,
-        _("Jobs and sales are as firms report them. A change is not proof that the cluster caused it."),
+        _("Jobs and sales are self-reported by firms. A change is not proof that the cluster caused it."),
     ]

@@ -144,7 +144,7 @@ def book_faults():
         lines = list(StateChange.objects.filter(pk__range=(seal.first_id, seal.last_id)).order_by("pk"))
         for line in lines:
             if line_hash(line) != line.sha256:
-                yield f"the book: line {line.pk} was changed ({line})"
+                yield f"audit log: entry {line.pk} was changed ({line})"
         if seal.previous != previous:
             yield (f"audit log: checksum {seal} does not follow the previous checksum")
         if len(lines) != seal.count or seal_root(seal.previous, [line.sha256 for line in lines]) != seal.root:
@@ -157,7 +157,7 @@ def unsealed_faults(last):
     """Lines after the newest seal have their own hash only; lines before the first seal's first were never sealed."""
     for line in StateChange.objects.filter(pk__gt=last).order_by("pk").iterator():
         if line_hash(line) != line.sha256:
-            yield f"the book: line {line.pk} was changed ({line})"
+            yield f"audit log: entry {line.pk} was changed ({line})"
     sealed = Seal.objects.aggregate(first=Min("first_id"), last=Max("last_id"))
     if sealed["first"] is not None:
         total = sum(Seal.objects.values_list("count", flat=True))

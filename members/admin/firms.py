@@ -27,7 +27,7 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
     list_display = ["name", "state", "city", "size", "shown_since", "shown_until", "tracking_code"]
     list_filter = ["state", "sections", "size", "legal_kind", "city"]
     search_fields = ["name"]
-    search_help_text = _("Name in any spelling, mobile number, tracking code, national ID or licence number")
+    search_help_text = _("Name (any spelling), mobile number, tracking code, national ID or licence number")
     show_full_result_count = False
     readonly_fields = ["state", "tracking_code", "shown_applied", "shown_since", "shown_until", "shown_founded"]
     fieldsets = [

@@ -54,7 +54,7 @@ def require_mergeable(keep: Firm, duplicate: Firm, by: User) -> None:
     if keep.pk == duplicate.pk:
         raise ValidationError(_("Choose two different records."), code="same")
     if not {keep.state, duplicate.state} <= set(PRECEDENCE):
-        raise ValidationError(_("One of these records has been merged already."), code="wrong_state")
+        raise ValidationError(_("One of these records has already been merged."), code="wrong_state")
     if keep.is_sample != duplicate.is_sample:
         raise ValidationError(_("A sample record cannot be merged with a real one."), code="sample")
     refuse_own(keep, by)

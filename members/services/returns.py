@@ -59,7 +59,7 @@ def require_member(firm, year):
         facts = {"day": format_day(firm.active_since), "year": localised(year.year)}
         raise ValidationError(text % facts, code="not_member")
     if not firm.was_member_on(year.end):
-        text = _("The firm was not a member at the end of %(year)s, so that year’s survey does not apply to it.")
+        text = _("The firm was not a member at the end of %(year)s, so that year’s survey does not apply.")
         raise ValidationError(text % {"year": localised(year.year)}, code="not_member")
 
 

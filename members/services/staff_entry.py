@@ -77,7 +77,7 @@ def edit_member(*, firm: Firm, values: Mapping[str, Any], by: User, seen: int, c
     if firm.is_producer and not was_producer and not allows_producers():
         raise ValidationError(NO_PRODUCERS, code="no_producers")
     if not channel and any(after[name] for name in changed if name in CONSENTS):
-        raise ValidationError({"channel": _("Say how the member gave this consent.")}, code="channel")
+        raise ValidationError({"channel": _("Specify how the member gave consent.")}, code="channel")
     firm.row_version += 1
     _save(firm, values)
     _revoke_invitations_to_former_contacts(firm, before)
@@ -108,7 +108,7 @@ def enter_survey(
 ) -> FirmReview | None:
     """Enter or correct a member's answers; None if they are the ones on record. Raises as ``file_return()``."""
     if channel not in Channel.values:
-        raise ValidationError({"channel": _("Say how the member gave these answers.")}, code="channel")
+        raise ValidationError({"channel": _("Specify how the member gave these answers.")}, code="channel")
     facts = {"figures": figures, "by": by, "seen_version": seen, "channel": channel}
     if not file_return(firm=firm, return_round=return_round, **facts)[1]:
         return None

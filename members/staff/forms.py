@@ -89,7 +89,10 @@ class MemberForm(ReviewedForm):
         if IDENTIFYING & set(self.changed_data):
             self.duplicates = self.find_duplicates()
         if self.duplicates and not data.get("is_different"):
-            self.add_error("is_different", _("A similar member exists. Open it, or confirm that this is another one."))
+            self.add_error(
+                "is_different",
+                _("A similar member already exists. Open it, or confirm that this is a different member."),
+            )
         return data
 
     def find_duplicates(self) -> list[tuple[Firm, list[str]]]:
@@ -126,7 +129,7 @@ class AddMemberForm(MemberForm):
 
 class EditMemberForm(VersionedFormMixin, MemberForm):
     channel = forms.ChoiceField(
-        label=gettext_lazy("How a new consent was given"), choices=[("", "—"), *Channel.choices], required=False
+        label=gettext_lazy("How consent was renewed"), choices=[("", "—"), *Channel.choices], required=False
     )
 
     class Meta(MemberForm.Meta):

@@ -56,7 +56,7 @@ def migrate() -> str:
 
 def freeze_minutes() -> str:
     """Only the check that follows judges what was frozen before."""
-    return f"{len(freeze_missing())} frozen now"
+    return f"{len(freeze_missing())} stored now"
 
 
 WHILE_PAGES_GO_ON = [

@@ -221,7 +221,7 @@ def test_minutes_that_are_gone_are_named_and_can_be_frozen_late():
     sql("DELETE FROM council_minutes WHERE %s = 1", 1)
 
     assert check() == (["1403-02: the minutes were finalised, but their document is missing"], 1)
-    assert check("--freeze") == (["1403-02: frozen now", "Finalised minutes checked and unchanged: 1."], 0)
+    assert check("--freeze") == (["1403-02: stored now", "Finalised minutes checked and unchanged: 1."], 0)
     line = StateChange.objects.order_by("-pk").first()
     assert line.why == f"later SHA-256 {Minutes.objects.get().sha256}"
 

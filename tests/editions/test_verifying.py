@@ -239,7 +239,7 @@ def test_missing_bytes_and_an_exchanged_file_are_named(made):
         f"{ONE}: the content of the file json is missing: files/…",
         "1403/edition/2: the hashes of its files do not match the audit log",
         "1403/edition/2: the JSON file does not match its document: its SHA-256 is <hash>, the document's is <hash>",
-        "1403/edition/2: the file json was exchanged: recorded is <hash>, stored is <hash>",
+        "1403/edition/2: the file json was replaced: the recorded hash is <hash>, the stored one is <hash>",
     ]
 
 
@@ -381,7 +381,7 @@ def test_a_changed_line_of_the_book_is_named(made):
     line = StateChange.objects.earliest("pk")
     behind_the_back("filing_statechange", "why = 'دیگر'", f"id = {line.pk}")
 
-    assert found() == [f"the book: line {line.pk} was changed ({line})"]
+    assert found() == [f"audit log: entry {line.pk} was changed ({line})"]
 
 
 def test_a_dropped_line_of_the_book_is_named(made):

@@ -106,7 +106,7 @@ def test_saving_without_a_change_records_and_sends_nothing(office):
 def test_a_new_consent_needs_the_way_it_was_given_and_a_withdrawal_does_not(office):
     firm = build_firms.producer()
 
-    assert edit(office, firm, is_listed="on").errors[-1].endswith("Say how the member gave this consent.")
+    assert edit(office, firm, is_listed="on").errors[-1].endswith("Specify how the member gave consent.")
     assert not DirectoryEntry.objects.exists()
 
     edit(office, firm, is_listed="on", shows_city="on", channel="phone").accepted()

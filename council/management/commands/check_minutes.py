@@ -19,7 +19,7 @@ class Command(BaseCommand):
         """Names each difference; the exit status says whether there is one."""
         if options["freeze"]:
             for meeting in freeze_missing():
-                self.stdout.write(f"{meeting.key}: frozen now")
+                self.stdout.write(f"{meeting.key}: stored now")
         wrong = faults()
         for line in wrong:
             self.stdout.write(line)

@@ -7,12 +7,11 @@ from filing.storage import StorageError
 
 class Command(BaseCommand):
     help = (
-        "Check every frozen edition. Names what is wrong and exits with 1. Checked: the document against its hash, its "
-        "columns and the book of changes (hash, state, times, decision); every file by its bytes and by the book; the "
-        "chain; every line and seal of the book; and what the document rests on: reports, verdicts and the accounts "
-        "they are by, the bytes of the evidence, decisions, minutes, baselines with their activities and targets. Not "
-        "checked: money, courses, firms, gaps and hand-over, which go on changing after the edition; seats and roles "
-        "of persons; and whether the seals are those that were printed or kept elsewhere."
+        "Check every final annual report, list any problems and exit with status 1 if there are any. Checks each "
+        "report's data and files against their hashes and the audit log, the chain of reports, every audit entry and "
+        "checksum, and the underlying records: progress reports, verifications and their authors, evidence files, "
+        "decisions, minutes and approved plans. Does not check funding, courses, firms, market gaps or the handover "
+        "(which keep changing after a report), people's seats and roles, or checksums printed or stored elsewhere."
     )
 
     def handle(self, *args, **options):
