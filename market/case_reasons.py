@@ -1,15 +1,15 @@
 """The reasons that a new portal begins with; staff change, add and retire them at their desk."""
 
 DEFAULTS = [
-    ("surplus-cost", "هزینه‌های مازاد سامانه یا مناقصه", "Surplus costs of the system or the tender"),
-    ("one-maker", "مشخصات فنی فقط با یک سازنده جور است", "The specification fits one maker only"),
-    ("qualification", "رتبه یا گواهی صلاحیت خواسته‌شده", "A grade or qualification was asked for"),
-    ("guarantee", "ضمانت‌نامه", "The guarantee"),
+    ("surplus-cost", "هزینه‌های مازاد سامانه یا مناقصه", "Extra bidding and platform costs"),
+    ("one-maker", "مشخصات فنی فقط با یک سازنده جور است", "Specification fits only one manufacturer"),
+    ("qualification", "رتبه یا گواهی صلاحیت خواسته‌شده", "Contractor grade or certification required"),
+    ("guarantee", "ضمانت‌نامه", "Bank guarantee required"),
     ("payment-delay", "دیرکرد پرداخت", "Late payment"),
     ("short-notice", "مهلت کوتاه", "Short notice"),
-    ("not-informed", "بی‌خبری از نیاز", "The firm was not informed"),
-    ("no-capacity", "نبود ظرفیت", "No capacity"),
-    ("price", "قیمت", "The price"),
+    ("not-informed", "بی‌خبری از نیاز", "Firm was unaware of the purchase"),
+    ("no-capacity", "نبود ظرفیت", "Insufficient capacity"),
+    ("price", "قیمت", "Price"),
 ]
 
 

@@ -7,6 +7,7 @@ from django.contrib import admin, messages
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
+from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
@@ -29,7 +30,8 @@ class KindFilter(admin.SimpleListFilter):
     parameter_name = "kind"
 
     def lookups(self, request, model_admin):
-        return sorted(((kind.name, str(kind.label)) for kind in kinds.registered().values()), key=lambda one: one[1])
+        choices = [(kind.name, capfirst(str(kind.label))) for kind in kinds.registered().values()]
+        return sorted(choices, key=lambda choice: choice[1])
 
     def queryset(self, request, queryset):
         return queryset.filter(kind_name=self.value()) if self.value() in kinds.registered() else queryset

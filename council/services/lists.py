@@ -27,7 +27,7 @@ def save_list(*, choice_list: ChoiceList, entries: Sequence[Entry], by: Any = No
         raise ValidationError(_("This key appears twice."))
     labels = [choice_list.label(entry).casefold() for entry in after if entry.is_offered]
     if not labels:
-        raise ValidationError(_("At least one entry must remain in use."))
+        raise ValidationError(_("Keep at least one entry in use."))
     if len(set(labels)) < len(labels):
         raise ValidationError(_("Two entries have the same name."))
     if after == before:

@@ -27,7 +27,7 @@ def file_faults(edition, said):
         if row is None:
             yield f"the file {name} is missing"
         elif row.sha256 != row.file.sha256:
-            yield f"the file {name} was replaced: the recorded hash is {row.sha256}, the stored one is {row.file.sha256}"
+            yield f"the file {name} was replaced: expected {row.sha256}, found {row.file.sha256}"
         else:
             yield from bytes_faults(name, row.file)
     yield from ((f"the file {kind} {language} is not an expected output") for kind, language in rows)

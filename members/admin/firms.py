@@ -16,6 +16,7 @@ from members.reviewing import colleagues, views
 from members.services.duplicates import spellings
 from members.staff import merge_views
 from members.staff import views as member
+from persian.cities import city_name
 from persian.contacts import mobile_of
 from persian.identifiers import canonical_code
 from persian.jalali import format_day, format_moment
@@ -24,7 +25,7 @@ from persian.text import normalise
 
 @admin.register(Firm)
 class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmin):
-    list_display = ["name", "state", "city", "size", "shown_since", "shown_until", "tracking_code"]
+    list_display = ["name", "state", "shown_city", "size", "shown_since", "shown_until", "tracking_code"]
     list_filter = ["state", "sections", "size", "legal_kind", "city"]
     search_fields = ["name"]
     search_help_text = _("Name (any spelling), mobile number, tracking code, national ID or licence number")
@@ -84,6 +85,7 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
         return queryset.filter(found), False
 
     shown_applied = column(_("applied at"), "applied_at", format_moment, order=None)
+    shown_city = column(_("city"), "city", city_name)
     shown_since = column(_("member since"), "active_since", format_day)
     shown_until = column(_("profile confirmed until"), "confirmed_until", format_day)
     shown_founded = column(_("year founded"), "founded", order=None)

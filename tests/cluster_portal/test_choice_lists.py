@@ -89,7 +89,7 @@ def test_renaming_a_type_changes_no_issued_certificate(office):
 def test_bad_lists_are_refused_with_the_reason(office):
     unticked = {f"row-{key}-is_offered": None for key in ("skill", "ict", "other")}
     for path, values, reason in [
-        (COURSES, unticked, "At least one entry must remain in use."),
+        (COURSES, unticked, "Keep at least one entry in use."),
         (COURSES, {"new-name": "سایر", "new-name_en": "Other"}, "Two entries have the same name."),
         (COURSES, {"new-name_en": "Weaving"}, "Enter the Persian name too."),
         (BANDS, {"limits": "1500"}, "whole number of millions"),

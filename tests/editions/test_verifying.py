@@ -239,7 +239,7 @@ def test_missing_bytes_and_an_exchanged_file_are_named(made):
         f"{ONE}: the content of the file json is missing: files/…",
         "1403/edition/2: the hashes of its files do not match the audit log",
         "1403/edition/2: the JSON file does not match its document: its SHA-256 is <hash>, the document's is <hash>",
-        "1403/edition/2: the file json was replaced: the recorded hash is <hash>, the stored one is <hash>",
+        "1403/edition/2: the file json was replaced: expected <hash>, found <hash>",
     ]
 
 

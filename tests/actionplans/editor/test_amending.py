@@ -129,7 +129,7 @@ def test_a_meeting_that_was_cancelled_meanwhile_is_refused(editor, plan, meeting
     review = edit(editor, plan, indicators__0__target="18")
     Meeting.objects.filter(pk=meeting.pk).update(state="cancelled")
 
-    assert "takes no more proposals" in text_of(confirm(editor, review), "#errors")
+    assert "is closed to new proposals" in text_of(confirm(editor, review), "#errors")
 
 
 def test_whoever_comes_from_a_proposal_adds_to_it_and_returns_to_its_meeting(editor, plan, meeting):
@@ -286,7 +286,7 @@ def test_a_plan_that_is_over_takes_corrections_and_no_amendment(editor, plan, me
     amend(editor, plan, title_en="Cooperation with universities")
 
     assert ("contact" in fields, "activities-0-finish" in fields, "lead" in fields) == (state != "closed", False, False)
-    assert "Only a few letters" in text_of(reworded, "#errors")
+    assert "Only small typos" in text_of(reworded, "#errors")
     assert "can no longer be amended" in text_of(late, "#errors")
     assert ValueCorrection.objects.get().value == "Cooperation with universities"
     assert editor.get(url(plan, "stop")).status_code == 404
