@@ -60,8 +60,10 @@ def edition_document(edition, tail_of):
     }
     if corrections := correction_rows(year):
         document["corrections"] = corrections
-    if results := result_facts(year, years, edition.as_of):
+    results, courses = result_facts(year, years, edition.as_of), document["trainings"]["courses"]
+    if any(results.values()) or any("kind_name" in course for course in courses):
         document |= {"results": results, "corrections": corrections}
+        document["trainings"]["courses"] = [{"kind_name": None} | course for course in courses]
     document["schema"] = schema_of(document)
     document["institutions"] = institution_rows(document)
     sample = year.is_sample or holds_sample(document)
@@ -75,7 +77,7 @@ def schema_of(document):
     """The oldest schema with room for all that the document says: whoever reads that one can read it.
 
     Schema 2 knows how the chair decided a tie and what was decided by mail, schema 3 also what was corrected and taken
-    back, schema 4 also the results for firms.
+    back, schema 4 also the results for firms and the names of course types.
     """
     if "results" in document:
         return SCHEMA_4

@@ -8,8 +8,8 @@ from editions.document.values import amount, texts
 from reports.results.figures import Survey, results_of
 
 
-def result_facts(year: Any, years: list[Any], upto: dt.date) -> dict[str, Any] | None:
-    """None if the year has none of these figures. ``years`` were read with their counts."""
+def result_facts(year: Any, years: list[Any], upto: dt.date) -> dict[str, Any]:
+    """Every value is empty if the year has none of these figures. ``years`` were read with their counts."""
     found = results_of(year, years, upto)
     index = found.index
     facts = {
@@ -23,7 +23,7 @@ def result_facts(year: Any, years: list[Any], upto: dt.date) -> dict[str, Any] |
         "same_firms": _same_firms(found.survey) if found.survey else None,
         "verdict": [asdict(tally) for tally in found.verdict],
     }
-    return facts | {"is_sample": found.is_sample} if any(facts.values()) else None
+    return facts | {"is_sample": found.is_sample and any(facts.values())}
 
 
 def _same_firms(survey: Survey) -> dict[str, Any] | None:

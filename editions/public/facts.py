@@ -117,7 +117,7 @@ def firms(found, words):
 
 
 def results(document, words):
-    if "results" not in document:
+    if not any(document.get("results", {}).values()):
         return None
     head = verdict_head()
     return {

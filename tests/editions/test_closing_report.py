@@ -11,6 +11,7 @@ from django.utils import translation
 
 from editions.closing.content import Content
 from editions.document import SCHEMA_4
+from editions.interim.reading import state_document
 from editions.models import ClosingReport
 from editions.models.closing import CRITERIA
 from editions.outputs.reader import Reader
@@ -83,6 +84,19 @@ def test_an_annual_report_holds_and_shows_the_results_under_schema_4(client, edi
     with translation.override("en"):
         assert {"Results for firms", "Members’ verdict"} < {one.name for one in tables_of(Reader(document, "en"), [])}
     assert [fault for fault in faults() if "document" in fault] == []
+
+
+def test_a_named_course_type_needs_schema_4_even_without_results(monkeypatch):
+    course = build_document.document()["trainings"]
+    course["courses"][0]["kind_name"] = {"fa": "بافندگی", "en": "Weaving"}
+    monkeypatch.setattr("editions.document.building.training_facts", lambda _year: course)
+    made = build_editions.ready_year()
+
+    document = state_document(made.year, made.year.end)
+
+    assert document["schema"] == SCHEMA_4
+    assert [error.json_path for error in FOURTH.iter_errors(document) if "trainings" in error.json_path] == []
+    assert not any(document["results"].values())
 
 
 def test_the_differences_from_a_report_without_results_have_words(edition, caplog):
