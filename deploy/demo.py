@@ -97,7 +97,7 @@ def main():
     port = chosen_port()
     chosen_sample()
     if not os.access(FOLDER, os.W_OK):
-        raise DemoError(f"Nothing can be written into {FOLDER}: call this in a folder of your own.")
+        raise DemoError(f"Cannot write to {FOLDER}. Run this in a folder that you own.")
     secret = remembered_secrets()
     address = f"http://localhost:{port}"
     defaults = {"SITE_URL": address, "DEMO": "1", "DEBUG": "0", "PORT": str(port), "BIND": f"127.0.0.1:{port}"}
@@ -111,7 +111,7 @@ def main():
         while household.dead() is None and os.getppid() == parent:
             time.sleep(0.5)
         if household.dead() is not None:
-            raise DemoError(f"`{' '.join(household.dead().args[1:])}` ended by itself; its own words stand above.")
+            raise DemoError(f"`{' '.join(household.dead().args[1:])}` stopped unexpectedly. See its output above.")
     finally:
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, signal.SIG_IGN)  # once is enough: a second Ctrl-C must not leave anything behind
@@ -138,7 +138,7 @@ def chosen_port():
         try:
             probe.bind(("127.0.0.1", int(text)))
         except PermissionError:
-            raise DemoError(f"Port {text} needs more rights; choose another: {ON_ANOTHER_PORT}.") from None
+            raise DemoError(f"Port {text} needs root privileges; choose another: {ON_ANOTHER_PORT}.") from None
         except OSError:
             raise DemoError(f"Port {text} is taken by another program; choose another: {ON_ANOTHER_PORT}.") from None
     return int(text)
@@ -291,7 +291,7 @@ def wait_until_served(port, server):
                 return
         except OSError:
             time.sleep(0.1)
-    raise DemoError("The portal did not start; its own words stand above.")
+    raise DemoError("The portal did not start. See its output above.")
 
 
 def welcome(address, password):
@@ -317,6 +317,6 @@ if __name__ == "__main__":
         try:
             main()
         except KeyboardInterrupt:
-            print("\nThe portal is closed.")
+            print("\nThe demo has stopped.")
         except DemoError as error:
             sys.exit(f"{error}")

@@ -216,7 +216,7 @@ def found_by(script: str) -> Path:
     """The path that a script beside this file prints, after it installed the program where it may."""
     found = subprocess.run([Path(__file__).with_name(script)], stdout=subprocess.PIPE, text=True, check=False)
     if found.returncode:
-        raise MachineError(f"deploy/{script} found nothing; its own words stand above.")
+        raise MachineError(f"deploy/{script} found nothing. See its output above.")
     return Path(found.stdout.strip())
 
 
