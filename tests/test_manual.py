@@ -5,12 +5,15 @@ import re
 from django.core.management import BaseCommand, get_commands, load_command_class
 
 from cluster_portal.command import SERVERS
+from core import modules
+from opendata.tables import TABLES
 from ops.upgrade.pending_migrations import rooms
 from ops.upgrade.steps import checks
+from tests.cluster_portal.test_handbook import words_of_the_product
 from tests.test_house import ROOT, read, variables_read_by_settings
 
 PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]
-READ_OUTSIDE_SETTINGS = ["gunicorn.conf.py", "core/paths.py", "accounts/loading.py"]
+READ_OUTSIDE_SETTINGS = ["gunicorn.conf.py", "core/paths.py", "accounts/loading.py", "deploy/demo.py"]
 OPTION = re.compile(r"`(--[a-z-]+)")
 
 
@@ -40,14 +43,37 @@ def test_the_table_of_commands_is_complete_with_every_option():
     expected = {name: options_of(command) - common for name, command in own.items()}
     expected["migrate"] = set()  # its options are Django's
     expected |= {name: {"--port"} for name in SERVERS}
+    expected["demo"].add("--sample")
 
     assert listed == expected
-    assert set(re.findall(r'add_argument\("(--[a-z-]+)', read("cluster_portal/command.py"))) == {"--folder", "--port"}
+    of_package = set(re.findall(r'add_argument\("(--[a-z-]+)', read("cluster_portal/command.py")))
+    assert of_package == {"--folder", "--port", "--sample"}
     assert "`--folder" in read("docs/reference.md")
 
 
 def test_the_table_of_checks_is_complete():
     assert [row[0].strip("`") for row in table_under("Checks")] == checks()
+
+
+def test_each_label_in_the_user_guide_is_a_text_of_the_product():
+    bold = re.findall(r"\*\*([^*]+)\*\*", " ".join(read("docs/pages.md").split()))
+    labels = {label for path in bold for label in path.split(" › ")}
+    known = {text[:1].upper() + text[1:] for text in words_of_the_product("en")}
+
+    assert len(labels) > 50
+    assert labels - known == set()
+
+
+def test_the_list_of_open_data_tables_is_complete():
+    rows = read("docs/open-data.md").partition("| Subject | Tables |")[2].partition("\n\n")[0]
+
+    assert sorted(re.findall(r"`([a-z-]+)`", rows)) == sorted(TABLES)
+
+
+def test_the_cluster_file_page_lists_every_module():
+    row = read("docs/cluster-file.md").partition("| `[modules]` |")[2].partition(":")[0]
+
+    assert set(re.findall(r"`(\w+)`", row)) == set(modules.registered())
 
 
 def anchors_in(path):
