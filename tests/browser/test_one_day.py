@@ -120,7 +120,8 @@ def hold_the_course(person, user, course, learner):
     """Moved from tomorrow to today, which those enrolled are told; then held, ended and certified."""
     person.begins()
     person.signs_in(user)
-    person.follows("دوره‌ها")
+    person.page.locator("#nav-sidebar summary", has_text="دوره‌ها").click()
+    person.follows("همه دوره‌ها")
     person.follows("امنیت شبکه")
     person.page.fill("#id_sessions-0-day", format_day(today(), "numeric"))
     person.presses("ذخیره")

@@ -109,10 +109,11 @@ def meet_again(desk):
     keys.press("Escape")
     keys.line("بند: برنامه ۳")
     keys.line("مصوبه به اجماع: برنامه ۳ متوقف شود.")
+    desk.tick(".ties > summary:visible")
     desk.press("تغییر برنامه‌ها")
     third = ActionPlan.objects.get(year__year=OLD, number=3)
     desk.press("پیشنهاد توقف", f"tr:has-text('{third.title}')")
-    desk.press("پیشنهاد توقف", "#content-main form")
+    desk.press("ثبت پیشنهاد توقف", "main form")
     wrong = Decision.objects.latest("pk")
     desk.press("تصویب شد", f"#dec-{wrong.pk}")
     third.refresh_from_db()
@@ -129,6 +130,7 @@ def correct_the_day(desk):
     """The minutes are public, and then somebody sees that the day is wrong."""
     for step in ("تأیید صورت‌جلسه", "انتشار صورت‌جلسه"):
         desk.press(step, ".livebar")
+    desk.tick(".object-tools .menu > summary")
     desk.press("دعوت‌ها و اصلاحیه‌ها")
     desk.press("اصلاح روز، ساعت یا مکان")
     desk.write("#id_held_on", "۲۱ اسفند ۱۴۰۳")
