@@ -31,7 +31,7 @@ def options_of(command):
 
 def test_the_table_of_settings_is_complete():
     listed = [name for row in table_under("Settings") for name in re.findall(r"`(\w+)`", row[0])]
-    others = {name for path in READ_OUTSIDE_SETTINGS for name in re.findall(r"environ\.get\(.(\w+)", read(path))}
+    others = {name for path in READ_OUTSIDE_SETTINGS for name in re.findall(r"environ\.get\(\W(\w+)", read(path))}
 
     assert sorted(listed) == sorted(variables_read_by_settings() | others)
 
