@@ -170,7 +170,7 @@ class RowForm(forms.Form):
             self.add_error("pledged", _("An approved amount cannot be lowered. End its payments on the Budget tab."))
         if self.mode in (Mode.DETAILS, Mode.CORRECTIONS):
             for name in CORRECTABLE & set(cleaned) & set(self.changed_data):
-                if not is_translation(name, self.row[name]) and not is_typo(self.row[name], cleaned[name]):
+                if not is_translation(name, self.row, cleaned[name]) and not is_typo(self.row[name], cleaned[name]):
                     self.add_error(
                         name,
                         _("Only small typos can be corrected here. Numbers and words such as “not” cannot be changed."),

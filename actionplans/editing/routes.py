@@ -7,13 +7,14 @@ from decimal import Decimal
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from actionplans.editing.typos import is_typo
+from actionplans.editing.typos import can_shorten, can_translate, is_typo
 from actionplans.editing.workspace import APPROVED, LOCKED, PROPOSE, STATUS, Mode, Workspace
 from actionplans.shares import FULL, sum_of
 from actionplans.snapshots import (
     ACTIVITIES,
     BUDGET,
     FIELDS,
+    PLAN,
     REMOVED,
     Change,
     Row,
@@ -74,19 +75,22 @@ class Routes:
         return hashlib.sha256(repr([shown, self.is_revised, decision]).encode()).hexdigest()[:32]
 
 
-def is_translation(name: str, before: object) -> bool:
-    return name.endswith("_en") and before == ""
+def is_translation(name: str, stored: Row, text: str) -> bool:
+    """Whether ``text`` fills in the missing English of a Persian text in the stored row."""
+    return name.endswith("_en") and stored[name] == "" and can_translate(stored[name.removesuffix("_en")], text)
 
 
 def sort_changes(workspace: Workspace, wanted: Snapshot, *, changes_meaning: bool = False) -> Routes:
     """Raises ValidationError if the result could not be saved or adopted."""
     current = workspace.current
+    require_editable(workspace, wanted)
     if workspace.mode == Mode.DRAFT:
         routes = Routes(at_once=diff(current, wanted))
         require_open_lines(current, routes.at_once)
         return routes
     pending = [change for change in diff(current, workspace.shown) if change.kind != BUDGET]
-    routes = sort_values(diff(current, wanted), pending, changes_meaning=changes_meaning)
+    routes = sort_values(current, wanted, pending, changes_meaning=changes_meaning)
+    require_faithful_short_titles(current[PLAN], routes.at_once)
     lines = proposed_lines(current, wanted)
     routes.at_once += pledge_changes(current, wanted)
     require_open_lines(current, routes.at_once)
@@ -102,15 +106,35 @@ def sort_changes(workspace: Workspace, wanted: Snapshot, *, changes_meaning: boo
     return routes
 
 
-def sort_values(changes: list[Change], pending: list[Change], *, changes_meaning: bool) -> Routes:
+def require_editable(workspace: Workspace, wanted: Snapshot) -> None:
+    """A form may have been opened before the plan was approved, the year was closed or the user's role changed."""
+    for change in diff(workspace.shown, wanted):
+        if workspace.mode == Mode.CORRECTIONS and change.field in AT_ONCE:
+            raise ValidationError(_("This plan can no longer be amended. Only typing mistakes can be corrected."))
+        if change.field == "number" and workspace.mode != Mode.DRAFT:
+            raise ValidationError(_("The plan was approved in the meantime, so its number can no longer be changed."))
+        if change.kind not in (PLAN, *workspace.kinds):
+            raise ValidationError(_("This form is out of date. Open it again and re-enter your changes."))
+
+
+def require_faithful_short_titles(plan: Row, changes: list[Change]) -> None:
+    """Public lists show the short title in place of the approved one."""
+    titles = f"{plan['title']} {plan['title_en']}"
+    for change in changes:
+        if change.field in ("short_title", "short_title_en") and not can_shorten(titles, change.after):
+            raise ValidationError(_("A short title cannot add a number or negation to the approved title."))
+
+
+def sort_values(current: Snapshot, wanted: Snapshot, pending: list[Change], *, changes_meaning: bool) -> Routes:
     """A value that is before the council stays there, and a new text takes its translation along."""
     routes, to_council = Routes(), {(change.key, change.field) for change in pending}
-    for change in changes:
+    for change in diff(current, wanted):
         if change.kind == BUDGET:
             continue
         is_pending = (change.key, change.field) in to_council
         follows = (change.key, change.field.removesuffix("_en")) in {(one.key, one.field) for one in routes.council}
-        if change.field in AT_ONCE or (is_translation(change.field, change.before) and not (is_pending or follows)):
+        translates = is_translation(change.field, current.get(change.key, {}), change.after)
+        if change.field in AT_ONCE or (translates and not (is_pending or follows)):
             routes.at_once.append(change)
         elif (
             change.field in CORRECTABLE and not (is_pending or changes_meaning) and is_typo(change.before, change.after)

@@ -41,6 +41,17 @@ def test_a_few_letters_are_a_typo(before, after):
         ("کارگاه برگزار شود", "کارگاه برگزار نشود"),
         ("کارگاه برگزار می‌شود", "کارگاه برگزار نمی‌شود"),
         ("A title", ""),
+        ("Sales in millions", "Sales in billions"),
+        ("A minimum of 20 firms", "A maximum of 20 firms"),
+        ("Weekly meetings", "Biweekly meetings"),
+        ("Courses for male graduates", "Courses for female graduates"),
+        ("Defects ≤ 5", "Defects ≥ 5"),
+        ("Exports in $", "Exports in €"),
+        ("kWh", "MWh"),
+        ("دومین نمایشگاه", "سومین نمایشگاه"),
+        ("دوره یکساله", "دوره دوساله"),
+        ("گزارش ماهانه", "گزارش سالانه"),
+        ("وام برگردد", "وام برنگردد"),
     ],
 )
 def test_a_number_a_negation_or_other_words_are_not(before, after):
