@@ -17,7 +17,7 @@ from accounts.models import User
 from filing.models import StateChange
 
 DEMO_CREATED, DEMO_REMOVED = "demo created", "demo removed"
-PROXY_HEADERS = ("Forwarded", "X-Forwarded-For", "X-Real-IP")
+PROXY_HEADERS = ("Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP")
 ROLES = {
     "facilitator": (_("Facilitator"), _("Edits plans, reports progress and prepares meetings. Start here.")),
     "supervisor": (_("Technical supervisor"), _("Verifies reported progress, or returns it.")),
@@ -52,7 +52,9 @@ def is_loopback(host: str | None) -> bool:
 
 
 def is_local(request: HttpRequest) -> bool:
-    """False also for a request that a proxy or a tunnel on this machine passed on."""
+    """False also for a request that shows signs of a proxy. By default nginx adds no header, but speaks HTTP/1.0."""
+    if request.META.get("SERVER_PROTOCOL") == "HTTP/1.0":
+        return False
     hosts = [request.META.get("REMOTE_ADDR"), urlsplit(f"//{request.get_host()}").hostname]
     return all(map(is_loopback, hosts)) and not any(header in request.headers for header in PROXY_HEADERS)
 

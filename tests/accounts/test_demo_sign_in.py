@@ -89,7 +89,13 @@ def test_it_ends_when_the_sample_is_removed_even_if_the_accounts_come_back(clien
 
 @pytest.mark.parametrize(
     "request_",
-    [{"REMOTE_ADDR": "192.0.2.7"}, {"HTTP_HOST": "portal.example"}, {"HTTP_X_FORWARDED_FOR": "192.0.2.7"}],
+    [
+        {"REMOTE_ADDR": "192.0.2.7"},
+        {"HTTP_HOST": "portal.example"},
+        {"HTTP_X_FORWARDED_FOR": "192.0.2.7"},
+        {"HTTP_X_FORWARDED_HOST": "portal.example"},
+        {"SERVER_PROTOCOL": "HTTP/1.0"},
+    ],
 )
 def test_a_visitor_from_elsewhere_is_not_offered_it(client, demo, request_):
     assert_not_offered(client, **request_)
