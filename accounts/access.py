@@ -49,3 +49,13 @@ def assignable_groups(by: Any) -> QuerySet[Group]:
         "group", "permission__content_type__app_label", "permission__codename"
     )
     return Group.objects.exclude(pk__in={group for group, app, name in granted if f"{app}.{name}" not in held})
+
+
+def may_control(by: Any, user: User) -> bool:
+    """Whether ``by`` may change how ``user`` signs in. That would let them take the account over, with its roles."""
+    if by.has_perm("auth.change_group") or by.pk == user.pk:
+        return True
+    if user.is_superuser or user.groups.exclude(pk__in=assignable_groups(by)).exists():
+        return False
+    own = user.user_permissions.values_list("content_type__app_label", "codename")
+    return bool(by.has_perms([f"{app}.{name}" for app, name in own]))

@@ -6,6 +6,7 @@ from django.contrib.admin.utils import unquote
 from django.contrib.auth.admin import GroupAdmin as DjangoGroupAdmin
 from django.contrib.auth.admin import UserAdmin as DjangoUserAdmin
 from django.contrib.auth.models import Group, Permission
+from django.core.exceptions import PermissionDenied
 from django.db.models import Case, When
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path
@@ -14,8 +15,8 @@ from django.utils.translation import get_language, gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 
 from accounts import roles, services
-from accounts.access import assignable_groups
-from accounts.editing import account_words, facts_of, settle_edit
+from accounts.access import assignable_groups, may_control
+from accounts.editing import account_words, facts_of, following_roles, settle_edit
 from accounts.forms import GroupForm, PasswordByAdministratorForm, PseudonymiseForm, UserAddForm, UserForm
 from accounts.invitations import tell_appointed
 from accounts.models import User
@@ -69,6 +70,19 @@ class GroupAdmin(VersionedAdmin, DjangoGroupAdmin):
 
     def has_delete_permission(self, request, obj=None):
         return not is_role(obj) and super().has_delete_permission(request, obj)
+
+    def save_related(self, request, form, formsets, change):
+        """A custom role opens the admin with its first permission, and closes it with its last."""
+        with following_roles([] if is_role(form.instance) else [form.instance], request.user):
+            super().save_related(request, form, formsets, change)
+
+    def delete_model(self, request, obj):
+        with following_roles([obj], request.user):
+            super().delete_model(request, obj)
+
+    def delete_queryset(self, request, queryset):
+        with following_roles(queryset, request.user):
+            super().delete_queryset(request, queryset)
 
     def history_view(self, request, object_id, extra_context=None):
         """Its heading names the role as people do."""
@@ -141,6 +155,20 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     def get_queryset(self, request):
         return super().get_queryset(request).prefetch_related("groups")
 
+    def get_readonly_fields(self, request, obj=None):
+        locked = [] if obj is None or may_control(request.user, obj) else ["email", "mobile", "is_active"]
+        return [*super().get_readonly_fields(request, obj), *locked]
+
+    def user_change_password(self, request, **kwargs):
+        user = self.get_object(request, unquote(kwargs["id"]))
+        if user and not may_control(request.user, user):
+            raise PermissionDenied
+        return super().user_change_password(request, **kwargs)
+
+    def render_change_form(self, request, context, *args, **kwargs):
+        context["may_control"] = context["original"] and may_control(request.user, context["original"])
+        return super().render_change_form(request, context, *args, **kwargs)
+
     def formfield_for_manytomany(self, db_field, request, **kwargs):
         order = Case(*(When(name=name, then=place) for place, name in enumerate(roles.WORDS)), default=len(roles.WORDS))
         kwargs["queryset"] = assignable_groups(request.user).order_by(order, "name")
@@ -194,6 +222,9 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
         description=_("Reset two-factor authentication for selected users who have lost access"), permissions=["change"]
     )
     def remove_second_factors(self, request, queryset):
+        if not all(may_control(request.user, user) for user in queryset):
+            messages.error(request, _("Only an administrator can do this for someone with more permissions than you."))
+            return
         count = sum(bool(services.remove_second_factors(user=user, by=request.user)) for user in queryset)
         done = ngettext(
             "%(count)d person can now sign in with a password and set up two-factor authentication again.",

@@ -1,7 +1,10 @@
 """What an administrator changed on a user: it stands in the book of changes, and the person is told."""
 
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from typing import Any
 
+from django.contrib.auth.models import Group
 from django.db import transaction
 from django.utils import translation
 from django.utils.text import get_text_list
@@ -49,6 +52,16 @@ def settle_edit(user: User, before: dict[str, Any], by: User) -> None:
     new = note_new_addresses(user, before)
     settle_addresses(user, before.get("proved", ()))
     tell(user, before, new, given, is_opened=user.is_staff and not before.get("is_staff"))
+
+
+@contextmanager
+def following_roles(groups: Iterable[Group], by: User) -> Iterator[None]:
+    """Wraps a change to these roles themselves, so that their members' access follows it."""
+    with transaction.atomic():
+        members = [(user, facts_of(user)) for user in User.objects.filter(groups__in=groups).distinct()]
+        yield
+        for user, before in members:
+            settle_edit(user, before, by)
 
 
 def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *, is_opened: bool) -> None:

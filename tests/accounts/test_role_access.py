@@ -3,6 +3,7 @@
 import datetime as dt
 
 import pytest
+from allauth.mfa.models import Authenticator
 from django.contrib.auth.models import Group, Permission
 from django.test import Client
 from django.urls import reverse
@@ -115,3 +116,38 @@ def test_an_older_account_with_a_role_but_no_access_is_listed_until_it_is_saved(
     set_roles(administrator, supervisor, groups[roles.SUPERVISOR])
 
     assert (data_checks.open_findings("accounts.roles_without_access"), opens_admin(supervisor)) == ([], True)
+
+
+def test_a_user_manager_cannot_take_over_an_account_with_more_permissions(supervisor, administrator, groups):
+    supervisor.user_permissions.set(Permission.objects.filter(codename="change_user"))
+    Authenticator.objects.create(user=administrator, type=Authenticator.Type.TOTP, data={})
+    client, address = signed_in(supervisor), administrator.email
+    password = reverse("admin:auth_user_password_change", args=[administrator.pk])
+    reset = {"action": "remove_second_factors", "_selected_action": [administrator.pk]}
+
+    saved = client.post(change_page(administrator), {"full_name": "نو", "email": "mine@example.org", "language": "fa"})
+    client.post(reverse("admin:accounts_user_changelist"), reset)
+
+    administrator.refresh_from_db()
+    assert (saved.status_code, administrator.email, administrator.is_active) == (302, address, True)
+    assert Authenticator.objects.filter(user=administrator).exists()
+    assert client.get(password).status_code == 403
+    assert password not in client.get(change_page(administrator)).text
+    peer = build.user(email="peer@example.org")
+    peer.groups.add(groups[roles.COUNCIL_MEMBER])
+    assert client.get(reverse("admin:auth_user_password_change", args=[peer.pk])).status_code == 200
+
+
+def test_access_follows_a_custom_role_that_gets_permissions_or_is_deleted(administrator):
+    readers, user = Group.objects.create(name="readers"), build.user(email="one@example.org")
+    set_roles(administrator, user, readers)
+    client, permission = signed_in(administrator), Permission.objects.get(codename="view_meeting")
+    assert not opens_admin(user)
+
+    client.post(
+        reverse("admin:auth_group_change", args=[readers.pk]), {"name": "readers", "permissions": permission.pk}
+    )
+    assert opens_admin(user)
+
+    client.post(reverse("admin:auth_group_delete", args=[readers.pk]), {"post": "yes"})
+    assert not opens_admin(user)
