@@ -35,6 +35,9 @@ SCALE = re.compile(rf"\s*({'|'.join(SCALES)})\Z", re.IGNORECASE)
 AND = re.compile(r"\s+(?:و|and)\s+", re.IGNORECASE)
 PRICE_END = re.compile(r"\s*/\s*[-–=]+\Z")  # «۱٬۲۰۰/-»: nothing can be added
 PEOPLE = re.compile(r"\s*(?:نفر|people|persons?)\s*", re.IGNORECASE)
+COUNTED_IN = re.compile(
+    rf"(?P<scale>{'|'.join(SCALES)})?\s*(?P<unit>ریال|﷼|تومان|تومن|rials?|irr|tomans?)", re.IGNORECASE
+)
 
 NOT_A_NUMBER = _("Enter a number with up to two decimal places.")
 UNCLEAR = _("This could mean %(one)s or %(other)s. Enter the one you mean.")
@@ -110,6 +113,15 @@ def unclear(typed: str) -> ValidationError:
     whole, part = re.split("[./]", typed)
     numbers = {"one": number(Decimal(whole + part)), "other": number(Decimal(f"{whole}.{part}"))}
     return ValidationError(UNCLEAR, code="invalid", params=numbers)
+
+
+def head_factor(head: str) -> int:
+    """Rials per unit under a column heading such as «بودجه (میلیون ریال)». Part of the released API."""
+    found = COUNTED_IN.search(plain(head))
+    if found is None:
+        return 1
+    scale = SCALES[found["scale"].lower()] if found["scale"] else 1
+    return scale * (10 if TOMANS.fullmatch(found["unit"]) else 1)
 
 
 def without(unit: re.Pattern[str], text: object) -> str:

@@ -15,6 +15,7 @@ from gunicorn.workers.sync import SyncWorker
 from compat.aliases import OLD_MODULES
 from compat.moved import MODULES, NAMES
 from core.db import timeouts
+from persian import amounts
 from tests.test_architecture import code_of, python_files
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -103,3 +104,7 @@ def test_our_own_code_imports_only_the_new_paths():
     ]
 
     assert found == []
+
+
+def test_head_factor_is_still_where_it_was_released():
+    assert [amounts.head_factor(head) for head in ("بودجه (میلیون تومان)", "Amount")] == [10**7, 1]
