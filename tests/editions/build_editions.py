@@ -82,7 +82,7 @@ def proposed(edition):
     return decision
 
 
-def cheap_files(text, sha256, seal, tell=lambda _share: None):
+def cheap_files(text, sha256, seal, tell=lambda _share: None, brand=None):
     """Every output in name only, in place of ``made_files``: what is printed in them is the matter of other tests."""
     tell(1)
     contents = {pair: f"{sha256} {seal} {' '.join(pair)}" for pair in expected_files()} | {("json", ""): text}
