@@ -15,7 +15,7 @@ from tests.images import image
 
 WEAVERS = {"Golnar Ahmadi": "09130000001", "Zivar Karimi": "09130000002", "Rahim Moradi": "09130000003"}
 UNUSED = ("market", "ideas", "jobs", "handover", "english")
-DARK_RED = "rgb(154, 43, 53)"
+ACCENT = "#9a2b35"
 
 
 def describe_the_cluster(owner):
@@ -23,7 +23,7 @@ def describe_the_cluster(owner):
     owner.write("#id_name", "Kilim Cluster")
     owner.write("#id_province", "Fars")
     owner.tick("#id_allows_producers")
-    owner.write("#id_accent", "#9a2b35")
+    owner.write("#id_accent", ACCENT)
     owner.page.set_input_files(
         "#id_logo_upload", {"name": "logo.png", "mimeType": "image/png", "buffer": image().read()}
     )
@@ -100,7 +100,7 @@ def test_a_cluster_of_weavers_publishes_its_annual_report(visit):
     visitor.goto(report)
     assert YearEdition.objects.get().state == "published"
     assert "Joint purchasing" in visitor.inner_text("main")
-    assert visitor.locator("main a.btn").first.evaluate("one => getComputedStyle(one).backgroundColor") == DARK_RED
+    assert visitor.evaluate("getComputedStyle(document.body).getPropertyValue('--karun')") == ACCENT
     assert visitor.locator("header .brand img").evaluate("logo => logo.naturalWidth") > 0
     assert visitor.locator("a[href*='/market/'], a[href*='/ideas/']").count() == 0
     assert IMAGE.search(visitor.context.request.get(f"{report}report.pdf").body())
