@@ -37,7 +37,11 @@ PLANS = Group(
         view(
             pgettext_lazy("actionplans", "Verification"), "admin:actionplans_verify_desk", "actionplans.verify_progress"
         ),
-        rows(_("Verifications"), "actionplans.verification", _("The supervisor’s verdicts on progress appear here.")),
+        rows(
+            _("Verifications"),
+            "actionplans.verification",
+            _("The supervisor’s reviews of progress reports appear here."),
+        ),
         title=pgettext_lazy("menu", "Verification"),
     ),
     Entry(
@@ -148,7 +152,7 @@ MARKET = Group(
     _("Market"),
     "market",
     Entry(
-        rows(_("Buyer requests"), "market.need", _("What buyers ask the cluster’s members for appears here.")),
+        rows(_("Buyer requests"), "market.need", _("Buyers’ requests to the cluster’s members appear here.")),
         rows(_("Responses"), "market.needanswer", _("Members’ bids for buyer requests appear here.")),
         view(_("Post and manage requests"), "market:need_desk_list", "market.post_need"),
     ),

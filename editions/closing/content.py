@@ -199,4 +199,4 @@ class Content:
         ]
         yield heading(_("Annual reports used"))
         yield table([_("Year"), _("Version"), _("SHA-256 of the document")], [1, 1, 7], rows)
-        yield words(quiet(_("“No data” means that the year’s annual report does not hold that figure.")))
+        yield words(quiet(_("“No data” means that the year’s annual report does not include that figure.")))

@@ -30,8 +30,8 @@ SUBJECTS = {
     Act.REINSTATED: gettext_lazy("The membership of %(firm)s has been restored"),
     Act.ADDED: gettext_lazy("%(firm)s was added as a member of the cluster"),
     Act.EDITED: gettext_lazy("The secretariat changed the details of %(firm)s"),
-    Act.CONSENT: gettext_lazy("The secretariat recorded what may be published about %(firm)s"),
-    Act.SURVEY: gettext_lazy("The secretariat entered the annual survey of %(firm)s"),
+    Act.CONSENT: gettext_lazy("The secretariat updated the publication consent for %(firm)s"),
+    Act.SURVEY: gettext_lazy("The secretariat entered the annual survey response for %(firm)s"),
     Act.REJOINED: gettext_lazy("%(firm)s is a member of the cluster again"),
     Act.MERGED: gettext_lazy("Two records of %(firm)s were merged"),
 }

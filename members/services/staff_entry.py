@@ -140,7 +140,7 @@ def invite_contact(*, firm: Firm, by: User) -> RepresentativeInvitation:
     """Invite the contact of a member without access to take over its page. Raises ValidationError."""
     firm = lock_firm(firm)
     if not without_access(Firm.objects.filter(pk=firm.pk)).exists():
-        raise ValidationError(_("This member has access or an open invitation already."), code="invited")
+        raise ValidationError(_("This member already has access or a pending invitation."), code="invited")
     if not (contact := takeover_address(firm)):
         raise ValidationError(_("This member cannot be reached by email or SMS."), code="unreachable")
     invitation: RepresentativeInvitation = invite_representative(firm=firm, contact=contact, by=by, is_takeover=True)

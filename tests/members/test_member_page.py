@@ -229,3 +229,10 @@ def test_other_apps_add_figures_and_timeline_entries_that_can_be_filtered_and_ex
     assert everything.index("Dues paid") < everything.index("Site visit")
     assert ("Site visit" in filtered, "Dues paid" in filtered) == (True, False)
     assert "Visits,'=Site visit" in page_of(office, firm, export="timeline").source
+
+
+def test_the_english_member_list_translates_cities(client, staff):
+    build_firms.firm(city="اهواز")
+    client.force_login(staff)
+
+    assert '<td class="field-shown_city">Ahvaz</td>' in client.get("/en/admin/members/firm/").text
