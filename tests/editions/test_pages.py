@@ -164,7 +164,7 @@ def test_the_hash_stands_on_the_page_in_one_piece_and_is_that_of_the_snapshot(cl
     snapshot = taken(client.get(f"{TWO}snapshot.json")).bytes
 
     assert shown == edition(2).sha256 == hashlib.sha256(snapshot).hexdigest()
-    assert "sha256sum snapshot.json" in page
+    assert page.index('id="content"') < page.index("sha256sum snapshot.json")
     assert "certutil -hashfile snapshot.json SHA256" in page
 
 
@@ -173,7 +173,8 @@ def test_a_document_that_was_changed_behind_the_back_is_called_so_on_its_page(cl
 
     monkeypatch.setattr("editions.public.pages.sha256_of", lambda _text: "0" * 64)
 
-    assert 'role="alert"' in client.get(TWO).text
+    page = client.get(TWO).text
+    assert page.index('role="alert"') < page.index('id="content"')
 
 
 def test_the_page_shows_the_frozen_figures_and_the_reports_behind_them(client):
