@@ -172,7 +172,6 @@ def test_a_document_that_was_changed_behind_the_back_is_called_so_on_its_page(cl
     assert 'role="alert"' not in client.get(TWO).text
 
     monkeypatch.setattr("editions.public.pages.sha256_of", lambda _text: "0" * 64)
-
     page = client.get(TWO).text
     assert page.index('role="alert"') < page.index('id="content"')
 
