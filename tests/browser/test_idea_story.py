@@ -115,7 +115,8 @@ def test_an_idea_travels_to_a_plan(
     desk.page.goto(f"/admin/ideas/idea/{idea.pk}/desk/")
     desk.page.select_option("[name=year]", str(decision.agenda_item.meeting.year_id))
     press(desk.page, "[name=act][value=plan]")
-    assert desk.page.input_value("#id_title") == idea.title
+    assert "/admin/actionplans/actionplan/" in desk.page.url
+    assert idea.title in desk.page.inner_text("h1")
 
     phone.page.goto(f"/ideas/track/{code}/")
     assert "برنامه شد" in phone.page.inner_text("main")

@@ -82,9 +82,9 @@ class Person:
         self.page.fill("#id_code", code_sent_to(address))
         self.presses("تأیید")
 
-    def follows(self, words):
+    def follows(self, words, within="body"):
         with self.page.expect_navigation():
-            self.page.get_by_role("link", name=words, exact=True).first.click()
+            self.page.locator(within).get_by_role("link", name=words, exact=True).first.click()
 
     def presses(self, words):
         """The last button of that name: a form may have a hidden one before it, for the Enter key."""
@@ -136,7 +136,7 @@ def hold_the_course(person, user, course, learner):
     person.follows("امنیت شبکه")
     person.follows("پایان دوره با نتیجه‌ها")
     person.presses("پایان با همین نتیجه‌ها")
-    person.follows("گواهی‌نامه‌ها")
+    person.follows("گواهی‌نامه‌ها", "main")
     person.presses("صدور ۱ گواهی‌نامه و فرستادن نامه")
     call_command("worker", "--once")
     learner.opens(letters_to(SARA).get(key__startswith="certificate/"), 1)  # the first is the PDF
