@@ -123,7 +123,7 @@ class SalesBandsForm(forms.Form):
 
     def clean_limits(self) -> list[Entry]:
         lines = [line for line in self.cleaned_data["limits"].splitlines() if line.strip()]
-        return sales_bands.entries_for(read_whole(line) for line in lines)
+        return sales_bands.entries_for(read_whole(line) or 0 for line in lines)
 
     def save(self, by: Any) -> None:
         save_list(choice_list=self.choice_list, entries=self.cleaned_data["limits"], by=by, is_whole=True)

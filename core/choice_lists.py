@@ -72,7 +72,7 @@ class ListSelect(forms.Select):
         return [group for group in super().optgroups(name, value, attrs) if group[1][0]["value"] not in hidden]
 
 
-class ListField(models.CharField):  # type: ignore[type-arg]  # Django's fields are generic only in the stubs
+class ListField(models.CharField):
     """A key of a ``ChoiceList``. To migrations it is a plain ``CharField``, because its choices are data."""
 
     def __init__(self, *args: Any, choice_list: ChoiceList, **kwargs: Any) -> None:

@@ -111,7 +111,7 @@ def listings(rows: HomeRows, words: Words) -> list[Block]:
             "link": _("All jobs and internships"),
         },
     ]
-    return [row for row in found if row["rows"] and modules.allows("urls", resolve(row["url"]).view_name)]
+    return [row for row in found if row["rows"] and modules.allows("urls", resolve(str(row["url"])).view_name)]
 
 
 def item(row: Any, day: dt.date, url: str, details: list[Any], words: Words) -> Block:

@@ -105,4 +105,5 @@ def test_a_cluster_of_weavers_publishes_its_annual_report(visit):
     assert visitor.locator("a[href*='/market/'], a[href*='/ideas/']").count() == 0
     assert IMAGE.search(visitor.context.request.get(f"{report}report.pdf").body())
     assert set(Firm.objects.values_list("contact_email", flat=True)) == {""}
-    assert set(Message.objects.filter(channel="sms").values_list("to", flat=True)) >= set(WEAVERS.values())
+    texted = set(Message.objects.filter(channel="sms").values_list("to", flat=True))
+    assert texted >= {f"+98{mobile[1:]}" for mobile in WEAVERS.values()}
