@@ -5,26 +5,33 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
-
     dependencies = [
-        ('council', '0030_seat_mobile_numbers'),
-        ('filing', '0010_english_labels'),
+        ("council", "0030_seat_mobile_numbers"),
+        ("filing", "0010_english_labels"),
     ]
 
     operations = [
         migrations.AddField(
-            model_name='cluster',
-            name='accent',
-            field=models.CharField(blank=True, db_default='', max_length=7, verbose_name='accent colour'),
+            model_name="cluster",
+            name="accent",
+            field=models.CharField(blank=True, db_default="", max_length=7, verbose_name="accent colour"),
         ),
         migrations.AddField(
-            model_name='cluster',
-            name='logo',
-            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='filing.storedfile', verbose_name='logo'),
+            model_name="cluster",
+            name="logo",
+            field=models.ForeignKey(
+                blank=True,
+                editable=False,
+                null=True,
+                on_delete=django.db.models.deletion.PROTECT,
+                related_name="+",
+                to="filing.storedfile",
+                verbose_name="logo",
+            ),
         ),
         migrations.AddField(
-            model_name='cluster',
-            name='modules',
+            model_name="cluster",
+            name="modules",
             field=models.JSONField(blank=True, editable=False, null=True),
         ),
     ]

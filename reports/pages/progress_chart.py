@@ -84,7 +84,10 @@ class ProgressChart:
             return _("Work is slightly behind schedule")
         if since is None:
             return _("Work is %(points)s points ahead of schedule") % values if apart else _("Work is on schedule")
-        if since is last:
+        return self._behind(since, values, final)
+
+    def _behind(self, since: Any, values: dict[str, str], final: bool) -> str:
+        if since is self.known[-1]:
             short = _("Work ended the year %(points)s points short")
             return (short if final else _("Work is %(points)s points behind schedule")) % values
         values["when"] = self._month(since.day)

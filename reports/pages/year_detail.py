@@ -8,6 +8,7 @@ from django.utils.translation import ngettext, pgettext
 
 from actionplans.figures import default_day
 from actionplans.money import Sums, grouped
+from core import modules
 from core.charts.bars import meter
 from persian.jalali import format_day
 from persian.numbers import with_percent_sign
@@ -25,7 +26,6 @@ from reports.pages.year import counts, decisions, downloads, known_note, plans_t
 from reports.pages.year_notices import notices_of
 from reports.pages.year_plans import reasons, year_chart
 from reports.reading import YearRows
-from core import modules
 
 FIRST = 3  # plans that a phone shows unfolded
 Block = dict[str, Any]

@@ -52,7 +52,8 @@ def test_both_files_say_the_same_and_that_it_is_not_final(client, year):
     for text in files(client):
         squeezed = re.sub(r"\s", "", text)
         for words in [
-            "Cluster status report as of 21 September 2024", "Provisional", "Only the final annual report is definitive",
+            "Cluster status report as of 21 September 2024", "Provisional",
+            "Only the final annual report is definitive",
             "had verified 9.0% of the year’s work", f"planned {page['planned']}, reported {page['reported']}",
             "Of the 3 million rials approved by the council, 1 million rials has been paid.",
             "The council adopted two decisions during the year.", "Plan one", "Host Company",
@@ -138,7 +139,8 @@ def test_the_workbook_holds_every_table_as_numbers_and_says_that_it_is_not_final
     what, page = sheets["About this file"][1:]
     assert what == (
         "Provisional",
-        "These figures were current when this file was created and may still change. Only the final annual report is definitive.",
+        "These figures were current when this file was created and may still change. "
+        "Only the final annual report is definitive.",
     )
     assert page[1].endswith("/en/progress/1403/?as_of=1403-06-31")
     assert SECRET_EN not in str(sheets)
