@@ -68,7 +68,7 @@ class DeadEnds:
 
     def found(self):
         """A sentence for each dead end."""
-        with self.crawl.drawing.unread(True):  # noqa: FBT003
+        with self.crawl.drawing.unread(is_unread=True):
             return [f"{self.crawl.role} at {fault}" for fault in (*self._of_links(), *self._of_buttons())]
 
     def _of_links(self):

@@ -83,8 +83,10 @@ def test_outside_the_demo_no_account_is_made(settings):
         load_accounts()
 
     assert caught.value.messages == [
-        "The sample data and its accounts are for demonstrations only. "
-        "Set DEMO=1 (or DEBUG=1), or load without the sample data."
+        (
+            "The sample data and its accounts are for demonstrations only. "
+            "Set DEMO=1 (or DEBUG=1), or load without the sample data."
+        )
     ]
     assert User.objects.count() == 0
 

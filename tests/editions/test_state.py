@@ -139,8 +139,10 @@ def test_the_workbook_holds_every_table_as_numbers_and_says_that_it_is_not_final
     what, page = sheets["About this file"][1:]
     assert what == (
         "Provisional",
-        "These figures were current when this file was created and may still change. "
-        "Only the final annual report is definitive.",
+        (
+            "These figures were current when this file was created and may still change. "
+            "Only the final annual report is definitive."
+        ),
     )
     assert page[1].endswith("/en/progress/1403/?as_of=1403-06-31")
     assert SECRET_EN not in str(sheets)
