@@ -46,7 +46,8 @@ def wrong_starts() -> Iterator[Finding]:
         readings__value=OuterRef("baseline_value"),
     ).order_by("-plan__year__year", "pk")
     copies = rows.filter(Exists(earlier), plan__is_sample=False).exclude(plan__year__state=ProgramYear.State.CLOSED)
-    for row in copies.annotate(source=Subquery(earlier.values("pk")[:1])):
+    with_source: Any = copies.annotate(source=Subquery(earlier.values("pk")[:1]))
+    for row in with_source:
         right, _day = next_start(Indicator.objects.select_related("plan__year").get(pk=row.source))
         if right != row.baseline_value:
             text = _(

@@ -124,7 +124,8 @@ class DuesPayments(Records):
         if not year:
             line.refuse("paid_on", _("Enter the date of the payment."))
             raise PassedOver
-        payment = Payment(amount=amount, paid_on=day, reference=line.text("reference"))  # ``validate`` checks them
+        facts: dict[str, Any] = {"amount": amount, "paid_on": day}  # ``validate`` checks them
+        payment = Payment(reference=line.text("reference"), **facts)
         if self.take_recorded(member, payment, year if line.text("year") else None):
             raise PassedOver(_("This payment is already recorded."))
         if (member, year) not in self.accounts:

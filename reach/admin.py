@@ -45,8 +45,8 @@ def follow_up_status(visit: Visit) -> str:
 
 
 @admin.register(Visit)
-class VisitAdmin(JalaliModelAdmin, VersionedAdmin):
-    form = VisitForm
+class VisitAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the mixins are untyped
+    form: Any = VisitForm
     change_list_template = "admin/reach/visit_list.html"
     fields = ("firm", "visited_on", "note", ("follow_up", "follow_up_on"), "followed_up_on", ("plan", "visited_by"))
     autocomplete_fields = ("firm",)
@@ -112,13 +112,13 @@ class VisitAdmin(JalaliModelAdmin, VersionedAdmin):
     def delete_model(self, request: HttpRequest, obj: Visit) -> None:
         services.delete_visit(visit=obj, by=request.user)
 
-    def response_post_save_add(self, request: HttpRequest, obj: Visit) -> HttpResponse:
+    def response_post_save_add(self, request: HttpRequest, obj: Visit) -> Any:
         return redirect("admin:members_firm_change", obj.firm_id)
 
 
 @admin.register(JointAction)
-class JointActionAdmin(JalaliModelAdmin, VersionedAdmin):
-    form = JointActionForm
+class JointActionAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the mixins are untyped
+    form: Any = JointActionForm
     fields = (("title", "title_en"), "done_on", "firms", ("plan", "amount"), "network", "result")
     autocomplete_fields = ("firms",)
     list_display = ("title", "day", "taking_part", "of_plan", "rials", "is_sample")

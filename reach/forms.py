@@ -82,8 +82,8 @@ class GatheringForm(forms.Form):
         widget=AutocompleteSelectMultiple(JointAction._meta.get_field("firms"), admin.site),
     )
 
-    def __init__(self, *args: Any, notice: Notice) -> None:
-        super().__init__(*args, initial={"plan": notice.plan_id})
+    def __init__(self, data: Any = None, *, notice: Notice) -> None:
+        super().__init__(data, initial={"plan": notice.plan_id})
         self.instance = notice
         self.fields["plan"].show_hidden_initial = True
         offer_current_plan(self)

@@ -16,7 +16,7 @@ from reports.models import PriceIndex
 
 
 @admin.register(PriceIndex)
-class PriceIndexAdmin(FigureAdminMixin, VersionedAdmin):
+class PriceIndexAdmin(FigureAdminMixin, VersionedAdmin):  # type: ignore[misc]  # the mixins are untyped
     list_display = ["shown_year", "shown_value", "source", "is_sample"]
     list_select_related = ["year"]
     fields = ["year", "value", "source", "source_en"]

@@ -23,7 +23,24 @@ NEGATIONS = "no not non nor none never neither without cannot cant t عدم بد
 NUMBERS = frozenset(NUMBER_WORDS.split())
 SIGNIFICANT = frozenset(f"{NUMBER_WORDS} {NEGATIONS}".split())
 # Words that differ only in these are opposites: paid and unpaid, import and export, شود and نشود.
-PREFIXES = ("", "un", "in", "im", "ir", "il", "de", "dis", "ex", "non", "ن", "نا", "نی", "ب", "بی", "غیر")
+PREFIXES: tuple[str, ...] = (
+    "",
+    "un",
+    "in",
+    "im",
+    "ir",
+    "il",
+    "de",
+    "dis",
+    "ex",
+    "non",
+    "ن",
+    "نا",
+    "نی",
+    "ب",
+    "بی",
+    "غیر",
+)
 PREFIXES += ("بر", "برن", "در", "درن", "bi", "semi", "fe", "wo", "min", "max", "kilo", "mega", "giga", "milli", "centi")
 # Words that differ only in these are other quantities: دومین and سومین, millions and billions, kWh and MWh.
 QUANTITIES = (*NUMBERS, "روز", "هفت", "ماه", "فصل", "سال", "کیلو", "مگا", "گیگا", "میلی")
