@@ -64,8 +64,9 @@ def test_the_pages_are_right(look_over, addresses):
 
 
 def test_certificates_are_issued_in_bulk_and_a_stranger_checks_one_by_its_code(
-    visit, client, staff, axe, no_horizontal_scroll
+    visit, client, staff, axe, no_horizontal_scroll, monkeypatch
 ):
+    monkeypatch.setattr("post.tasks.leases.LOOK_AGAIN", 3600)  # a refresh would abort leaving the page
     course = ended_course(title=LONG)
     for name in ("زهرا کریمی", "حسین نوری"):
         taught(course, name=name)
@@ -75,7 +76,8 @@ def test_certificates_are_issued_in_bulk_and_a_stranger_checks_one_by_its_code(
     path = f"/admin/trainings/certificate/course/{course.pk}/"
     desk.page.goto(path)
     check(desk.page, axe, no_horizontal_scroll)
-    desk.page.get_by_role("button", name=re.compile("صدور")).click()
+    with desk.page.expect_navigation():
+        desk.page.get_by_role("button", name=re.compile("صدور")).click()
     assert desk.page.get_by_role("progressbar").count() == 1
     desk.page.goto("/admin/")
 
@@ -88,7 +90,8 @@ def test_certificates_are_issued_in_bulk_and_a_stranger_checks_one_by_its_code(
     stranger = visit(**PHONE)
     stranger.page.goto("/certificates/")
     stranger.page.locator("#code").fill(code.lower().replace("-", " "))
-    stranger.page.get_by_role("button", name="بررسی").click()
+    with stranger.page.expect_navigation():
+        stranger.page.get_by_role("button", name="بررسی").click()
     assert stranger.page.url.endswith(f"/certificates/{code}/")
     assert stranger.page.get_by_text("حسین نوری").count() == 1
 
