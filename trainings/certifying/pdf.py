@@ -18,7 +18,9 @@ QR_MASK = 2  # any is read as well; trying all eight for the prettiest costs 20 
 def certificate_pdf(payload, sha256, compiler=None, brand=DEFAULT_BRAND):
     """The bytes in the language that is active, accessible (PDF/UA-1). ``compiler`` from ``make_compiler`` for many."""
     made, data = compiler or make_compiler(), as_input(pdf_data(payload, sha256))
-    return made.compile(format="pdf", sys_inputs={"data": data, "brand": brand.as_input()}, pdf_standards=["ua-1"])
+    inputs = {"data": data, "brand": brand.as_input()}
+    # A compiler forgets in-memory sources after one use, so they are given each time.
+    return made.compile(input=sources(TEMPLATE), format="pdf", sys_inputs=inputs, pdf_standards=["ua-1"])
 
 
 def make_compiler():
