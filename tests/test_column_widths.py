@@ -137,6 +137,8 @@ COMPUTED = {
     "accounts.User.mobile": lambda: "+989123456789",
     "accounts.EarlierAddress.address": lambda: EMAIL,
     "accounts.CacheRow.cache_key": lambda: f":1:allauth:rl:registration:request_login_code:20/10m/ip:{SHA256}:lock",
+    "council.Cluster.accent": lambda: "#0b5d6b",
+    "council.BrandVersion.accent": lambda: "#0b5d6b",
     "council.Source.number": lambda: "32075",
     "council.Decision.number": lambda: "1403/100-100",
     "council.BallotPaper.person": lambda: "a" * Seat._meta.get_field("person").max_length,

@@ -66,7 +66,9 @@ class Cluster(models.Model):
     picture = optional_link("filing.StoredFile", _("home page picture"), related_name="+", editable=False)
     has_sample_introduction = models.BooleanField(default=False, db_default=False, editable=False)
     logo = optional_link("filing.StoredFile", _("logo"), related_name="+", editable=False)
-    accent = models.CharField(_("accent colour"), max_length=7, blank=True, db_default="", validators=[validate_accent])
+    accent = models.CharField(
+        _("accent colour"), max_length=7, blank=True, default="", db_default="", validators=[validate_accent]
+    )
     lists = models.JSONField(null=True, blank=True, editable=False)  # the edited ones of core.choice_lists
     modules = models.JSONField(null=True, blank=True, editable=False)  # {key: is on}; null until the cluster has chosen
     is_only = models.BooleanField(default=True, editable=False)
