@@ -215,7 +215,6 @@ def test_every_form_of_a_firm_that_has_just_left_shows_what_was_typed(client, fi
         (desk(firm, "desk_change"), "reason"),
         (desk(firm, "desk_leave"), "reason"),
         (desk(firm, "desk_answer"), "message"),
-        (desk(firm, "desk_apply_again"), "message"),
         (desk(firm, "desk_people"), "contact"),
         (reverse("members:desk_join", args=[people.token_of(invitation)]), "position"),
         (reverse("members:firm_write", args=[firm.slug]), "text"),
@@ -223,6 +222,17 @@ def test_every_form_of_a_firm_that_has_just_left_shows_what_was_typed(client, fi
         with case(address=address):
             page = client.post(address, {field: TYPED})
             assert (page.status_code >= 400, TYPED in page.text) == (True, True)
+
+
+def test_a_former_member_s_application_is_stored_and_a_second_one_shows_what_was_typed(client, firm, person, staff):
+    leaving.leave_cluster(firm=firm, by=staff)
+    client.force_login(person)
+
+    first = client.post(desk(firm, "desk_apply_again"), {"message": "درخواست بازگشت"})
+    second = client.post(desk(firm, "desk_apply_again"), {"message": TYPED})
+
+    assert (first.status_code, firm.reviews.latest("pk").message) == (302, "درخواست بازگشت")
+    assert (second.status_code >= 400, TYPED in second.text) == (True, True)
 
 
 def test_a_registration_step_posted_after_the_application_was_sent_shows_its_text(client):

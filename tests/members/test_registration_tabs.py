@@ -75,12 +75,12 @@ def test_pages_of_a_draft_are_kept_by_nobody(client):
 
 def test_the_steps_cost_the_same_however_much_stands_in_them(client, django_assert_num_queries):
     token, _draft = begin(client)
-    with django_assert_num_queries(2):  # the draft, the frame
+    with django_assert_num_queries(3):  # the draft, the frame, whether producers may register
         client.get(address(token, "who"))
     with django_assert_num_queries(5):  # whether there are sections, the sections, the tree
         client.get(address(token, "what"))
     fill_all(token)
-    with django_assert_num_queries(2):
+    with django_assert_num_queries(3):
         client.get(address(token, "who"))
     with django_assert_num_queries(5):
         client.get(address(token, "what"))

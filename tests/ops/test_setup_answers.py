@@ -168,7 +168,7 @@ def test_a_database_is_tried_by_a_table_that_does_not_stay():
 @pytest.mark.django_db
 def test_a_database_that_is_not_there_is_explained(tmp_path):
     if connection.vendor == "sqlite":
-        url, reason = f"sqlite:///{tmp_path}/no/folder/db.sqlite3", "cannot be written"
+        url, reason = f"sqlite:///{tmp_path}/no/folder/db.sqlite3", "Cannot write to"
     else:
         url, reason = database_url().replace(connection.settings_dict["NAME"], "no_such"), "createdb "
 

@@ -55,7 +55,7 @@ def test_a_moment_is_two_fields_of_tehran_time():
     ) + time.format("۱۴:۳۰", "ساعت")
     with translation.override("en"):
         assert html("moment", initial={"moment": MOMENT}) == ENGLISH_DAY.format(
-            name="moment_0", value=' value="2024-09-21"', more=label.format("day")
+            name="moment_0", value=' value="2024-09-21"', more=label.format("date")
         ) + time.format("14:30", "time")
 
 

@@ -85,7 +85,7 @@ def test_messages_outlast_an_outage_of_days_which_raises_an_alert_and_then_leave
         end = deliver_for(hours=96, every=360)
         assert (Message.objects.get().state, wrong()) == ("waiting", ["mail_delivery"])
         with translation.override("en"):
-            assert channels()[0].say().endswith("They stay in the queue and will be retried")
+            assert channels()[0].say().endswith("They stay in the queue and will be retried.")
 
         server.answers.clear()
         with time_machine.travel(end, tick=False):

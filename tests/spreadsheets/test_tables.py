@@ -131,7 +131,7 @@ def cell(value):
     ("content", "name", "place", "words"),
     [
         (xlsx(LIST, merged), "a.xlsx", (1, 1), "merged"),
-        (xlsx(LIST, cell("=A2")), "a.xlsx", (0, 1), "without a result"),
+        (xlsx(LIST, cell("=A2")), "a.xlsx", (0, 1), "with no result"),
         (xlsx(LIST, cell("#N/A")), "a.xlsx", (0, 1), "error"),
         (text([HEADS, ["a", "#REF!", "1"]]), "a.csv", (0, 1), "error"),
         (text([HEADS, ["a", "b", "9.16E+09"]]), "a.csv", (0, 2), "shortened"),

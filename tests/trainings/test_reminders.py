@@ -115,7 +115,7 @@ def test_a_mobile_number_gets_a_short_message():
 
     letter = reminders().get()
     assert (letter.channel, letter.subject) == ("sms", "")
-    assert letter.body.startswith("Tomorrow at 09:00: «Python». Hall. https://portal.example/en/trainings/mine/")
+    assert letter.body.startswith("Tomorrow at 09:00: “Python”. Hall. https://portal.example/en/trainings/mine/")
     assert letter.created_at <= timezone.now()
 
 
