@@ -56,6 +56,7 @@ def test_each_role_sees_only_the_groups_and_pages_that_it_may_open(client, cast)
     assert roles_with("Action plans", "Record progress") == ["facilitator", "staff"]
     assert roles_with("Action plans", "Progress reports") == ["council_member", "supervisor", "administrator"]
     assert roles_with("Members", "Applications") == ["facilitator", "staff"]
+    assert roles_with("Courses", "All courses") == ["facilitator", "staff"]
     assert roles_with("Settings", "Users and roles") == ["administrator"]
 
 

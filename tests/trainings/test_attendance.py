@@ -298,5 +298,3 @@ def test_only_who_runs_courses_has_these_queues(cast):
     may = {role: bool(queues.waiting_items(user)) for role, user in cast.items() if user}
 
     assert [role for role, has in may.items() if has] == ["facilitator", "staff"]
-    assert [desk.url for desk in queues.desks(cast["staff"])] == ["/admin/trainings/course/"]
-    assert queues.desks(cast["supervisor"]) == []
