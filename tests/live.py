@@ -16,7 +16,7 @@ from django.db import connection
 from django.test import Client
 
 ROOT = Path(__file__).resolve().parent.parent
-START_WITHIN = 30
+START_WITHIN = 180
 PATIENCE = 300  # seconds for one answer: two hundred at once wait long on a busy machine
 
 

@@ -61,10 +61,15 @@ STORY_ON_THE_DESK = re.compile(r"admin:(ideas_idea|market_procurementcase|\w+job
 OTHER_DOOR = {"account_login", "account_request_login_code", "account_reset_password"}
 # Linked only while an agenda item is unfinished, or while there is a record to review.
 WHEN_NEEDED = {"admin:council_agendaitem_move", "admin:data_review"}
+# Linked from the dashboard until the setup is done; from a course that has a fee.
+WHEN_NEEDED |= {"admin:setup", "admin:dues_course", "admin:dues_enrolment"}
 # Django's index of one app: the menu replaced it, and saved addresses still open it.
 REPLACED = {"admin:app_list"}
 # They redirect to a plan's editor and to its history.
 REPLACED |= {"admin:actionplans_amend", "admin:actionplans_actionplan_simple_history"}
+# Django's history of rows whose own page shows it, or has no place for it.
+REPLACED |= {f"admin:{name}_history" for name in ("dues_charge", "dues_payment", "dues_receipt", "members_firm")}
+REPLACED |= {"admin:members_firm_simple_history", "admin:editions_closingreport_history"}
 EXPECTED = REPLACED | BY_LETTER | AFTER_AN_ACT | WITH_MORE_ROWS | OTHER_DOOR | WHEN_NEEDED
 
 

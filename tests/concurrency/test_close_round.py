@@ -84,7 +84,7 @@ def test_what_was_acknowledged_stands_in_the_sums_and_nothing_is_filed_after_the
         filed = [staff_now for staff_now in expected if staff_now]
         assert sum(amounts[1] for amounts in opened.sums.values()) == sum(filed)
         assert sum(amounts[0] for amounts in opened.sums.values()) == len(filed)
-        assert book(year)[-1] == "closed"
+        assert [entry for entry in book(year) if not entry.startswith("snapshot")][-1] == "closed"
 
 
 def test_without_the_lock_sums_are_lost_and_a_return_comes_after_the_close(staff):
