@@ -20,6 +20,7 @@ from members.exchange.columns import LIST, LISTS
 from members.exchange.preview import findings_of, preview_of
 from members.exchange.undo import UndoFirms, former_values
 from members.models import Firm, FirmReview, ImportJob
+from members.models.firm import CONFIRMED_FOR
 from members.services.import_approval import APPROVED_AT_A_TIME, approve_batch, approve_imported, imported_by
 from post.tasks import leases
 from post.tasks.failed_jobs import do_each
@@ -28,7 +29,8 @@ from spreadsheets.importing.saved_answers import recalled, remember
 from spreadsheets.importing.undo import record_import
 from spreadsheets.reading.limits import refuse_hostile
 
-__all__ = ["APPROVED_AT_A_TIME", "approve_batch", "approve_imported", "imported_by"]  # released under this module
+# Released under this module.
+__all__ = ["APPROVED_AT_A_TIME", "CONFIRMED_FOR", "approve_batch", "approve_imported", "imported_by"]
 
 AT_A_TIME = 500
 KEPT_FOR = dt.timedelta(days=30)  # a file, after its import ended
