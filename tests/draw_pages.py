@@ -24,9 +24,7 @@ class Sender(Visitor):
 
     def ask(self, method, path):
         random.seed(path.partition("?")[0])
-        get_or_post = getattr(type(self.client), method)
-        self.client.__dict__[method] = lambda there: get_or_post(self.client, there, self.sent)
-        return super().ask(method, path)
+        return super().ask(method, path, self.sent)
 
     def send(self, path, sent):
         self.sent = sent

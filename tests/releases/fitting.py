@@ -5,6 +5,7 @@ from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.operations.fields import FieldOperation
 from django.db.migrations.operations.models import IndexOperation, ModelOperation
 
+from core.db.labels import AlterLabels
 from tests.releases.stored import landed_migrations
 
 
@@ -75,8 +76,8 @@ def narrows(then, now):
 
 
 def unseen(operation, step, then):
-    """What the models do not show: triggers and SQL. Functions over rows leave the tables as they are."""
-    if not isinstance(operation, RunPython | ModelOperation | FieldOperation | IndexOperation):
+    """What the models do not show: triggers and SQL. Functions over rows and labels leave the tables as they are."""
+    if not isinstance(operation, RunPython | AlterLabels | ModelOperation | FieldOperation | IndexOperation):
         model = getattr(operation, "model_name", "").lower()
         if not model or (step[0], model) in then:
             yield f"{operation.describe()}: the models do not show part of the work"

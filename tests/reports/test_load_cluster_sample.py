@@ -163,13 +163,14 @@ def test_the_office_of_the_sample_bears_its_mark_and_goes_with_it(path, client):
     run(path)
 
     assert Cluster.objects.get().signature.endswith("\n۰۶۱۰۰۰۰۰۰۰۰ · office@sample.example (نمونه)")
-    foot = client.get("/contact/").text.partition("<footer")[2]
+    assert "نمونه" in client.get("/contact/").text.partition("<header")[0]  # its banner speaks for the whole page
+    foot = client.get("/accessibility/").text.partition("<footer")[2]
     assert 'href="tel:06100000000"' in foot
     assert "نمونه" in foot
 
     remove_sample()
     assert Cluster.objects.get().signature == str(Cluster.objects.get())
-    assert "نمونه" not in client.get("/contact/").text.partition("<footer")[2]
+    assert "نمونه" not in client.get("/accessibility/").text.partition("<footer")[2]
 
 
 def test_what_the_office_said_itself_stays(path):

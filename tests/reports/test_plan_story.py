@@ -145,7 +145,7 @@ def test_a_stopped_plan_tells_its_decision(client):
         ("متوقف", "۱۰ تیر ۱۴۰۳", "توقف بنا بر مصوبه ۱۴۰۳/۰۲-۰۱: توقف تا تأمین منبع",
          ["مقدارهای گزارش‌شده و تأییدشده در همان روز می‌ماند؛ وزن و منحنی برنامه‌ای برجاست."]),
     ]  # fmt: skip
-    assert shown(response).one("div", class_="head__row").one("span", class_="st").text == "متوقف"
+    assert shown(response).one("p", class_="verdict-status").one("span", class_="st").text == "متوقف"
 
 
 def weights(response):

@@ -51,7 +51,7 @@ def test_the_sources_own_years_are_in_planning_again(small):
         (1403, "planning", None, 9),
     ]
     line = StateChange.objects.filter(model="council.programyear").order_by("-pk").values("old", "new", "why").first()
-    assert line == {"old": "running", "new": "planning", "why": "the sample data was removed"}
+    assert line == {"old": "running", "new": "planning", "why": "the sample was removed"}
 
 
 def test_the_reported_decision_stays_without_its_sample_plans(small):
@@ -73,8 +73,8 @@ def test_the_book_keeps_its_lines_and_their_hashes(small):
     assert [line.pk for line in lines if line.sha256 != line_hash(line)] == []
     assert (lines[-1].model, lines[-1].old, lines[-1].new) == (
         "council.source",
-        "sample data loaded",
-        "sample data removed",
+        "sample loaded",
+        "sample removed",
     )
 
 
