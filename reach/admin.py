@@ -25,7 +25,7 @@ from persian.numbers import DASH, number
 from reach import services, views
 from reach.counts import firms_reached
 from reach.forms import JointActionForm, VisitForm
-from reach.models import Visit
+from reach.models import Visit, plan_of
 from reach.sources import KINDS
 
 FOLLOW_UPS = {
@@ -121,15 +121,15 @@ class JointActionAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc] 
     form: Any = JointActionForm
     fields = (("title", "title_en"), "done_on", "firms", ("plan", "amount"), "network", "result")
     autocomplete_fields = ("firms",)
-    list_display = ("title", "day", "taking_part", "of_plan", "rials", "is_sample")
+    list_display = ("title", "day", "taking_part", "plan", "rials", "is_sample")
     list_filter = (jalali_year_filter("done_on"),)
-    list_select_related = ("plan",)
+    list_select_related = ("plan_link__plan",)
     search_fields = ("title", "title_en", "firms__name", "firms__name_en")
     actions = None
 
     day = column(_("date"), "done_on", format_day)
     taking_part = column(_("firms"), "firms", lambda firms: number(len(firms.all())), order=None)
-    of_plan = column(_("related action plan"), "plan", isolated, order=None)
+    plan = column(_("related action plan"), "", lambda action: isolated(plan_of(action) or DASH))
     rials = column(_("amount (rials)"), "amount", number)
 
     def get_queryset(self, request: HttpRequest) -> Any:
@@ -149,6 +149,7 @@ class JointActionAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc] 
         if firms := form.cleaned_data["firms"]:
             obj.is_sample = all(firm.is_sample for firm in firms)
         super().save_model(request, obj, form, change)
+        services.set_joint_action_plan(action=obj, plan=form.cleaned_data["plan"])
         if not change or form.has_changed():
             record_change(obj, by=request.user, old="", new="corrected" if change else "recorded")
 

@@ -1,6 +1,6 @@
 """The admin's forms for visits, joint actions and gatherings."""
 
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.contrib import admin
@@ -12,7 +12,7 @@ from actionplans.plan_field import PlanField, check_plan_year, offer_current_pla
 from members.models import Firm, JointAction
 from notices.models import Notice
 from persian.jalali import today
-from reach.models import can_be_visited
+from reach.models import can_be_visited, plan_of
 from reach.services import takes_attendance
 
 FEWEST_FIRMS = 2
@@ -50,7 +50,9 @@ class JointActionForm(forms.ModelForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer_current_plan(self)
+        if "plan" in self.fields and (plan := plan_of(self.instance)):
+            self.initial["plan"] = plan.pk
+            cast("PlanField", self.fields["plan"]).queryset = PlanField.offered(plan.pk)
 
     def clean_done_on(self) -> Any:
         if "done_on" in self.changed_data and self.cleaned_data["done_on"] > today():

@@ -1,4 +1,4 @@
-"""Visits of staff to firms."""
+"""Visits of staff to firms, and the action plans of joint actions."""
 
 import datetime as dt
 from typing import Any
@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from actionplans.models import ActionPlan
 from core.db.constraints import always
-from members.models import Firm
+from members.models import Firm, JointAction
 from members.services.erasure import erased_slug
 from persian.fields import NormalisedCharField, NormalisedTextField
 from persian.jalali import format_day, today
@@ -85,3 +85,22 @@ class Visit(models.Model):
             errors["note"] = _("This visit is already recorded, with the same date and notes.")
         if errors:
             raise ValidationError(errors)
+
+
+class JointActionPlan(models.Model):
+    """The action plan of a joint action. It is stored here because ``members`` does not know action plans."""
+
+    action = models.OneToOneField(JointAction, models.CASCADE, related_name="plan_link", verbose_name=_("joint action"))
+    plan = models.ForeignKey(ActionPlan, models.CASCADE, related_name="+", verbose_name=_("related action plan"))
+
+    class Meta:
+        verbose_name = _("related action plan")
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return str(self.plan)
+
+
+def plan_of(action: JointAction) -> ActionPlan | None:
+    link: JointActionPlan | None = getattr(action, "plan_link", None)
+    return link.plan if link else None

@@ -10,12 +10,12 @@ from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan
 from filing.services import record_change
-from members.models import Firm
+from members.models import Firm, JointAction
 from notices.models import Notice, NoticeReply
 from notices.services import lock_notice
 from persian import clock
 from persian.jalali import today
-from reach.models import Visit
+from reach.models import JointActionPlan, Visit
 
 
 @transaction.atomic
@@ -69,3 +69,10 @@ def add_attendees(*, notice: Notice, firms: Iterable[Firm]) -> None:
         if not reply.came:
             reply.is_coming, reply.people, reply.came = True, max(reply.people, 1), 1
             reply.save(update_fields=["is_coming", "people", "came"])
+
+
+def set_joint_action_plan(*, action: JointAction, plan: ActionPlan | None) -> None:
+    if plan is None:
+        JointActionPlan.objects.filter(action=action).delete()
+    else:
+        JointActionPlan.objects.update_or_create(action=action, defaults={"plan": plan})

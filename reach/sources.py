@@ -97,6 +97,6 @@ def sources(user: Any = None, now: dt.datetime | None = None) -> list[Source]:
         Source(COURSES, enrolments(), "course__plan"),
         Source(BIDS, bids(user, now)),
         Source(BIDS, bid_partners(user, now)),
-        Source(JOINT_ACTIONS, participations(), "jointaction__plan"),
+        Source(JOINT_ACTIONS, participations(), "jointaction__plan_link__plan"),
         Source(JOINT_ACTIONS, purchases()),
     ]

@@ -15,7 +15,7 @@ from persian.digits import localised
 from persian.jalali import format_day, today
 from persian.numbers import number, rial_in_words
 from reach import sources
-from reach.models import Visit
+from reach.models import Visit, plan_of
 from reach.sources import KINDS
 from trainings.models import Course
 
@@ -133,7 +133,7 @@ def partners_of(action: JointAction, firm: Firm) -> str:
 
 
 def joint_actions(firm: Firm) -> list[Entry]:
-    rows = JointAction.objects.filter(firms=firm, done_on__lte=today()).select_related("plan")
+    rows = JointAction.objects.filter(firms=firm, done_on__lte=today()).select_related("plan_link__plan")
     return [
         Entry(
             JOINT_ACTIONS,
@@ -143,7 +143,7 @@ def joint_actions(firm: Firm) -> list[Entry]:
                 _("Joint action"),
                 partners_of(action, firm),
                 action.amount and rial_in_words(action.amount),
-                plan=action.plan,
+                plan=plan_of(action),
             ),
             reverse("admin:members_jointaction_change", args=[action.pk]),
         )

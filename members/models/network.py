@@ -127,9 +127,6 @@ class JointAction(models.Model):
 
     network = optional_link(Network, _("network"), on_delete=models.CASCADE, related_name="actions")
     firms = models.ManyToManyField(Firm, blank=True, related_name="joint_actions", verbose_name=_("firms"))
-    plan = optional_link(
-        "actionplans.ActionPlan", _("related action plan"), on_delete=models.SET_NULL, related_name="+"
-    )
     amount = models.PositiveBigIntegerField(
         _("amount (rials)"), null=True, blank=True, validators=[MaxValueValidator(MOST_RIALS)]
     )

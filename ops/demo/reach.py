@@ -45,12 +45,12 @@ def reach_firms(demo: Demo, year: ProgramYear) -> None:
         if done_on < demo.today and len(set(partners)) > 1:
             action = JointAction.objects.create(
                 done_on=done_on,
-                plan=plans[(number + 2) % len(plans)],
                 amount=demo.price(rials, year.year),
                 is_sample=True,
                 **demo.pair("title", f"joint action {number}"),
             )
             action.firms.set(partners)
+            services.set_joint_action_plan(action=action, plan=plans[(number + 2) % len(plans)])
 
 
 def visit(demo: Demo, year: ProgramYear, firm: Firm, plan: Any) -> None:

@@ -7,6 +7,7 @@ from django.utils import timezone
 from members.models import JointAction
 from persian.jalali import today
 from reach.models import Visit
+from reach.services import set_joint_action_plan
 from tests import build
 from tests.notices import build_notices
 
@@ -27,9 +28,10 @@ def gathering(firms, days_ago=1, came=1, **fields):
     return notice
 
 
-def joint_action(firms, days_ago=0, **fields):
+def joint_action(firms, days_ago=0, plan=None, **fields):
     action = JointAction.objects.create(done_on=ago(days_ago), **{"title": "غرفه مشترک"} | fields)
     action.firms.set(firms)
+    set_joint_action_plan(action=action, plan=plan)
     return action
 
 

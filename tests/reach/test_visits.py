@@ -152,6 +152,13 @@ def test_a_joint_action_names_its_firms_plan_and_amount(office, firm, plan):
     assert JointAction.objects.get().amount == 2_000_000
     assert firms_reached(today(), today()).by_plan == {plan.pk: 2}
 
+    assert plan.title in office.open("/en/admin/members/jointaction/").text
+    change = f"/en/admin/members/jointaction/{JointAction.objects.get().pk}/change/"
+    office.open(change).form("title").submit({"title": "Stand"}).accepted()
+    assert firms_reached(today(), today()).by_plan == {plan.pk: 2}
+    office.open(change).form("title").submit({"plan": ""}).accepted()
+    assert firms_reached(today(), today()).by_plan == {}
+
 
 def test_a_gathering_gets_its_plan_and_firms_that_did_not_reply_afterwards(office, firm, plan):
     counted = build_firms.firm()
