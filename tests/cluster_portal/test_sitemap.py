@@ -120,7 +120,7 @@ def test_each_page_of_the_map_is_there(client, rows):
 def test_the_map_counts_each_kind_and_asks_six_when_they_changed(client, rows, django_assert_num_queries):
     with django_assert_num_queries(15 + 6 + 1):  # the last one reads which modules are on
         client.get("/sitemap.xml")
-    with django_assert_num_queries(2 + 1):
+    with django_assert_num_queries(2):
         client.get("/sitemap-firms.xml")
 
 
