@@ -88,6 +88,10 @@ def plan_glance(year, number):
 
 def glance(figures, words, day, **facts):
     shown = words.percents(figures) if figures else {}
+    # The badge writes “100”, without a decimal, as the page's headline does.
+    shown |= {
+        f"badge_{kind}": words.figure(100) if getattr(figures, kind) == 100 else text for kind, text in shown.items()
+    }
     bar = {kind: geometry(getattr(figures, kind)) for kind in KINDS} if figures else None
     facts["has_verification"] = bool(figures and figures.has_verification)
     return Glance(day=words.day(day), figures=shown | {"day": words.day(day)}, bar=bar, **facts)

@@ -117,7 +117,7 @@ def test_a_day_without_figures_is_refused_in_words(client, year):
 def test_a_year_that_is_planned_has_a_file_too(client):
     build.year(1403)
 
-    assert all("No action plans have been published" in text for text in files(client))
+    assert all("None of the year’s action plans was in force" in text for text in files(client))
 
 
 def test_the_page_of_the_year_leads_to_the_files_of_the_day_that_it_shows(client, year):
