@@ -151,7 +151,7 @@ def write(role, met):
     TABLE.write_text(HEAD + "".join(lines), encoding="utf-8")
 
 
-def test_each_role_is_given_the_rows_that_it_may_see(db, shared_cast, world):
+def test_each_role_is_given_the_rows_that_it_may_see(db, shared_cast, world, pytestconfig):
     """Pages narrow most lists further, so they would not show a filter that is gone."""
     lines = TABLE.with_name("rows_seen.txt").read_text(encoding="utf-8").splitlines()
     table = {name: list(map(int, counts)) for name, *counts in map(str.split, lines) if name != "#"}
@@ -162,7 +162,14 @@ def test_each_role_is_given_the_rows_that_it_may_see(db, shared_cast, world):
         if hasattr(rows := model._default_manager.all(), "visible_to")
     }
 
-    assert {name: counts for name, counts in seen.items() if len(set(counts)) > 1} == table
+    differing = {name: counts for name, counts in seen.items() if len(set(counts)) > 1}
+    if pytestconfig.getoption("--write-access"):
+        written = [f"{name:<28} {n:>2}  " + "".join(f"{one:>3}" for one in of) for name, (n, *of) in differing.items()]
+        head = [line for line in lines if line.startswith("#")]
+        TABLE.with_name("rows_seen.txt").write_text("\n".join([*head, *sorted(written), ""]), encoding="utf-8")
+        return
+
+    assert differing == table
 
 
 def test_only_the_admin_has_addresses_without_a_name():

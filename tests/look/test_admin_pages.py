@@ -33,7 +33,7 @@ def test_a_form_that_only_the_superuser_opens_has_nothing_inline_and_adds_once(d
 
     faults = {name: faults_of(name, visitor.ask("get", reverse(name))) for name in names}
 
-    assert faults == {"admin:council_cluster_add": []}
+    assert faults == {"admin:council_cluster_add": [], "admin:editions_closingreport_add": []}
 
 
 def test_a_user_form_and_its_history_have_nothing_inline(desk, superuser):
