@@ -11,6 +11,7 @@ from dues.models import Charge, FeeSchedule
 from members.models import Network
 from ops.demo import dates
 from ops.demo.context import Demo, pick
+from persian.jalali import year_of
 
 FEES = {"micro": 12_000_000, "small": 24_000_000, "medium": 48_000_000, "large": 96_000_000}
 
@@ -38,7 +39,7 @@ def collect_dues(demo: Demo, year: ProgramYear) -> None:
     for account in accounts_of(list(schedule.charges.exclude(firm__in=own).select_related("schedule", "firm"))):
         pay(demo, account)
     for account in accounts_of(list(schedule.charges.filter(firm__in=own).select_related("schedule", "firm"))):
-        pay_part(demo, account, account.fee // 2 if year.year == demo.years[-1] else account.fee)
+        pay_part(demo, account, account.fee // 2 if year.year == year_of(demo.today) else account.fee)
 
 
 def pay(demo: Demo, account: Account) -> None:
@@ -59,7 +60,7 @@ def pay_part(demo: Demo, account: Account, amount: int) -> None:
 
 
 def leave_work_for_the_treasurer(demo: Demo) -> None:
-    unpaid = Charge.objects.with_balance().filter(schedule__year=demo.years[-1] if demo.years else 0, balance__gt=0)
+    unpaid = Charge.objects.with_balance().filter(schedule__year=year_of(demo.today), balance__gt=0)
     staff, person = demo.user("staff"), demo.user("firm")
     own = person.representations.values("firm")
     with demo.on(demo.today):

@@ -2,6 +2,7 @@
 
 import datetime as dt
 from importlib import import_module
+from types import SimpleNamespace
 
 from django.apps import apps
 from django.urls import reverse
@@ -9,9 +10,11 @@ from django.urls import reverse
 from dues import sample, services
 from dues.balances import account_of
 from dues.importing import UndoDuesPayments
-from dues.models import Charge, FeeSchedule, Payment
+from dues.models import Charge, FeeSchedule, Payment, Receipt
 from filing.models import ImportBatch
 from handover.models import Criterion
+from ops.demo.context import Demo
+from ops.demo.dues import leave_work_for_the_treasurer
 from persian.jalali import today
 from tests import build
 from tests.dues import build_dues
@@ -104,3 +107,22 @@ def test_removing_the_sample_leaves_real_dues(firm, charge):
 
     assert (list(Charge.objects.all()), Payment.objects.get().charge) == ([charge], charge)
     assert FeeSchedule.objects.get() == charge.schedule
+
+
+def test_the_demo_leaves_a_receipt_a_waiver_and_a_reversal_in_the_current_year(firm, staff):
+    build_firms.firm(active_since=EARLY)
+    build_dues.fees(1404)
+    demo = Demo(
+        today=today(),
+        base=None,
+        years=[1404, 1405],
+        content=None,
+        samples=[],
+        loading=SimpleNamespace(accounts={"staff": staff, "firm": firm.person}),
+        texts={key: {"fa": "نمونه", "en": "Sample"} for key in ("dues reversal", "dues waiver")},
+    )
+
+    leave_work_for_the_treasurer(demo)
+
+    assert Receipt.objects.pending().get().charge.firm == firm
+    assert sorted((one.is_waiver, one.is_reversed) for one in Payment.objects.all()) == [(False, True), (True, False)]
