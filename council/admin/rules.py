@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from fractions import Fraction
-from typing import Any, ClassVar
+from typing import Any
 
 from django import forms
 from django.contrib import admin
@@ -78,7 +78,7 @@ class MailRuleForm(RuleForm):
 
 class RuleAdmin(CouncilAdmin, admin.ModelAdmin):
     form: Any
-    formfield_overrides: ClassVar[Any] = CouncilAdmin.formfield_overrides
+    formfield_overrides: Any = CouncilAdmin.formfield_overrides  # type: ignore[misc]  # the bases disagree
     options: tuple[str, ...] = ()
     change_form_template = "admin/council/rule_form.html"
     readonly_fields = ["in_words"]
