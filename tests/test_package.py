@@ -109,9 +109,9 @@ def call(program, *words, folder, **environment):
 
 
 def test_the_wheel_holds_the_whole_program_and_the_source_package_builds_the_same(wheel, tmp_path):
-    """A room that is new has to be named in ``pyproject.toml``."""
-    rooms = [path.parent for path in ROOT.glob("*/apps.py")]
-    folders = [*rooms, *(ROOT / name for name in ("samples", "static", "templates"))]
+    """A new package has to be named in ``pyproject.toml``."""
+    packages = {path.parent for path in ROOT.glob("*/__init__.py")} - {ROOT / "tests", ROOT / "benchmarks"}
+    folders = [*packages, *(ROOT / name for name in ("samples", "static", "templates"))]
     files = {path.relative_to(ROOT) for folder in folders for path in folder.rglob("*") if path.is_file()}
     wanted = {f"{NAME}/{path}" for path in files if path.suffix != ".pyc"}
     beside = ["__init__.py", "__main__.py", "manage.py", "gunicorn.conf.py", "pyproject.toml", ".env.example"]
@@ -153,8 +153,8 @@ def test_what_cannot_be_is_refused_in_one_sentence(program, tmp_path):
     missing = tmp_path / "missing"
     faults = {
         ("--folder", "missing", "demo"): f"The folder {missing} does not exist. Create it first, or specify another.",
-        ("--folder", inside, "demo"): f"{inside} belongs to the program: call this in a folder of your own, or name "
-        "one by --folder.",
+        ("--folder", inside, "demo"): f"{inside} is the program’s own folder. Run this command in a folder of your "
+        "own, or specify one with --folder.",
         ("demo", "--port", "x"): "PORT must be a number between 1 and 65535, not 'x'.",
         ("migrate",): f"There are no settings in {tmp_path} yet. To set them up, run: cluster-portal setup",
     }
