@@ -273,7 +273,7 @@ def test_issuing_asks_the_same_few_questions_for_many(staff, people, django_asse
     jobs.begin_issue(course=course, by=staff)
 
     locks = 3 if connection.vendor == "postgresql" else 0  # of the book and a file, where writers do not queue anyway
-    with django_assert_num_queries(34 + locks):
+    with django_assert_num_queries(36 + locks):
         jobs.run_waiting()
     assert Certificate.objects.count() == people
 

@@ -1,5 +1,7 @@
 """Certificates: issued to who attended enough, checked by anybody, revoked with a reason, never changed."""
 
+from functools import cache
+
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -96,17 +98,19 @@ def issue_many(enrolments, *, sessions, by):
 def make_certificates(enrolments, sessions, by, *, at=None):
     """Certificates that are not written yet: each says what was true when it was issued. ``at``: of past ones."""
     cluster, now = Cluster.objects.first(), at or timezone.now()
+    day, kind_once = timezone.localdate(now), cache(kind_of)
     for enrolment in enrolments:
-        code = random_code(CODE_GROUPS)
-        payload = payload_of(enrolment, sessions=sessions, code=code, cluster=cluster, day=timezone.localdate(now))
+        code, kind = random_code(CODE_GROUPS), kind_once(enrolment.course)
+        payload = payload_of(enrolment, sessions=sessions, code=code, cluster=cluster, day=day, kind=kind)
         yield Certificate(
             enrolment=enrolment, code=code, payload=payload, sha256=digest(payload), issued_at=now, issued_by=by
         )
 
 
-def payload_of(enrolment, *, sessions, code, cluster, day):
+def payload_of(enrolment, *, sessions, code, cluster, day, kind=None):
     """Every field that is printed, in texts and whole numbers: PDF, check page and hash come from it alone."""
     course, learner = enrolment.course, enrolment.learner
+    kind = kind or kind_of(course)
     return in_nfc(
         {
             "format": FORMAT,
@@ -114,7 +118,7 @@ def payload_of(enrolment, *, sessions, code, cluster, day):
             "code": code,
             "cluster": {"name": cluster.name if cluster else "", "name_en": cluster.name_en if cluster else ""},
             "person": learner.full_name,
-            "course": {"title": course.title, "title_en": course.title_en, "hours": course.hours} | kind_of(course),
+            "course": {"title": course.title, "title_en": course.title_en, "hours": course.hours} | kind,
             "provider": {"name": course.provider.name, "name_en": course.provider.name_en},
             "first_day": course.starts_on.isoformat(),
             "last_day": course.ends_on.isoformat(),
