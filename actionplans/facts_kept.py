@@ -168,8 +168,8 @@ def read_mark() -> dict[type, Any]:
     for model, column in MARKED.items():
         table, key = model._meta.db_table, model._meta.pk.column
         newest = f"(SELECT MAX({key}) FROM {table})"  # noqa: S608  (our own names)
-        parts += [newest, f"(SELECT COUNT(*) FROM {table} WHERE {key} > {newest} - {WINDOW})"]  # noqa: S608
-        parts.append(f"(SELECT {column} FROM {table} WHERE {key} = {newest})")  # noqa: S608
+        parts += [newest, f"(SELECT COUNT(*) FROM {table} WHERE {key} > {newest} - {WINDOW})"]  # noqa: S608  (our own names)
+        parts.append(f"(SELECT {column} FROM {table} WHERE {key} = {newest})")  # noqa: S608  (our own names)
     with connection.cursor() as cursor:
         cursor.execute(f"SELECT {', '.join(parts)}")
         found = cursor.fetchone()

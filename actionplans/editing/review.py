@@ -26,7 +26,15 @@ from persian.numbers import number, rounded_percent
 class ReviewForm(AgendaForm):
     prefix = "review"
 
-    def __init__(self, *args: Any, workspace: Workspace, routes: Routes, user: Any, decision: str, **kwargs: Any):
+    def __init__(
+        self,
+        *args: Any,
+        workspace: Workspace,
+        routes: Routes,
+        user: Any,
+        decision: str,
+        **kwargs: Any,
+    ) -> None:
         """``decision``: the id of the proposal from whose meeting the user came, if any."""
         super().__init__(*args, **kwargs)
         self.plan, self.pending = workspace.plan, workspace.pending
