@@ -24,6 +24,7 @@ class Migration(migrations.Migration):
             field=models.CharField(
                 blank=True,
                 db_default="",
+                default="",
                 max_length=7,
                 validators=[core.palette.validate_accent],
                 verbose_name="accent colour",
