@@ -59,7 +59,7 @@ class Drawn(LayoutObject):
     def render(self, form: BaseForm, context: Context, template_pack: str = TEMPLATE_PACK, **_named: Any) -> SafeString:
         if self.fields[0] not in form.fields:
             return SafeString("")
-        more = {"only": self.only}
+        more = {"shown_for": self.only}
         return render_field(
             self.fields[0], form, context, template=self.template, template_pack=template_pack, extra_context=more
         )
