@@ -12,6 +12,7 @@ register(
         order=60,
         urls=(
             "members:firm_return",
+            "members:verdict",
             "reports:year_firms*",
             "admin:members_returnround_*",
             "admin:sales_bands",

@@ -5,7 +5,7 @@ A tracking code names the firm of a desk. A firm's slug comes last: it matches w
 
 from django.urls import path
 
-from members.desk import colleagues, logo, people, returns
+from members.desk import colleagues, logo, people, returns, verdict
 from members.desk import views as desk
 from members.directory import confirming, views, writing
 from members.directory.redirects import following_merges
@@ -24,6 +24,7 @@ urlpatterns = [
     path("register/<str:token>/<str:step>/", registration.register_step, name="register_step"),
     path("desk/", desk.desk_choose, name="desk"),
     path("desk/join/<str:token>/", people.desk_join, name="desk_join"),
+    path("desk/opinion/<str:token>/", verdict.give_verdict, name="verdict"),
     path(DESK, desk.desk_firm, name="desk_firm"),
     path(f"{DESK}list/", desk.desk_list, name="desk_list"),
     path(f"{DESK}answer/", desk.desk_answer, name="desk_answer"),

@@ -20,6 +20,7 @@ BY_LETTER = {
     "members:register_contact",
     "members:register_step",
     "members:register_track",
+    "members:verdict",
     "notices:calendar",
     "notices:follow_code",
     "notices:follow_mine",

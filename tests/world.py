@@ -37,6 +37,7 @@ from members.confirmation_links import confirmation_token
 from members.models import Firm, JointAction, Network, NetworkMember, RegistrationDraft, ReviewReason
 from members.services import exports, imports
 from members.services.people import token_of
+from members.verdict_links import VERDICT_LINK
 from persian.jalali import today
 from post.models import Message, SetAside
 from search.pages import refresh_pages
@@ -138,6 +139,7 @@ def make_world(cast):
         "members:firm_write slug": firm.slug,
         "members:network_detail key": network.key,
         "members:confirm token": confirmation_token(firm, cast["firm_a"]),
+        "members:verdict token": VERDICT_LINK.token(f"{firm.pk}-{build_firms.return_round().pk}", user=cast["firm_a"]),
         **registration_rows(cast),
         **training_rows(),
         **certificate_rows(),

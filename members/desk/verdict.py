@@ -1,12 +1,20 @@
-"""The optional questions of the members' verdict in a firm's survey form."""
+"""The optional questions of the members' verdict: in a firm's survey form, and behind a personal link."""
 
 from typing import Any
 
 from django import forms
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
 from django.utils.translation import gettext_lazy as _
 
-from members.models import VerdictBallot
+from accounts.links import OpenedLink, link_view
+from core.admin.pages import REFUSED, read_or_write
+from members.models import Firm, ReturnRound, VerdictBallot
+from members.services.returns import require_member
+from members.services.verdict import ballot_of, record_verdict
 from members.verdict import Answer, Question
+from members.verdict_links import VERDICT_LINK
 
 NO_ANSWER = "none"
 
@@ -28,3 +36,32 @@ class VerdictForm(forms.Form):
 
     def answers(self) -> dict[str, str]:
         return {key: "" if answer == NO_ANSWER else answer for key, answer in self.cleaned_data.items() if answer}
+
+
+@read_or_write
+@link_view(VERDICT_LINK)
+def give_verdict(request: HttpRequest, link: OpenedLink) -> HttpResponse:
+    """Earlier answers are never shown: staff can change the address that such a link is sent to."""
+    firm, survey = link.subject.firm, link.subject.survey
+    form = VerdictForm(request.POST if request.method == "POST" else None, ballot_of(firm, survey))
+    form.initial = {}
+    closed = why_closed(firm, survey)
+    if not closed and form.is_valid():
+        if answers := form.answers():
+            record_verdict(firm=firm, return_round=survey, answers=answers)
+            messages.success(request, _("Thank you. Your answers were saved."))
+        else:
+            messages.info(request, _("Nothing was changed."))
+        return redirect(request.path)
+    context = {"room": "members", "firm": firm, "survey": survey, "verdict": form, "closed": closed}
+    return render(request, "members/verdict.html", context, status=REFUSED if form.is_bound else 200)
+
+
+def why_closed(firm: Firm, survey: ReturnRound) -> str:
+    if not survey.is_open:
+        return str(_("The survey has closed and no longer accepts answers."))
+    try:
+        require_member(firm, survey.year)
+    except forms.ValidationError as refusal:
+        return refusal.messages[0]
+    return ""

@@ -10,8 +10,9 @@ from council.documents.addresses import absolute
 from council.models import Cluster
 from members import message_kinds as kinds
 from members.confirmation_links import confirmation_token
-from members.models import Firm, FirmReview, Representative, RepresentativeInvitation
+from members.models import Firm, FirmReview, Representative, RepresentativeInvitation, ReturnRound
 from members.recipients import Topic, recipients_of
+from members.verdict_links import verdict_url
 from persian.jalali import format_day
 from post.models import Message
 from post.outcome import Outcome
@@ -37,10 +38,11 @@ SUBJECTS = {
 }
 
 
-def tell_representatives(review: FirmReview) -> int:
+def tell_representatives(review: FirmReview, *, survey: ReturnRound | None = None) -> int:
     """One message for each of the firm's recipients, in the firm's language. Gives how many.
 
     Called in the transaction that wrote the review; its number makes the key, so that no cause is told twice.
+    With ``survey``, the message also asks for the member's verdict, which staff cannot enter.
     """
     firm = review.firm
     people = recipients_of(firm, Topic.MEMBERSHIP)
@@ -53,6 +55,7 @@ def tell_representatives(review: FirmReview) -> int:
                 "review": review,
                 "has_account": person.user is not None,
                 "url": desk if person.user else absolute("members:register_start"),
+                "verdict_url": verdict_url(firm, survey, person) if survey else "",
                 "cluster": Cluster.objects.first(),
             }
             send_letter(

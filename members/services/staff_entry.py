@@ -15,6 +15,7 @@ from members.codes import new_code
 from members.firm_fields import firm_field
 from members.models import Channel, Firm, FirmReview, Representative, RepresentativeInvitation, ReturnRound
 from members.models.firm import CONFIRMED_FOR, NO_PRODUCERS, allows_producers
+from members.notices.representatives import tell_representatives
 from members.services.directory import publish_firm
 from members.services.leaving import refuse_registered_again
 from members.services.people import invite_representative
@@ -118,7 +119,7 @@ def enter_survey(
     step: FirmReview = FirmReview.objects.create(
         firm=firm, round=firm.round, act=Act.SURVEY, by=by, reasons=[channel], message=message
     )
-    told(step)
+    tell_representatives(step, survey=return_round)
     return step
 
 

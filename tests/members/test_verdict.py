@@ -5,13 +5,14 @@ from django.urls import reverse
 
 from filing.models import StateChange
 from handover.pack.writing import table_lines
-from members.models import FirmReturn, ReturnRound, VerdictBallot
+from members.models import Firm, FirmReturn, ReturnRound, VerdictBallot
 from members.services.merging import merge_firms
 from members.services.returns import close_round
 from members.services.verdict import count_verdict, record_verdict
 from members.verdict import Tally, tallies
 from post.tasks import clock
 from tests.members import build_firms
+from tests.members.staff_pages import browser_of, edit, messages_of, url
 
 pytestmark = pytest.mark.django_db
 FIGURES = {"staff": "12", "women": "5", "graduates": "8", "sales_band": "over_200", "local_sales": "0", "exports": "0"}
@@ -139,3 +140,65 @@ def test_the_export_of_the_portal_holds_no_answer_that_waits_to_be_counted():
 
     assert VerdictBallot.objects.get().pending == {"heard": "disagree"}
     assert list(table_lines(VerdictBallot, lambda _rows: None)) == []
+
+
+def enter_survey(staff, firm, people="12"):
+    """Returns the message about it."""
+    form = browser_of(staff).open(url("admin:members_firm_survey", firm.pk, 1403)).form("staff")
+    form.submit(FIGURES | {"staff": people, "channel": "phone"}).accepted()
+    return messages_of()[-1][1]
+
+
+@pytest.fixture
+def producer():
+    build_firms.allow_producers()
+    build_firms.return_round()
+    return build_firms.producer(active_since=build_firms.LONG_AGO, language="en")
+
+
+@pytest.fixture
+def link(staff, producer):
+    return enter_survey(staff, producer).split()[-1]
+
+
+def test_a_member_without_an_account_answers_by_a_link_that_never_shows_earlier_answers(link):
+    visitor, entries = browser_of(None), StateChange.objects.count()
+    assert "Nothing was changed" in visitor.open(link).form("verdict-heard").submit().source
+    assert visitor.open(link).form("verdict-heard").submit({"verdict-heard": "perhaps"}).status == 422
+
+    page = visitor.open(link).form("verdict-heard").submit({"verdict-heard": "disagree"}, twice=True).accepted()
+
+    assert "Your answers were saved" in page.source
+    assert "verdict-heard" not in page.form("verdict-heard").values
+    page.form("verdict-heard").submit({"verdict-skills": "agree"}).accepted()
+    assert VerdictBallot.objects.get().pending == {"heard": "disagree", "skills": "agree"}
+    assert StateChange.objects.count() == entries
+    answer("disagree", "disagree", "agree", "agree", "agree")
+    assert published() == [Tally("heard", 6, 3, 0, 3)]
+    assert visitor.open(link).find_form("verdict-heard") is None
+
+
+def test_the_link_stops_with_a_corrected_number_and_the_next_message_has_a_new_one(staff, producer, link):
+    edit(browser_of(staff), producer, contact_phone="09139998877").accepted()
+
+    assert browser_of(None).post(link, {"verdict-heard": "agree"}).status == 403
+    assert not VerdictBallot.objects.exists()
+    assert browser_of(None).open(enter_survey(staff, producer, "13").split()[-1]).find_form("verdict-heard")
+
+
+@pytest.mark.parametrize("reason", ["The survey has closed", "Only active firms"])
+def test_the_link_says_why_it_takes_no_more_answers(staff, link, reason):
+    form = browser_of(None).open(link).form("verdict-heard")
+    if "closed" in reason:
+        close_round(return_round=build_firms.return_round(), by=staff)
+    else:
+        Firm.objects.update(state=Firm.State.SUSPENDED)
+
+    page = form.submit({"verdict-heard": "agree"})
+
+    assert (page.status, reason in page.text, page.find_form("verdict-heard")) == (422, True, None)
+    assert not VerdictBallot.objects.exists()
+
+
+def test_a_representative_is_sent_to_the_survey_form(staff, firm_a, form_page):
+    assert form_page.removeprefix("/en") + "\n" in enter_survey(staff, Firm.objects.get())

@@ -1,10 +1,11 @@
-"""Visits and dues through random years, with members who join, leave and are merged."""
+"""Visits, dues and the verdict through random years, with members who join, leave and are merged."""
 
 from contextlib import closing
 
 import pytest
 
 from tests.simulation.office.dues import MOST_REMINDERS, Dues
+from tests.simulation.office.verdict import Verdict
 from tests.simulation.office.visits import Visits
 from tests.simulation.running import simulate
 
@@ -20,6 +21,13 @@ def test_visits_and_dues(db):
     assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
     assert len(statistics.done) >= 20, "The histories have become too narrow."
     assert {"a new year", "both merged records were charged", "a receipt was sent twice"} <= set(statistics.reached)
+
+
+@pytest.mark.simulation
+def test_verdict(db):
+    statistics = simulate(Verdict)
+    assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
+    assert {"a later batch was counted", "a firm with waiting answers was merged"} <= set(statistics.reached)
 
 
 def test_a_merge_with_a_newer_record_does_not_start_the_reminders_again(db):
