@@ -81,7 +81,7 @@ class MobileField(ContactField):
     read = staticmethod(contacts.read_mobile)
 
     def prepare_value(self, value):
-        return localised(f"0{value[3:]}") if contacts.mobile_of(value or "") == value else value
+        return localised(f"0{value[3:]}") if value and contacts.mobile_of(value) == value else value
 
 
 class JalaliDateField(forms.DateField):

@@ -15,6 +15,7 @@ from post.delivery import deliver_due
 from post.models import Message
 from tests import build
 from tests.filing.sending import go_on, send
+from tests.page_forms import form_with
 from tests.spreadsheets.sheets import xlsx
 
 pytestmark = pytest.mark.django_db
@@ -25,6 +26,15 @@ def called_meeting():
     meeting = build.meeting(state="draft", held_on=today() + dt.timedelta(days=1), starts_at=dt.time(10), place="تالار")
     build.agenda_item(meeting)
     return services.move_meeting(meeting=meeting, state=Meeting.State.CALLED, by=None)
+
+
+def test_a_seat_without_a_number_opens_with_an_empty_field_and_is_saved(client, staff):
+    client.force_login(staff)
+    address = reverse("admin:council_seat_change", args=[build.seat().pk])
+
+    form = form_with(client.get(address), "person")
+
+    assert (form["mobile"], client.post(address, form).status_code) == ([""], 302)
 
 
 def test_a_number_typed_on_a_seat_gets_the_invitation_by_sms(client, staff):
