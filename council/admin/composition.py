@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from core.admin.admin import choice_filter, jalali_year_filter
 from council import services
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
+from council.admin.seat_access import missing_access
 from council.forms import SeatElectionForm
 from council.importing.seats import blank_seats, seats_importer
 from council.models import Institution, Seat, SeatElection
@@ -118,10 +119,18 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
     def account(self, seat):
         return seat.user
 
-    def formfield_for_foreignkey(self, db_field, request, **kwargs):
-        if db_field.name == "user":
-            kwargs["queryset"] = desk_people()
-        return super().formfield_for_foreignkey(db_field, request, **kwargs)
+    def get_form(self, request, obj=None, **kwargs):
+        """The holder's account stays on offer after it was closed, or saving the seat would unlink it."""
+        form = super().get_form(request, obj, **kwargs)
+        if field := form.base_fields.get("user"):
+            field.queryset = desk_people() | get_user_model().objects.filter(pk=obj and obj.user_id)
+            field.help_text = _("Optional. Only people who already have a role in the admin are listed.")
+        return form
+
+    def render_change_form(self, request, context, *args, obj=None, **kwargs):
+        if obj and self.has_change_permission(request, obj) and not obj.has_ended(today()):
+            context["access"] = missing_access(obj, request.user)
+        return super().render_change_form(request, context, *args, obj=obj, **kwargs)
 
     def save_model(self, request, obj, form, change):
         super().save_model(request, obj, form, change)
