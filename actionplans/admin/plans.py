@@ -17,7 +17,7 @@ from actionplans.change_lines import share
 from actionplans.detail import views as detail
 from actionplans.editing import views as editing
 from actionplans.importing import views as importing
-from actionplans.models import ActionPlan
+from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from actionplans.planning import views as planning
 from core.admin.admin import ListedAdmin, column
 from core.templatetags.admin_ui import meter
@@ -76,6 +76,12 @@ class ActionPlanAdmin(ListedAdmin):
     def has_delete_permission(self, request, obj=None):
         is_free = obj is None or (obj.is_draft and not obj.is_under_ballot)
         return is_free and super().has_delete_permission(request, obj)
+
+    def parts_of(self, rows):
+        """A draft takes its own rows with it, but not a pledge that is linked to a decision."""
+        drafts = [plan.pk for plan in rows if plan.is_draft]
+        own = [model.objects.filter(plan__in=drafts) for model in (Activity, Indicator)]
+        return [*own, Funding.objects.filter(plan__in=drafts, decision=None)]
 
     def get_changelist(self, request, **kwargs):
         return PlanList

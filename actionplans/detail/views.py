@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.contrib import admin
 from django.contrib.auth.decorators import permission_required
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse
@@ -62,7 +63,6 @@ def actions(plan: ActionPlan, proposal: Any, user: Any) -> dict[str, Any]:
         "propose": may_propose and plan.is_draft and not pending,
         "stop": mode == Mode.AMEND and not pending and not plan.stopped_on,
         "withdraw": user.has_perm("actionplans.propose_plan") and not plan.is_under_ballot,
-        "delete": user.has_perm("actionplans.delete_actionplan") and plan.is_draft and not plan.proposals.exists(),
         "copy_to": copy_target(plan.year, user) if plan.approved_by_id else None,
     }
 
@@ -72,6 +72,7 @@ def page_context(request: HttpRequest, pk: int, tab: str) -> dict[str, Any]:
     plans = ActionPlan.objects.select_related("year", "lead", "approved_by__agenda_item__meeting__year")
     plan = get_object_or_404(plans, pk=pk)
     progress, proposal = plan_progress(plan), last_proposal(plan)
+    plan_admin: Any = admin.site.get_model_admin(ActionPlan)
     is_in_year = plan.year.start <= today() <= plan.year.end
     return frame(
         request,
@@ -88,7 +89,7 @@ def page_context(request: HttpRequest, pk: int, tab: str) -> dict[str, Any]:
         today_x=selectors.length(selectors.position(plan.year, today())) if is_in_year else "",
         proposal=proposal,
         proposal_link=proposal and agenda_link(proposal.decision, user),
-        can=actions(plan, proposal, user),
+        can=actions(plan, proposal, user) | {"delete": plan_admin.can_be_deleted(request, plan)},
     )
 
 

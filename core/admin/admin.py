@@ -11,7 +11,7 @@ from django.contrib.admin.options import IncorrectLookupParameters
 from django.contrib.admin.utils import get_fields_from_path
 from django.contrib.admin.views.main import ChangeList
 from django.core.paginator import Paginator
-from django.db import models
+from django.db import models, transaction
 from django.db.models.functions import Coalesce, NullIf
 from django.shortcuts import redirect
 from django.urls import path
@@ -20,7 +20,7 @@ from django.utils.timezone import localdate
 from django.utils.translation import get_language, gettext
 from django.utils.translation import gettext_lazy as _
 
-from core.admin.deletion import consequences_of
+from core.admin.deletion import Consequences, consequences_of
 from core.db.numbering import insert_with_unique
 from core.db.slugs import free_slug
 from persian.contacts import mobile_of
@@ -168,8 +168,35 @@ class ListedAdmin(admin.ModelAdmin):
     def get_changelist(self, request, **kwargs):
         return DeclaredList
 
+    def parts_of(self, rows):
+        """Querysets of the rows that belong to these and are deleted with them, although they would protect them."""
+        return []
+
+    def can_be_deleted(self, request, row):
+        """Whether the confirmation page would offer to delete the row."""
+        if not self.has_delete_permission(request, row):
+            return False
+        found = Consequences([row], self.parts_of([row]))
+        return not found.protected and not found.refused_kinds(request, self.admin_site)
+
+    def render_change_form(self, request, context, *args, obj=None, **kwargs):
+        if obj is not None and self.has_delete_permission(request, obj) and not self.can_be_deleted(request, obj):
+            context |= {"show_delete": False, "is_in_use": True}
+        return super().render_change_form(request, context, *args, obj=obj, **kwargs)
+
     def get_deleted_objects(self, objs, request):
-        return consequences_of(objs, request, self.admin_site)
+        return consequences_of(objs, request, self.admin_site, self.parts_of(objs))
+
+    def delete_model(self, request, obj):
+        for part in self.parts_of([obj]):
+            part.delete()
+        super().delete_model(request, obj)
+
+    @transaction.atomic
+    def delete_queryset(self, request, queryset):
+        for part in self.parts_of(queryset):
+            part.delete()
+        super().delete_queryset(request, queryset)
 
     def get_search_results(self, request, queryset, search_term):
         """Finds what was typed with Arabic letters, with digits of any script, or as a mobile number is dialled."""

@@ -3,6 +3,7 @@
 Django's own answer reads every row that points to it, also those that only tie two others, which nobody ever named.
 """
 
+from collections.abc import Sequence
 from typing import Any
 
 from django.contrib.admin import AdminSite
@@ -21,17 +22,33 @@ NAMED = 10  # of the rows of one kind that hold it; the others are counted
 
 
 class Consequences(NestedObjects):
-    """Django's walk from a row to all that rests on it. ``unnamed``: by kind, how many hold it beyond those found."""
+    """Django's walk from a row to all that rests on it. ``unnamed``: by kind, how many hold it beyond those found.
 
-    def __init__(self, rows: Any) -> None:
+    ``parts``: querysets of rows that would protect it, but that its admin deletes first.
+    """
+
+    def __init__(self, rows: Any, parts: Sequence[Any] = ()) -> None:
         super().__init__(using=DEFAULT_DB_ALIAS, origin=rows)
         self.unnamed: dict[str, int] = {}
-        self.collect(rows)
+        self.parts = {part.model: part for part in parts}
+        for some in (rows, *parts):
+            self.collect(some)
+
+    def refused_kinds(self, request: HttpRequest, site: AdminSite) -> set[Any]:
+        """The kinds of rows that would go and that this user may not delete."""
+        return {
+            model._meta.verbose_name
+            for model, rows in self.model_objs.items()
+            if site.is_registered(model) and model not in self.parts
+            if not all(site.get_model_admin(model).has_delete_permission(request, row) for row in rows)
+        }
 
     def related_objects(self, related_model: Any, related_fields: Any, objs: Any) -> Any:
         rows = super().related_objects(related_model, related_fields, objs)
         if related_model._meta.auto_created:
             return rows.none()
+        if related_model in self.parts:
+            rows = rows.exclude(pk__in=self.parts[related_model].values("pk"))
         if any(field.remote_field.on_delete is not PROTECT for field in related_fields):
             return rows
         first, kind = rows[:NAMED], str(related_model._meta.verbose_name_plural)
@@ -40,15 +57,16 @@ class Consequences(NestedObjects):
         return first
 
 
-def consequences_of(rows: Any, request: HttpRequest, site: AdminSite) -> tuple[list, dict, set, list]:
+def consequences_of(
+    rows: Any, request: HttpRequest, site: AdminSite, parts: Sequence[Any] = ()
+) -> tuple[list, dict, set, list]:
     """As ``ModelAdmin.get_deleted_objects``: what goes, how many of each kind, what this person may not delete, and
     what holds it.
     """
-    found: Any = Consequences(rows)
-    going = [row for some in found.model_objs.values() for row in some]
-    refused = {
+    found: Any = Consequences(rows, parts)
+    refused = found.refused_kinds(request, site) | {
         row._meta.verbose_name
-        for row in [*going, *found.protected]
+        for row in found.protected
         if site.is_registered(type(row)) and not site.get_model_admin(type(row)).has_delete_permission(request, row)
     }
     counts = {model._meta.verbose_name_plural: len(some) for model, some in found.model_objs.items()}
