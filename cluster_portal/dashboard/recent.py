@@ -4,13 +4,16 @@ import datetime as dt
 from dataclasses import dataclass
 from typing import Any
 
+from django.conf import settings
 from django.urls import reverse
 
+from accounts.demo_sign_in import demo_record
 from filing.audit.labels import kind_in_words, objects_in_words, state_in_words
 from filing.hidden_rows import exclude_sealed
 from filing.models import StateChange
 
 SHOWN = 5
+LOADING_TAKES = dt.timedelta(hours=1)  # at most
 
 
 @dataclass(frozen=True)
@@ -27,6 +30,9 @@ def recent_actions(user: Any) -> list[Action]:
     """Everyone's actions for a user who may read the audit log; otherwise the user's own, without links."""
     reads_all = user.has_perm("filing.view_statechange")
     entries = StateChange.objects.filter(by__isnull=False) if reads_all else StateChange.objects.filter(by=user)
+    if settings.DEMO and (created := demo_record()):
+        # The sample's past years were entered just before this record, at the time of loading.
+        entries = entries.exclude(pk__lt=created.pk, at__gte=created.at - LOADING_TAKES)
     latest = list(exclude_sealed(entries).select_related("by").order_by("-at", "-pk")[:SHOWN])
     objects_in_words(latest)
     return [

@@ -6,6 +6,7 @@ from council.models import ProgramYear, Section
 from members import loading
 from members.checklist import CHECKS, RIGHT
 from members.models import Capability, Firm, FirmReturn, ReturnRound
+from members.models.firm import CONFIRMED_FOR
 from members.sales_bands import limits_of
 from members.services.returns import close_round, file_return, open_round
 from members.services.review import approve_firm
@@ -68,6 +69,13 @@ def decide_old_applications(demo: Demo) -> None:
     with demo.on(dates.day_in(demo.years[-2], 1, 15)):
         for firm in Firm.objects.filter(state=Firm.State.APPLIED).order_by("pk"):
             approve_firm(firm=firm, by=demo.user("staff"), seen=firm.row_version, checklist=checklist)
+
+
+def confirm_profiles(demo: Demo) -> None:
+    """The sample's files confirm profiles for a century, so that they never expire. A real one lasts a year."""
+    for firm in Firm.objects.filter(confirmed_until__gt=demo.today + CONFIRMED_FOR):
+        until = demo.days_ago(pick(0, 120, firm.slug, "confirmed")) + CONFIRMED_FOR
+        Firm.objects.filter(pk=firm.pk).update(confirmed_until=until)
 
 
 def receive_applications(demo: Demo) -> None:

@@ -32,6 +32,7 @@ EACH_YEAR: list[Callable[[Demo, ProgramYear], None]] = [
 TODAY: list[Callable[[Demo], None]] = [
     plans.draft_next_year,
     members.decide_old_applications,
+    members.confirm_profiles,
     members.receive_applications,
     market.decide_old_cases,
     dues.leave_work_for_the_treasurer,

@@ -6,10 +6,13 @@ from decimal import Decimal
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from accounts import waiting
+from accounts.demo_sign_in import DEMO_CREATED
 from accounts.waiting import Kind, WaitingItem
 from council import services
+from filing.services import record_change
 from persian.jalali import today
 from tests import build
 from tests.members import build_firms
@@ -130,6 +133,18 @@ def test_recent_actions_of_others_show_only_to_readers_of_the_audit_log(client, 
     assert recent(staff) == [(facilitator, True)]
     assert recent(facilitator) == [(facilitator, False)]
     assert recent(supervisor) == []
+
+
+def test_the_demo_does_not_list_the_loading_of_its_past_years_as_recent_actions(client, facilitator, settings):
+    settings.DEMO, cluster, now = True, build.cluster(), timezone.now()
+    record_change(cluster, by=facilitator, old="", new="dated by the sample", at=now - dt.timedelta(days=2))
+    record_change(cluster, by=facilitator, old="", new="dated by the loading")
+    record_change(cluster, by=None, old="", new=DEMO_CREATED)
+    record_change(cluster, by=facilitator, old="", new="done since")
+
+    shown = [action.state for action in first_page(client, facilitator).context["recent"]]
+
+    assert shown == ["done since", "dated by the sample"]
 
 
 def find(client, asked):

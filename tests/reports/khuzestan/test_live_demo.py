@@ -22,7 +22,7 @@ from council.models import AgendaItem, Decision, Meeting, ProgramYear
 from editions.models import YearEdition
 from filing import data_checks
 from handover.models import Duty
-from members.models import ReturnRound
+from members.models import Firm, ReturnRound
 from ops.demo import loading
 from persian.jalali import to_gregorian
 from reports.loading import read_all, remove_sample
@@ -85,6 +85,12 @@ def test_something_waits_for_each_role_and_the_data_checks_find_nothing():
         assert any(item.count and item.is_task for item in waiting.items_for(user)), user
         assert data_checks.count_for(user) == 0
     assert Duty.objects.get(state="transferred").receiver.officers.get().user.email == "firm@sample.example"
+
+
+def test_no_profile_is_confirmed_for_more_than_a_year():
+    last = Firm.objects.exclude(confirmed_until=None).latest("confirmed_until").confirmed_until
+
+    assert TODAY < last <= TODAY + dt.timedelta(days=365)
 
 
 def test_a_meeting_today_moves_a_date_and_adds_an_activity():
