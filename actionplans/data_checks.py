@@ -72,9 +72,9 @@ def changed_during_ballots() -> Iterator[Finding]:
         sent, reference = sent_at(decision), localised(decision.number)
         for pledge in decision.fundings.approved().select_related("plan__year"):
             then = pledge.history.filter(history_date__lte=sent).order_by("history_date", "history_id").last()
-            if then and then.pledged != pledge.approved:
+            if then and then.pledged != pledge.pledged:
                 text = _("The vote was on %(sent)s, but decision %(number)s approved %(approved)s.")
-                words = {"sent": rial(then.pledged), "approved": rial(pledge.approved), "number": reference}
+                words = {"sent": rial(then.pledged), "approved": rial(pledge.pledged), "number": reference}
                 yield plan_finding(f"pledge/{pledge.pk}", pledge.plan, text % words)
         during = Q(history_date__gt=sent, history_date__lt=decision.recorded_at)
         for plan in decision.approved_plans.select_related("year"):

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from actionplans.figures import default_day
 from actionplans.models import Funding, Payment
+from actionplans.services.reductions import reductions_of
 from persian.jalali import today
 
 
@@ -37,12 +38,16 @@ class Sums:
 
 @dataclass(frozen=True)
 class Line:
-    """One commitment on one day: ``approved`` and ``paid`` are 0 before their time."""
+    """One commitment on one day: ``approved`` and ``paid`` are 0 before their time.
+
+    ``lowered_by``: the decisions that had lowered the approved amount by that day.
+    """
 
     funding: Funding
     pledged: int
     approved: int
     paid: int
+    lowered_by: tuple = ()
 
 
 def day_of_money(year, day):
@@ -64,19 +69,24 @@ def seen_fundings(fundings, user, day):
 
 def lines_of(rows, user, day):
     sees_pledges = user.has_perm("actionplans.view_funding")
-    return [line for row in rows if (line := line_on(row, day)) and (line.approved or sees_pledges)]
+    reductions = reductions_of(rows)
+    lines = [line_on(row, day, reductions.get(row.pk, ())) for row in rows]
+    return [line for line in lines if line and (line.approved or sees_pledges)]
 
 
-def line_on(funding, day):
+def line_on(funding, day, reductions=()):
     """The commitment as it stood on a day; None when it was not even pledged then."""
     is_approved = funding.approved is not None and funding.decision.adopted_on <= day
     if not is_approved and funding.pledged_on is not None and funding.pledged_on > day:
         return None
+    adopted = [one for one in reductions if one.decision.adopted_on <= day]
+    amounts = [one.before for one in reductions[:1]] + [one.after for one in adopted]
     return Line(
         funding=funding,
         pledged=funding.pledged,
-        approved=funding.approved if is_approved else 0,
+        approved=min(amounts, default=funding.approved) if is_approved else 0,
         paid=funding.paid if is_approved else 0,
+        lowered_by=tuple(one.decision for one in adopted),
     )
 
 

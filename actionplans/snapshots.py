@@ -21,6 +21,7 @@ Snapshot = dict[str, Row]
 
 PLAN, ACTIVITIES, INDICATORS, BUDGET = "plan", "activities", "indicators", "budget"
 REMOVED = "removed"
+REDUCTIONS = "reductions"  # the part of a payload that lowers approved budget lines
 NOT_RECORDED = {"recorded": False}  # a value that an older baseline does not hold
 MODELS: dict[str, Any] = {PLAN: ActionPlan, ACTIVITIES: Activity, INDICATORS: Indicator, BUDGET: Funding}
 MANY_TO_MANY = ("sections", "partners")
@@ -168,9 +169,13 @@ def amended(snapshot: Snapshot, payload: Row) -> Snapshot:
 
 
 def proposed_changes(before: Snapshot, payload: Row) -> list[Change]:
-    """Everything that a payload changes, new budget lines included."""
+    """Everything that a payload changes, new and lowered budget lines included."""
+    lowered = [
+        Change(f"{BUDGET}:{row['id']}", "pledged", row["before"], row["after"], row)
+        for row in payload.get(REDUCTIONS, [])
+    ]
     lines = [Change(f"{BUDGET}:{row.get('id', 'new')}", "", None, row, row) for row in payload.get(BUDGET, [])]
-    return diff(before, amended(before, payload)) + lines
+    return diff(before, amended(before, payload)) + lowered + lines
 
 
 def payload_of(before: Snapshot, changes: list[Change]) -> Row:

@@ -14,7 +14,7 @@ from actionplans.models import ActionPlan, Activity, Baseline, Funding, Indicato
 from actionplans.models.undecided import still_held
 from actionplans.services.baselines import WORDS
 from actionplans.services.funding import held_all, tie
-from actionplans.snapshots import INDICATORS, attributes
+from actionplans.snapshots import INDICATORS, REDUCTIONS, attributes
 from council import subjects
 from council.models import Decision, Institution, ProgramYear
 from council.subjects import Fact, Item
@@ -135,7 +135,20 @@ def amended_facts(plan: ActionPlan, proposal: PlanProposal) -> list[Fact]:
         facts.append(
             subjects.choice("stopped_on", _("stop date"), "adoption", _("the date of the decision"), in_minutes=True)
         )
-    return [*facts, subjects.text("reason", _("reason"), proposal.reason)]
+    return [*facts, *reduction_facts(new.get(REDUCTIONS, [])), subjects.text("reason", _("reason"), proposal.reason)]
+
+
+def reduction_facts(rows: list[dict[str, Any]]) -> Iterator[Fact]:
+    """The former and the new amount of each budget line that is lowered."""
+    institutions = Institution.objects.in_bulk([row["institution"] for row in rows])
+    labels = {"before": _("amount approved earlier (%(institution)s)"), "after": _("lowered amount (%(institution)s)")}
+    for row in rows:
+        funder = institutions.get(row["institution"], Institution())
+        names = {"fa": funder.name, "en": funder.name_en or funder.name}
+        for name, label in labels.items():
+            words = in_both_languages(label)
+            persian, english = (words[language] % {"institution": names[language]} for language in ("fa", "en"))
+            yield subjects.money(f"budget/{row['id']}/{name}", (persian, english), row[name], in_minutes=True)
 
 
 def amended_indicators(plan: ActionPlan, payload: dict[str, Any]) -> list[Item]:

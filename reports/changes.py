@@ -18,7 +18,7 @@ from actionplans.change_lines import Describer
 from actionplans.facts import ActivityFacts, BaselineFacts
 from actionplans.models import ActionPlan, Activity, Baseline, BaselineActivity, BaselineTarget, PlanProposal
 from actionplans.models.plan import right_word
-from actionplans.snapshots import INDICATORS
+from actionplans.snapshots import BUDGET, INDICATORS
 from actionplans.snapshots import proposed_changes as payload_changes
 from core.admin.admin import isolated
 from reports.pages.differences import baseline_changes, word_changes
@@ -110,7 +110,7 @@ def lines_of(proposal, baselines, words):
 
 
 def further_changes(proposal, *, with_indicators):
-    """Changes of the lead institution, of what counts as done, and of indicators other than their targets.
+    """Changes of the lead institution, of what counts as done, of approved amounts, and of indicators but targets.
 
     ``with_indicators``: also those that come or go, which two baselines show by themselves.
     """
@@ -120,6 +120,7 @@ def further_changes(proposal, *, with_indicators):
         change
         for change in payload_changes(proposal.before, proposal.payload)
         if change.field in ("lead", "done_when", "done_when_en")
+        or (change.kind == BUDGET and change.field)
         or (change.kind == INDICATORS and change.field != "target" and (change.field or with_indicators))
     ]
     return [

@@ -12,7 +12,7 @@ from council.models import Decision
 from council.panels import DecisionFilter
 from persian.jalali import today
 from persian.numbers import rial
-from reports.changes import adopted_changes, proposed_changes
+from reports.changes import adopted_changes, further_changes, proposed_changes
 from reports.pages.money import institution_money as money_by_year
 from reports.pages.status import awaits_closing, year_state
 from reports.pages.words import Words
@@ -36,6 +36,9 @@ def decision_plans(decision, user):
     words = Words()
     groups = [(act, [plan_line(plan, words) for one, plan in pairs if one == act]) for act in ACTS]
     changes = adopted_changes(decision, user, words)
+    for proposal in proposals:
+        if proposal.plan_id not in changes:  # an amendment of the budget alone makes no baseline
+            changes[proposal.plan_id] = further_changes(proposal, with_indicators=False)
     for _act, lines in groups:
         for line in lines:
             line["changes"] = changes.get(line["key"], [])

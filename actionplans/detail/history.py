@@ -108,7 +108,7 @@ def budget_events(plan: ActionPlan) -> Iterator[Event]:
     for record in records.order_by("history_id"):
         if record.ended_on != last.get(record.id):
             title = _("Payments of a budget line ended") if record.ended_on else _("Payments of a budget line resumed")
-            row = values_of(BUDGET, record)
+            row = values_of(BUDGET, record) | {"pledged": record.approved}
             change = Change(f"{BUDGET}:{record.id}", "", None, row, row)
             changes = [change.reversed() if record.ended_on else change]
             yield Event(
@@ -130,7 +130,8 @@ class CouncilHistory:
         self.approved_lines: dict[int, dict[int, Change]] = defaultdict(dict)
         for record in Funding.history.filter(plan_id=plan.pk, approved__isnull=False).order_by("history_id"):
             row = values_of(BUDGET, record) | {"pledged": record.approved}
-            self.approved_lines[record.decision_id][record.id] = Change(f"{BUDGET}:{record.id}", "", None, row, row)
+            added = Change(f"{BUDGET}:{record.id}", "", None, row, row)
+            self.approved_lines[record.decision_id].setdefault(record.id, added)  # later records may have lowered it
         keys = {*self.proposals, *self.approved_lines, *(row.decision_id for row in [*self.records, *self.baselines])}
         related = ("agenda_item__meeting__year", "recorded_by", "revocation__by")
         self.decisions = Decision.objects.select_related(*related).order_by("pk").in_bulk(keys)
@@ -189,7 +190,7 @@ class CouncilHistory:
             return None  # the plan was taken off this decision before the vote
         before = self.baseline_before(decision)
         if proposal:
-            changes = [change for change in self.changes_of(proposal, decision) if change.kind != BUDGET]
+            changes = [one for one in self.changes_of(proposal, decision) if one.field or one.kind != BUDGET]
         else:
             changes = diff(before, self.snapshots[baseline.pk]) if before and baseline else []
         notes = [_("Decision %(number)s") % {"number": reference(decision.number)}]
@@ -199,7 +200,7 @@ class CouncilHistory:
             title, day = _("Stopped by the council"), proposal.payload.get("stopped_on")
             stops_on = dt.date.fromisoformat(day) if day else decision.adopted_on
             notes.append(_("Stops on %(day)s") % {"day": format_day(stops_on)})
-        elif baseline is None:
+        elif baseline is None and not changes:
             title = _("Budget approved by the council")
         else:
             is_approval = proposal.act == Act.APPROVE if proposal else before is None

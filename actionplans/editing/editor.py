@@ -34,7 +34,7 @@ SECTIONS = {
     INDICATORS: (_("Indicators"), _("Add an indicator")),
     BUDGET: (_("Budget"), _("Add a funder")),
 }
-BUDGET_HINT = _("An approved amount can be raised by the council. To pay less, end its payments on the Budget tab.")
+BUDGET_HINT = _("The council can raise an approved amount, or lower it as far as what has been paid.")
 
 
 @dataclass(frozen=True)

@@ -166,8 +166,6 @@ class RowForm(forms.Form):
             return cleaned
         if "start" in self.fields:
             self.check_dates(cleaned)
-        if self.row.get(STATUS) == APPROVED and cleaned.get("pledged", self.row["pledged"]) < self.row["pledged"]:
-            self.add_error("pledged", _("An approved amount cannot be lowered. End its payments on the Budget tab."))
         if self.mode in (Mode.DETAILS, Mode.CORRECTIONS):
             for name in CORRECTABLE & set(cleaned) & set(self.changed_data):
                 if not is_translation(name, self.row, cleaned[name]) and not is_typo(self.row[name], cleaned[name]):

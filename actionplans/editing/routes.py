@@ -9,12 +9,14 @@ from django.utils.translation import gettext as _
 
 from actionplans.editing.typos import can_shorten, can_translate, is_typo
 from actionplans.editing.workspace import APPROVED, LOCKED, PROPOSE, STATUS, Mode, Workspace
+from actionplans.services.reductions import check_reduction
 from actionplans.shares import FULL, sum_of
 from actionplans.snapshots import (
     ACTIVITIES,
     BUDGET,
     FIELDS,
     PLAN,
+    REDUCTIONS,
     REMOVED,
     Change,
     Row,
@@ -91,18 +93,21 @@ def sort_changes(workspace: Workspace, wanted: Snapshot, *, changes_meaning: boo
     pending = [change for change in diff(current, workspace.shown) if change.kind != BUDGET]
     routes = sort_values(current, wanted, pending, changes_meaning=changes_meaning)
     require_faithful_short_titles(current[PLAN], routes.at_once)
-    lines = proposed_lines(current, wanted)
     routes.at_once += pledge_changes(current, wanted)
     require_open_lines(current, routes.at_once)
-    routes.payload = payload_of(current, routes.council) | ({BUDGET: lines} if lines else {})
+    routes.payload = payload_of(current, routes.council) | budget_parts(current, wanted)
     if workspace.mode != Mode.AMEND:
         if routes.payload:
             raise ValidationError(_("This plan can no longer be amended. Only typing mistakes can be corrected."))
         return routes
     require_full_weight(wanted)
     routes.council = proposed_changes(current, routes.payload)
-    was = payload_of(current, pending), proposed_lines(current, workspace.shown)
-    routes.is_revised = was != ({name: one for name, one in routes.payload.items() if name != BUDGET}, lines)
+    was = payload_of(current, pending) | budget_parts(current, workspace.shown)
+    if workspace.pending and REDUCTIONS in workspace.pending.payload:
+        was[REDUCTIONS] = workspace.pending.payload[REDUCTIONS]  # with those that no longer apply
+    routes.is_revised = was != routes.payload
+    for row in routes.payload.get(REDUCTIONS, []) if routes.is_revised else ():
+        check_reduction(workspace.plan.fundings.filter(pk=row["id"]).first(), row)
     return routes
 
 
@@ -145,6 +150,17 @@ def sort_values(current: Snapshot, wanted: Snapshot, pending: list[Change], *, c
     return routes
 
 
+def budget_parts(current: Snapshot, wanted: Snapshot) -> Row:
+    """What a payload says of the budget: the lines to approve, and the approved amounts to lower."""
+    approved = {key: current[key] for key in keys_of(current, BUDGET) if current[key][STATUS] == APPROVED}
+    reductions = [
+        {"id": id_of(key), "institution": row["institution"], "before": row["pledged"], "after": wanted[key]["pledged"]}
+        for key, row in approved.items()
+        if wanted[key]["pledged"] < row["pledged"]
+    ]
+    return {name: rows for name, rows in ((BUDGET, proposed_lines(current, wanted)), (REDUCTIONS, reductions)) if rows}
+
+
 def proposed_lines(current: Snapshot, wanted: Snapshot) -> list[Row]:
     """The budget lines for the council. Raising an approved amount adds a line for the difference."""
     lines = []
@@ -169,7 +185,7 @@ def pledge_changes(current: Snapshot, wanted: Snapshot) -> list[Change]:
         if change.key not in current:
             return True
         if current[change.key][STATUS] == APPROVED:
-            return change.field == "pledged" and change.after > change.before
+            return change.field == "pledged"
         return bool(change.field and change.row.get(PROPOSE))
 
     return [change for change in diff(current, wanted) if change.kind == BUDGET and not is_proposed(change)]

@@ -19,6 +19,7 @@ from actionplans.snapshots import (
     MANY_TO_MANY,
     MODELS,
     PLAN,
+    REDUCTIONS,
     REMOVED,
     Change,
     Row,
@@ -123,7 +124,7 @@ def open_plan(plan: ActionPlan, user: Any) -> Workspace:
     current[PLAN] |= {name: plain(getattr(plan, name).all()) for name in MANY_TO_MANY}
     for funding in plan.fundings.select_related("decision__agenda_item__meeting"):
         current[f"{BUDGET}:{funding.pk}"] = budget_line(funding, pending)
-    shown = amended(current, pending.payload) if pending else current
+    shown = with_proposal(current, pending.payload) if pending else current
     return Workspace(plan, mode, editable_kinds(user, mode), current, shown, pending)
 
 
@@ -147,9 +148,19 @@ def budget_line(funding: Funding, pending: PlanProposal | None) -> Row:
     return row | {STATUS: OPEN, PROPOSE: is_proposed_here}
 
 
+def with_proposal(current: Snapshot, payload: Row) -> Snapshot:
+    """The plan with the amendment applied. A reduction of an amount that has changed since is left out."""
+    values = amended(current, payload)
+    for reduction in payload.get(REDUCTIONS, []):
+        row = values.get(f"{BUDGET}:{reduction['id']}", {})
+        if row.get(STATUS) == APPROVED and row["pledged"] == reduction["before"]:
+            row["pledged"] = reduction["after"]
+    return values
+
+
 def reopened(workspace: Workspace, proposal: PlanProposal) -> Snapshot:
     """The form's values for proposing again what the council rejected, deferred or never reached."""
-    values = amended(workspace.current, proposal.payload)
+    values = with_proposal(workspace.current, proposal.payload)
     for line in proposal.payload.get(BUDGET, []):
         row = values.get(f"{BUDGET}:{line.get('id')}", {})
         if row.get(STATUS) == OPEN:

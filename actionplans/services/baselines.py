@@ -8,13 +8,14 @@ proposal, every part of it optional:
                            {"title": "…", "weight": "40.00", "start": "2024-11-01", "finish": "2025-01-19"}],
             "lead": 7, "targets": {"2": "120"},
             "indicators": [{"number": 2, "unit": "…"}, {"title": "…", "unit": "…", "target": "8"}],
-            "budget": [{"id": 17, "institution": 7, "pledged": 5000000, …}]}
+            "budget": [{"id": 17, "institution": 7, "pledged": 5000000, …}],
+            "reductions": [{"id": 12, "institution": 7, "before": 5000000, "after": 4000000}]}
     stop:  {"stopped_on": "2024-12-20", "weight": "45.00"}
 
 ``activities`` names all that the plan has from now on: by number what stays (what is not said stays as it was), without
 a number what is new; who is not named is dropped. Days are Gregorian. ``stopped_on``: else the day of the decision.
 ``indicators`` works like ``activities``. ``budget`` only records which pledges were proposed with the amendment; the
-decision approves them through their own link to it.
+decision approves them through their own link to it. ``reductions`` lowers approved budget lines.
 """
 
 from django.core.exceptions import ValidationError
@@ -34,8 +35,9 @@ from actionplans.models import (
     PlanProposal,
 )
 from actionplans.services.proposals import move_plan
+from actionplans.services.reductions import apply_reductions
 from actionplans.services.weights import check_activity_weights, check_plan_weights
-from actionplans.snapshots import BUDGET, FIELDS, INDICATORS, snapshot_of
+from actionplans.snapshots import BUDGET, FIELDS, INDICATORS, REDUCTIONS, snapshot_of
 from council.models import Decision, ProgramYear
 from filing.services import record_change
 from persian.digits import localised
@@ -43,7 +45,7 @@ from persian.digits import localised
 State = ActionPlan.State
 ACTIVITY_FIELDS = {"title", "title_en", "weight", "start", "finish", "profile", "done_when", "done_when_en"}
 WORDS = ("title", "title_en", "objective", "objective_en")
-AMEND_PARTS = {"weight", "lead", "activities", "indicators", "targets", "budget", *WORDS}
+AMEND_PARTS = {"weight", "lead", "activities", "indicators", "targets", BUDGET, REDUCTIONS, *WORDS}
 STOP_PARTS = {"weight", "stopped_on"}
 
 
@@ -97,7 +99,9 @@ def amend_plan(*, proposal, by):
     check_parts(payload, parts)
     if plan.state not in (State.APPROVED, State.RUNNING, State.STOPPED):
         raise ValidationError(_("%(plan)s is not approved, so there is nothing to amend.") % {"plan": plan})
-    if set(payload) == {BUDGET}:
+    if REDUCTIONS in payload:
+        apply_reductions(plan, payload[REDUCTIONS], decision, by)
+    if payload and set(payload) <= {BUDGET, REDUCTIONS}:
         return None  # baselines hold no budget
     PlanProposal.objects.filter(pk=proposal.pk).update(before=snapshot_of(plan))
     set_weight(plan, payload)

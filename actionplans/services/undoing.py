@@ -20,8 +20,9 @@ from actionplans.models.plan import right_word
 from actionplans.services.baselines import WORDS, save_changed
 from actionplans.services.funding import APPROVED, PLEDGED, held_all
 from actionplans.services.redating import redate
+from actionplans.services.reductions import refuse_reduced, undo_reductions
 from actionplans.services.weights import check_plan_weights
-from actionplans.snapshots import ACTIVITIES, INDICATORS, PLAN, Row, Snapshot, values_of
+from actionplans.snapshots import ACTIVITIES, INDICATORS, PLAN, REDUCTIONS, Row, Snapshot, values_of
 from council import subjects
 from council.models import Decision, ProgramYear
 from filing.services import move_row, record_change
@@ -46,6 +47,8 @@ def undo_plans(decision: Decision, by: Any, why: str) -> None:
         plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=proposal.plan_id)
         refuse_later_baseline(plan, decision)
         undo[proposal.act](plan, decision, by, why)
+        if REDUCTIONS in proposal.payload:
+            undo_reductions(plan, proposal.payload[REDUCTIONS], by, why)
     for year in years:
         if year.state != ProgramYear.State.PLANNING:
             require_balance(year)
@@ -185,6 +188,7 @@ def undo_fundings(decision: Decision, by: Any, why: str) -> None:
         if funding.payments.counting().exists():
             text = _("%(funding)s has already been partly paid. Reverse the payments first.")
             raise ValidationError(text % {"funding": funding}, code="paid")
+        refuse_reduced(funding)
         release(funding)
         record_change(funding, by=by, old=APPROVED, new=PLEDGED, why=why)
 

@@ -54,6 +54,7 @@ WORDS: dict[str, Any] = {
     "pledged": _("pledged"),
     "proposed": _("proposed"),
     "approved": _("approved"),
+    "amount lowered": _("amount lowered"),
     "reversed": _("reversed"),
     "fee recalculated": _("fee recalculated"),
     "follow-up done": _("follow-up done"),

@@ -165,6 +165,7 @@ def commitment(line, words):
         "subject": words.name(funding.subject, funding.subject_en) if funding.subject else "",
         "decision": words.code(decision.number) if decision else "",
         "decision_url": decision_url(decision.number) if decision else "",
+        "lowered_by": [(words.code(one.number), decision_url(one.number)) for one in line.lowered_by],
     }
 
 

@@ -32,7 +32,7 @@ def test_a_decision_tells_approving_amending_and_stopping_apart(client):
 
     part = section(client.get("/en/council/decisions/1403-02-01/"), "plans")
 
-    assert [node.text for node in part.all("h3")] == ["Amended: new approved version", "Stopped"]
+    assert [node.text for node in part.all("h3")] == ["Amended", "Stopped"]
     assert listed(part) == [("برنامه دوم", "/en/progress/1403/plans/2/"), ("Plan one", "/en/progress/1403/plans/1/")]
 
 

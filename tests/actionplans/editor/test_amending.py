@@ -204,14 +204,12 @@ def test_a_decision_is_not_revoked_under_a_reading_of_the_indicator_it_added(edi
         revoke_decision(decision=decision, by=staff, why="Recorded by mistake")
 
 
-def test_an_approved_amount_is_raised_by_a_further_line_and_never_lowered(editor, plan, meeting, staff):
+def test_an_approved_amount_is_raised_by_a_further_line(editor, plan, meeting, staff):
     build.funding(plan, approved=1_000_000, institution=chamber(), decision=plan.approved_by)
 
-    lowered = edit(editor, plan, budget__0__pledged="900000")
     amend(editor, plan, budget__0__pledged="1,500,000")
     adopt(staff)
 
-    assert "cannot be lowered" in text_of(lowered, "#errors")
     assert list(plan.fundings.values_list("approved", flat=True)) == [1_000_000, 500_000]
     assert plan.baselines.count() == 1
 

@@ -174,10 +174,12 @@ def test_a_pledge_that_was_approved_meanwhile_is_not_changed(editor, plan, meeti
     adopt(staff)
 
     refused = submit(editor, page, budget__0__DELETE="on", contact="Arash")
+    reworded = submit(editor, page, budget__0__subject="Laboratory")
     lowered = submit(editor, page, budget__0__pledged="4000")
 
     assert text_of(refused, "#conflict")
-    assert "in the meantime" in text_of(lowered, "#errors")
+    assert "in the meantime" in text_of(reworded, "#errors")
+    assert "5,000 4,000" in text_of(lowered, "#council")
     assert Funding.objects.get().approved == 5000
 
 
