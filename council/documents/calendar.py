@@ -8,8 +8,9 @@ from django.utils import timezone
 from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
 
+from core import cluster_settings
 from council.documents.addresses import absolute, host
-from council.models import Cluster, Meeting
+from council.models import Meeting
 from persian.digits import localised
 from post.channels import sender_address
 
@@ -80,7 +81,7 @@ def ends_at(meeting):
 
 def titles():
     """A function that names a meeting with its cluster, in the language that is active. One query."""
-    cluster, comma = Cluster.objects.first(), pgettext("between the items of a list", ", ")
+    cluster, comma = cluster_settings.cluster(), pgettext("between the items of a list", ", ")
     words = _("Meeting %(number)s of %(year)s")
 
     def title(meeting):

@@ -5,10 +5,10 @@ from pathlib import Path
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
+from core import cluster_settings
 from council.documents.addresses import absolute
 from council.documents.calendar import titles
 from council.documents.shown import minutes_words
-from council.models import Cluster
 from council.services.brand import brand_at
 from documents.typesetting import set_pdf
 from persian.digits import localised
@@ -31,7 +31,7 @@ def pdf_data(reading):
         "language": get_language(),
         "date": [held.year, held.month, held.day],
         "title": titles()(meeting),
-        "cluster": str(Cluster.objects.first() or ""),
+        "cluster": str(cluster_settings.cluster() or ""),
         "heading": _("Steering council minutes"),
         "facts": head_facts(meeting, words),
         "draft": _("DRAFT") if reading.is_draft else "",
