@@ -17,6 +17,7 @@ from council.calling.paper import invitations_pdf, unreached
 from council.forms import CallAgainForm, CorrectionForm
 from council.models import Meeting, Minutes
 from council.papers import changes_since_call, missing_papers, read_invitations
+from council.services.invitations import require_callable
 
 
 def urls(view):
@@ -47,11 +48,22 @@ def meeting_papers(request, object_id):
         on_paper=len(unreached(meeting, invitations)),
         missing=missing_papers(meeting, invitations, changed),
         may_call_again=meeting.state == Meeting.State.CALLED and request.user.has_perm("council.call_meeting"),
+        resend_obstacle=resend_obstacle(meeting),
         minutes=Minutes.objects.filter(meeting=meeting).select_related("confirmed_by").first(),
         corrections=list(meeting.corrections.select_related("by")),
         may_correct=meeting.state in services.SETTLED and request.user.has_perm("council.add_correction"),
     )
     return render(request, "admin/council/papers.html", context)
+
+
+def resend_obstacle(meeting):
+    """What must be corrected before the invitation can be sent again; "" if nothing."""
+    try:
+        if meeting.state == Meeting.State.CALLED:
+            require_callable(meeting)
+    except ValidationError as refusal:
+        return refusal.messages[0]
+    return ""
 
 
 @require_POST

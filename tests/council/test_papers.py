@@ -63,6 +63,17 @@ def test_a_changed_place_is_pointed_out_and_sent_again_once(desk, called):
     assert "تغییر کرده پس از واپسین دعوت" not in text_of(first)
 
 
+@pytest.mark.parametrize("change", [{"starts_at": None}, {"place": ""}, {"held_on": dt.date(2024, 9, 21)}])
+def test_an_invitation_that_cannot_be_resent_shows_the_reason_instead_of_the_button(desk, called, change):
+    assert at(called, "call-again") in desk.get(at(called)).text
+    Meeting.objects.update(**change)
+
+    page = text_of(desk.get(at(called)))
+
+    assert at(called, "call-again") not in page
+    assert told(desk.post(at(called, "call-again"), {"round": "1"}, follow=True))[0] in page
+
+
 def test_a_refused_call_is_a_message(desk, called):
     Meeting.objects.update(place="")
 
