@@ -64,6 +64,7 @@ def test_who_reports_while_the_year_is_closed_is_told_so(plan, monkeypatch):
     assert not ProgressEntry.objects.exists()
 
 
+@pytest.mark.postgresql
 def test_without_the_held_year_a_report_slips_into_the_closed_year(plan, monkeypatch):
     """The negative control: nobody who closed the year has read this report."""
     monkeypatch.setattr(progress, "hold_year", lambda pk: None)
@@ -83,6 +84,7 @@ def test_a_verdict_that_is_given_while_the_year_is_closed_completes_the_plan(pla
     assert ActionPlan.objects.get(pk=plan.pk).state == "completed"
 
 
+@pytest.mark.postgresql
 def test_without_the_held_year_the_plan_stays_closed_though_all_of_it_is_verified(plan, monkeypatch):
     """The negative control."""
     monkeypatch.setattr(verification, "hold_year", lambda pk: None)

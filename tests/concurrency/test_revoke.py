@@ -68,6 +68,7 @@ def test_who_revokes_while_the_minutes_are_confirmed_is_told_so(decision, monkey
     assert not Revocation.objects.exists()
 
 
+@pytest.mark.postgresql
 def test_without_the_held_meeting_minutes_hold_a_decision_that_was_taken_back(decision, monkeypatch):
     """The negative control: the minutes say nothing of the revocation."""
     monkeypatch.setattr(revoking, "lock", lambda row: (Meeting.objects.get(), Decision.objects.get(pk=row.pk)))
