@@ -142,7 +142,7 @@ kind = "other"
 [[institution]]
 key = "b"
 name = "دوم"
-kind = "ministry"
+kind = 7
 tags = ["x",
 [[section]]
 name = "s"
@@ -162,9 +162,21 @@ def test_one_run_tells_every_mistake_with_its_line_and_what_to_write(tmp_path):
         "Line 5, cluster.years: Expected a whole number.",
         'Line 8: The text has no closing quotation mark, or has one inside it. Write it like this: name = "…".',
         "Line 10: “kind” appears twice. Remove one of them.",
-        "Line 14, institution[1].kind: Expected one of: " + ", ".join(Institution.Kind.values) + ".",
+        "Line 14, institution[1].kind: Expected text in quotation marks.",
         "Line 15: A closing bracket or quotation mark is missing.",
         "Line 18: Write section headers like [cluster] or [[institution]].",
+    ]
+    assert Cluster.objects.count() == 0
+
+
+@pytest.mark.django_db
+def test_an_unknown_kind_of_institution_is_reported_with_its_line_and_the_allowed_kinds(tmp_path):
+    """The kinds are an editable list, so they are checked like a reference: once the file itself is well-formed."""
+    cluster = '[cluster]\nname = "خوشه"\nprovince = "یزد"\nfirst_year = 1404\nyears = 3\n'
+    institution = '[[institution]]\nkey = "b"\nname = "دوم"\nkind = "ministry"\n'
+
+    assert refusal(written(tmp_path, cluster + institution)) == [
+        "Line 9, institution[0].kind: Expected one of: " + ", ".join(Institution.Kind.values) + "."
     ]
     assert Cluster.objects.count() == 0
 
