@@ -35,4 +35,8 @@
   block(fill: rgb("#fdf3df"), inset: 8pt, radius: 3pt, width: 100%)[#sample(mark) #h(4pt) #text(fill: sun, note)]
 }
 #block(text(size: 11pt, data.introduction.join([ ])))
-#for it in data.blocks { set-block(it) }
+// A table with a row for each year or question stays on one page.
+#for it in data.blocks {
+  let is-short = it.kind == "table" and it.rows.len() <= 10 and length-of(it.rows) < longest-unbroken
+  if is-short { block(breakable: false, set-block(it)) } else { set-block(it) }
+}

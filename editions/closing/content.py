@@ -22,13 +22,14 @@ from reports.prices import change
 
 Write = Callable[[Any], str]
 Column = tuple[str, Figure, Write]
+Proof = tuple[str, str]  # an annual report's SHA-256, and the number of the decision that published it
 
 
 class Content:
     """``documents``: of the published annual reports, oldest first. ``judgements``: two languages for each heading."""
 
-    def __init__(self, documents: list[Document], hashes: list[str], judgements: dict[str, dict[str, str]]) -> None:
-        self.documents, self.hashes, self.judgements = documents, hashes, judgements
+    def __init__(self, documents: list[Document], proofs: list[Proof], judgements: dict[str, dict[str, str]]) -> None:
+        self.documents, self.proofs, self.judgements = documents, proofs, judgements
         self.reader = Reader(documents[-1], get_language())
         self.words, self.prices = self.reader.words, figures.prices_of(documents)
 
@@ -116,12 +117,14 @@ class Content:
             (_("Paid"), figures.budget("paid")),
             (_("Approved"), figures.budget("approved")),
         ]
-        totals = [self.cell(figures.total(read, self.documents)) for _title, read in amounts]
+        funded = [document for document in self.documents if figures.budget("paid")(document) is not None]
+        totals = [self.cell(figures.total(read, funded)) for _title, read in amounts]
+        foot = [_("All years") if len(funded) == len(self.documents) else _("Years with data"), *totals, "", ""]
         columns: list[Column] = [(title, read, self.words.figure) for title, read in amounts]
         columns.append((_("Price index"), figures.result("index"), self.words.figure))
         columns.append((_("Verified (%)"), figures.verified, self.words.percent))
         yield heading(_("Money (rials) and progress by year"))
-        yield self.by_year(columns, [_("All years"), *totals, "", ""]) | {"widths": [0.8, 1.3, 1.3, 1.3, 0.8, 0.8]}
+        yield self.by_year(columns, foot if funded else None) | {"widths": [1, 1.3, 1.3, 1.3, 0.8, 0.8]}
 
     def plans(self) -> Iterator[Block]:
         yield heading(_("Money and results by plan"))
@@ -193,10 +196,11 @@ class Content:
             [
                 self.year(document),
                 figure(self.words.figure(document["edition"]["number"])),
+                self.reader.number(decision),
                 stacked(code(sha256), quiet(index_source(document, self.words))),
             ]
-            for document, sha256 in zip(self.documents, self.hashes, strict=True)
+            for document, (sha256, decision) in zip(self.documents, self.proofs, strict=True)
         ]
         yield heading(_("Annual reports used"))
-        yield table([_("Year"), _("Version"), _("SHA-256 of the document")], [1, 1, 7], rows)
+        yield table([_("Year"), _("Version"), _("Decision"), _("SHA-256 of the document")], [1, 1, 1.3, 7], rows)
         yield words(quiet(_("“No data” means that the year’s annual report does not include that figure.")))

@@ -72,6 +72,6 @@ def plan_budgets(document: Document) -> dict[str, dict[str, int]]:
 
 
 def total(figure: Figure, documents: list[Document]) -> int | None:
-    """Over all years; None if any of them lacks the figure."""
+    """None if any of the documents lacks the figure."""
     values = [figure(document) for document in documents]
     return None if None in values else sum(values)

@@ -53,7 +53,8 @@ def closing_data(report: ClosingReport, editions: list[YearEdition], text: Any =
     """``editions``: the published annual reports, oldest first. ``text`` prepares each stored text for printing."""
     documents = [printable(json.loads(edition.document), text) for edition in editions]
     judgements = {name: {"fa": getattr(report, name), "en": getattr(report, f"{name}_en")} for name in CRITERIA}
-    content = Content(documents, [edition.sha256 for edition in editions], printable(judgements, text))
+    proofs = [(edition.sha256, edition.decision.number) for edition in editions]
+    content = Content(documents, proofs, printable(judgements, text))
     cluster, day = documents[-1]["cluster"], date_of(documents[-1]["edition"]["as_of"])
     marks = [] if report.is_published else [[_("Draft"), _("This report has not been published.")]]
     if report.is_sample or any(edition.is_sample for edition in editions):
@@ -79,5 +80,6 @@ def _introduction(content: Content) -> list[str]:
         found.append(_("No annual report has been published for %(years)s.") % {"years": words.listed(missing)})
     return [
         *found,
+        _("The council approved each annual report. This closing report is issued by staff, without a council vote."),
         _("Jobs and sales are self-reported by firms. A change is not proof that the cluster caused it."),
     ]

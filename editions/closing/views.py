@@ -37,7 +37,8 @@ def _find(request: HttpRequest) -> tuple[ClosingReport, list[YearEdition]]:
     report = ClosingReport.objects.visible_to(request.user).first()
     if report is None and not request.user.has_perm("editions.view_closingreport"):
         raise Http404
-    editions = list(YearEdition.objects.filter(state=YearEdition.State.PUBLISHED).order_by("year__year"))
+    published = YearEdition.objects.filter(state=YearEdition.State.PUBLISHED).select_related("decision")
+    editions = list(published.order_by("year__year"))
     if not editions:
         raise Http404
     return report or ClosingReport(), editions

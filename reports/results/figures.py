@@ -78,8 +78,9 @@ def results_of(year: Any, years: list[Any], upto: dt.date) -> YearResults:
     survey, return_round = survey_of(year, years), round_of(year)
     verdict = tallies(return_round.verdict) if return_round else []
     has_sample_answers = bool(survey and survey.total.samples) or bool(verdict and return_round.is_sample)
-    reached = firms_reached(year.start, min(year.end, upto)).firm_ids
-    members = _members(year, min(year.end, upto)) if reached else {}
+    contacted = firms_reached(year.start, min(year.end, upto)).firm_ids
+    members = _members(year, min(year.end, upto), contacted) if contacted else {}
+    reached = contacted & members.keys()
     return YearResults(
         year=year.year,
         is_running=upto <= year.end,
@@ -88,7 +89,7 @@ def results_of(year: Any, years: list[Any], upto: dt.date) -> YearResults:
         verdict=verdict,
         trained=year.trained if year.courses else None,
         reached=len(reached) or None,
-        members=len(reached | members.keys()) or None,
+        members=len(members) if reached else None,
         is_sample=has_sample_answers or bool(year.sample_courses) or any(members.values()),
     )
 
@@ -110,14 +111,17 @@ def survey_of(year: ProgramYear, years: list[ProgramYear]) -> Survey | None:
     )
 
 
-def _members(year: ProgramYear, day: dt.date) -> dict[int, bool]:
-    """Whether each is sample data, for the firms that were members in the year up to that day, even if they left."""
+def _members(year: ProgramYear, day: dt.date, contacted: frozenset[int]) -> dict[int, bool]:
+    """Whether each is sample data, for the firms that were members in the year up to that day, even if they left.
+
+    A member that was ``contacted`` counts even if it was entered later, as when earlier years are recorded afterwards.
+    """
     endings = FirmReview.objects.filter(act=FirmReview.Act.LEFT, at__date__gte=year.start)
     left_later = endings.values(record=Coalesce("firm__merged_into", "firm"))
     away = MembershipGap.objects.filter(left_on__lt=year.start, rejoined_on__gt=day).values("firm")
-    firms = Firm.objects.filter(Q(state__in=Firm.MEMBER_STATES) | Q(pk__in=left_later), active_since__lte=day)
-    firms = firms.exclude(pk__in=away)
-    return dict(firms.order_by().values_list("pk", "is_sample"))
+    firms = Firm.objects.filter(Q(state__in=Firm.MEMBER_STATES) | Q(pk__in=left_later), active_since__isnull=False)
+    rows = firms.exclude(pk__in=away).order_by().values_list("pk", "active_since", "is_sample")
+    return {pk: is_sample for pk, since, is_sample in rows if since <= day or pk in contacted}
 
 
 def _total_of(year: ProgramYear) -> Sums | None:

@@ -69,7 +69,7 @@ def _survey_context(results: Results) -> dict[str, Any]:
 
 
 def _summary(cards: list[Card], words: Words) -> str:
-    """A sentence for each period that the headings speak of."""
+    """A sentence for each period that the cards speak of."""
     on_jobs = {1: _("member firms added jobs"), 0: _("employment held steady"), -1: _("member firms lost jobs")}
     on_money = {
         1: _("%(what)s grew faster than prices"),
@@ -78,9 +78,9 @@ def _summary(cards: list[Card], words: Words) -> str:
     }
     clauses = defaultdict(list)
     for card in cards:
-        if card.trend:
-            name, sign = survey_cards.NAMES.get(card.key), card.trend.sign
-            clauses[card.trend.period].append(on_money[sign] % {"what": name} if name else on_jobs[sign])
+        for trend in filter(None, (card.trend, card.longer)):
+            name, sign = survey_cards.NAMES.get(card.key), trend.sign
+            clauses[trend.period].append(on_money[sign] % {"what": name} if name else on_jobs[sign])
     text = _("%(period)s, %(findings)s.")
     return sentences(*(text % {"period": period, "findings": words.listed(found)} for period, found in clauses.items()))
 

@@ -31,9 +31,11 @@ def jobs_card(results: Results) -> Card:
     year, latest = rows[-1]
     total, facts = latest.total, {"year": year_name(year), "count": number(latest.total.staff)}
     heading, trend, overall = _("Responding firms employed %(count)s people in %(year)s") % facts, None, ""
+    of_totals = None
     if pair := _comparable(rows):
         (first, old), (last, new) = pair
         if (percent := change(old.total.staff, new.total.staff)) is not None:
+            of_totals = Trend(direction(percent), first, last)
             text = _("Reported jobs %(moved)s between %(first)s and %(last)s")
             overall = text % {"moved": moved(percent), "first": year_name(first), "last": year_name(last)}
     if same := [(at, survey.jobs_added) for at, survey in rows if survey.jobs_added is not None]:
@@ -46,8 +48,9 @@ def jobs_card(results: Results) -> Card:
     women = _("Women hold %(share)s of the jobs.") % {"share": share(total.women, total.staff)} if total.staff else ""
     years, periods = _axis(rows)
     staff = Series([years[at].total.staff if at in years else None for at in _span(rows)])
-    chart = line_chart(_("People employed"), periods, staff)
-    return Card("jobs", _("Employment"), heading, sentences(overall, women), chart, trend, bool(total.samples))
+    chart = line_chart(_("People employed"), periods, staff) if len(rows) > 1 else ""
+    note = sentences(overall, women)
+    return Card("jobs", _("Employment"), heading, note, chart, trend, bool(total.samples), _longer(trend, of_totals))
 
 
 def _jobs_added(added: int) -> str:
@@ -68,9 +71,15 @@ def money_card(results: Results, name: str) -> Card:
     if not rows:
         heading = _("Too few firms reported %(what)s for a total to be shown") % {"what": NAMES[name]}
         return Card(name, topic, heading, _("A total needs amounts from at least five firms."), is_sample=is_sample)
-    heading, note, trend = _same_firms(results, rows, name) or _totals(results, rows, name) or _level(rows, name)
-    chart = _money_chart(results, name)
-    return Card(name, topic, capfirst(heading), note, chart, trend, is_sample)
+    totals = _totals(results, rows, name)
+    heading, note, trend = _same_firms(results, rows, name) or totals or _level(rows, name)
+    chart = _money_chart(results, name) if len(rows) > 1 else ""
+    return Card(name, topic, capfirst(heading), note, chart, trend, is_sample, _longer(trend, totals and totals[2]))
+
+
+def _longer(trend: Trend | None, of_totals: Trend | None) -> Trend | None:
+    """The totals' trend, if it began earlier and points another way: one good year must not hide a long fall."""
+    return of_totals if trend and of_totals and of_totals.first < trend.first and of_totals.sign != trend.sign else None
 
 
 def _same_firms(results: Results, rows: Surveyed, name: str) -> tuple[str, str, Trend | None] | None:

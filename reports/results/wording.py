@@ -28,7 +28,10 @@ class Trend:
 
 @dataclass(frozen=True)
 class Card:
-    """A chart under its finding. ``trend``: what the heading states, if it is a sound comparison."""
+    """A chart under its finding.
+
+    ``trend``: what the heading states, if it is a sound comparison. ``longer``: the totals' trend over more years.
+    """
 
     key: str
     topic: str
@@ -37,6 +40,7 @@ class Card:
     chart: str = ""
     trend: Trend | None = None
     is_sample: bool = False
+    longer: Trend | None = None
 
 
 def whole_percent(value: Number) -> str:

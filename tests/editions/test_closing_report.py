@@ -55,7 +55,7 @@ def tables(*documents):
     """Each part's tables as plain rows, by its heading."""
     found, judgements = {}, {name: {"fa": "", "en": ""} for name in CRITERIA}
     with translation.override("en"):
-        for block in Content(list(documents), ["0"] * len(documents), judgements).blocks():
+        for block in Content(list(documents), [("0", "1403/1/1")] * len(documents), judgements).blocks():
             if block["kind"] == "heading":
                 rows = found[block["text"]] = []
             elif block["kind"] == "table":
@@ -158,6 +158,20 @@ def test_constant_prices_come_from_the_reports_own_indices(edition):
     assert found["Change in the same firms"][1][2] == "+37.9"
 
 
+def test_the_total_says_that_it_leaves_out_a_year_without_a_budget(edition):
+    last = json.loads(edition.document)
+    first = copy.deepcopy(last)
+    first["year"]["year"], first["money"]["lines"] = 1402, []
+
+    rows = tables(first, last)["Money (rials) and progress by year"]
+
+    assert [[row[0], row[3]] for row in rows] == [
+        ["2023/24", "No data"],
+        ["2024/25", "4,321,000"],
+        ["Years with data", "4,321,000"],
+    ]
+
+
 def test_later_records_do_not_move_it(client, staff, edition):
     client.force_login(staff)
     before = word_text(client.get(WORD))
@@ -185,6 +199,7 @@ def test_it_is_a_draft_for_staff_until_all_six_judgements_are_written_and_publis
     text = word_text(client.get(WORD))
     assert all(part in text for part in ("Sustainability", "Unclear &lt;b&gt;", edition.sha256))
     assert "not been published" not in text
+    assert all(part in text for part in ("issued by staff, without a council vote", edition.decision.number))
     assert PDF in client.get("/en/results/").text
     assert [client.get(path).content[:5] for path in (PDF, PDF.removeprefix("/en"))] == [b"%PDF-"] * 2
 

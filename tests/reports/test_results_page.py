@@ -15,6 +15,7 @@ from persian.jalali import today
 from reports.loading import remove_sample
 from reports.models import PriceIndex
 from tests import build
+from tests.members import build_firms
 from tests.reports.build_results import BILLION, index, members, survey, visit
 
 pytestmark = pytest.mark.django_db
@@ -60,6 +61,25 @@ def test_without_an_index_the_page_says_so(client, equal_sales):
     assert "No price index has been entered for 2023/24, so amounts are not adjusted for inflation." in page
     assert headings(client)["local_sales"] == "The same firms’ local sales did not change at current prices in 2024/25"
     assert "in real terms" not in page
+
+
+def test_one_good_year_does_not_hide_a_longer_fall(client):
+    firms = members(10)
+    for year, level, sales, staff in [(1401, 100, 10, 20), (1402, 150, 10, 10), (1403, 200, 14, 11)]:
+        survey(year, firms, local_sales=sales * BILLION, staff=staff)
+        index(year, level)
+
+    assert client.get(PAGE).context["lead"] == (
+        "In 2024/25, member firms added jobs and local sales grew faster than prices. "
+        "Between 2022/23 and 2024/25, member firms lost jobs and local sales fell in real terms."
+    )
+
+
+def test_a_single_year_has_figures_but_no_line_chart(client):
+    survey(1403, members(5), local_sales=BILLION)
+
+    assert [card.chart for card in client.get(PAGE).context["cards"]] == [""] * 3
+    assert headings(client)["jobs"] == "Responding firms employed 50 people in 2024/25"
 
 
 def test_new_firms_are_not_growth(client):
@@ -113,6 +133,18 @@ def test_firms_reached_are_counted_once_among_the_years_members(client):
     visit(1403, firms[:3] + firms[:1])
 
     assert headings(client) == {"reach": "The cluster reached 75% of its members in 2024/25"}
+
+
+def test_a_visit_does_not_make_an_applicant_or_a_former_member_a_member(client):
+    reached, _other, former = members(3)
+    Firm.objects.filter(pk=former.pk).update(state="left")
+    applicant, entered_later = build_firms.firm(state="applied"), build_firms.firm(active_since=today())
+    build_firms.firm(active_since=today())
+    visit(1403, [reached, former, applicant, entered_later])
+
+    [row] = client.get("/api/v1/results").json()["rows"]
+
+    assert (row["firms_reached"], row["members"]) == (2, 3)
 
 
 def test_a_years_members_follow_gaps_and_merges(client, staff):
