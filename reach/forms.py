@@ -50,6 +50,9 @@ class JointActionForm(forms.ModelForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if self.instance.pk is None:
+            self.fields["firms"].required = True
+            self.fields["firms"].error_messages["required"] = _("Choose at least two firms.")
         if "plan" in self.fields and (plan := plan_of(self.instance)):
             self.initial["plan"] = plan.pk
             cast("PlanField", self.fields["plan"]).queryset = PlanField.offered(plan.pk)

@@ -10,6 +10,7 @@
       const chosen = box.querySelector("[role=textbox]");
       box.setAttribute("aria-labelledby", chosen ? `${label.id} ${chosen.id}` : label.id);
       chosen?.setAttribute("aria-labelledby", label.id);
+      box.querySelector("input[type=search]")?.setAttribute("aria-labelledby", label.id);
     }
     for (const sign of root.querySelectorAll(".help-tooltip[aria-label]")) sign.setAttribute("role", "img");
   };

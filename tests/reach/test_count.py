@@ -158,6 +158,7 @@ def test_the_list_has_active_members_after_365_days_the_never_reached_first(firm
     page = office.open("/en/admin/reach/visit/not-reached/")
     assert [name.strip() for name in page.tree.xpath("//tbody/tr/th//bdi/text()")] == ["Karun", "Longago"]
     assert "Karun" not in office.open(page.url, {"q": "longa"}).text
+    assert all("Ahvaz" in office.open(page.url, {"q": city}).text.partition("Karun")[2] for city in ("ahv", "اهواز"))
     assert firms_reached(ago(400), today()).total == 3
 
 

@@ -146,7 +146,9 @@ def test_a_joint_action_names_its_firms_plan_and_amount(office, firm, plan):
     other = build_firms.firm()
     values = {"title": "Shared stand", "plan": plan.pk, "amount": "۲٬۰۰۰٬۰۰۰", "firms": [firm.pk, other.pk]}
     form = office.open("/en/admin/members/jointaction/add/").form("title")
-    assert "at least two firms" in " ".join(form.submit(values | {"firms": [firm.pk]}).errors)
+    assert "Firms (optional)" not in form.page.text
+    for few in ([], [firm.pk]):
+        assert "at least two firms" in " ".join(form.submit(values | {"firms": few}).errors)
     assert "in the future" in " ".join(form.submit(values | {"done_on": "2025-01-21"}).errors)
     form.submit(values, twice=True).accepted()
     assert JointAction.objects.get().amount == 2_000_000
