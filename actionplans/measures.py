@@ -11,6 +11,7 @@ from django.db.models import Case, DateField, DecimalField, OuterRef, Value, Whe
 from django.db.models.functions import Least
 from django.utils.functional import Promise
 
+from core import modules
 from persian.jalali import today
 
 
@@ -22,6 +23,7 @@ class Measure:
     the rows are a list, or give one when they are sliced.
     ``is_general``: it needs no plan and takes any period, so that a criterion of the hand-over can show it too.
     ``is_yearly``: the count restarts from zero each year. False for a share, or a level such as the number of members.
+    ``module``: the key of the module whose data it counts. Forms do not offer it while that module is off.
     """
 
     key: str
@@ -30,6 +32,7 @@ class Measure:
     breakdown: Callable
     is_general: bool = False
     is_yearly: bool = True
+    module: str = ""
 
 
 _measures = {}
@@ -46,8 +49,19 @@ def find(key):
 
 
 def choices():
-    """For a form: the empty choice first."""
+    """Every measure, the empty choice first."""
     return [("", "—"), *((measure.key, measure.label) for measure in _measures.values())]
+
+
+def offered(current="", *, general_only=False):
+    """The ``choices()`` that make sense now. The ``current`` key stays, so that saving a form does not lose it."""
+    found = [
+        (measure.key, measure.label)
+        for measure in (general() if general_only else _measures.values())
+        if measure.key == current or not measure.module or modules.is_on(measure.module)
+    ]
+    is_unknown = current and current not in dict(found)
+    return [("", "—"), *found, *([(current, current)] if is_unknown else [])]
 
 
 def general():

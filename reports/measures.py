@@ -217,18 +217,22 @@ MEASURES = [
     Measure(
         "active-firms", gettext_lazy("active member firms"), active_firms, of_sizes, is_general=True, is_yearly=False
     ),
-    Measure("jobs", gettext_lazy("people employed by responding firms"), jobs, of_returns, is_yearly=False),
+    Measure(
+        "jobs", gettext_lazy("people employed by responding firms"), jobs, of_returns, is_yearly=False, module="surveys"
+    ),
     Measure(
         "taken-on",
         gettext_lazy("people hired through the portal, as reported by firms"),
         hires_sum("taken_on"),
         hires_breakdown,
+        module="jobs",
     ),
     Measure(
         "taken-on-from-courses",
         gettext_lazy("people hired who had taken a course, as reported by firms"),
         hires_sum("from_course"),
         hires_breakdown,
+        module="jobs",
     ),
     Measure(
         "joint-contracts",

@@ -70,7 +70,7 @@ def form_field(kind: str, name: str) -> Any:
     if name == "number":
         return WholeNumberField(min_value=1, max_value=999, widget=FigureInput, **options)
     if name == "measure":
-        return forms.ChoiceField(choices=measures.choices(), **options)
+        return forms.ChoiceField(**options)
     if column.many_to_many:
         options["widget"] = forms.CheckboxSelectMultiple
     elif isinstance(column, models.TextField):
@@ -106,9 +106,9 @@ class RowForm(forms.Form):
         for name in editable_fields(kind, mode, row):
             self.fields[name] = form_field(kind, name)
             self.initial[name] = typed(kind, name, row[name])
-        if "measure" in self.fields and row["measure"] and not measures.find(row["measure"]):
+        if "measure" in self.fields:
             measure: Any = self.fields["measure"]
-            measure.choices = [*measure.choices, (row["measure"], row["measure"])]
+            measure.choices = measures.offered(row["measure"])
         if "start" in self.fields:
             self.fields["start"].required = False
         if kind != PLAN and mode in (Mode.DRAFT, Mode.AMEND) and row.get(STATUS) not in (APPROVED, LOCKED):

@@ -188,9 +188,14 @@ class CriterionAdmin(ClosingAdmin, FigureAdminMixin, CouncilAdmin):
         """What the portal counts is chosen; the supervisor reads the count beside the criterion."""
         if db_field.name != "counted":
             return super().formfield_for_dbfield(db_field, request, **kwargs)
-        choices = [("", "—"), *((measure.key, measure.label) for measure in measures.general())]
         help_text = _("Covers the previous six months. Shown next to the supervisor’s score.")
-        return forms.ChoiceField(label=db_field.verbose_name, choices=choices, required=False, help_text=help_text)
+        return forms.ChoiceField(label=db_field.verbose_name, required=False, help_text=help_text)
+
+    def get_form(self, request, obj=None, **kwargs):
+        form = super().get_form(request, obj, **kwargs)
+        if field := form.base_fields.get("counted"):
+            field.choices = measures.offered(obj.counted if obj else "", general_only=True)
+        return form
 
     def has_delete_permission(self, request, obj=None):
         is_free = obj is None or (obj.is_open and not obj.assessments.exists() and not is_under_ballot())
