@@ -21,6 +21,7 @@ class DuesConfig(AppConfig):
         from post.tasks import clock
 
         clock.register(gettext_noop("charge dues to new members"), services.charge_new_members)
+        clock.register(gettext_noop("publish dues totals"), services.publish_payments)
         clock.register(notifications.REMINDER_JOB, notifications.send_reminders)
         waiting.register(45, panels.waiting_items)
         registry.figures.register(60, panels.member_figure)

@@ -3,13 +3,13 @@
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, Sum
 
-from dues.models import Charge, FeeSchedule, Payment
+from dues.models import Charge, FeeSchedule, Payment, PublishedPayment
+from members.batching import LEAST_CHANGED
 from persian.jalali import today
 from trainings.models import Enrolment
 
-FEWEST_PAYERS = 5  # below this, a public total would say too much about single members
 OWES_COURSE_FEE = (Enrolment.State.CONFIRMED, *Enrolment.ENDED_WITH_RESULT)
 Subject = Charge | Enrolment
 
@@ -65,7 +65,7 @@ def accounts_of(subjects: list[Any]) -> list[Account]:
     are_charges = isinstance(subjects[0], Charge)
     own = Q(charge__in=subjects) | Q(charge__merged_into__in=subjects) if are_charges else Q(enrolment__in=subjects)
     payments: dict[int, list[Payment]] = {subject.pk: [] for subject in subjects}
-    for row in Payment.objects.filter(own).select_related("reversal", "charge", "recorded_by"):
+    for row in Payment.objects.filter(own).with_self_recorded().select_related("reversal", "charge", "recorded_by"):
         payments[(row.charge.merged_into_id or row.charge_id) if are_charges else row.enrolment_id].append(row)
     return [Account(subject, fee_of(subject), payments[subject.pk]) for subject in subjects]
 
@@ -82,23 +82,15 @@ def accounts_of_firms(firms: list[Any]) -> list[Account]:
 
 @dataclass
 class YearTotals:
+    """The exact sums, for those who manage dues."""
+
     schedule: FeeSchedule
     members: int = 0
     payers: int = 0
-    not_paid_in_full: int = 0
     charged: int = 0
     paid: int = 0
     waived: int = 0
     outstanding: int = 0
-
-    @property
-    def is_public(self) -> bool:
-        return self.payers >= FEWEST_PAYERS
-
-    @property
-    def is_charged_public(self) -> bool:
-        """Charged less received is the arrears and waivers of those who have not paid in full."""
-        return self.is_public and not 0 < self.not_paid_in_full < FEWEST_PAYERS
 
 
 def year_totals() -> list[YearTotals]:
@@ -109,9 +101,32 @@ def year_totals() -> list[YearTotals]:
         year = totals[schedule]
         year.members += 1
         year.payers += paid > 0
-        year.not_paid_in_full += paid < fee
         year.charged += fee
         year.paid += paid
         year.waived += waived
         year.outstanding += max(fee - paid - waived, 0)
     return list(totals.values())
+
+
+@dataclass(frozen=True)
+class PublicTotals:
+    """``received`` holds the published batches only, and is None while it would be about too few members."""
+
+    schedule: FeeSchedule
+    members: int
+    payers: int
+    received: int | None
+
+
+def public_totals() -> list[PublicTotals]:
+    """Newest year first. Three queries."""
+    published = dict(PublishedPayment.objects.values_list("payment__charge__schedule").annotate(Sum("amount")))
+    return [
+        PublicTotals(
+            year.schedule,
+            year.members,
+            year.payers,
+            published.get(year.schedule.pk) if year.payers >= LEAST_CHANGED else None,
+        )
+        for year in year_totals()
+    ]

@@ -14,9 +14,10 @@ from django.utils.translation import pgettext_lazy
 from simple_history.models import HistoricalRecords
 
 from core.db.constraints import always, once
+from core.db.periods import in_force
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
-from members.models import Firm, Network
+from members.models import Firm, Network, Representative
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField
 from persian.jalali import today, year_bounds, year_of
@@ -99,7 +100,7 @@ class FeeSchedule(models.Model):
             raise ValidationError({"due_on": _("The due date must be within the year of the fee.")})
 
 
-def sum_of(payments: "PaymentQuerySet") -> Coalesce:
+def sum_of(payments: models.QuerySet[Any]) -> Coalesce:
     """The total of a correlated queryset as an expression; 0 if it is empty."""
     total = payments.order_by().annotate(group=Value(1)).values("group").annotate(total=Sum("amount")).values("total")
     return Coalesce(Subquery(total), 0, output_field=models.BigIntegerField())
@@ -171,6 +172,13 @@ class PaymentQuerySet(AppendOnlyQuerySet):
 
     def counting(self) -> "PaymentQuerySet":
         return self.filter(reversal=None)
+
+    def with_self_recorded(self) -> Any:
+        """Add ``is_self_recorded``: whoever recorded it represented that member at the time."""
+        at_the_time = in_force(OuterRef("recorded_at"), start="joined_at", end="left_at", end_included=False)
+        member = Coalesce(OuterRef("charge__merged_into__firm"), OuterRef("charge__firm"))
+        own = Representative.objects.filter(at_the_time, firm=member, user=OuterRef("recorded_by"))
+        return self.annotate(is_self_recorded=Exists(own))
 
 
 class Payment(models.Model):
@@ -246,6 +254,24 @@ class Reversal(models.Model):
 
     def __str__(self) -> str:
         return str(self.payment)
+
+
+class PublishedPayment(models.Model):
+    """What one batch added to the public sums for one payment: its amount, or the negative of it once it is reversed.
+
+    All rows of a batch share ``counted_on``, so the sum over any period consists of whole batches.
+    """
+
+    payment = models.ForeignKey(Payment, models.CASCADE, related_name="+")
+    amount = models.BigIntegerField()
+    counted_on = models.DateField()
+
+    class Meta:
+        verbose_name = _("published dues payment")
+        verbose_name_plural = _("published dues payments")
+
+    def __str__(self) -> str:
+        return f"{self.payment_id} · {self.counted_on}"
 
 
 class ReceiptQuerySet(models.QuerySet["Receipt"]):

@@ -15,7 +15,7 @@ register(
         published=("dues:receipt",),
         code=("dues.*",),
         message_kinds=("dues.*",),
-        jobs=("charge dues to new members", "dues reminders"),
+        jobs=("charge dues to new members", "publish dues totals", "dues reminders"),
         help_pages=("dues",),
     )
 )

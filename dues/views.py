@@ -14,9 +14,10 @@ from core.admin.pages import REFUSED, read_or_write
 from core.cache.caching import public_page
 from core.forms.errors import refusal_in, refusal_told
 from dues import services
-from dues.balances import FEWEST_PAYERS, Account, accounts_of_firms, year_totals
+from dues.balances import Account, accounts_of_firms, public_totals
 from dues.forms import ReceiptForm
 from dues.models import Payment, Receipt
+from members.batching import LEAST_CHANGED
 from members.desk.views import own_firm
 from members.models import Firm
 from persian.jalali import today
@@ -25,7 +26,7 @@ from persian.jalali import today
 @require_safe
 @public_page
 def totals(request: HttpRequest) -> HttpResponse:
-    return render(request, "dues/totals.html", {"room": "members", "years": year_totals(), "fewest": FEWEST_PAYERS})
+    return render(request, "dues/totals.html", {"room": "members", "years": public_totals(), "fewest": LEAST_CHANGED})
 
 
 def receipt_form(request: HttpRequest, account: Account, pending: int) -> ReceiptForm | None:

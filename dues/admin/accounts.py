@@ -19,6 +19,7 @@ from dues.balances import OWES_COURSE_FEE, Account, Subject, account_of, account
 from dues.forms import PaymentForm, ReasonForm, WaiverForm
 from dues.models import Charge, Payment, Receipt, sum_of
 from dues.services.payments import may_waive
+from dues.services.receipts import obstacle_to_confirming
 from persian.jalali import today
 from trainings.models import Course, Enrolment
 
@@ -77,22 +78,25 @@ class AccountPage:
             messages.success(self.request, done)
         return form is None or not form.errors
 
+    def receipt_row(self, receipt: Receipt) -> tuple[Receipt, Any, str]:
+        is_pending = receipt.state == Receipt.State.PENDING
+        obstacle = obstacle_to_confirming(self.account, receipt) if is_pending else ""
+        return receipt, self.form(f"reject{receipt.pk}", is_possible=is_pending), obstacle
+
     def respond(self, **context: Any) -> HttpResponse:
         if self.request.method == "POST" and self.act():
             return redirect(self.request.path)
-        is_owed, is_other = self.account.balance > 0, may_waive(self.account.subject, self.request.user)
+        is_owed, can_waive = self.account.balance > 0, may_waive(self.account.subject, self.request.user)
         context |= {
             "account": self.account,
             "may_record": bool(self.actions),
             "pay_form": self.form("pay", is_possible=is_owed),
-            "waiver_form": self.form("waive", is_possible=is_owed and is_other),
+            "waiver_form": self.form("waive", is_possible=is_owed and can_waive),
+            "needs_other_to_waive": bool(self.actions) and is_owed and not can_waive,
             "payments": [
                 (one, self.form(f"reverse{one.pk}", is_possible=not one.is_reversed)) for one in self.account.payments
             ],
-            "receipts": [
-                (one, self.form(f"reject{one.pk}", is_possible=one.state == Receipt.State.PENDING))
-                for one in self.receipts
-            ],
+            "receipts": [self.receipt_row(one) for one in self.receipts],
         }
         status = REFUSED if self.request.method == "POST" else 200
         return render(self.request, "admin/dues/account.html", frame(self.request, **context), status=status)
@@ -119,7 +123,7 @@ def enrolment_page(request: HttpRequest, pk: int) -> HttpResponse:
 def course_list(request: HttpRequest) -> HttpResponse:
     received = Payment.objects.counting().filter(enrolment__course=OuterRef("pk"), is_waiver=False)
     has_money = Q(fee__gt=0) | Q(pk__in=Payment.objects.values("enrolment__course"))
-    courses = Course.objects.filter(has_money).exclude(state=Course.State.DRAFT).order_by("-pk")
+    courses = Course.objects.filter(has_money).exclude(state=Course.State.DRAFT).order_by("-starts_on", "-pk")
     learners = Count("enrolments", filter=Q(enrolments__state__in=OWES_COURSE_FEE))
     courses = courses.annotate(learners=learners, received=sum_of(received))
     return render(request, "admin/dues/courses.html", frame(request, title=_("Course fees"), courses=courses))

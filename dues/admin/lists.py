@@ -32,6 +32,7 @@ STATUSES = {
     "open": (_("Not fully paid"), lambda rows: rows.filter(balance__gt=0)),
     "settled": (_("Settled"), lambda rows: rows.filter(balance__lte=0)),
 }
+RECORDERS = {"own": (_("Recorded by own representative"), lambda rows: rows.filter(is_self_recorded=True))}
 
 
 class YearFilter(admin.SimpleListFilter):
@@ -122,6 +123,7 @@ class ReceiptAdmin(OpensAccount):
 @admin.register(Payment)
 class PaymentAdmin(ImportingAdmin, OpensAccount):
     list_display = ("paid_for", "rials", "day", "reference", "status")
+    list_filter = (choice_filter(_("recorded by"), "recorded", RECORDERS),)
     search_fields = ("reference", *(f"charge__firm__{name}" for name in FIRM_SEARCH))
     list_select_related = (
         "reversal", "enrolment__course", "enrolment__learner", "charge__firm", "charge__schedule",
@@ -141,7 +143,7 @@ class PaymentAdmin(ImportingAdmin, OpensAccount):
     status = column(_("status"), "status", order=None)
 
     def get_queryset(self, request: HttpRequest) -> Any:
-        return Payment.objects.visible_to(request.user)
+        return Payment.objects.visible_to(request.user).with_self_recorded()
 
     def importer(self, request: HttpRequest) -> Any:
         return payments_importer(request.user)

@@ -3,19 +3,24 @@
 import datetime as dt
 from typing import Any
 
+from django.contrib.auth.backends import ModelBackend
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from dues import notifications
 from dues.balances import Account, Subject, account_of
 from dues.models import Charge, Payment, Reversal
 from filing.services import record_change
+from members.models import Representative
 from members.recipients import represents
 from persian import clock
-from persian.jalali import today
+from persian.jalali import format_day, today
 from persian.numbers import rial
 from persian.text import normalise, plain
+
+IN_ADVANCE = dt.timedelta(days=90)  # an earlier date is most likely a mistyped year
 
 
 def locked_account(subject: Subject) -> Account:
@@ -28,11 +33,21 @@ def same_reference(one: str, other: str) -> bool:
     return bool(one) and plain(one).replace(" ", "") == plain(other).replace(" ", "")
 
 
+def earliest_payment_day(subject: Subject) -> dt.date:
+    """An enrolment may be entered long after its course."""
+    if isinstance(subject, Charge):
+        return subject.schedule.starts_on - IN_ADVANCE
+    enrolled_on = timezone.localdate(subject.enrolled_at)
+    return min(enrolled_on, subject.course.starts_on or enrolled_on) - IN_ADVANCE
+
+
 def check_payment(account: Account, *, amount: int, paid_on: dt.date, reference: str = "") -> None:
     """Raises ValidationError, by field, for a payment that this account cannot take."""
     errors = {}
     if paid_on > today():
         errors["paid_on"] = _("The date is in the future. Record the payment after it has been made.")
+    elif paid_on < (earliest := earliest_payment_day(account.subject)):
+        errors["paid_on"] = _("Check the date. It cannot be before %(day)s.") % {"day": format_day(earliest)}
     if account.balance <= 0:
         errors["amount"] = _("Nothing is owed.")
     elif amount > account.balance:
@@ -68,8 +83,15 @@ def required_reason(text: str) -> str:
 
 
 def may_waive(subject: Subject, user: Any) -> bool:
-    """A treasurer is usually a member too. Payments can be checked against the bank's statement; waivers cannot."""
-    return not (isinstance(subject, Charge) and represents(user, subject.firm_id))
+    """A member's own representative may waive its dues only if nobody else manages dues.
+
+    A treasurer is usually a member too. Payments can be checked against the bank's statement; waivers cannot.
+    """
+    if not (isinstance(subject, Charge) and represents(user, subject.firm_id)):
+        return True
+    colleagues = Representative.objects.current().filter(firm=subject.firm_id).values("user")
+    managers = ModelBackend().with_perm("dues.add_payment", include_superusers=False).filter(is_staff=True)
+    return not managers.exclude(pk__in=colleagues).exists()
 
 
 @transaction.atomic

@@ -76,6 +76,15 @@ def recorded_payment(account: Account, receipt: Receipt) -> Payment | None:
     return next((one for one in free if one.amount == receipt.amount and is_same_transfer(receipt, one)), None)
 
 
+def obstacle_to_confirming(account: Account, receipt: Receipt) -> str:
+    """Why a pending receipt no longer fits its account; empty if it can be confirmed."""
+    try:
+        check_payment(account, amount=receipt.amount, paid_on=receipt.paid_on, reference=receipt.reference)
+    except ValidationError as error:
+        return "" if recorded_payment(account, receipt) else " ".join(error.messages)
+    return ""
+
+
 @transaction.atomic
 def confirm_receipt(*, receipt: Receipt, by: Any) -> Payment:
     """Record the payment, unless the same transfer is recorded already: then the receipt is attached to that."""

@@ -3,14 +3,18 @@
 import datetime as dt
 
 import pytest
+from django.contrib.auth.models import Group
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import DatabaseError, transaction
 from django.urls import reverse
+from django.utils import timezone
 
+from accounts import roles
 from council.services.modules import switch_modules
 from dues import services
 from dues.balances import account_of
 from dues.models import Charge, FeeSchedule, Payment, Receipt
+from filing.models import StateChange
 from members.models import Firm
 from members.services.merging import merge_firms
 from tests import build
@@ -103,13 +107,57 @@ def test_a_wrong_payment_is_refused_at_its_field(treasurer, charge, fields, wron
     assert (errors(response), Payment.objects.count()) == ([wrong], 1)
 
 
-def test_a_treasurer_cannot_waive_the_dues_of_their_own_firm(treasurer, firm, charge):
+def test_a_date_long_before_the_year_or_the_course_is_refused(treasurer, member, firm, charge, facilitator):
+    assert errors(send(member, firm, paid_on="1403/01/19")) == ["paid_on"]
+    assert errors(act(treasurer, page_of(charge), "pay", amount="5", paid_on="1403/09/30")) == ["paid_on"]
+    assert act(treasurer, page_of(charge), "pay", amount="5", paid_on="1403/10/01").status_code == 302
+
+    enrolment = build_trainings.enrolment(build_trainings.course(fee=900_000))
+    page, staff = reverse("admin:dues_enrolment", args=[enrolment.pk]), signed_in(facilitator)
+    assert errors(act(staff, page, "pay", amount="5", paid_on="1403/01/19")) == ["paid_on"]
+    type(enrolment.course).objects.update(starts_on=dt.date(2024, 4, 10))
+    assert act(staff, page, "pay", amount="5", paid_on="1403/01/19").status_code == 302
+
+
+def test_a_treasurer_waives_the_dues_of_their_own_firm_only_if_nobody_else_can(treasurer, firm, charge):
+    other = build.user(is_staff=True)
+    other.groups.add(Group.objects.get(name=roles.TREASURER))
     assert treasurer.get(page_of(charge)).context["waiver_form"] is not None
     build_firms.representative(firm, treasurer.user)
 
-    assert treasurer.get(page_of(charge)).context["waiver_form"] is None
+    page = treasurer.get(page_of(charge))
+    assert (page.context["waiver_form"], "باید شخص دیگری" in page.text) == (None, True)
     response = act(treasurer, page_of(charge), "waive", amount="5", reason="خودم")
-    assert (errors(response), "باید شخص دیگری" in response.text, balance(charge)) == (["__all__"], True, 2_000_000)
+    assert (errors(response), balance(charge)) == (["__all__"], 2_000_000)
+
+    build_firms.representative(firm, other)
+    act(treasurer, page_of(charge), "waive", amount="5", reason="خودم")
+    assert balance(charge) == 1_999_995
+
+
+def test_what_a_treasurer_enters_for_their_own_firm_stays_marked(treasurer, member, firm, charge):
+    page, mark = page_of(charge), "توسط نمایندهٔ خود عضو"
+    act(treasurer, page, "pay", amount="1", paid_on="1404/01/15")
+    office = firm.representatives.create(user=treasurer.user, joined_at=timezone.now())
+    send(member, firm)
+    act(treasurer, page, f"confirm{Receipt.objects.get().pk}")
+    act(treasurer, page, "pay", amount="2", paid_on="1404/01/15")
+    firm.representatives.filter(pk=office.pk).update(left_at=timezone.now())
+    act(treasurer, page, "pay", amount="3", paid_on="1404/01/15")
+
+    listed = treasurer.get(reverse("admin:dues_payment_changelist"), {"recorded": "own"}).context["cl"].result_list
+
+    assert (sorted(row.amount for row in listed), treasurer.get(page).text.count(mark)) == ([2, 500_000], 2)
+
+
+def test_a_receipt_that_no_longer_fits_says_why_instead_of_offering_to_confirm(treasurer, member, firm, charge):
+    send(member, firm)
+    other = build_dues.pay(charge, 1_600_000)
+    assert ('value="confirm' in (page := treasurer.get(page_of(charge)).text), "نمی‌توان تأیید" in page) == (False, True)
+
+    services.reverse_payment(payment=other, reason="اشتباه", by=treasurer.user)
+    build_dues.pay(charge, 500_000, reference="12345")
+    assert 'value="confirm' in treasurer.get(page_of(charge)).text
 
 
 def test_a_payment_typed_while_somebody_else_settled_the_account_is_not_lost(treasurer, charge):
@@ -195,28 +243,17 @@ def test_another_firm_and_a_former_colleague_see_nothing(member, firm, charge):
     assert [member.get(page).status_code for page in pages] == [404] * 3
 
 
-def test_the_public_sees_totals_from_five_payers_on_and_no_name(client, firm):
-    others = [build_firms.firm(active_since=EARLY) for _number in range(5)]
-    build_dues.fees(1404)
-    for payer in others[:4]:
-        build_dues.pay(build_dues.charge_of(payer), 1_100_000)
-    assert "4,400,000" not in client.get("/en/dues/").text
+def test_an_administrator_sees_who_sent_a_receipt_but_neither_its_amount_nor_its_file(member, firm, charge):
+    send(member, firm, amount="765432", upload=SimpleUploadedFile("fish.pdf", PDF))
+    user = build.user(is_staff=True)
+    user.groups.add(Group.objects.get(name=roles.ADMINISTRATOR))
+    client, entry = signed_in(user), StateChange.objects.get(model="dues.receipt")
 
-    build_dues.pay(build_dues.charge_of(firm), 1_100_000)
-    page = client.get("/en/dues/").text
-    assert ("5,500,000" in page, "5 of 6 members" in page, firm.name in page) == (True, True, False)
+    page = client.get(reverse("admin:filing_statechange_change", args=[entry.pk])).text
 
-
-def test_the_public_page_does_not_state_what_a_single_member_owes(client, firm):
-    others = [build_firms.firm(active_since=EARLY) for _number in range(5)]
-    build_dues.fees(1404)
-    for payer in others:
-        build_dues.pay(build_dues.charge_of(payer), 2_000_000)
-    page = client.get("/en/dues/").text
-    assert ("10,000,000" in page, "12,000,000" in page) == (True, False)
-
-    build_dues.pay(build_dues.charge_of(firm), 2_000_000)
-    assert client.get("/en/dues/").text.count("12,000,000") == 2
+    assert (firm.person.full_name in page, "۷۶۵٬۴۳۲" in page, "765432" in page) == (True, False, False)
+    closed = [page_of(charge), reverse("filing:file", args=[Receipt.objects.get().file_id])]
+    assert [client.get(address).status_code for address in closed] == [403, 404]
 
 
 def test_merged_records_owe_the_fee_once_and_keep_both_payments(firm, staff, member):
@@ -258,6 +295,10 @@ def test_the_treasurer_opens_every_list_and_finds_the_arrears(treasurer, member,
     go_to(5, 1)
     treasurer.force_login(treasurer.user)
     assert treasurer.get(lists[0], {"status": "overdue", "year": "1404"}).context["cl"].result_count == 1
+
+
+def test_the_treasurer_is_not_told_that_there_are_no_plans(treasurer):
+    assert "No approved plans yet" not in treasurer.get("/en/admin/").text
 
 
 def test_dues_are_off_until_they_are_switched_on(db, client):

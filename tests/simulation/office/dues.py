@@ -179,13 +179,15 @@ class Dues(Office):
     def confirm_receipt(self):
         firm, account = self.pick_account(lambda _firm, one: one.receipts)
         receipt = self.pick(account.receipts)
+        is_recorded = receipt.reference in {line.reference for line in account.lines}
+        if not is_recorded and receipt.amount > account.balance:
+            assert "This receipt cannot be confirmed." in self.account_page(firm, account).text
+            return
         self.act(firm, account, f"confirm{receipt.pk}")
-        if receipt.reference in {line.reference for line in account.lines}:
+        if is_recorded:
             self.reach("a confirmed transfer was already recorded")
-        elif receipt.amount <= account.balance:
-            self.add_line(account, Line(receipt.amount, receipt.reference))
         else:
-            return  # it exceeds the balance by now, and goes on waiting
+            self.add_line(account, Line(receipt.amount, receipt.reference))
         account.receipts.remove(receipt)
 
     @action(weight=0.8)

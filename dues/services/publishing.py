@@ -1,0 +1,58 @@
+"""Publishing dues in batches, so that no change of a public sum is what one member paid."""
+
+from collections import Counter, defaultdict
+from itertools import groupby
+from operator import attrgetter
+from typing import Any
+
+from django.db import transaction
+from django.db.models import BigIntegerField, Case, OuterRef, When
+from django.db.models.functions import Coalesce
+
+from dues.models import FeeSchedule, Payment, PublishedPayment, sum_of
+from members.batching import releasable
+
+
+@transaction.atomic
+def publish_payments() -> None:
+    """A scheduled job. Each year has its own batches, and so have sample members, whose amounts would hide nothing."""
+    list(FeeSchedule.objects.select_for_update().order_by("pk").values_list("pk"))  # one run at a time
+    published = sum_of(PublishedPayment.objects.filter(payment=OuterRef("pk")))
+    payments: Any = Payment.objects.filter(charge__isnull=False, is_waiver=False).annotate(
+        change=Case(When(reversal=None, then="amount"), default=0, output_field=BigIntegerField()) - published,
+        account=Coalesce("charge__merged_into", "charge"),
+    )
+    pending = defaultdict(list)
+    for payment in payments.exclude(change=0).select_related("charge__firm").order_by("paid_on", "pk"):
+        pending[payment.charge.schedule_id, payment.charge.firm.is_sample].append(payment)
+    PublishedPayment.objects.bulk_create(
+        PublishedPayment(payment=payment, amount=payment.change, counted_on=batch[-1].paid_on)
+        for waiting in pending.values()
+        for batch in batches(waiting)
+        for payment in batch
+    )
+
+
+def batches(payments: list[Any]) -> list[list[Any]]:
+    """Split payments that are sorted by date, so that a statement of a whole year counts in the right months.
+
+    Those that are left over join the last batch, or wait for the next run.
+    """
+    found: list[list[Any]] = []
+    waiting: list[Any] = []
+    for _day, same_day in groupby(payments, key=attrgetter("paid_on")):
+        waiting += same_day
+        if is_releasable(waiting):
+            found.append(waiting)
+            waiting = []
+    if found and is_releasable(found[-1] + waiting):
+        found[-1] += waiting
+    return found
+
+
+def is_releasable(payments: list[Any]) -> bool:
+    """A member whose payment was reversed and recorded again moves nothing, and so hides nobody."""
+    changes: Counter[int] = Counter()
+    for payment in payments:
+        changes[payment.account] += payment.change
+    return bool(releasable(changes, cells=lambda account: ["paid"] if changes[account] else [], source=int))
