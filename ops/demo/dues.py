@@ -12,6 +12,7 @@ from members.models import Network
 from ops.demo import dates
 from ops.demo.context import Demo, pick
 from persian.jalali import year_of
+from trainings.models import Enrolment
 
 FEES = {"micro": 12_000_000, "small": 24_000_000, "medium": 48_000_000, "large": 96_000_000}
 
@@ -40,6 +41,7 @@ def collect_dues(demo: Demo, year: ProgramYear) -> None:
         pay(demo, account)
     for account in accounts_of(list(schedule.charges.filter(firm__in=own).select_related("schedule", "firm"))):
         pay_part(demo, account, account.fee // 2 if year.year == year_of(demo.today) else account.fee)
+    services.publish_payments()
 
 
 def pay(demo: Demo, account: Account) -> None:
@@ -50,13 +52,28 @@ def pay(demo: Demo, account: Account) -> None:
 
 def pay_part(demo: Demo, account: Account, amount: int) -> None:
     salt = (account.subject.firm.slug, account.subject.schedule.year)
-    day = dates.working_day(account.subject.schedule.starts_on + dt.timedelta(days=pick(14, 150, *salt)))
+    last = 340 if pick(1, 3, *salt, "late") == 1 else 150  # late payers give every half year some income
+    day = dates.working_day(account.subject.schedule.starts_on + dt.timedelta(days=pick(14, last, *salt)))
     if day < demo.today:
         with demo.on(day):
             reference = str(pick(100_000, 999_999, *salt))
             services.record_payment(
                 subject=account.subject, amount=amount, paid_on=day, reference=reference, by=demo.user("staff")
             )
+
+
+def collect_course_fees(demo: Demo) -> None:
+    """Learners pay on a course's first day. For a course that has not begun, every other one has paid."""
+    enrolments = Enrolment.objects.filter(course__is_sample=True, course__fee__gt=0).select_related("course")
+    accounts = accounts_of(list(enrolments)) if modules.is_on("dues") else []
+    for account in (account for account in accounts if account.outstanding):
+        starts_on = account.subject.course.starts_on
+        if starts_on < demo.today or account.subject.number % 2:
+            day = min(starts_on, demo.today)
+            with demo.on(day):
+                services.record_payment(
+                    subject=account.subject, amount=account.fee, paid_on=day, by=demo.user("facilitator")
+                )
 
 
 def leave_work_for_the_treasurer(demo: Demo) -> None:

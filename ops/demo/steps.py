@@ -35,6 +35,7 @@ TODAY: list[Callable[[Demo], None]] = [
     members.confirm_profiles,
     members.receive_applications,
     market.decide_old_cases,
+    dues.collect_course_fees,
     dues.leave_work_for_the_treasurer,
     handover.move_duties_on,
     results.write_closing_report,

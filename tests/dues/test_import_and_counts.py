@@ -4,6 +4,7 @@ import datetime as dt
 from importlib import import_module
 from types import SimpleNamespace
 
+import pytest
 from django.apps import apps
 from django.urls import reverse
 
@@ -14,13 +15,15 @@ from dues.models import Charge, FeeSchedule, Payment, Receipt
 from filing.models import ImportBatch
 from handover.models import Criterion
 from ops.demo.context import Demo
-from ops.demo.dues import leave_work_for_the_treasurer
+from ops.demo.dues import collect_course_fees, leave_work_for_the_treasurer
 from persian.jalali import today
 from tests import build
 from tests.dues import build_dues
 from tests.filing.sending import go_on, problems, send
 from tests.members import build_firms
 from tests.spreadsheets.sheets import xlsx
+from tests.trainings import build_trainings
+from trainings.models import Course
 
 IMPORT = "admin:dues_payment_import"
 HEADS = ["نام عضو", "شناسه ملی", "مبلغ (تومان)", "تاریخ واریز", "شماره پیگیری"]
@@ -82,6 +85,7 @@ def test_the_two_criteria_count_payers_and_income(firm):
     others = [build_firms.firm(active_since=EARLY) for _number in range(6)]
 
     def counts():
+        services.publish_payments()
         return [criterion.count for criterion in Criterion.objects.with_counts(today())]
 
     assert counts() == [None, None]
@@ -109,20 +113,34 @@ def test_removing_the_sample_leaves_real_dues(firm, charge):
     assert FeeSchedule.objects.get() == charge.schedule
 
 
-def test_the_demo_leaves_a_receipt_a_waiver_and_a_reversal_in_the_current_year(firm, staff):
-    build_firms.firm(active_since=EARLY)
-    build_dues.fees(1404)
-    demo = Demo(
+@pytest.fixture
+def demo(firm, staff):
+    return Demo(
         today=today(),
         base=None,
         years=[1404, 1405],
         content=None,
         samples=[],
-        loading=SimpleNamespace(accounts={"staff": staff, "firm": firm.person}),
+        loading=SimpleNamespace(accounts={"staff": staff, "facilitator": staff, "firm": firm.person}),
         texts={key: {"fa": "نمونه", "en": "Sample"} for key in ("dues reversal", "dues waiver")},
     )
+
+
+def test_the_demo_leaves_a_receipt_a_waiver_and_a_reversal_in_the_current_year(firm, demo):
+    build_firms.firm(active_since=EARLY)
+    build_dues.fees(1404)
 
     leave_work_for_the_treasurer(demo)
 
     assert Receipt.objects.pending().get().charge.firm == firm
     assert sorted((one.is_waiver, one.is_reversed) for one in Payment.objects.all()) == [(False, True), (True, False)]
+
+
+def test_the_demo_pays_the_fees_of_sample_courses_only(demo):
+    courses = [build_trainings.course(fee=900_000, is_sample=is_sample) for is_sample in (True, False)]
+    invented, _real = (build_trainings.enrolment(course) for course in courses)
+    Course.objects.update(starts_on=EARLY)
+
+    collect_course_fees(demo)
+
+    assert list(Payment.objects.values_list("enrolment", "amount", "paid_on")) == [(invented.pk, 900_000, EARLY)]
