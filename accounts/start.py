@@ -68,12 +68,13 @@ class Panel:
 class Place:
     """Something the person acts for, such as a firm, under its own heading; ``template`` says how it stands.
 
-    ``navigation``: a template with the links to its other pages. Both read ``context``.
+    ``navigation``: a template with the links to its other pages. Both read ``context``. ``links``: plain ones.
     """
 
     key: str
     name: str
     navigation: str = ""
+    links: Sequence[Desk] = ()
     template: str = ""
     context: Mapping[str, Any] = field(default_factory=dict)
     is_sample: bool = False

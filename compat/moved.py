@@ -145,11 +145,18 @@ MODULES = {
 
 # Single names that went elsewhere than the rest of their module.
 NAMES = {
+    "accounts.passkeys_later.load_passkeys_later": "compat.retired.do_nothing",
+    "cluster_portal.address_lists.list_addresses": "compat.retired.do_nothing",
+    "cluster_portal.call_stack.call_with_room": "operator.call",  # in copies of manage.py and wsgi.py
     "cluster_portal.kept_answers.KeptAnswers": "core.cache.page_cache.PageCache",
+    "cluster_portal.packed_texts.pack_texts": "compat.retired.do_nothing",
     "cluster_portal.web_worker.KeptSyncWorker": "gunicorn.workers.sync.SyncWorker",  # in copies of gunicorn.conf.py
+    "filing.importing.records.Records": "spreadsheets.importing.released.Records",
+    "filing.importing.records.importer_of": "spreadsheets.importing.released.importer_of",
     "filing.tables.texts.BYTE_ORDER_MARKS": "persian.encodings.BYTE_ORDER_MARKS",
     "filing.tables.texts.decoded": "persian.encodings.decoded",
     "filing.tables.texts.encoding_of": "persian.encodings.encoding_of",
+    "opendata.ninja_alone.load_ninja": "compat.retired.do_nothing",
     "persian.history.History": "simple_history.models.HistoricalRecords",
     "persian.questions.prepared": "compat.retired.prepared",
     "persian.written_rules.WrittenRule": "django.db.models.CheckConstraint",

@@ -5,6 +5,10 @@ from functools import wraps
 from typing import Any
 
 
+def do_nothing() -> None:
+    """Replaces the functions that patched a library to save memory."""
+
+
 def prepared(make: Callable[..., Iterable[Any]]) -> Callable[..., list[Any]]:
     """Decorate a function that returns a queryset, so that it returns the rows as a list."""
 

@@ -29,7 +29,7 @@ def test_every_moved_module_gives_the_same_objects_with_a_warning():
     compared = 0
     for old, new in MODULES.items():
         alias, module = importlib.import_module(old), importlib.import_module(new)
-        for name in public_names(module):
+        for name in (name for name in public_names(module) if f"{old}.{name}" not in NAMES):
             with pytest.warns(DeprecationWarning, match=re.escape(f"{old}.{name} has moved to")):
                 assert getattr(alias, name) is getattr(module, name)
             compared += 1
@@ -88,6 +88,14 @@ def test_prepared_is_a_plain_call_that_returns_a_list():
     assert read(2) == [1, 2]
     rows.clear()
     assert read(2) == [2]
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_a_copied_entry_point_can_still_call_the_removed_patches():
+    call = importlib.import_module("cluster_portal.call_stack").call_with_room
+
+    assert call(int, "ff", base=16) == 255
+    assert call(importlib.import_module("opendata.ninja_alone").load_ninja) is None
 
 
 def test_an_unknown_name_is_still_an_error():

@@ -35,7 +35,7 @@ COLUMN_OF_FUNDING = {"pledged": "amount", "kind": "funding_kind"}
 def plans_importer(year: ProgramYear, by: Any) -> Importer:
     """Plans out of a spreadsheet into drafts of this year."""
     write = partial(write_plans, year=year, by=by)
-    return Importer("plans", KINDS, partial(check_plans, year=year), write, UndoPlans(str(year.year)))
+    return Importer("plans", KINDS, partial(check_plans, year=year), write, undo=UndoPlans(str(year.year)))
 
 
 def check_plans(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) -> Checked:

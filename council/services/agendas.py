@@ -9,6 +9,7 @@ from council.models import AgendaItem, Decision, Meeting
 from council.services.locks import hold_meeting, raise_version, require_open
 from council.services.moving import copy_proposal, hold_meetings, left_for, move_to_meeting
 
+State = AgendaItem.State  # released name
 LEFT = (Decision.State.PROPOSED, Decision.State.DEFERRED)  # released name; see Decision.objects.undecided()
 
 

@@ -39,13 +39,13 @@ class FrozenCluster:
         return in_language(self.name, self.name_en)
 
 
-def freeze_frame(request, document, edition):
+def freeze_frame(request, document, edition=None):
     """Let the frame of this answer ask nothing of the database either. The menu, logo and colour are today's."""
     cluster = document["cluster"] or {"name": NAMELESS, "host": None}
     name, host = cluster["name"], cluster["host"]
     hosted_by = in_language(host["name"]["fa"], host["name"]["en"]) if host else ""
     is_sample = document["edition"]["is_sample"]
-    look = edition.site_modules, edition.site_accent, edition.site_logo_id
+    look = (edition.site_modules, edition.site_accent, edition.site_logo_id) if edition else ()
     request.frozen_cluster = FrozenCluster(name["fa"], name["en"], is_sample, hosted_by, *look)
 
 

@@ -58,7 +58,7 @@ Factory = Callable[[list[Sheet], Checked, Answers], Records]
 
 
 def importer_of(key: str, kind: Kind, factory: Factory, undo: Undo, references: tuple[str, ...] = ()) -> Importer:
-    return Importer(key, (kind,), partial(check_records, factory), write_records, undo, references=references)
+    return Importer(key, (kind,), partial(check_records, factory), write_records, undo=undo, references=references)
 
 
 def check_records(factory: Factory, sheets: list[Sheet], answers: Answers) -> Checked:

@@ -11,6 +11,7 @@ from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.utils import translation
 from django.utils.translation import gettext as _
 
+from persian.amounts import head_factor, read_rials
 from persian.text import normalise
 from spreadsheets.export.labels import export_label
 from spreadsheets.importing.spec import LEFT_OUT, Answers, Checked, Unknown
@@ -20,6 +21,7 @@ from spreadsheets.reading.columns import head_key
 from spreadsheets.reading.sheets import Sheet
 
 EXPLAINED = re.compile(r"[(:]")
+LETTER = re.compile(r"[^\W\d_]")
 MOST_ASKED = 100  # words on one page; the others follow on the next
 Choices = dict[str, str]
 
@@ -93,6 +95,21 @@ class Line:
 
     def quantity(self, name: str, *, is_percent: bool = False) -> tuple[Decimal | None, str]:
         return self.read(name, lambda cell: quantity_of(cell, is_percent=is_percent)) or (None, "")
+
+    def number(self, name: str) -> Decimal | None:
+        """A number with two decimals and no unit."""
+        value, unit = self.quantity(name)
+        if unit:
+            self.refuse(name, _("Enter a number with up to two decimal places."))
+        return None if unit or value is None else round(value, 2)
+
+    def rials(self, name: str) -> int | None:
+        """In the unit that the cell or its heading names, else in rials. ``money.Amounts`` asks instead of assuming."""
+        cell = self.cell(name)
+        if isinstance(cell, str) and LETTER.search(cell):
+            return self.read(name, read_rials)
+        value, factor = self.quantity(name)[0], head_factor(self.head(name)) if self.has(name) else 1
+        return None if value is None else round(value * factor)
 
     def percent(self, name: str) -> Decimal | None:
         """With six decimals, so that the shares of a formula can be rounded together."""

@@ -19,7 +19,7 @@ LEFT_OUT = _("skip it")
 @dataclass
 class Answers:
     """``heads``: by kind {key of a head: column, '' for none}; ``values``: {column: what holds for rows without it},
-    and the answers about the file's layout; ``words``: {column: {what stands in the file: the key that it means, ''
+    and the answers about the file's layout; ``words``: {column: {the value in the file: the key that it means, ''
     for nothing}}.
     """
 
@@ -46,7 +46,7 @@ class Missing:
 
 @dataclass
 class Unknown:
-    """A value that is none of the known ones, asked once however often it stands in the file.
+    """A value that is none of the known ones, asked once however often it occurs in the file.
 
     ``otherwise``: what becomes of it when none of the ``choices`` is meant; None if one has to be.
     """
@@ -76,7 +76,7 @@ class Checked:
 
     ``is_grouped``: rows without a first cell belong to the one above. ``warnings``: what may be wrong; ``skipped``:
     what is not imported, and why; ``notes``: how the file was understood. ``unasked``: unknown words that were too
-    many to ask. ``content``: for the room, when it writes.
+    many to ask. ``content``: passed on to ``Importer.write``.
     """
 
     problems: list[tuple[str, int, str, str]] = field(default_factory=list)
@@ -124,16 +124,17 @@ class Written:
 class Importer:
     """``key``: under which answers are remembered. ``check(sheets, answers)`` only reads the database.
 
-    ``write(checked)`` writes all or raises ValidationError. ``references``: columns that name records; what their
-    words mean is not remembered, because the same words name another record next year.
+    ``write(checked)`` writes all or raises ValidationError; without ``undo`` it may return just its message.
+    ``references``: columns that name records; what their words mean is not remembered, because the same words name
+    another record next year.
     """
 
     key: str
     kinds: tuple[Kind, ...]
     check: Callable[[list[Sheet], Answers], Checked]
-    write: Callable[[Checked], Written]
-    undo: Undo
+    write: Callable[[Checked], Written | str]
     most: int = 2_000
+    undo: Undo | None = None
     references: tuple[str, ...] = ()
 
     @cached_property

@@ -25,7 +25,7 @@ from spreadsheets.importing.answers import take_answers
 from spreadsheets.importing.history import history_context, requested_batch, undo_step, with_undo_link
 from spreadsheets.importing.inspection import shown_heads, survey
 from spreadsheets.importing.saved_answers import recalled, remember
-from spreadsheets.importing.spec import Answers, Checked, Importer, Missing
+from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
 from spreadsheets.importing.undo import Undo, record_import
 from spreadsheets.reading.columns import FILE_ANSWER, Column
 from spreadsheets.reading.limits import ENDINGS, MAX_BYTES, refuse_hostile
@@ -60,7 +60,7 @@ def import_steps(
     request: HttpRequest, importer: Importer, *, done: Callable[[], str], template: str, **context: Any
 ) -> HttpResponse:
     """``done()``: the address after writing; ``template`` extends ``admin/filing/import.html``."""
-    if "undo" in request.GET:
+    if importer.undo and "undo" in request.GET:
         return undo_page(request, importer.undo, template, admin.site.each_context(request) | context)
     form, sent, checked, is_matching = FileForm(), None, None, False
     if request.method == "POST" and "list" in request.POST:
@@ -159,15 +159,20 @@ def written(request: HttpRequest, importer: Importer, sent: Sent, checked: Check
         with transaction.atomic():
             _key, is_first = claim_key(key=f"import-{sent.key}", action=f"import {importer.key}", user=request.user)
             if is_first:
-                done = importer.write(checked)
-                batch = record_import(
-                    importer.undo, name=sent.name, by=request.user, created=done.created, changed=done.changed
-                )
-                messages.success(request, with_undo_link(done.message, request, importer.undo, batch))
+                messages.success(request, recorded(request, importer.undo, sent, importer.write(checked)))
     except ValidationError as refusal:
         messages.error(request, " ".join(refusal.messages))
         return False
     return True
+
+
+def recorded(request: HttpRequest, undo: Undo | None, sent: Sent, done: Written | str) -> str:
+    """Record the import, if it can be undone. Returns the message for the user."""
+    done = done if isinstance(done, Written) else Written(done)
+    if undo is None:
+        return done.message
+    batch = record_import(undo, name=sent.name, by=request.user, created=done.created, changed=done.changed)
+    return with_undo_link(done.message, request, undo, batch)
 
 
 def page(
@@ -189,7 +194,7 @@ def page(
         "unread": [head for table in tables for head in table.unread],
         "is_empty": checked is not None and not checked.rows,
     }
-    context |= {} if sent else history_context(request, importer.undo)
+    context |= history_context(request, importer.undo) if importer.undo and not sent else {}
     is_refused = request.method == "POST" and (checked is None or bool(checked.problems))
     return render(request, template, context, status=REFUSED if is_refused else 200)
 

@@ -66,6 +66,13 @@ def test_the_most_urgent_stands_first_and_nothing_empty_is_shown(client, firm_a,
     assert titles(client.get(HOME).text) == ["حساب من", OFFICE]
 
 
+def test_a_place_shows_its_plain_links(client, firm_a, offer):
+    offer(Place(key="union", name="اتحادیه", links=[Desk("اعضا", "/union/")]))
+    client.force_login(firm_a)
+
+    assert '<a href="/union/">اعضا</a>' in client.get(HOME).text
+
+
 def test_one_place_names_the_page_and_several_have_a_heading_each(client, firm_a, offer):
     first, second = (Place(key=key, name=f"بنگاه {key}") for key in ("الف", "ب"))
     parts = [

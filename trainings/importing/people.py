@@ -62,7 +62,7 @@ class Person:
 def importer_of(course: Course, by: Any) -> Importer:
     kind = Kind("people", _("People"), tuple(COLUMNS))
     undo = UndoEnrolments(course)
-    return Importer("people", (kind,), partial(check, course), partial(write, course, by), undo, MOST_ROWS)
+    return Importer("people", (kind,), partial(check, course), partial(write, course, by), MOST_ROWS, undo)
 
 
 def check(course: Course, sheets: list[Sheet], answers: Answers) -> Checked:
