@@ -54,11 +54,22 @@ def cached_response(request: Any, render: Callable[[], Any]) -> Any:
     return response
 
 
+def pin_data_version(request: Any) -> str | None:
+    """The data version when this request first asked; None if its response cannot be cached.
+
+    Middleware calls it before reading a row that the view will reuse. Otherwise a write between the two would store
+    a page made from the old row under the new version.
+    """
+    if not hasattr(request, "data_version"):
+        is_cacheable = settings.CACHE_PAGES and request.method in ("GET", "HEAD") and hasattr(request, "session")
+        request.data_version = data_version() if is_cacheable else None
+    version: str | None = request.data_version
+    return version
+
+
 def cache_key(request: Any) -> str | None:
     """None if the request must bypass the cache. The minute stands for the day, and for deadlines within it."""
-    if not settings.CACHE_PAGES or request.method not in ("GET", "HEAD") or not hasattr(request, "session"):
-        return None
-    version = None if get_messages(request) else data_version()
+    version = None if get_messages(request) else pin_data_version(request)
     if version is None:
         return None
     user, minute = request.user, timezone.now().replace(second=0, microsecond=0)

@@ -13,7 +13,7 @@ from django.http import HttpResponse
 from django.middleware.csrf import get_token
 from django.template import RequestContext, Template
 from django.test import Client
-from django.urls import path
+from django.urls import path, reverse
 
 from accounts.models import User
 from core.cache.caching import public_page
@@ -100,6 +100,31 @@ def test_a_write_shows_at_once():
     Cluster.objects.update(name="خوشه با نام تازه")
 
     assert "خوشه با نام تازه" in client.get(YEAR).text
+
+
+@pytest.mark.engines
+def test_a_page_made_from_settings_that_changed_meanwhile_is_not_served_again(client):
+    """The middleware reads the cluster's row for a module's page before the view starts."""
+    small_year()
+    Cluster.objects.update(modules={"dues": True})
+    address, pending = reverse("dues:totals"), ["خوشه با نام تازه"]
+
+    def rename():
+        Cluster.objects.update(name=pending.pop())
+        connection.close()
+
+    def rename_after_the_read(execute, sql, *arguments):
+        result = execute(sql, *arguments)
+        if pending and 'FROM "council_cluster"' in sql:
+            writer = Thread(target=rename)
+            writer.start()
+            writer.join()
+        return result
+
+    with connection.execute_wrapper(rename_after_the_read):
+        during = client.get(address)
+
+    assert ["خوشه با نام تازه" in page.text for page in (during, client.get(address))] == [False, True]
 
 
 def test_a_draft_that_staff_opened_stays_hidden_from_others(client):
