@@ -1,9 +1,12 @@
 """What a member sends: the answer to an invitation, a comment on an agenda item, what they did."""
 
 from django import forms
+from django.contrib import messages
 from django.db.models import Model
 from django.utils.translation import gettext_lazy as _
 
+from core.forms.errors import refusal_in
+from council import services
 from council.calling.answers import ANSWERS
 from council.models import Vote
 from persian.forms import NormalisedCharField
@@ -24,6 +27,17 @@ class AnswerForm(RowForm):
 
 class VoteForm(RowForm):
     choice = forms.ChoiceField(label=_("Your vote"), choices=Vote.Choice.choices, widget=forms.RadioSelect)
+
+    def record(self, request):
+        """Record the vote and thank the voter. False, with the reason in the form, if it was refused."""
+        if self.is_valid() and self.row.ballot.is_withdrawn:
+            self.add_error(None, _("This vote was withdrawn. No decision was made."))
+        if self.is_valid():
+            with refusal_in(self, at_fields=True):
+                services.answer_ballot(paper=self.row, choice=self.cleaned_data["choice"])
+                thanks = _("Thank you. Your vote has been recorded. You can change it here until the deadline.")
+                messages.success(request, thanks)
+        return self.is_valid()
 
 
 class CommentForm(RowForm):

@@ -32,7 +32,7 @@ def member_desk(request):
 
 
 def show(request, refused=None):
-    """The desk; ``refused`` is a form that was sent, and stands at its row again with what was typed.
+    """``refused`` is a submitted form, which is shown at its row again with what was typed.
 
     If that row has left the page meanwhile, the reason and the typed text are shown by themselves.
     """
@@ -79,15 +79,8 @@ def desk_vote(request, pk):
     if not own_seats(paper, seats_of(request.user).voting()):
         raise Http404
     form = VoteForm(paper, request.POST)
-    if form.is_valid() and paper.ballot.is_withdrawn:
-        form.add_error(None, _("This vote was withdrawn. No decision was made."))
-    if form.is_valid():
-        with refusal_in(form, at_fields=True):
-            services.answer_ballot(paper=paper, choice=form.cleaned_data["choice"])
-            messages.success(
-                request, _("Thank you. Your vote has been recorded. You can change it here until the deadline.")
-            )
-            return back(f"ballot-{paper.ballot_id}")
+    if form.record(request):
+        return back(f"ballot-{paper.ballot_id}")
     return show(request, form)
 
 

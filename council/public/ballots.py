@@ -1,15 +1,11 @@
 """Decisions by mail: what a year decided between its meetings, and the page on which a member answers a ballot."""
 
-from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
 from accounts.links import OpenedLink, link_view
 from core.cache.caching import public_page
-from core.forms.errors import refusal_in
-from council import services
 from council.ballot_messages import shown_subject
 from council.desk.forms import VoteForm
 from council.models import Decision, Meeting
@@ -35,15 +31,8 @@ def ballot_answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """The proposal and the three answers, for who got the link. The vote may be changed until the last day is over."""
     paper = link.subject
     form = VoteForm(paper, request.POST if request.method == "POST" else None, initial={"choice": paper.choice})
-    if form.is_valid() and paper.ballot.is_withdrawn:
-        form.add_error(None, _("This vote was withdrawn. No decision was made."))
-    if form.is_valid():
-        with refusal_in(form, at_fields=True):
-            services.answer_ballot(paper=paper, choice=form.cleaned_data["choice"])
-            messages.success(
-                request, _("Thank you. Your vote has been recorded. You can change it here until the deadline.")
-            )
-            return redirect("council:ballot_answer", link.token)
+    if form.record(request):
+        return redirect("council:ballot_answer", link.token)
     context = {
         "room": "council",
         "paper": paper,
