@@ -9,7 +9,7 @@ class ClusterPortalConfig(AppConfig):
     name = "cluster_portal"
 
     def ready(self):
-        # Rooms of one level meet only here: the clock and the seals.
+        # The scheduler (post) and the audit log (filing) share a layer, so they are connected here.
         from accounts import waiting
         from cluster_portal import data_review
         from core import modules

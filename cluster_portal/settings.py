@@ -326,7 +326,7 @@ CRISPY_ALLOWED_TEMPLATE_PACKS = CRISPY_TEMPLATE_PACK = "portal"  # templates/por
 
 # Mail and SMS: the outbox in post/ sends through these ----------------------------
 SEND_TIMEOUT = EMAIL_TIMEOUT = env.number("SEND_TIMEOUT", default=20)  # seconds for a mail server or gateway
-MAIL_PER_HOUR = env.number("MAIL_PER_HOUR", default=0)  # letters that the provider takes within an hour; 0: no limit
+MAIL_PER_HOUR = env.number("MAIL_PER_HOUR", default=0)  # emails that the provider accepts an hour; 0: no limit
 vars().update(env.email_url("EMAIL_URL", default="consolemail://"))
 DEFAULT_FROM_EMAIL = env.str("DEFAULT_FROM_EMAIL", default="portal@localhost")
 SMS_GATEWAY = env.str("SMS_GATEWAY", default="post.channels.PrintedSms" if DEMO else "post.channels.ConsoleSms")

@@ -106,7 +106,7 @@ def meetings_with(state):
 
 
 def landing(user):
-    """A member of the council with no other role works on the member's own desk, which needs a seat. Two queries."""
+    """A member of the council with no other role works on the member's own page, which needs a seat. Two queries."""
     is_member_only = set(user.groups.values_list("name", flat=True)) == {roles.COUNCIL_MEMBER}
     return reverse("council:desk") if is_member_only and seats_of(user).exists() else None
 

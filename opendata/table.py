@@ -87,7 +87,7 @@ class Computed:
 
 @dataclass(frozen=True)
 class Table:
-    """``name`` stands in addresses and never changes. ``page``: the name of the portal's page about it.
+    """``name`` appears in URLs and never changes. ``page``: the name of the portal's page about it.
 
     ``moved(*key)``: the key of the row that has taken the place of one that is gone, or None.
     """

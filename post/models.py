@@ -227,7 +227,7 @@ class SignOfLife(models.Model):
 class OrderedWork(models.Model):
     """What a person orders on a page and the worker does, so that the page can be left and found again.
 
-    ``post.tasks.leases`` runs it. A room says what is done, what the states are called, and adds what comes of it,
+    ``post.tasks.leases`` runs it. An app says what is done, what the states are called, and adds what comes of it,
     such as a file. ``done`` of ``total``: how far it is; ``problem``: why it stopped, for the person;
     ``claimed_at``: the lease.
     """

@@ -125,7 +125,7 @@ def strict_widths():
 @pytest.fixture(scope="session")
 def django_db_setup(django_test_environment, django_db_blocker):
     """A copy of the migrated database (see ``tests/prepared_databases.py``). The groups are made once for all tests,
-    and what a test committed is taken back (see ``tests/first_rows.py``).
+    and what a test committed is undone (see ``tests/first_rows.py``).
     """
     with django_db_blocker.unblock():
         before = prepared_databases.make_database()

@@ -11,7 +11,7 @@ from django.contrib.sessions.backends.db import SessionStore
 from django.contrib.sitemaps import Sitemap
 from django.core.cache.backends.db import DatabaseCache
 from django.db.models import Field
-from django.forms import BaseFormSet, ModelForm
+from django.forms import ModelForm
 
 from tests.test_architecture import rooms_files
 from tests.test_house import read
@@ -25,7 +25,6 @@ PRIVATE = {
     "_get_validation_exclusions": ModelForm,
     "_items": Sitemap,
     "_post_clean": ModelForm,
-    "_should_delete_form": BaseFormSet,
 }
 DOCUMENTED = {
     "_meta",

@@ -232,7 +232,7 @@ class PlanForm(RowForm):
 
 
 def typed_total(fields: list[Any]) -> Decimal | None:
-    """The total of weights as they stand in their fields; None if one cannot be read."""
+    """The total of the weights as entered; None if one cannot be read."""
     try:
         return sum_of(PercentField().to_python(str(field.value() or 0)) for field in fields)
     except ValidationError:

@@ -1,4 +1,4 @@
-"""Invitations for those whom no letter reaches: one page each and the linked items, in one file to print."""
+"""Invitations for those whom no message reaches: one page each and the linked items, in one file to print."""
 
 from pathlib import Path
 from typing import Any

@@ -195,7 +195,7 @@ def standing_answers(need):
 def decide_need(*, need, outcome, why, by, winner=None, amount=None, supplier_place="", decided_on=None):
     """What came of a need after its deadline: bought from the firm of ``winner`` (an answer's key), elsewhere, or not.
 
-    Every answer gets its state, every firm that answered a letter. A bid of a firm that has left or is suspended can
+    Every bid gets its state, and every bidder a message. A bid of a firm that has left or is suspended can
     win, but the purchase is then recorded as made outside the cluster. Raises ValidationError, by field where one is.
     """
     need = lock_need(need)

@@ -64,7 +64,7 @@ AT_A_TIME = 300  # letters that one run writes; the next run writes the next one
 def ask_for_confirmations():
     """Write to whoever acts for firms whose year ends within thirty days, and every thirty days: three times in all.
 
-    A clock that stood still sends the newest letter that is due, not all that it missed. Three queries where all are
+    After an outage only the newest due reminder is sent, not all the missed ones. Three queries where all are
     written, one more for each that is not.
     """
     day = today()

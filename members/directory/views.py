@@ -159,7 +159,7 @@ def current(day):
 
 
 def read_members(network, day):
-    """Days of all who have joined; names of those that stand in the directory, as it writes them. One query."""
+    """Days of all who have joined; names of those listed in the directory, as it writes them. One query."""
     return list(
         NetworkMember.objects.filter(network=network, joined_on__lte=day)
         .order_by(F("firm__entry__sort_text").asc(nulls_last=True), "joined_on", "pk")

@@ -163,7 +163,7 @@ def is_untouched(firm: Firm) -> bool:
 
 
 def is_undone(firm: Firm) -> bool:
-    """Its import was undone, so a corrected file brings it anew. A reviewer's rejection always has reasons."""
+    """Its import was undone, so a corrected file imports it again. A reviewer's rejection always has reasons."""
     others = [review for review in firm.reviews.all() if review.act != FirmReview.Act.IMPORTED]
     is_imported = len(others) < len(firm.reviews.all())
     return firm.state == Firm.State.REJECTED and is_imported and len(others) == 1 and not others[0].reasons

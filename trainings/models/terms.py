@@ -8,7 +8,7 @@ from trainings.models.course import Course
 
 
 class CourseTerms(models.Model):
-    """Days, place and fee as a letter named them, never changed; ``facts`` are made by ``notices.details``."""
+    """Days, place and fee as a message gave them, never changed; ``facts`` come from ``trainings.notices.details``."""
 
     course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="terms", editable=False)
     facts = models.JSONField(editable=False)

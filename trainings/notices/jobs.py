@@ -58,10 +58,10 @@ def tell_of_vacancy(vacancy: Vacancy, learners: Iterable[Learner], told: dict[in
     """
     cluster, told = Cluster.objects.first(), told or {}
     due = [learner for learner in learners if can_reach(learner.address) and not told.get(learner.pk)]
-    return queue([learner_letter(vacancy, learner, cluster, is_update=learner.pk in told) for learner in due]).queued
+    return queue([job_alert(vacancy, learner, cluster, is_update=learner.pk in told) for learner in due]).queued
 
 
-def learner_letter(vacancy: Vacancy, learner: Learner, cluster: Cluster | None, *, is_update: bool) -> Message:
+def job_alert(vacancy: Vacancy, learner: Learner, cluster: Cluster | None, *, is_update: bool) -> Message:
     stop_url, revision = absolute("trainings:jobs_stop", stop_token(learner)), revision_of(vacancy)
     prefix = update_prefix(vacancy) if is_update else f"vacancy/{vacancy.pk}/{revision}"
     with translation.override(learner.language):

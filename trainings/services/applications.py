@@ -138,7 +138,7 @@ def move_applications(change: AddressChange) -> None:
 
 
 def delete_applications(applications: QuerySet[Any]) -> None:
-    """With their additions and files, and what letters said of them. A file that another draft shares stays."""
+    """With their additions and files, and the messages about them. A file that another draft shares stays."""
     keys = list(applications.values_list("pk", flat=True))
     is_deleted = Q(pk__in=keys) | Q(addition_to__in=keys)
     applications = Application.objects.filter(is_deleted)

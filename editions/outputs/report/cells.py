@@ -1,4 +1,4 @@
-"""What stands in a cell of the report (``documents.cells``), and texts as it prints them."""
+"""The contents of a cell of the report (``documents.cells``), and texts as it prints them."""
 
 import re
 
