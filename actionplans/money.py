@@ -11,6 +11,11 @@ from actionplans.models import Funding, Payment
 from actionplans.services.reductions import reductions_of
 from persian.jalali import today
 
+YEAR_COLUMNS = [  # the sum of the payments groups by every column that is read
+    *(field.name for field in Funding._meta.concrete_fields),
+    "plan__number", "plan__title", "plan__title_en", "plan__is_sample", "decision__number", "decision__adopted_on",
+]  # fmt: skip
+
 
 @dataclass(frozen=True)
 class Sums:
@@ -116,7 +121,7 @@ def year_money(year, *, user, day):
 
 def fundings_of(user, year, day):
     fundings = Funding.objects.filter(plan__year=year).order_by("plan__number", "pk").select_related("plan")
-    return list(seen_fundings(fundings, user, day))
+    return list(seen_fundings(fundings, user, day).only(*YEAR_COLUMNS))
 
 
 def institution_money(institution, *, user):

@@ -13,7 +13,7 @@ from market.models import Need
 from members.models import Firm
 from persian.jalali import today
 from reports.courses_kept import KEPT, Reach
-from reports.reading import YearRows, read_decisions, read_years
+from reports.reading import YearRows, read_decisions
 from reports.sections import SHOWN, Part, first_of
 from trainings.jobs.public import offered
 from trainings.models import Course, Vacancy
@@ -39,9 +39,9 @@ class HomeRows:
 
 
 def read_home(*, user: Any) -> HomeRows:
-    years = read_years(user)
-    current = ProgramYear.objects.visible_to(user).current()
-    current = next((year for year in years if year == current), None)  # the one that has its survey with it
+    years = list(ProgramYear.objects.visible_to(user).select_related("return_round").in_turn())
+    current = years[0] if years else None
+    years.sort(key=lambda year: year.year)
     return HomeRows(
         years=years,
         year_rows=read_current_year(current, years, user) if current else None,

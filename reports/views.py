@@ -61,7 +61,7 @@ def of_a_day(view, *, counted=True):
     return answer
 
 
-file_of_a_day = partial(of_a_day, counted=False)
+of_a_day_without_counts = partial(of_a_day, counted=False)
 
 
 @of_a_day
@@ -70,7 +70,7 @@ def year_detail(request, year, years, day):
     return render(request, "reports/year_detail.html", pages.year_context(rows))
 
 
-@of_a_day
+@of_a_day_without_counts
 def year_plans(request, year, years, day):
     """Calendar, reasons and calculation of all plans of a year; with ``?section=`` only the plans of that section."""
     rows = reading.read_year(year, years, user=request.user, day=day)
@@ -78,19 +78,19 @@ def year_plans(request, year, years, day):
     return render(request, "reports/year_plans.html", pages.year_plans_context(rows, section))
 
 
-@of_a_day
+@of_a_day_without_counts
 def year_money(request, year, years, day):
     """Every sum of a year's money, by institution and by plan."""
     rows = reading.read_year_page(year, years, user=request.user, day=day)
     return render(request, "reports/year_money_page.html", pages.money_context(rows))
 
 
-@file_of_a_day
+@of_a_day_without_counts
 def year_csv(request, year, years, day):
     return year_csv_response(reading.read_year(year, years, user=request.user, day=day).progress)
 
 
-@file_of_a_day
+@of_a_day_without_counts
 def year_money_csv(request, year, years, day):
     day = day or default_day(year)
     lines = money.year_money(year, user=request.user, day=day)

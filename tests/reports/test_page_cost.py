@@ -79,7 +79,9 @@ QUERIES = {
     "/en/progress/1403/?as_of=1403-06-31": 9,
     "/progress/1403/report.csv": 6,
     "/progress/1403/money.csv": 2,
-    "/": 16,
+    "/progress/1403/plans/": 7,
+    "/progress/1403/money/": 8,
+    "/": 15,
     PLAN: 23,
 }
 
