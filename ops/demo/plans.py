@@ -19,15 +19,16 @@ from persian import jalali
 INSTALMENTS = {2: 20, 5: 25, 8: 25, 11: 25}  # percent of a commitment, by month
 
 
-def drafting_day(number: int) -> dt.date:
-    return dates.day_in(number - 1, 11, 20)
+def drafting_day(demo: Demo, number: int) -> dt.date:
+    """In Bahman of the year before. Next year's plans are drafted earlier if that is still to come."""
+    return min(dates.day_in(number - 1, 11, 20), dates.working_day(demo.days_ago(14)))
 
 
 def open_sample_year(demo: Demo, number: int) -> ProgramYear:
     year = ProgramYear(year=number, ordinal=demo.base.ordinal + demo.years.index(number) + 1, is_sample=True)
     year.full_clean()
     year.save(force_insert=True)
-    with demo.on(drafting_day(number)):
+    with demo.on(drafting_day(demo, number)):
         record_change(year, by=demo.user("staff"), old="", new=year.state)
     return year
 
@@ -35,7 +36,7 @@ def open_sample_year(demo: Demo, number: int) -> ProgramYear:
 def draft_plans(demo: Demo, year: ProgramYear) -> None:
     """Each plan of ``live.toml`` follows the previous year's plan with its number."""
     earlier = {plan.number: plan for plan in demo.previous(year).plans.select_related("year")}
-    with demo.on(drafting_day(year.year)):
+    with demo.on(drafting_day(demo, year.year)):
         drafts = [
             draft_of(demo, year, place.find(row, "number", earlier), place, row)
             for place, row in demo.content.rows("plan")
@@ -51,8 +52,10 @@ def draft_of(demo: Demo, year: ProgramYear, earlier: ActionPlan, place: Place, r
     inherited = {name: getattr(earlier, name) for name in OF_PLAN} | {"from_source": "", "is_sample": True}
     followed = {indicator.number: indicator for indicator in earlier.indicators.all()}
     is_first = earlier.year == demo.base  # later years number the chosen indicators from 1
+    plan = ActionPlan(number=earlier.number, copied_from=earlier, weight=row["weight"], **inherited)
+    vars(plan)["_history_user"] = demo.user("facilitator")  # there is no request to name the author
     return Draft(
-        ActionPlan(number=earlier.number, copied_from=earlier, weight=row["weight"], **inherited),
+        plan,
         sections=list(earlier.sections.all()),
         partners=list(earlier.partners.all()),
         activities=[activity_of(year, activity) for activity in row["activity"]],
