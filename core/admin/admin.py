@@ -10,6 +10,7 @@ from django.contrib import admin, messages
 from django.contrib.admin.options import IncorrectLookupParameters
 from django.contrib.admin.utils import get_fields_from_path
 from django.contrib.admin.views.main import ChangeList
+from django.contrib.admin.widgets import RelatedFieldWidgetWrapper
 from django.core.paginator import Paginator
 from django.db import models, transaction
 from django.db.models.functions import Coalesce, NullIf
@@ -118,6 +119,13 @@ class ListedAdmin(admin.ModelAdmin):
         if obj is not None or not self.generated:
             return fieldsets
         return [(title, part | {"fields": without(part["fields"], self.generated[0])}) for title, part in fieldsets]
+
+    def formfield_for_dbfield(self, db_field, request, **kwargs):
+        """No delete icon beside a chosen row: the row that is being edited refers to it, so that would be refused."""
+        field = super().formfield_for_dbfield(db_field, request, **kwargs)
+        if field and isinstance(field.widget, RelatedFieldWidgetWrapper):
+            field.widget.can_delete_related = False
+        return field
 
     def get_changeform_initial_data(self, request):
         initial = super().get_changeform_initial_data(request)

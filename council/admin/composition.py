@@ -124,7 +124,7 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
         form = super().get_form(request, obj, **kwargs)
         if field := form.base_fields.get("user"):
             field.queryset = desk_people() | get_user_model().objects.filter(pk=obj and obj.user_id)
-            field.help_text = _("Optional. Only people who already have a role in the admin are listed.")
+            field.help_text = _("Only people who already have a role in the admin are listed.")
         return form
 
     def render_change_form(self, request, context, *args, obj=None, **kwargs):

@@ -33,6 +33,7 @@ def test_a_row_that_others_refer_to_says_so_instead_of_offering_delete(browser):
 
     assert [is_offered(browser, row) for row in (free, used, used.institution)] == [True, False, False]
     assert [len(elements(page, "#in-use")) for page in pages] == [0, 1]
+    assert elements(pages[1], ".delete-related") == []
 
 
 def test_a_refused_deletion_leads_back_to_the_list(browser):
