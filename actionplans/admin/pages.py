@@ -19,11 +19,14 @@ from actionplans.forms import WeightsForm
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import undecided
 from actionplans.planning.years import year_switch
+from actionplans.services.taking_back import has_progress
 from actionplans.standing import closed_words
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from council.models import ProgramYear
 from council.proposal_links import asked_proposal, back_to_proposal
+from persian.jalali import today
+from persian.pairs import in_language
 
 ACTS = {
     "approve": ("council.approve_year", services.approve_year, gettext_lazy("The year is approved.")),
@@ -57,6 +60,7 @@ def year_board(request, year):
     act = NEXT_ACT.get(year.state)
     words = closed_words(plans)
     for plan in plans:
+        plan.shown_name = in_language(plan.title, plan.title_en)
         plan.shown_state = words.get(plan.pk) or plan.get_state_display()
     context = frame(
         request,
@@ -66,7 +70,8 @@ def year_board(request, year):
         total=sum((plan.weight for plan in plans), Decimal(0)),
         approved_total=sum((plan.weight for plan in plans if plan.approved_by_id), Decimal(0)),
         act=act if act and request.user.has_perm(PERMISSIONS[act]) else None,
-        may_take_back=year.state in BACK and request.user.has_perm(PERMISSIONS[BACK[year.state]]),
+        may_take_back=may_take_back(year, request.user),
+        is_over=today() >= year.end,
         may_amend=request.user.has_perm("actionplans.propose_plan") and year.state != ProgramYear.State.CLOSED,
         for_decision=carried_decision(request),
         proposal=asked_proposal(request),
@@ -78,6 +83,12 @@ def year_board(request, year):
         may_import=request.user.has_perm("actionplans.add_actionplan") and year.state != ProgramYear.State.CLOSED,
     )
     return render(request, "admin/actionplans/year.html", context)
+
+
+def may_take_back(year, user):
+    if year.state not in BACK or not user.has_perm(PERMISSIONS[BACK[year.state]]):
+        return False
+    return year.state != ProgramYear.State.RUNNING or not has_progress(year)
 
 
 def carried_decision(request):

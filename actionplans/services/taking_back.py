@@ -44,9 +44,15 @@ def reopen(year: ProgramYear, *, by: Any, why: str) -> None:
         say_after(activity, "", by=by, why=why)
 
 
-def unstart(year: ProgramYear, *, by: Any, why: str) -> None:
+def has_progress(year: ProgramYear) -> bool:
+    """Whether a report, a reading or a supervision visit was recorded, so that the year's start cannot be undone."""
     reports = ProgressEntry.objects.filter(activity__plan__year=year)
-    if reports.exists() or IndicatorReading.objects.filter(indicator__plan__year=year).exists() or year.visits.exists():
+    readings = IndicatorReading.objects.filter(indicator__plan__year=year)
+    return bool(reports.exists() or readings.exists() or year.visits.exists())
+
+
+def unstart(year: ProgramYear, *, by: Any, why: str) -> None:
+    if has_progress(year):
         text = _(
             "Progress has already been recorded for %(year)s. The year must continue and can be closed when it ends."
         )

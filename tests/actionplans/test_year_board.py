@@ -3,6 +3,7 @@
 from decimal import Decimal
 
 import pytest
+import time_machine
 from django.urls import reverse
 
 from actionplans.models import ActionPlan, PlanProposal
@@ -61,6 +62,25 @@ def test_the_page_shows_plans_sums_and_the_next_step(desk, facilitator, django_a
     assert [plan.number for plan in page.context["plans"]] == [1, 2]
     assert (page.context["total"], page.context["approved_total"]) == (Decimal("99.50"), Decimal("60.00"))
     assert (page.context["act"], page.context["may_propose"]) == ("approve", True)
+
+
+def test_a_running_year_offers_only_the_steps_that_would_succeed(client, facilitator):
+    plan = build_plans.running_plan(by=facilitator)
+    ActionPlan.objects.update(title_en="Joint purchasing")
+
+    def shown(day):
+        with time_machine.travel(f"{day}T10:00+03:30"):
+            client.force_login(facilitator)
+            page = client.get("/en/admin/actionplans/actionplan/year/1403/").text
+        return [
+            text
+            for text in ("Joint purchasing", "Undo the start", "Outstanding items", "Close the year")
+            if text in page
+        ]
+
+    assert shown("2025-03-19") == ["Joint purchasing", "Undo the start", "Outstanding items"]
+    build.entry(plan.activities.get())
+    assert shown("2025-03-20") == ["Joint purchasing", "Close the year"]
 
 
 def test_an_empty_year_says_who_adds_plans(desk):
