@@ -3,7 +3,7 @@
 from collections import Counter
 from functools import partial
 
-from django.db.models import Count, Exists, OuterRef
+from django.db.models import Count, Exists, OuterRef, Q
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext as _
@@ -40,9 +40,10 @@ def readings_that_wait(year):
 
 
 def oldest_waiting():
-    """The oldest year in which a report waits for the supervisor, or None. One query."""
+    """The oldest year in which a report waits for the supervisor, closed years last; or None. One query."""
     waits = Exists(entries_that_wait(OuterRef("pk"))) | Exists(readings_that_wait(OuterRef("pk")))
-    return ProgramYear.objects.filter(waits).order_by("year").first()
+    years = ProgramYear.objects.filter(waits).alias(is_closed=Q(state=ProgramYear.State.CLOSED))
+    return years.order_by("is_closed", "year").first()
 
 
 def waiting_items(user):

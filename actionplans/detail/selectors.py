@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, Q, Subquery
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
@@ -22,10 +22,10 @@ from persian.pairs import in_language
 STATUSES = {
     Status.ON_TRACK: ("ok", gettext_lazy("On track")),
     Status.AT_RISK: ("risk", gettext_lazy("At risk")),
-    Status.BEHIND: ("late", gettext_lazy("Behind")),
+    Status.BEHIND: ("late", gettext_lazy("Behind schedule")),
     Status.DONE: ("done", gettext_lazy("Completed")),
     Status.STOPPED: ("stop", gettext_lazy("Stopped")),
-    Status.NOT_STARTED: ("", gettext_lazy("Not started")),
+    Status.NOT_STARTED: ("draft", gettext_lazy("Not started")),
 }
 
 
@@ -157,17 +157,18 @@ def share_of_target(indicator: Any) -> Decimal | None:
 
 
 def obstacles(plan: ActionPlan, user: Any) -> list[dict[str, Any]]:
-    """The newest reported obstacle of each activity. One query."""
-    entries = ProgressEntry.objects.visible_to(user).counting().filter(activity=OuterRef("pk")).exclude(obstacle="")
+    """The newest reported obstacle of each activity, unless it was reported as finished since. One query."""
+    counting = ProgressEntry.objects.visible_to(user).counting().filter(activity=OuterRef("pk"))
+    entries = counting.filter(~Q(obstacle="") | Q(percent=100))
     newest = plan.activities.annotate(entry=Subquery(entries.order_by("-as_of", "-pk").values("pk")[:1]))
-    found = ProgressEntry.objects.filter(pk__in=newest.order_by().values("entry")).select_related("activity")
+    found = ProgressEntry.objects.filter(pk__in=newest.order_by().values("entry")).exclude(obstacle="")
     return [
         {
             "entry": entry,
             "text": in_language(entry.obstacle, entry.obstacle_en),
             "action": in_language(entry.corrective_action, entry.corrective_action_en),
         }
-        for entry in found.order_by("-as_of", "-pk")
+        for entry in found.select_related("activity").order_by("-as_of", "-pk")
     ]
 
 

@@ -4,9 +4,7 @@ from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from typing import Any
 
-from django.utils.translation import gettext_lazy as _
-
-from actionplans.facts import Status
+from actionplans.detail.selectors import STATUSES
 from actionplans.figures import PlanProgress, YearProgress, default_day, progress_of_years
 from actionplans.money import Sums, year_money
 from actionplans.standing import word_of
@@ -14,15 +12,6 @@ from actionplans.working_years import running_years
 from council.models import ProgramYear
 from persian.numbers import BILLION, MILLION, number, points_between, rial_in_words
 from persian.pairs import in_language
-
-STATUSES = {
-    Status.STOPPED: ("stop", _("Stopped")),
-    Status.DONE: ("done", _("Completed")),
-    Status.NOT_STARTED: ("draft", _("Not started")),
-    Status.ON_TRACK: ("ok", _("On track")),
-    Status.AT_RISK: ("risk", _("At risk")),
-    Status.BEHIND: ("late", _("Behind schedule")),
-}
 
 
 @dataclass(frozen=True)

@@ -7,6 +7,7 @@ from decimal import Decimal
 import pytest
 
 from actionplans.models import IndicatorReading, Verification
+from council.models import ProgramYear
 from filing.models import StateChange
 from tests import build
 from tests.actionplans.build_desk import (
@@ -36,6 +37,17 @@ def verdicts():
 
 def items(response):
     return {item.prefix: item for item in response.context["items"]}
+
+
+def test_the_page_opens_on_the_oldest_year_that_waits_and_on_a_closed_one_last(client, supervisor):
+    for number in (1403, 1404):
+        waiting(approved_plan(year=build.year(number))[1][0])
+    client.force_login(supervisor)
+
+    while_running = client.get(address(VERIFY)).context["year"].year
+    ProgramYear.objects.filter(year=1403).update(state=ProgramYear.State.CLOSED)
+
+    assert (while_running, client.get(address(VERIFY)).context["year"].year) == (1403, 1404)
 
 
 def test_the_oldest_entry_stands_first_with_plan_jump_and_evidence(client, supervisor):

@@ -42,9 +42,18 @@ def test_the_page_shows_progress_budget_and_deadline(editor, reported):
     )
     assert [row[3:] for row in rows_in(elements(page, "#activities")[0])] == [
         ("60%", "85%", "85%", "On track"),
-        ("40%", "85%", "—", "Behind"),
+        ("40%", "85%", "—", "Behind schedule"),
     ]
     assert ("Interns 14 of 20 people" in text_of(page, "#indicators"), "Late term" in page.text) == (True, True)
+
+
+def test_an_obstacle_is_listed_until_its_activity_is_reported_as_finished(editor, reported):
+    listed = []
+    for percent, day in ((95, 5), (100, 6)):
+        build.entry(reported.activities.get(number=1), Decimal(percent), dt.date(2024, 11, day))
+        listed.append("Late term" in editor.get(url(reported)).text)
+
+    assert listed == [True, False]
 
 
 def test_the_list_shows_progress_and_status_and_opens_on_the_current_year(editor, reported):
@@ -54,7 +63,7 @@ def test_the_list_shows_progress_and_status_and_opens_on_the_current_year(editor
         found = elements(editor.get(LIST, query), "#result_list")
         return [row[1:] for table in found for row in rows_in(table)]
 
-    assert listed()[0] == ("1", "Cooperation with university Science Park", "50%", "51.0%", "Behind")
+    assert listed()[0] == ("1", "Cooperation with university Science Park", "50%", "51.0%", "Behind schedule")
     assert [len(listed(**query)) for query in ({}, {"year": "all"}, {"status": "on_track"})] == [2, 3, 0]
     assert listed(q="Next") == [("1", "Next 1404", "100%", "—", "Draft")]
     assert "Weights total 100%" in editor.get(LIST, {"year": "۱۴۰۳"}).text
