@@ -91,5 +91,6 @@ REPLY = kinds.register("market.reply", _("Buyer’s reply to a question"), check
 PARTNER_REQUEST = kinds.register("market.partner_request", _("Joint bid"), check=is_partner_still_asked)
 PARTNER_CHANGE = kinds.register("market.partner_change", _("Joint bid"), check=is_open_to_member)
 CASE_DECISION = kinds.register("market.case_decision", _("Decision on a reported purchase"), check=reaches_filer)
+BUYER_DECLINED = kinds.register("market.buyer_declined", _("Declined buyer application"))
 
 kinds.register_legacy(r"need/|need-(?!closed|question)|joint-|case/", is_still_with_firm)

@@ -8,6 +8,7 @@ from actionplans.planning import beginnings
 from council import effects, redating, subjects
 from filing import access, data_checks, hidden_rows
 from market import firm_export, uploads
+from market.admin import buyer_applications
 from market.cases import firm_views as cases_own
 from market.cases import queues as case_queues
 from market.data_checks import CHECKS
@@ -21,6 +22,7 @@ from market.needs import start as needs_on_start
 from market.needs.firm.views import firm_panel as needs_panel
 from market.needs.mine.asked import questions_to
 from market.services import finding_sync
+from market.services.buyer_applications import erase_person as erase_buyer_applications
 from market.services.case_figures import publish_nightly
 from market.services.findings import settle_decided_plans
 from market.services.needs import close_needs, write_letters
@@ -56,6 +58,7 @@ def register_requests() -> None:
     desk_panels.register(30, needs_panel)
     on_start.register(20, questions_to)
     waiting.register(30, needs.waiting_items)
+    waiting.register(30, buyer_applications.waiting_items)
     waiting.register_own_pages(10, needs.own_pages)
     export.register("answers_to_needs", firm_export.answers)
     export.register("joint_answers_to_needs", firm_export.joint_answers)
@@ -66,6 +69,7 @@ def register_requests() -> None:
 
 def register_privacy() -> None:
     personal_data.register("needs", erasing.erase_person)
+    personal_data.register("buyer applications", erase_buyer_applications)
     address_changes.register("needs", erasing.follow_address)
     access.register("needs", files.need_files)
     access.register("answers to needs", files.answer_files)

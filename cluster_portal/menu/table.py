@@ -153,7 +153,8 @@ MARKET = Group(
     "market",
     Entry(
         rows(_("Buyer requests"), "market.need", _("Buyers’ requests to the cluster’s members appear here.")),
-        rows(_("Responses"), "market.needanswer", _("Members’ bids for buyer requests appear here.")),
+        rows(_("Bids"), "market.needanswer", _("Members’ bids for buyer requests appear here.")),
+        view(_("Buyer applications"), "admin:market_buyer_applications", "council.add_institutionagent"),
         view(_("Post and manage requests"), "market:need_desk_list", "market.post_need"),
     ),
     Entry(

@@ -1,7 +1,7 @@
 """The needs at the desk of staff: to be read; what happens is done on the pages of the needs themselves."""
 
 from django.contrib import admin
-from django.urls import reverse
+from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
@@ -10,6 +10,7 @@ from core.admin.admin import choice_filter, column
 from council.admin.base import CouncilAdmin
 from council.models import Cluster, Institution
 from filing.admin import ReadOnlyAdmin
+from market.admin.buyer_applications import buyer_applications
 from market.models import Need, NeedAnswer
 from market.models.need import POST
 from market.purchases.importing import ABOUT, blank_purchases, purchases_importer
@@ -28,6 +29,7 @@ class NeedAdmin(ImportingAdmin, ReadOnlyAdmin, CouncilAdmin):
     import_title = _("Import tenders from a spreadsheet")
     import_about = ABOUT
     import_help = "market"
+    own_pages = [path("buyer-applications/", buyer_applications, name="market_buyer_applications")]
 
     list_display = ["shown_number", "shown_title", "institution", "state", "shown_deadline", "outcome", "is_sample"]
     list_display_links = ["shown_number"]

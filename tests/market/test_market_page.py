@@ -1,15 +1,12 @@
-"""The market page, applying for a buyer account, and comparing bids."""
+"""The market page and comparing bids."""
 
 import datetime as dt
-import re
 
 import pytest
 from django.utils import translation
 
-from council.models import Cluster, InstitutionAgent
 from market.models import CaseFigures
 from market.overview.purchases import summary_of
-from post.models import Message
 from tests import build
 from tests.market import build_needs
 from tests.reports.shown import shown
@@ -86,23 +83,6 @@ def test_a_withheld_row_is_not_drawn():
     assert locations == [("Outside the province", "80.0%"), ("This province", "20.0%")]
     assert summary["supply"] is None
     assert summary_of({"all": None, "outside": None, "tables": {}}) is None
-
-
-def test_a_visitor_applies_for_a_buyer_account_and_staff_get_the_form_filled_in(client, staff):
-    build.cluster()
-    Cluster.objects.update(office_email="office@example.org")
-    typed = {"organisation": "بیمارستان کارون", "name": "مینا راد", "contact": "mina@example.org", "key": "k"}
-    refused = client.post(APPLY, typed | {"organisation": ""})
-    assert (refused.status_code, "mina@example.org" in refused.text) == (422, True)
-
-    assert [client.post(APPLY, typed).url for _twice in range(2)] == [APPLY, APPLY]
-
-    message = Message.objects.get(to="office@example.org")
-    assert "بیمارستان کارون" in message.body
-    assert not InstitutionAgent.objects.exists()
-    client.force_login(staff)
-    form = client.get(re.search(r"/admin/\S+", message.body)[0]).context["adminform"].form
-    assert (form["contact"].value(), form["full_name"].value()) == ("mina@example.org", "مینا راد")
 
 
 def test_the_buttons_lead_everybody_to_a_page_they_may_use(client):

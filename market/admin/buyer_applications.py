@@ -1,0 +1,73 @@
+"""The admin page of pending applications for a buyer account, and its task on the dashboard."""
+
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from accounts.waiting import Kind, WaitingItem
+from core.admin.pages import for_who_may, framed
+from core.forms.errors import refusal_told
+from council.models import Institution
+from market.models import BuyerApplication, Need
+from market.models.buyer_application import APPOINT
+from market.services import buyer_applications as services
+
+PAGE = "admin:market_buyer_applications"
+SHOWN = 50
+
+
+class DecisionForm(forms.Form):
+    application = forms.ModelChoiceField(BuyerApplication.objects.all())
+    institution = forms.ModelChoiceField(Institution.objects.all(), required=False)
+
+
+@for_who_may(APPOINT)
+def buyer_applications(request: Any) -> HttpResponse:
+    if request.method == "POST":
+        with refusal_told(request):
+            messages.success(request, decide(request))
+        return redirect(PAGE)
+    context = framed(Need)(
+        request,
+        title=_("Buyer applications"),
+        applications=BuyerApplication.objects.visible_to(request.user)[:SHOWN],
+        institutions=Institution.objects.all(),
+    )
+    return render(request, "admin/market/buyer_applications.html", context)
+
+
+def decide(request: Any) -> str:
+    """Returns the confirmation to show."""
+    form, action = DecisionForm(request.POST), request.POST.get("act")
+    if "application" in form.errors:
+        raise ValidationError(_("This application has already been dealt with."))
+    application, institution = form.cleaned_data["application"], form.cleaned_data.get("institution")
+    if action == "decline":
+        services.decline_application(application=application)
+        return _("The application was declined. The applicant will be notified.")
+    if action == "remove":
+        services.remove_application(application=application)
+        return _("The application was removed.")
+    if institution is None:
+        raise ValidationError(_("Choose the institution that the applicant represents."))
+    services.approve_application(application=application, institution=institution, by=request.user)
+    return _("%(person)s can now post requests for %(institution)s.") % {
+        "person": application.name,
+        "institution": institution,
+    }
+
+
+def waiting_items(user: Any) -> list[WaitingItem]:
+    """One query, for those who may appoint."""
+    if not user.has_perm(APPOINT):
+        return []
+    hint = _("Check with the organisation that the applicant represents it.")
+    return [
+        WaitingItem(BuyerApplication.objects.count(), _("Buyer applications"), reverse(PAGE), hint, kind=Kind.PERSON)
+    ]

@@ -1,0 +1,83 @@
+"""Applying for a buyer account, and the decision on an application."""
+
+import uuid
+from typing import Any
+
+from django.conf import settings
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from accounts.models import User
+from accounts.personal_data import addresses_of
+from accounts.services import open_account
+from council.documents.addresses import absolute
+from council.models import Cluster, Institution
+from council.office.letters import tell_office
+from council.services.agents import appoint_agent
+from market.message_kinds import BUYER_DECLINED
+from market.models import BuyerApplication
+from post.services import send_letter
+
+
+@transaction.atomic
+def apply_as_buyer(
+    *, organisation: str, name: str, position: str, contact: str, text: str, author: User | None
+) -> BuyerApplication:
+    """Applying again for the same organisation updates the application. The secretariat is emailed about changes."""
+    details = {"name": name, "position": position, "text": text, "language": translation.get_language()}
+    application, _is_new = BuyerApplication.objects.update_or_create(
+        contact=contact, organisation=organisation, defaults=details
+    )
+    with translation.override(settings.LANGUAGE_CODE):
+        lines = [
+            _("Application for a buyer account for %(organisation)s") % {"organisation": organisation},
+            position,
+            text,
+            _("Check with the organisation that this person represents it, then appoint them here:"),
+            absolute("admin:market_buyer_applications"),
+        ]
+    body = "\n\n".join(filter(None, lines))
+    tell_office(name=name, contact=contact, text=body, key=application.applied_at.isoformat(), author=author)
+    return application
+
+
+@transaction.atomic
+def remove_application(*, application: BuyerApplication) -> None:
+    """Of two people who decide at once, the second is refused."""
+    if not BuyerApplication.objects.filter(pk=application.pk).delete()[0]:
+        raise ValidationError(_("This application has already been dealt with."))
+
+
+@transaction.atomic
+def approve_application(*, application: BuyerApplication, institution: Institution, by: Any) -> None:
+    """Appoints the applicant, unless somebody has already done so under “Representatives”."""
+    remove_application(application=application)
+    user = User.objects.find(application.contact)
+    if user is None:
+        user = open_account(identifier=application.contact, full_name=application.name, is_proved=False)
+        user.language = application.language
+        user.save(update_fields=["language"])
+    if not institution.agents.current().filter(user=user).exists():
+        person = {"contact": application.contact, "full_name": application.name, "position": application.position}
+        appoint_agent(institution=institution, by=by, **person)
+
+
+@transaction.atomic
+def decline_application(*, application: BuyerApplication) -> None:
+    """The message repeats nothing that was typed, because the address may belong to somebody else."""
+    remove_application(application=application)
+    with translation.override(application.language):
+        send_letter(
+            application.contact,
+            "market/email/buyer_declined",
+            {"url": absolute("council:contact"), "cluster": Cluster.objects.first()},
+            subject=_("Your application for a buyer account was declined"),
+            key=f"buyer-declined/{uuid.uuid4()}",
+            kind=BUYER_DECLINED,
+        )
+
+
+def erase_person(user: User) -> None:
+    BuyerApplication.objects.filter(contact__in=addresses_of(user)).delete()
