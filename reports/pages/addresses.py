@@ -60,6 +60,11 @@ def meeting_url(year, meeting, anchor=""):
     return reverse("council:meeting_detail", args=[f"{year}-{meeting.number:02d}"]) + anchor
 
 
+def minutes_url(decision):
+    """A plan is often approved in the year before its own, so the meeting's year comes from the decision's number."""
+    return meeting_url(decision.number.partition("/")[0], decision.agenda_item.meeting)
+
+
 def meeting_number(meeting, words):
     """The number of a decision's meeting; empty where the members decided by mail."""
     return "" if meeting.is_between else words.figure(meeting.number)

@@ -8,6 +8,7 @@ from actionplans.models import Indicator
 from core.charts.bars import meter
 from reports.pages.evidence import evidence_of
 from reports.pages.records import RETURNED, recorded, state_of, verified_figure, view
+from reports.pages.units import unit_for
 
 
 def indicator_rows(rows, people, words):
@@ -47,7 +48,8 @@ def indicator_row(indicator, target, readings, rows, people, words):
         "number": words.digits(indicator.number),
         "name": words.name(indicator.title, indicator.title_en),
         "level": indicator.get_level_display(),
-        "unit": words.name(indicator.unit, indicator.unit_en),
+        "unit": words.name(indicator.unit, unit_for(verified, indicator.unit_en)),
+        "target_unit": words.name(indicator.unit, unit_for(target, indicator.unit_en)),
         "direction": indicator.get_direction_display(),
         "start": words.figure(indicator.baseline_value),
         "start_on": words.day(indicator.baseline_on) if indicator.baseline_on else "",

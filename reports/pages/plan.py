@@ -8,7 +8,7 @@ from django.utils.translation import ngettext
 from actionplans.standing import word_of
 from reports.pages import charts
 from reports.pages.activities import activities, late
-from reports.pages.addresses import Addresses, as_of_form, decision_url, meeting_number, meeting_url, open_graph
+from reports.pages.addresses import Addresses, as_of_form, decision_url, meeting_number, minutes_url, open_graph
 from reports.pages.badge import plan_embedding
 from reports.pages.cards import next_line
 from reports.pages.findings import finding_rows
@@ -97,7 +97,7 @@ def facts(rows, words):
             "decision": words.code(plan.approved_by.number),
             "decision_url": decision_url(plan.approved_by.number),
             "meeting": meeting_number(meeting, words),
-            "meeting_url": meeting_url(plan.year.year, meeting),
+            "meeting_url": minutes_url(plan.approved_by),
         }
     if figures:
         found["baseline"] = _("version %(version)s, effective from %(day)s") % {

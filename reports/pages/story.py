@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.arithmetic import FULL
-from reports.pages.addresses import decision_url, meeting_url
+from reports.pages.addresses import decision_url, meeting_url, minutes_url
 from reports.pages.differences import baseline_changes, frozen_line
 from reports.pages.findings import finding_events
 from reports.pages.records import RETURNED
@@ -86,7 +86,6 @@ def decision_events(rows, words):
     plan, events = rows.plan, []
     if plan.approved_by_id:
         decision = plan.approved_by
-        meeting = decision.agenda_item.meeting
         events.append(
             {
                 "kind": _("Decision"),
@@ -94,7 +93,7 @@ def decision_events(rows, words):
                 "rank": 1,
                 "title": decision_title(_("Decision {number}: {text}"), decision, words),
                 "url": decision_url(decision.number),
-                "lines": [minutes_link(plan.year.year, meeting, words), *reported_only(decision)],
+                "lines": [minutes_link(decision, words), *reported_only(decision)],
                 "icon": "s-done",
                 "source": decision.source,
             }
@@ -125,12 +124,13 @@ def decision_title(pattern, decision, words):
     return format_html(pattern, number=words.code(decision.number), text=words.decision(decision))
 
 
-def minutes_link(year, meeting, words):
+def minutes_link(decision, words):
+    meeting = decision.agenda_item.meeting
     if meeting.is_between:
-        return format_html('<a href="{}">{}</a>', meeting_url(year, meeting), _("Decided by correspondence"))
+        return format_html('<a href="{}">{}</a>', minutes_url(decision), _("Decided by correspondence"))
     return format_html(
         _('<a href="{url}">Minutes of meeting {number}</a>'),
-        url=meeting_url(year, meeting),
+        url=minutes_url(decision),
         number=words.figure(meeting.number),
     )
 

@@ -7,6 +7,7 @@ import pytest
 
 from actionplans.models import Baseline, BaselineActivity, IndicatorReading, Verification
 from council.models import Seat
+from reports.pages.units import unit_for
 from tests import build
 from tests.reports.build_year import at, day, evidence, small_year
 from tests.reports.shown import bar_of, section, sections, shown, texts
@@ -298,3 +299,28 @@ def test_the_english_page_falls_back_to_persian_texts_and_says_so(client):
         if node.parent.text.startswith("Reason:")
     ]
     assert [node.text for node in reasons] == ["یک صورت‌جلسه پیوست نیست.", "سندی پیوست نشده است."]
+
+
+def test_a_plan_approved_in_the_year_before_links_to_that_years_minutes(client):
+    meeting = build.meeting(5, year=build.year(1402), held_on=dt.date(2024, 3, 1), state="published")
+    decision = build.adopted_decision(build.agenda_item(meeting))
+    plan = build.plan(1, year=build.year(1403), weight=100)
+    build.activity(plan, weight=100)
+    build.approve(plan, decision)
+
+    links = [address for _words, address in shown(client.get(PAGE)).links() if "/council/meetings/1" in address]
+
+    assert links == ["/council/meetings/1402-05/"] * 2
+
+
+def test_one_of_a_unit_is_singular_in_english(client):
+    units = ["gaps", "people", "companies", "businesses", "courses", "percent", "billion rials", "bonus"]
+    singular = ["gap", "person", "company", "business", "course", "percent", "billion rials", "bonus"]
+    assert [unit_for(Decimal("1.0"), unit) for unit in units] == singular
+    assert [unit_for(value, "gaps") for value in (None, Decimal(0), Decimal("1.5"))] == ["gaps"] * 3
+    plan = build.plan(1, weight=100)
+    build.activity(plan, weight=100)
+    build.indicator(plan, unit_en="gaps", target=1)
+    build.approve(plan, build.adopted_decision())
+
+    assert "Target 1 gap " in section(client.get(f"/en{PAGE}"), "indicators").text
