@@ -66,6 +66,11 @@ class DrawnField(BoundField):
         return not self.field.required and can_be_filled and hidden is not True and self.name not in hidden
 
     @property
+    def optional_mark(self) -> str:
+        """Without brackets after a label that ends in its own: “Address (never public) – optional”."""
+        return _("– optional") if str(self.label).endswith(")") else _("(optional)")
+
+    @property
     def wrong(self) -> str:
         """What is wrong with it, in words that can be read away from the field.
 

@@ -107,3 +107,12 @@ def test_an_act_is_a_form_under_its_heading_whose_button_says_which():
     assert html.startswith('<form method="post" class="card stack" novalidate aria-labelledby="h-reject">')
     assert '<h2 id="h-reject">Reject &lt;it&gt;</h2> <p>Why</p>' in html
     assert '<button class="btn danger" name="act" value="reject">Reject</button>' in html
+
+
+def test_a_label_that_ends_in_brackets_gets_no_second_pair():
+    class AddressForm(forms.Form):
+        address = forms.CharField(label="Address (never public)", required=False)
+
+    label = re.sub(r"<[^>]+>", "", drawn("{{ form|crispy }}", form=AddressForm()))
+
+    assert " ".join(label.split()) == "Address (never public) – optional"
