@@ -308,7 +308,7 @@ def test_staff_see_how_many_needs_wait_for_their_outcome_and_are_led_to_exactly_
     build_needs.need("decided")
     client.force_login(staff)
 
-    [item] = [item for item in client.get("/admin/").context["waiting"] if "/market/need/" in item.url]
+    [item] = [item for item in client.get("/admin/").context["waiting"] if "/market/need/?" in item.url]
     assert item.count == 2
     assert {need.pk for need in client.get(item.url).context["cl"].result_list} == waiting
 
