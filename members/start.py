@@ -21,8 +21,7 @@ from core import modules
 from members.confirmation_links import confirmation_token
 from members.models import Enquiry, Firm, FirmReturn, ReturnRound
 from members.services.profile import SWITCHES, has_chosen
-from persian.digits import localised
-from persian.jalali import today
+from persian.jalali import today, year_name
 from persian.numbers import number
 from persian.pairs import in_language
 
@@ -131,7 +130,7 @@ def returns_due(firms: list[Firm]) -> list[Ask]:
     filed = set(FirmReturn.objects.filter(firm__in=firms).values_list("firm_id", "year_id"))
     return [
         Ask(
-            title=_("Annual survey %(year)s") % {"year": localised(row.year.year)},
+            title=_("Annual survey %(year)s") % {"year": year_name(row.year.year)},
             url=at_desk(firm, "firm_return", row.year.year),
             button=_("Fill in"),
             facts=[_("Six questions")],

@@ -7,6 +7,8 @@ from django.utils.safestring import SafeString
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
+from persian.sample_english import sample_english
+
 PERSIAN = re.compile("[\u0621-\u064a\u0671-\u06d3]")
 
 
@@ -22,6 +24,6 @@ def shown(name: str) -> property:
 
 def persian_mark(text: str) -> SafeString:
     """“(in Persian)” for who reads English, beside a text that was never written in English; '' beside a Latin one."""
-    if get_language() == "fa" or not PERSIAN.search(text):
+    if get_language() == "fa" or not PERSIAN.search(text) or sample_english(text):
         return SafeString("")
     return format_html('<small class="muted" lang="en" dir="ltr">{}</small>', _("(in Persian)"))

@@ -77,7 +77,7 @@ def plan_glance(year, number):
         words,
         progress.day,
         title=_("Action plan %(number)s of %(year)s")
-        % {"number": words.digits(plan.number), "year": words.digits(plan.year.year)},
+        % {"number": words.digits(plan.number), "year": words.year_name(plan.year.year)},
         name=words.plain(plan.title, plan.title_en),
         address=absolute("reports:plan_detail", plan.year.year, plan.number),
         status=status_word(progress.figures.status, final=final) if progress.figures else "",

@@ -15,9 +15,8 @@ from council.models import Decision, Section
 from filing.models import StateChange
 from notices.following.offers import news_of_sections
 from notices.following.subjects import Named, News, Subject
-from persian.digits import localised
 from persian.direction import reference
-from persian.jalali import format_day
+from persian.jalali import format_day, year_name
 from reports.feeds import NOBODY, decided, verified, with_verdict
 
 Moment = dt.datetime
@@ -43,7 +42,7 @@ def key_of(plan: ActionPlan) -> str:
 def names_of_plans(keys: Collection[str]) -> Mapping[str, Named]:
     found = {}
     for key, plan in find_plans(keys).items():
-        words = {"plan": plan, "year": localised(plan.year.year)}
+        words = {"plan": plan, "year": year_name(plan.year.year)}
         page = reverse("reports:plan_detail", args=[plan.year.year, plan.number])
         found[key] = Named(_("Action plan %(plan)s (%(year)s)") % words, page)
     return found

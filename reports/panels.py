@@ -82,7 +82,8 @@ def plan_choices(user):
     return [
         (
             f"{year}-{number}",
-            label % {"year": words.digits(year), "number": words.digits(number), "title": words.plain(title, title_en)},
+            label
+            % {"year": words.year_name(year), "number": words.digits(number), "title": words.plain(title, title_en)},
         )
         for year, number, title, title_en in rows
     ]
@@ -128,7 +129,7 @@ def plan_line(plan, words):
         "key": plan.pk,
         "url": reverse("reports:plan_detail", args=[plan.year.year, plan.number]),
         "number": words.digits(plan.number),
-        "year": words.digits(plan.year.year),
+        "year": words.year_name(plan.year.year),
         "name": words.name(plan.title, plan.title_en),
         "state": year_state(plan.year) if has_run_out else plan.get_state_display(),
         "coming_stop": plan.coming_stop,

@@ -72,7 +72,7 @@ def year_url(edition):
 
 def crumbs(edition, words):
     """Pairs of words and address from the second step on."""
-    year = words.digits(edition.year.year)
+    year = words.year_name(edition.year.year)
     return [
         (_("Progress"), reverse("reports:progress_index")),
         (_("Year %(year)s") % {"year": year}, year_url(edition)),

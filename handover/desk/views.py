@@ -25,7 +25,7 @@ ORDER = [Duty.State.TRANSFERRED, Duty.State.SHADOWING, Duty.State.PLANNED, Duty.
 
 class ReasonForm(forms.Form):
     why = NormalisedCharField(
-        label=gettext_lazy("Reason for returning"), max_length=1000, widget=forms.Textarea({"rows": 3})
+        label=gettext_lazy("Reason for returning the task"), max_length=1000, widget=forms.Textarea({"rows": 3})
     )
 
     def __init__(self, *args, duty=None, **kwargs):

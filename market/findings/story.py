@@ -11,8 +11,9 @@ from council.models.cluster import in_language
 from market.models import Finding
 from persian.digits import localised
 from persian.direction import reference
-from persian.jalali import format_day
+from persian.jalali import format_day, year_name
 from persian.numbers import number
+from persian.sample_english import sample_english
 
 State = Finding.State
 VERIFIED = Verification.Verdict.VERIFIED
@@ -75,7 +76,7 @@ def linked(link):
         "title": _("Action plan %(number)s of %(year)s: %(title)s")
         % {
             "number": localised(plan.number),
-            "year": localised(plan.year.year),
+            "year": year_name(plan.year.year),
             "title": in_language(plan.title, plan.title_en),
         },
         "url": reverse("reports:plan_detail", args=[plan.year.year, plan.number]),
@@ -165,6 +166,8 @@ def bdi(text):
 
 def persian(text):
     """A text that exists in Persian only."""
+    if english := sample_english(text):
+        return bdi(english)
     return format_html('<bdi class="long" lang="fa">{}</bdi>', text) if text else ""
 
 

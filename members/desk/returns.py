@@ -19,9 +19,8 @@ from members.desk.views import own_firm
 from members.models import Firm, FirmReturn, ReturnRound
 from members.services.returns import FIGURES, ReturnChangedError, file_return
 from members.services.verdict import ballot_of, record_verdict
-from persian.digits import localised
 from persian.forms import RialOrZeroField
-from persian.jalali import today
+from persian.jalali import today, year_name
 from persian.widgets import RialInput
 
 PEOPLE = {"maxlength": 8}
@@ -164,7 +163,7 @@ def context_of(firm, return_round, filed, form):
         "sample": firm.is_sample,
         "firm": firm,
         "round": return_round,
-        "year": localised(return_round.year.year),
+        "year": year_name(return_round.year.year),
         "filed": filed,
         "before": before,
         "versions": versions,

@@ -14,6 +14,7 @@ from council.loading import Context, DataFile
 from council.models import ProgramYear
 from persian import clock
 from persian.digits import to_persian
+from persian.jalali import year_name
 
 YEARLY_PRICE_RISE = Decimal("1.25")
 ROUND_RIALS = 10_000_000
@@ -55,7 +56,8 @@ class Demo:
 
     def pair(self, field: str, key: str, **values: Any) -> dict[str, Any]:
         """The text in both languages, as the arguments ``field`` and ``field_en``."""
-        return {field: self.text(key, **values), f"{field}_en": self.texts[key]["en"].format(**values)}
+        english = {name: year_name(value, "en") if name == "year" else value for name, value in values.items()}
+        return {field: self.text(key, **values), f"{field}_en": self.texts[key]["en"].format(**english)}
 
     def price(self, rials: int, year: int) -> int:
         """An amount of the base year at the prices of a later one."""

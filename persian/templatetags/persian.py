@@ -1,6 +1,7 @@
 """Filters that follow the language of the page. They are called in loops, so each stays small."""
 
 from django import template
+from django.utils.html import format_html
 from django.utils.translation import pgettext
 
 from persian import digits as _digits
@@ -15,6 +16,7 @@ from persian.numbers import percent as _percent
 from persian.numbers import rial as _rial
 from persian.numbers import rial_in_words as _rial_in_words
 from persian.pairs import persian_mark
+from persian.sample_english import sample_english
 
 register = template.Library()
 
@@ -121,6 +123,18 @@ def in_persian(text, shown=None):
     ``shown``: what the page shows of a pair; where that is the English text nothing is said.
     """
     return persian_mark(text) if shown in (None, text) else ""
+
+
+@register.filter
+def translated(text):
+    """A text that has no English field: as it was written, or the English that the demo has for it."""
+    return sample_english(text) or text
+
+
+@register.filter
+def language_attributes(text):
+    """``lang`` and ``dir`` for the element that holds ``text|translated``."""
+    return format_html('lang="{}" dir="{}"', *(("en", "ltr") if sample_english(text) else ("fa", "rtl")))
 
 
 @register.simple_tag

@@ -188,7 +188,7 @@ def institution_money(lines, words):
     """The block of an institution's page: its commitments by year, each year with its sum."""
     return [
         {
-            "year": words.digits(year),
+            "year": words.year_name(year),
             "anchor": f"money-{year}",
             "rows": [
                 commitment(line, words)

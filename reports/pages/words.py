@@ -12,6 +12,7 @@ from persian.digits import localised
 from persian.jalali import day_and_month, format_day, month_end_name, titled_year, to_jalali, year_name, year_of
 from persian.numbers import number, percent, points_between, with_percent_sign
 from persian.pairs import persian_mark
+from persian.sample_english import sample_english
 
 STATUS_WORDS = {
     Status.DONE: gettext_lazy("Completed"),
@@ -147,6 +148,8 @@ class Words:
         """A text that exists in Persian only; an English page says so."""
         if not self.is_english or not text:
             return text
+        if english := sample_english(text):
+            return format_html('<bdi class="long">{}</bdi>', english)
         return format_html('<bdi class="long" lang="fa">{}</bdi> {}', text, persian_mark(text))
 
     def text(self, persian, english=""):

@@ -49,10 +49,11 @@ class AnswerForm(forms.Form):
         required=False,
     )
     upload = forms.FileField(
-        label=gettext_lazy("file"), help_text=gettext_lazy("The file is stored under the name “answer”."),
-            required=False,
+        label=gettext_lazy("file"),
+        help_text=gettext_lazy("The file is renamed, so that its name cannot identify your firm."),
+        required=False,
         widget=forms.FileInput({"accept": ACCEPTED}),
-    )  # fmt: skip
+    )
     drop_file = forms.BooleanField(label=gettext_lazy("remove the file"), required=False)
     seen = forms.IntegerField(required=False, min_value=0, widget=forms.HiddenInput)
 
