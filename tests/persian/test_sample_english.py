@@ -20,7 +20,7 @@ PUBLIC = {
     "criterion": {"note", "caption"},
     "course": {"teacher", "syllabus", "cancelled_because"},
     "finding": {"note", "closing_note"},
-    "meeting": {"text", "why", "note"},
+    "meeting": {"text", "why", "note", "presenter"},
     "need": {"buyer_name", "text", "answer", "why"},
     "network": {"result"},
 }
