@@ -278,6 +278,8 @@ def test_a_course_fee_has_the_same_record_and_is_overpaid_once_the_learner_withd
     assert balance(enrolment) == 500_000
     assert staff.get(reverse("admin:dues_course_list")).context["courses"].get().received == 400_000
     assert treasurer.get(page).status_code == 403
+    tab, dues = reverse("admin:dues_course_list"), reverse("admin:dues_charge_changelist")
+    assert [tab in client.get(dues).text for client in (staff, treasurer)] == [True, False]
     assert treasurer.get(reverse("admin:dues_payment_changelist")).context["cl"].result_count == 0
 
     type(enrolment).objects.update(state="withdrawn", ended_at=enrolment.enrolled_at)
