@@ -45,5 +45,5 @@ def change(old: int | Decimal | Fraction | None, new: int | Decimal | Fraction |
 
 
 def index_of(year: ProgramYear) -> PriceIndex | None:
-    """No query for a year of ``read_years(counted=True)``."""
+    """No query for a year of ``read_years()``."""
     return getattr(year, "price_index", None)

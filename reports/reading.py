@@ -68,7 +68,7 @@ def read_years(user, *, counted=False):
 
 
 def years_with_returns(user):
-    return list(ProgramYear.objects.visible_to(user).select_related("return_round").order_by("year"))
+    return list(ProgramYear.objects.visible_to(user).select_related("return_round", "price_index").order_by("year"))
 
 
 def years_with_counts(user):

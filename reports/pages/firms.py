@@ -10,8 +10,10 @@ from members.snapshots import section_order, snapshot_of
 from members.suppression import LEAST_FIRMS, LEAST_TOTAL
 from persian.numbers import rial, rial_in_words
 from reports.pages.addresses import Addresses
+from reports.pages.price_note import price_note
 from reports.pages.words import Words
 from reports.pages.year_notices import workbooks_of_day
+from reports.prices import Prices, index_of
 from reports.reading import round_of
 
 PEOPLE = ("firms", "staff", "women", "graduates")
@@ -166,6 +168,8 @@ def firms_context(rows):
     words = Words()
     year, return_round = rows.year, round_of(rows.year)
     block = year_firms(year, rows.years, words)
+    surveyed = [row for row in rows.years if has_sums(row)]
+    prices = Prices.of(surveyed)
     return {
         "room": "progress",
         "sample": bool(block and block["sample"]),
@@ -173,7 +177,8 @@ def firms_context(rows):
         "year_url": Addresses(year, None).path,
         "firms": block,
         "asked": asked(rows, return_round, words),
-        "years": [totals_row(row, words) for row in reversed(rows.years) if round_of(row)],
+        "years": [totals_row(row, prices, words) for row in reversed(rows.years) if round_of(row)],
+        "prices": price_note({row.year: index_of(row) for row in surveyed}),
         "csv_url": Addresses(year, None).firms_csv() if has_sums(year) else "",
         "workbooks": workbooks_of_day(year, default_day(year), words),
         "least_firms": words.count(LEAST_FIRMS),
@@ -190,7 +195,7 @@ def asked(rows, return_round, words):
     return "" if count is None else _("of %(count)s firms surveyed") % {"count": words.figure(count)}
 
 
-def totals_row(year, words):
+def totals_row(year, prices, words):
     """One line of the table over the years; dashes where the total is not shown."""
     found = tables_of(year)
     total = found.total if found else None
@@ -198,10 +203,17 @@ def totals_row(year, words):
         "year": words.year_name(year.year),
         "url": Addresses(year, None).firms(),
         "cells": [words.figure(getattr(total, name) if total else None) for name in PEOPLE],
-        "exports": words.figure(total.exports if total else None),
-        "local_sales": words.figure(total.local_sales if total else None),
+        "amounts": [amount_cell(getattr(total, name, 0), year, prices, words) for name in ("exports", "local_sales")],
         "sample": bool(found and found.has_sample),
     }
+
+
+def amount_cell(amount, year, prices, words):
+    """The amount at constant prices and a note with the current one; the amount alone where nothing is adjusted."""
+    if not amount or prices.base in (None, year.year):
+        return words.figure(amount or None), ""
+    note = _("%(amount)s at current prices") % {"amount": words.figure(amount)}
+    return words.figure(prices.constant(amount, year.year)), note
 
 
 def nothing_yet(return_round, words):

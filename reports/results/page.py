@@ -13,6 +13,7 @@ from core import modules
 from core.cache.caching import public_page
 from persian.jalali import year_name
 from persian.numbers import number
+from reports.pages.price_note import price_note
 from reports.pages.words import Words
 from reports.results import record_cards, survey_cards
 from reports.results.figures import AMOUNTS, Results, read_results
@@ -58,7 +59,7 @@ def _survey_context(results: Results) -> dict[str, Any]:
     context = {
         "cards": cards,
         "response": _response(results),
-        "prices": _prices_note(results),
+        "prices": price_note({row.year: row.index for row in results.years if row.survey}),
         "responses": [(year_name(year), survey.total.firms, survey.asked) for year, survey in results.surveyed],
         "indices": [
             (year_name(index.year.year), index.value, words.name(index.source, index.source_en), index.is_sample)
@@ -104,19 +105,3 @@ def _response(results: Results) -> dict[str, Any]:
         "responded": responded,
         "asked": asked,
     }
-
-
-def _prices_note(results: Results) -> str:
-    prices, years = results.prices, [year for year, _survey in results.surveyed]
-    missing = Words().listed([year_name(year) for year in years if year not in prices.levels] or [""])
-    if len(years) == 1:
-        return _("Amounts are at current prices.")
-    if prices.base is None:
-        text = _("No price index has been entered for %(years)s, so amounts are not adjusted for inflation.")
-        return text % {"years": missing}
-    is_sample = any(row.index and row.index.is_sample for row in results.years if row.year in prices.levels)
-    return sentences(
-        _("Constant prices are those of %(year)s.") % {"year": year_name(prices.base)},
-        _("The price index is sample data.") if is_sample else "",
-        _("No price index has been entered for %(years)s.") % {"years": missing} if missing else "",
-    )

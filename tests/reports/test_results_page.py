@@ -217,6 +217,26 @@ def test_the_comparison_of_years_leads_with_constant_prices(client):
     assert "Price index for 2023/24: 100. Source: SCI. The price index is sample data." in response.text
 
 
+def test_a_years_page_of_firms_compares_sales_at_constant_prices(client, equal_sales):
+    def table():
+        page = client.get("/en/progress/1403/firms/")
+        return page.text, [row["amounts"] for row in page.context["years"]]
+
+    text, amounts = table()
+    assert "so amounts are not adjusted for inflation" in text
+    assert amounts == [[("—", ""), ("10,000,000,000", "")]] * 2
+    index(1402, 100)
+    index(1403, 145)
+
+    text, amounts = table()
+
+    assert [local for _exports, local in amounts] == [
+        ("10,000,000,000", ""),
+        ("14,500,000,000", "10,000,000,000 at current prices"),
+    ]
+    assert all(part in text for part in ("Constant prices are those of 2024/25.", "10,000,000,000 at current prices"))
+
+
 def test_staff_enter_one_index_a_year_with_its_source(client, staff):
     client.force_login(staff)
     add, typed = (
