@@ -31,9 +31,19 @@ class ModulesForm(forms.Form):
                 initial=modules.is_on(key),
                 show_hidden_initial=True,
             )
+        self.choices = {key: bool(self[key].data) for key in self.changed_data} if self.is_bound else {}
+        self.unfinished = unfinished_work([key for key, is_on in self.choices.items() if not is_on])
+        if self.unfinished:
+            self.fields["confirmed"] = forms.BooleanField(
+                label=_("Switch off anyway"),
+                error_messages={"required": _("Nothing was saved. Finish this work first, or tick the box.")},
+            )
 
-    def choices(self) -> dict[str, bool]:
-        return {key: self.cleaned_data[key] for key in self.changed_data}
+
+def unfinished_work(keys: list[str]) -> list[tuple[str, int]]:
+    """What people still wait on in those of these modules that are on: pairs of a label and a count."""
+    counters = [pair for key in keys if modules.is_on(key) for pair in modules.registered()[key].unfinished]
+    return [(label, number) for label, count in counters if (number := count())]
 
 
 @for_who_may("council.change_cluster")
@@ -43,7 +53,7 @@ def choose_modules(request: Any) -> HttpResponse:
     form = ModulesForm(request.POST if request.method == "POST" else None)
     if has_cluster and form.is_valid():
         with refusal_in(form):
-            switch_modules(choices=form.choices(), by=request.user)
+            switch_modules(choices=form.choices, by=request.user)
             messages.success(request, _("The modules were saved."))
             return redirect("admin:modules" if has_chosen else "admin:index")
     context = framed(Cluster)(request, title=_("Modules"), form=form, has_cluster=has_cluster)

@@ -27,6 +27,8 @@ class Module:
     as unsubscribe links, still work. ``code``: Python modules whose panels, queues and start page parts are left out.
     ``jobs``: scheduled jobs to skip; never list one that deletes expired personal data. ``fields``: form fields to
     hide. ``topics``: what visitors can follow. ``requires``: the key of a module without which this one is off too.
+    ``unfinished``: pairs of a label and a function that counts what people still wait on; staff see the counts before
+    they switch the module off.
     """
 
     key: str
@@ -45,6 +47,7 @@ class Module:
     help_pages: tuple[str, ...] = ()
     fields: tuple[str, ...] = ()
     topics: tuple[str, ...] = ()
+    unfinished: tuple[tuple[Any, Callable[[], int]], ...] = ()
 
 
 class SwitchedOffError(Exception):

@@ -3,6 +3,7 @@
 from django.utils.translation import gettext_lazy as _
 
 from core.modules import Module, register
+from dues.models import Receipt
 
 register(
     Module(
@@ -17,5 +18,6 @@ register(
         message_kinds=("dues.*",),
         jobs=("charge dues to new members", "publish dues totals", "dues reminders"),
         help_pages=("dues",),
+        unfinished=((_("Bank receipts awaiting confirmation"), lambda: Receipt.objects.pending().count()),),
     )
 )

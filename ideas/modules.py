@@ -3,6 +3,10 @@
 from django.utils.translation import gettext_lazy as _
 
 from core.modules import Module, register
+from ideas.models import Idea, IdeaCall
+from persian.jalali import today
+
+DECIDED = (Idea.State.ADOPTED, Idea.State.REJECTED, Idea.State.CONVERTED)
 
 register(
     Module(
@@ -17,5 +21,9 @@ register(
         message_kinds=("ideas.*",),
         search_kinds=("idea",),
         help_pages=("ideas",),
+        unfinished=(
+            (_("Ideas without a decision"), lambda: Idea.objects.exclude(state__in=DECIDED).count()),
+            (_("Open calls for ideas"), lambda: IdeaCall.objects.open_on(today()).count()),
+        ),
     )
 )

@@ -3,6 +3,7 @@
 from django.utils.translation import gettext_lazy as _
 
 from core.modules import Module, register
+from market.models import Need
 
 register(
     Module(
@@ -29,6 +30,12 @@ register(
         search_kinds=("need", "finding"),
         help_pages=("market",),
         topics=("needs",),
+        unfinished=(
+            (
+                _("Requests and tenders without an outcome"),
+                lambda: Need.objects.filter(state__in=[Need.State.OPEN, Need.State.CLOSED]).count(),
+            ),
+        ),
     )
 )
 register(
@@ -38,6 +45,13 @@ register(
         description=_("Public tenders that staff enter or import for members. Requires the Market module."),
         order=20,
         requires="market",
-        urls=("market:purchase_*", "admin:market_need_import", "admin:market_need_blank"),
+        # Tenders that were announced stay in the market, so they can still be corrected and concluded.
+        urls=(
+            "market:purchase_new",
+            "market:purchase_import",
+            "market:purchase_blank",
+            "admin:market_need_import",
+            "admin:market_need_blank",
+        ),
     )
 )

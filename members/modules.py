@@ -3,6 +3,7 @@
 from django.utils.translation import gettext_lazy as _
 
 from core.modules import Module, register
+from members.models import ReturnRound
 
 register(
     Module(
@@ -13,6 +14,7 @@ register(
         urls=(
             "members:firm_return",
             "members:verdict",
+            "members:verdict",
             "reports:year_firms*",
             "admin:members_returnround_*",
             "admin:sales_bands",
@@ -22,5 +24,6 @@ register(
         code=("members.desk.returns", "members.return_queues", "members.staff.surveys"),
         message_kinds=("members.survey_*",),
         jobs=("yearly returns",),
+        unfinished=((_("Open annual surveys"), lambda: ReturnRound.objects.open().count()),),
     )
 )

@@ -3,6 +3,7 @@
 from django.utils.translation import gettext_lazy as _
 
 from core.modules import Module, register
+from trainings.models import Vacancy
 
 register(
     Module(
@@ -19,5 +20,6 @@ register(
         search_kinds=("job",),
         fields=("wants_jobs",),
         topics=("jobs",),
+        unfinished=((_("Open vacancies"), lambda: Vacancy.objects.offered().count()),),
     )
 )

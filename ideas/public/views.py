@@ -5,6 +5,7 @@ from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
 from actionplans.models import ActionPlan
+from core import modules
 from core.cache.caching import public_page
 from council.models import Statement
 from ideas.models import Idea, IdeaCall
@@ -51,13 +52,13 @@ def call_list(request):
 @public_page
 def call_detail(request, slug):
     """A call with its days and weights, and what came of it. Five queries and the frame's one."""
-    call = get_object_or_404(IdeaCall, slug=slug)
+    call, takes_ideas = get_object_or_404(IdeaCall, slug=slug), modules.is_on("ideas")
     context = {
         "room": "ideas",
         "call": call,
         "sections": list(call.sections.all()),
-        "is_open": call.is_open_on(today()),
-        "is_later": today() < call.opens_on,
+        "is_open": takes_ideas and call.is_open_on(today()),
+        "is_later": takes_ideas and today() < call.opens_on,
         "page": Paginator(adopted().filter(call=call), PER_PAGE).get_page(request.GET.get("page")),
     }
     return render(request, "ideas/call.html", context)

@@ -8,6 +8,7 @@ from django.urls import path, reverse
 from django.utils.decorators import method_decorator
 from django.views.decorators.http import require_safe
 
+from core import modules
 from core.admin.admin import ListedAdmin
 from core.admin.pages import read_or_write
 from spreadsheets.importing.blank_file import BlankSheet, blank_file, sent_file
@@ -41,7 +42,9 @@ class ImportingAdmin(ListedAdmin):
         ]
 
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
-        extra = {"may_import": request.user.has_perm(self.import_permission), "import_title": self.import_title}
+        is_available = modules.allows("urls", f"admin:{self.opts.app_label}_{self.opts.model_name}_import")
+        may_import = is_available and request.user.has_perm(self.import_permission)
+        extra = {"may_import": may_import, "import_title": self.import_title}
         return super().changelist_view(request, extra | self.import_addresses() | (extra_context or {}))
 
     def import_addresses(self) -> dict[str, str]:

@@ -1,8 +1,13 @@
 """A module that is off leaves menus, dashboard, search, help and messages. Its data and published pages stay."""
 
+import re
+from urllib.parse import urlsplit
+
 import pytest
 from django.core import mail
 from django.core.management import call_command
+from django.urls import resolve
+from django.utils import translation
 
 from cluster_portal.help import PAGES
 from core import modules
@@ -10,6 +15,10 @@ from council.models import Cluster, Section
 from council.services.modules import switch_modules
 from filing.models import StateChange
 from ideas.models import Idea
+from market.models import Need
+from members.models import VerdictBallot
+from members.verdict import Answer, Question
+from members.verdict_links import VERDICT_LINK
 from notices.following.subjects import offered_topics
 from post import kinds
 from post.delivery import deliver_due
@@ -23,6 +32,7 @@ from tests.ideas import build_ideas
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.simulation.browser import Browser
+from tests.trainings import build_jobs
 
 pytestmark = pytest.mark.django_db
 PAGE = "/en/admin/modules/"
@@ -121,6 +131,71 @@ def test_a_published_page_stays_with_a_banner_and_leaves_home_page_sitemap_and_s
     page = visitor.open(path)
     assert ("Looms wanted" in page.text, "Archived page." in page.source) == (True, True)
     assert [place for place in places if path in visitor.open(place).source] == []
+
+
+def test_archived_pages_offer_nothing_to_submit(staff):
+    need, vacancy, call = build_needs.need(), build_jobs.vacancy(), build_ideas.call()
+    asked = build_ideas.idea(Idea.State.ASKED, question="Which dyes?")
+    paths = [
+        *("/en/market/", "/en/market/needs/", f"/en/market/needs/{need.number}/", "/en/market/cases/"),
+        *("/en/jobs/", f"/en/jobs/{vacancy.number}/", "/en/ideas/", f"/en/ideas/calls/{call.slug}/"),
+        f"/en/ideas/track/{asked.code}/",
+    ]
+    switch_off("market", "jobs", "ideas")
+
+    for browser in (as_user(), as_user(staff)):
+        for page in map(browser.open, paths):
+            assert "Archived page." in page.source
+            assert not re.search("Open for bids|Open now|call is open|Get alerts|Send reply|to reply", page.text)
+            assert closed_links(page) == []
+
+
+def closed_links(page):
+    with translation.override("en"):
+        names = {resolve(urlsplit(link).path).view_name for link in page.links if link.startswith("/en/")}
+    owners = {name: modules.blocking("urls", name) for name in names}
+    return [name for name, module in owners.items() if module and not modules.matches(name, module.published)]
+
+
+def test_without_tenders_none_can_be_announced_but_an_announced_one_can_be_corrected(facilitator):
+    tender, browser = build_needs.need(setad_number="1103000001000001"), as_user(facilitator)
+    paths = ["/en/market/needs/mine/", f"/en/market/needs/mine/{tender.number}/", "/en/admin/market/need/"]
+
+    switch_off("tenders")
+
+    assert [closed_links(browser.open(path)) for path in paths] == [[], [], []]
+    assert browser.post("/en/market/needs/mine/purchase/").status == 409
+    assert browser.open(f"{paths[1]}correct/").find_form("deadline")
+
+
+def test_staff_confirm_before_they_switch_off_what_people_wait_on(staff):
+    build_needs.need(), build_needs.need(Need.State.DRAFT), build_jobs.vacancy(), build_firms.return_round()
+    build_ideas.idea(), build_ideas.idea(), build_ideas.call(), build_ideas.call(opens_in=-9, closes_in=-2)
+    keys = ("market", "jobs", "ideas", "surveys")
+
+    asked = as_user(staff).open(PAGE).find_form("ideas").submit(dict.fromkeys(keys))
+
+    assert asked.tree.xpath("//*[@id='unfinished']/ul/li/text()") == [
+        "Requests and tenders without an outcome: 1",
+        "Open vacancies: 1",
+        "Ideas without a decision: 2",
+        "Open calls for ideas: 1",
+        "Open annual surveys: 1",
+    ]
+    assert set(keys).isdisjoint(off())
+    asked.find_form("confirmed").submit({"confirmed": "on"})
+    assert set(keys) <= set(off())
+
+
+def test_a_verdict_link_takes_no_answers_while_surveys_are_off(firm_a):
+    firm, survey = build_firms.representative(user=firm_a).firm, build_firms.return_round()
+    token = VERDICT_LINK.token(f"{firm.pk}-{survey.pk}", user=firm_a)
+    form = as_user().open(f"/en/members/desk/opinion/{token}/").find_form(f"verdict-{Question.values[0]}")
+    switch_off("surveys")
+
+    page = form.submit({f"verdict-{Question.values[0]}": Answer.values[0]})
+
+    assert (page.status, VerdictBallot.objects.count()) == (409, 0)
 
 
 def test_search_does_not_offer_the_pages_of_a_module_that_is_off():

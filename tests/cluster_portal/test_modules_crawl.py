@@ -22,11 +22,10 @@ def closes(name):
 
 
 def stray_links(name, answer):
-    """An archived page keeps its buttons, which lead to an explanation; any other page must not offer the module."""
-    if modules.owners("urls", name):
-        return []
-    linked = {target for _path, target in answer.links if modules.owners("urls", target)}
-    return sorted(target for target in linked if closes(target) or not modules.matches(name, CITING))
+    """No page links to a closed one. Only archived pages and records that cite them link to an archived one."""
+    may_cite = modules.owners("urls", name) or modules.matches(name, CITING)
+    linked = {target for _path, target in answer.links if modules.owners("urls", target) and target != name}
+    return sorted(target for target in linked if closes(target) or not may_cite)
 
 
 def is_worth_reading(name, role):

@@ -48,5 +48,7 @@ class ModuleActions:
             assert "Archived page." not in browser.open(link).source, link
 
     def switch(self, key, value):
-        self.as_person(self.administrator).open(url("admin:modules")).find_form(key).submit({key: value})
+        page = self.as_person(self.administrator).open(url("admin:modules")).find_form(key).submit({key: value})
+        if 'id="unfinished"' in page.source:
+            page.find_form("confirmed").submit({"confirmed": "on"})
         assert modules.is_on(key) == bool(value)
