@@ -5,7 +5,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from council.documents.pdf import pdf_data
+from council.documents.pdf import minutes_brand, pdf_data
 from council.documents.reading import Reading
 from documents.cells import Cell, beside, code, quiet, stacked, strong
 from documents.word.file import WordFile
@@ -23,6 +23,7 @@ def minutes_word(reading: Reading) -> bytes:
         day=dt.date(*data["date"]),
         marks=[data["draft"], data["sample"]],
         foot=[foot(reading, data)],
+        brand=minutes_brand(reading),
     )
     file.title(data["heading"])
     file.words(quiet(data["cluster"]))

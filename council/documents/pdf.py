@@ -19,8 +19,11 @@ TEMPLATE = Path(__file__).with_name("minutes.typ")
 
 def minutes_pdf(reading):
     """The bytes of the PDF in the language that is active. Accessible (PDF/UA-1); takes some 50 ms of the processor."""
-    brand = brand_at(reading.frozen.confirmed_at if reading.frozen else None)
-    return set_pdf(TEMPLATE, pdf_data(reading), brand=brand)
+    return set_pdf(TEMPLATE, pdf_data(reading), brand=minutes_brand(reading))
+
+
+def minutes_brand(reading):
+    return brand_at(reading.frozen.confirmed_at if reading.frozen else None)
 
 
 def pdf_data(reading):

@@ -13,8 +13,10 @@ from django.utils.translation import gettext as _
 from docx import Document
 from docx.oxml.ns import qn
 from docx.shared import Cm, Emu
+from PIL import Image
 
 from core.reproducible_zip import fixed_archive
+from documents.brand import DEFAULT_BRAND, Brand
 from documents.cells import Cell
 from documents.word import markup, tables
 from documents.word.styles import set_styles
@@ -23,6 +25,7 @@ from documents.word.widths import Cells
 
 PAGE, MARGIN = (Cm(21), Cm(29.7)), Cm(2)
 TEXT_WIDTH = Emu(PAGE[0] - 2 * MARGIN)
+LOGO_SIDE = Cm(2)
 TWENTIETH = 635  # of a point, in the units of pictures
 
 
@@ -30,12 +33,20 @@ class WordFile:
     """``marks``: what the head of every page says beside the title; ``foot``: lines below every page."""
 
     def __init__(
-        self, *, language: str, title: str, author: str, day: dt.date, marks: Sequence[str], foot: Sequence[Cell]
+        self,
+        *,
+        language: str,
+        title: str,
+        author: str,
+        day: dt.date,
+        marks: Sequence[str],
+        foot: Sequence[Cell],
+        brand: Brand = DEFAULT_BRAND,
     ) -> None:
         self.is_rtl = language == "fa"
         self.moment = dt.datetime.combine(day, dt.time())
         self.document = Document()
-        set_styles(self.document)
+        set_styles(self.document, brand.accent)
         facts = self.document.core_properties
         facts.title, facts.author, facts.language, facts.comments = title, author, language, ""
         facts.created = facts.modified = self.moment
@@ -49,6 +60,14 @@ class WordFile:
         section.header.part.element[:] = self.paragraphs(named, "Header")
         below = self.paragraphs(["+", [line for line in foot if line]], "Footer") if any(foot) else []
         section.footer.part.element[:] = [*below, self.pages()]
+        if brand.logo:
+            self.logo(brand.logo, author)
+
+    def logo(self, content: bytes, name: str) -> None:
+        """Fitted into a square, as a paragraph of its own that is easy to delete under a letterhead."""
+        image, png = Image.open(io.BytesIO(content), formats=["PNG", "JPEG"]), io.BytesIO()
+        image.convert("RGBA").save(png, "PNG")  # python-docx refuses a JPEG without a JFIF or Exif header
+        self.picture(png.getvalue(), name, Emu(LOGO_SIDE * image.width // max(image.width, image.height)))
 
     def pages(self) -> markup.Element:
         """«Page 1 / 3», counted by the word processor."""
@@ -107,9 +126,9 @@ class WordFile:
         table = tables.table(head, rows, shares, TEXT_WIDTH // TWENTIETH, is_rtl=self.is_rtl, height=height)
         self.write([table, markup.paragraph([], "TableText", is_rtl=self.is_rtl)])  # else two tables become one
 
-    def picture(self, content: bytes, words: str) -> None:
-        """As wide as the text; ``words`` stand for it where it is not seen."""
-        self.document.add_picture(io.BytesIO(content), width=TEXT_WIDTH)
+    def picture(self, content: bytes, words: str, width: Emu = TEXT_WIDTH) -> None:
+        """``words`` stand for it where it is not seen."""
+        self.document.add_picture(io.BytesIO(content), width=width)
         paragraph = self.last.getprevious()
         paragraph.xpath(".//wp:docPr")[0].set("descr", words)
         if self.is_rtl:

@@ -8,6 +8,8 @@ from docx.oxml.xmlchemy import BaseOxmlElement
 from docx.shared import Pt, RGBColor
 from docx.styles.style import CharacterStyle
 
+from core.palette import light_palette
+
 PERSIAN_FONT = "B Nazanin"  # of official letters; where it is missing, Word takes another one
 LATIN_FONT = "Calibri"
 SPACES = {"Heading 1": 14, "Heading 2": 10, "Heading 3": 8}  # points above
@@ -24,7 +26,8 @@ INK, MUTED, KARUN, SUN = (RGBColor.from_string(colour) for colour in ("16262B", 
 COLOURS = {"Title": KARUN, "Heading 1": KARUN, "Heading 2": INK, "Heading 3": INK, "Header": MUTED, "Footer": MUTED}
 
 
-def set_styles(document: Document) -> None:
+def set_styles(document: Document, accent: str = "") -> None:
+    """``accent``: the cluster's colour, for the title and the main headings."""
     defaults = document.styles.element.find(qn("w:docDefaults")).find(f".//{qn('w:rPr')}")
     set_fonts(defaults)
     language = defaults.find(qn("w:lang"))
@@ -36,6 +39,8 @@ def set_styles(document: Document) -> None:
         if name in COLOURS:
             style.font.color.rgb = COLOURS[name]
             set_fonts(style.element.get_or_add_rPr())
+    for name in ("Title", "Heading 1") if accent else ():
+        document.styles[name].font.color.rgb = RGBColor.from_string(light_palette(accent)["head"][1:])
     for name, space in SPACES.items():
         document.styles[name].paragraph_format.space_before = Pt(space)
     for spread in document.styles["Title"].element.rPr.findall(qn("w:spacing")):

@@ -41,6 +41,7 @@ def state_word(document: Document) -> bytes:
         day=date_of(document["edition"]["as_of"]),
         marks=data["marks"],
         foot=[data["note"]],
+        brand=brand_at(),
     )
     file.title(data["title"])
     file.words(quiet(data["author"]))

@@ -10,6 +10,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from council.documents.addresses import absolute
+from documents.brand import DEFAULT_BRAND, Brand
 from documents.cells import Cell, beside, code, quiet, stacked, strong
 from documents.typesetting import set_picture
 from documents.word.file import WordFile
@@ -21,7 +22,7 @@ PICTURE = Path(__file__).with_name("picture.typ")
 Block = dict[str, Any]
 
 
-def report_word(document: dict[str, Any], sha256: str, language: str) -> bytes:
+def report_word(document: dict[str, Any], sha256: str, language: str, brand: Brand = DEFAULT_BRAND) -> bytes:
     """The bytes; its language is active."""
     data = report_data(Reader(document, language), sha256, "")
     edition, cover = document["edition"], data["cover"]
@@ -33,6 +34,7 @@ def report_word(document: dict[str, Any], sha256: str, language: str) -> bytes:
         day=date_of(edition["as_of"]),
         marks=[cover["sample"]],
         foot=[_("This is an editable copy, not the final annual report. The final report is here:"), code(address)],
+        brand=brand,
     )
     file.title(cover["heading"])
     file.words(beside(cover["cluster"], quiet(cover["place"])))

@@ -9,6 +9,7 @@ from django.utils.translation import get_language
 from django.views.decorators.http import require_safe
 
 from core.cache.caching import public_page
+from council.services.brand import brand_at
 from documents.responses import word_response
 from editions.outputs.making import stem
 from editions.public.reading import find_edition
@@ -17,7 +18,7 @@ from editions.public.reading import find_edition
 @require_safe
 @public_page
 def edition_word(request: HttpRequest, year: int, number: int) -> HttpResponse:
-    """404 for who may not see the edition, and before it is frozen. One query; who has it costs no drawing."""
+    """404 for who may not see the edition, and before it is frozen. It has the logo and colour of its PDF."""
     edition = find_edition(year, number, request.user)
     if edition is None or not edition.is_frozen:
         raise Http404
@@ -27,6 +28,7 @@ def edition_word(request: HttpRequest, year: int, number: int) -> HttpResponse:
     if response is None:
         document = json.loads(edition.document)
         report_word = import_string("editions.outputs.word.report_word")  # slow to import, seldom needed
-        response = word_response(report_word(document, edition.sha256, language), f"{stem(document)}-{language}")
+        content = report_word(document, edition.sha256, language, brand_at(edition.frozen_at))
+        response = word_response(content, f"{stem(document)}-{language}")
     response.headers["ETag"] = etag
     return response

@@ -7,6 +7,7 @@ import pytest
 from django.conf import settings
 from django.core import mail
 from django.urls import reverse
+from docx.shared import Cm
 
 from core import palette
 from council.models import Cluster
@@ -17,6 +18,7 @@ from tests.council.build_minutes import rich_meeting
 from tests.images import image
 from tests.simulation.browser import Browser
 from tests.trainings import certifying
+from tests.word_text import Word
 
 pytestmark = pytest.mark.django_db
 RED = "#9a2b35"
@@ -112,3 +114,15 @@ def test_issued_certificates_and_minutes_keep_their_bytes_and_new_ones_have_the_
     assert [office.open(path).content for path in old] == before
     assert (bool(IMAGE.search(before[0])), bool(IMAGE.search(branded))) == (False, True)
     assert office.open(new).content == branded
+
+
+@pytest.mark.parametrize(("size", "kind", "sides"), [((8, 4), "PNG", (2, 1)), ((4, 8), "JPEG", (1, 2))])
+def test_a_new_word_file_has_the_logo_within_a_square_and_the_colour(office, staff, size, kind, sides):
+    set_brand(office, accent=RED, logo_upload=image(size, kind))
+    path = reverse("council:minutes_word", args=[rich_meeting(by=staff).key])
+    set_brand(office, accent="", remove_logo="on")
+
+    document = Word(office.open(path).content).document
+
+    assert [(logo.width, logo.height) for logo in document.inline_shapes] == [tuple(map(Cm, sides))]
+    assert f"#{document.styles['Title'].font.color.rgb}".lower() == palette.light_palette(RED)["head"]

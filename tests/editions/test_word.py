@@ -84,7 +84,7 @@ def test_it_stands_beside_the_pdf_and_is_drawn_once_for_who_keeps_it(client, dja
     files = [(file["format"], file["url"]) for file in client.get(address).context["files"]]
     assert files[:2] == [("PDF", f"{address}report.pdf"), ("DOCX", f"{address}report.docx")]
 
-    with django_assert_num_queries(1):
+    with django_assert_num_queries(2):
         response = client.get(f"{address}report.docx")
     assert response.headers["Content-Disposition"] == 'attachment; filename="1403-edition-2-en.docx"'
     assert "Plan one" in Word(response.content).text()
