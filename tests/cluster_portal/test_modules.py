@@ -165,7 +165,7 @@ def test_without_tenders_none_can_be_announced_but_an_announced_one_can_be_corre
 
     assert [closed_links(browser.open(path)) for path in paths] == [[], [], []]
     assert browser.post("/en/market/needs/mine/purchase/").status == 409
-    assert browser.open(f"{paths[1]}correct/").find_form("deadline")
+    assert browser.open(f"{paths[1]}correct/").find_form("title")
 
 
 def test_staff_confirm_before_they_switch_off_what_people_wait_on(staff):
