@@ -40,7 +40,8 @@ class KindsForm(forms.Form):
     def __init__(self, data: Any, choice_list: ChoiceList) -> None:
         super().__init__(data)
         self.choice_list, self.all_entries = choice_list, choice_list.entries()
-        self.shown = [entry for entry in self.all_entries if data is None or f"row-{entry.key}-name" in data]
+        listed = [entry for entry in self.all_entries if entry.is_listed]
+        self.shown = [entry for entry in listed if data is None or f"row-{entry.key}-name" in data]
         for entry in self.shown:
             self.add_row(f"row-{entry.key}", *self.names_of(entry), is_required=True)
             self.fields[f"row-{entry.key}-is_offered"] = forms.BooleanField(

@@ -20,12 +20,13 @@ KEY_LENGTH = 30
 
 @dataclass(frozen=True)
 class Entry:
-    """``name`` is empty while the entry has its built-in label."""
+    """``name`` is empty while the entry has its built-in label. One that is not ``is_listed`` is not shown to staff."""
 
     key: str
     name: str = ""
     name_en: str = ""
     is_offered: bool = True
+    is_listed: bool = True
 
 
 class ChoiceList:

@@ -131,7 +131,8 @@ def load_facts(file, context, loaded):
         known = Source.objects.filter(number=file.content["source"]["number"]).first()
     else:
         digest, known = content_hash([file.path]), Cluster.objects.first()
-    if known is not None and newest_hash(known, [LOADED]) == (LOADED, digest):
+    states = [LOADED, SAMPLE_REMOVED] if "sample" in file.content else [LOADED]  # its rows went with the sample
+    if known is not None and newest_hash(known, states) == (LOADED, digest):
         context.source = known if isinstance(known, Source) else None
         return
     council_part.load([file], context=context)

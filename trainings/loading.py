@@ -105,7 +105,7 @@ def load(data, *, context):
 
 
 def load_kinds(file, *, context):
-    settings.load_kinds(file, "course_kind", Course.KINDS, context)
+    settings.load_kinds(file, "course_kind", Course.KINDS, context, unlisted=[Course.Kind.ICT.value])
 
 
 def load_courses(data, context):

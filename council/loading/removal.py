@@ -82,6 +82,7 @@ def remove_council():
     InstitutionAgent.objects.filter(Q(is_sample=True) | Q(institution__is_sample=True)).delete()
     for model in (CouncilRule, MailRule, Section):
         model.objects.filter(is_sample=True).delete()
+    Cluster.objects.filter(host_institution__is_sample=True).update(host_institution=None)
     delete_with_history(Institution.objects.filter(is_sample=True))
     ProgramYear.objects.filter(is_sample=True).delete()
     Cluster.objects.filter(picture__is_sample=True).update(picture=None)

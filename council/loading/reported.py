@@ -49,6 +49,7 @@ CLUSTER = files.columns(Cluster, "name name_en? province province_en? first_year
     "accent?": settings.accent,
 }
 SCHEMA = {
+    "sample?": files.yes,
     "source?": files.columns(Source, "title title_en? number published_on agency"),
     "cluster": CLUSTER | INTRODUCTION,
     "modules?": settings.MODULES,
@@ -80,7 +81,7 @@ def load_reported(data, *, context):
         for order, (place, row) in enumerate(file.rows("section"), 1):
             with context.going_on():
                 if not Section.objects.filter(order=order).exists():
-                    context.save(place, Section(order=order, **row))
+                    context.save(place, Section(order=order, is_sample="sample" in file.content, **row))
         for place, _row in [*file.rows("meeting"), *file.rows("statement")]:
             if context.source is None:
                 reason = _(
@@ -120,7 +121,9 @@ def load_institutions(file, context):
         with context.going_on():
             if seen.setdefault(row["key"], row) != row:
                 raise place.at("key").refuse(_("This key appears twice."))
-            load_institution(place, row, context, is_reported=context.source is not None)
+            load_institution(
+                place, row, context, is_reported=context.source is not None, is_sample="sample" in file.content
+            )
 
 
 def load_institution(place, row, context, **marks):

@@ -1,6 +1,7 @@
 """The cluster's modules and editable lists in its data file. Like its name, they are loaded only into a new portal."""
 
 import re
+from collections.abc import Sequence
 from contextlib import AbstractContextManager
 from dataclasses import asdict
 from typing import Any
@@ -62,8 +63,11 @@ def check_kind(place: Any, row: dict[str, Any], choice_list: ChoiceList) -> None
         raise place.at("kind").refuse(_("Expected one of: %(allowed)s.") % {"allowed": allowed})
 
 
-def load_kinds(file: Any, name: str, choice_list: ChoiceList, context: Any) -> None:
-    """The file names all entries that are in use. A built-in one needs only its key."""
+def load_kinds(file: Any, name: str, choice_list: ChoiceList, context: Any, *, unlisted: Sequence[str] = ()) -> None:
+    """The file names all entries that are in use. A built-in one needs only its key.
+
+    ``unlisted``: built-in keys that suit one trade only. If the file leaves them out, staff do not see them either.
+    """
     if name not in file.content or not is_unedited(choice_list):
         return
     with context.going_on(), file.at(name):
@@ -73,4 +77,6 @@ def load_kinds(file: Any, name: str, choice_list: ChoiceList, context: Any) -> N
                 raise place.at("name").refuse(files.missing())
             names = (normalise(row.get(column, ""), one_line=True) for column in ("name", "name_en"))
             entries.append(Entry(row["key"], *names))
+        named = {entry.key for entry in entries}
+        entries += [Entry(key, is_offered=False, is_listed=False) for key in unlisted if key not in named]
         save_list(choice_list=choice_list, entries=entries, is_whole=True)

@@ -10,16 +10,18 @@ from django.contrib.auth import get_user_model
 from django.core.management import CommandError, call_command
 from django.urls import resolve
 from django.utils import translation
+from docx.shared import Cm
 
 from actionplans.models import ActionPlan
 from core import modules
-from council.models import Cluster
+from council.models import Cluster, Institution, Section
 from council.services.modules import switch_modules
 from editions.models import YearEdition
 from members.models import Firm
 from reports.loading import load_cluster, remove_sample
 from tests.cluster_portal.test_brand import IMAGE
 from tests.simulation.browser import Browser
+from tests.word_text import Word
 
 pytestmark = pytest.mark.django_db
 FILE = django_settings.BASE_DIR / "samples" / "handicraft" / "cluster.toml"
@@ -30,7 +32,8 @@ FOREIGN = re.compile(
 
 def pages_seen_by(user, start, seen):
     """One page of each kind to which links lead."""
-    browser, waiting = Browser(user, before_request=lambda: None), [start]
+    browser = Browser(user, before_request=lambda: None)
+    waiting = [*browser.open(start).links, start]
     while waiting:
         path = waiting.pop()
         if "." in path.rpartition("/")[2] or path.startswith("/en/") != start.startswith("/en/"):
@@ -59,15 +62,20 @@ def test_the_live_sample_is_a_handicraft_cluster_on_every_page(settings):
     assert IMAGE.search(visitor.open(f"/progress/1403/editions/{report.number}/report.pdf").content)
     assert "Weaving and dyeing techniques" in visitor.open("/en/progress/1403/editions/1/report.xlsx").text
     call_command("verify_editions", verbosity=0)
-    facilitator, seen = get_user_model().objects.get(email="facilitator@sample.example"), Counter()
-    found = []
-    for user, language, start in ((None, "fa", "/"), (None, "en", "/en/"), (facilitator, "en", "/en/admin/")):
+    for path in (f"editions/{report.number}/report.docx", "state.docx"):
+        assert Word(visitor.open(f"/progress/1403/{path}").content).document.inline_shapes[0].width == Cm(2)
+    assert {row.is_sample for model in (Section, Institution) for row in model.objects.all()} == {True}
+    staff = [get_user_model().objects.get(email=f"{name}@sample.example") for name in ("facilitator", "admin")]
+    found, seen = [], Counter()
+    for user, language, start in ((None, "fa", "/"), (None, "en", "/en/"), *((u, "en", "/en/admin/") for u in staff)):
         with translation.override(language):
             pages = pages_seen_by(user, start, seen)
             found += [(page.url, match[0]) for page in pages if (match := FOREIGN.search(page.source))]
     assert (found, seen.total() > 150) == ([], True)
     remove_sample()
-    assert not Firm.objects.exists()
+    assert [model.objects.count() for model in (Firm, Section, Institution)] == [0, 0, 0]
+    load_cluster(FILE, with_sample=True)
+    assert [model.objects.count() for model in (Firm, Section, Institution)] == [16, 2, 3]
 
 
 def test_loading_a_changed_file_leaves_the_clusters_own_choices(tmp_path):
