@@ -38,6 +38,7 @@ def closing_word(report: ClosingReport, editions: list[YearEdition]) -> bytes:
         day=dt.date(*data["date"]),
         marks=[mark for mark, _note in data["marks"]],
         foot=[data["title"]],
+        brand=brand_at(),
     )
     file.title(data["title"])
     file.words(quiet(data["author"]))

@@ -62,10 +62,11 @@ def test_the_live_sample_is_a_handicraft_cluster_on_every_page(settings):
     assert IMAGE.search(visitor.open(f"/progress/1403/editions/{report.number}/report.pdf").content)
     assert "Weaving and dyeing techniques" in visitor.open("/en/progress/1403/editions/1/report.xlsx").text
     call_command("verify_editions", verbosity=0)
-    for path in (f"editions/{report.number}/report.docx", "state.docx"):
-        assert Word(visitor.open(f"/progress/1403/{path}").content).document.inline_shapes[0].width == Cm(2)
-    assert {row.is_sample for model in (Section, Institution) for row in model.objects.all()} == {True}
     staff = [get_user_model().objects.get(email=f"{name}@sample.example") for name in ("facilitator", "admin")]
+    office = Browser(staff[1], before_request=lambda: None)
+    for path in (f"1403/editions/{report.number}/report.docx", "1403/state.docx", "closing-report.docx"):
+        assert Word(office.open(f"/progress/{path}").content).document.inline_shapes[0].width == Cm(2)
+    assert {row.is_sample for model in (Section, Institution) for row in model.objects.all()} == {True}
     found, seen = [], Counter()
     for user, language, start in ((None, "fa", "/"), (None, "en", "/en/"), *((u, "en", "/en/admin/") for u in staff)):
         with translation.override(language):
