@@ -13,7 +13,7 @@ register(
         order=70,
         is_on_by_default=False,
         urls=("dues:*", "admin:dues_*"),
-        published=("dues:receipt",),
+        published=("dues:totals", "dues:receipt"),
         code=("dues.*",),
         message_kinds=("dues.*",),
         jobs=("charge dues to new members", "publish dues totals", "dues reminders"),

@@ -139,7 +139,7 @@ def test_archived_pages_offer_nothing_to_submit(staff):
     paths = [
         *("/en/market/", "/en/market/needs/", f"/en/market/needs/{need.number}/", "/en/market/cases/"),
         *("/en/jobs/", f"/en/jobs/{vacancy.number}/", "/en/ideas/", f"/en/ideas/calls/{call.slug}/"),
-        f"/en/ideas/track/{asked.code}/",
+        *(f"/en/ideas/track/{asked.code}/", "/en/dues/"),
     ]
     switch_off("market", "jobs", "ideas")
 
