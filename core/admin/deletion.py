@@ -34,11 +34,12 @@ class Consequences(NestedObjects):
         for some in (rows, *parts):
             self.collect(some)
 
-    def refused_kinds(self, request: HttpRequest, site: AdminSite) -> set[Any]:
+    def refused_kinds(self, request: HttpRequest, site: Any) -> set[Any]:
         """The kinds of rows that would go and that this user may not delete."""
+        going: dict[Any, Any] = self.model_objs
         return {
             model._meta.verbose_name
-            for model, rows in self.model_objs.items()
+            for model, rows in going.items()
             if site.is_registered(model) and model not in self.parts
             if not all(site.get_model_admin(model).has_delete_permission(request, row) for row in rows)
         }
