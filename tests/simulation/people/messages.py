@@ -8,6 +8,7 @@ from django.core import mail
 from django.utils import timezone
 
 from accounts.link_tokens import TOKEN, read_token
+from market.models import NeedAnswer
 from members.models import Firm, RepresentativeInvitation
 from notices.models import Follower
 from post.short_links import target_of
@@ -164,7 +165,9 @@ class MessageChecks:
         if link.purpose == "notice":
             return self.is_invited(link.subject, link.firm)
         if link.purpose == "partner":
-            return self.bid_behind(link) is not None
+            # Of two merged records' closed bids, one stays with the old record, and its partners may still read it.
+            left_behind = NeedAnswer.objects.filter(partners=link.key, firm__state=Firm.State.MERGED)
+            return self.bid_behind(link) is not None or left_behind.exclude(state=NeedAnswer.State.WITHDRAWN).exists()
         if link.purpose == "confirm":
             term = dt.date.fromordinal(int(link.key.split("-")[1]))
             return Firm.objects.active().filter(pk=link.firm.row.pk, confirmed_until=term).exists() or None
