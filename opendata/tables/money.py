@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_noop
 
 from actionplans.models import Funding, Payment
+from actionplans.services.reductions import reductions_of
 from opendata.fields import (
     ORDINAL,
     PLAN_KEY,
@@ -17,6 +18,7 @@ from opendata.fields import (
     YEAR,
     Filter,
     code,
+    codes,
     day,
     flag,
     in_two_languages,
@@ -53,8 +55,15 @@ def fundings() -> QuerySet[Funding]:
     return in_force.annotate(number=funding_number("plan", "pk"), paid=Coalesce(Subquery(paid), 0))
 
 
-def funding_keys(rows: list[Row]) -> Iterator[Row]:
-    return ({"key": f"{row['plan__year__year']}/{row['plan__number']}/f{row['number']}"} for row in rows)
+def funding_details(rows: list[Row]) -> Iterator[Row]:
+    reductions = reductions_of(
+        Funding(plan_id=row["plan_id"], pledged=row["pledged"], approved=row["approved"]) for row in rows
+    )
+    for row in rows:
+        yield {
+            "key": f"{row['plan__year__year']}/{row['plan__number']}/f{row['number']}",
+            "lowered_by": [one.decision.number for one in reductions.get(row["pk"], ())],
+        }
 
 
 FUNDING = Table(
@@ -78,6 +87,7 @@ FUNDING = Table(
         rials("approved", gettext_noop("The amount approved, in rials."), 4000000000),
         code("decision", gettext_noop("The decision that approved it."), "1403/02-04"),
         *day("approved_on", gettext_noop("The date of that decision.")),
+        codes("lowered_by", gettext_noop("The decisions that later lowered the approved amount."), "1403/05-02"),
         rials("paid", gettext_noop("The sum of the payments that were not reversed, in rials."), 1500000000),
         *day("ended_on", gettext_noop("The date payments were stopped, if they were."), optional=True),
         SAMPLE,
@@ -99,7 +109,8 @@ FUNDING = Table(
             "approved_on": "decision__adopted_on",
             "is_sample": "plan__is_sample",
         },
-        more=funding_keys,
+        more=funding_details,
+        also=("pk", "plan_id"),
     ),
     page="reports:progress_index",
 )

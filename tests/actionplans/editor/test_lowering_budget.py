@@ -90,6 +90,18 @@ def test_the_history_the_decision_and_the_public_page_show_the_reduction(editor,
     assert row[5].endswith(f"Lowered by {decision.number}")
 
 
+def test_the_api_names_the_decisions_that_lowered_the_amount(client, plan, lower, clock):
+    def lowered_by():
+        (row,) = client.get("/api/v1/funding").json()["rows"]
+        return row["approved"], row["lowered_by"]
+
+    assert lowered_by() == (1_000_000, [])
+    decisions = [lower(600_000), lower(500_000, MEETING_DAY + 5 * DAY)]
+    clock.move_to(f"{MEETING_DAY + 6 * DAY}T10:00+03:30")
+
+    assert lowered_by() == (500_000, [decision.number for decision in decisions])
+
+
 def test_the_amount_never_goes_below_what_was_paid(editor, plan, line, staff):
     build.payment(line, 500_000)
     refused = edit(editor, plan, budget__0__pledged="499999")
