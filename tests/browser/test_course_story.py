@@ -145,6 +145,7 @@ def test_a_course_from_its_announcement_to_the_figure_in_the_plan(visit, as_pers
     desk.goto(f"/admin/trainings/certificate/course/{course.pk}/")
     press(desk, "#content-main form button")
     call_command("worker", "--once")
+    desk.get_by_role("link", name="(ZIP)").wait_for()  # the page reloads itself until the job is done
 
     certificate = Certificate.objects.get()
     stranger = visit(360)
