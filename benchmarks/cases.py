@@ -42,7 +42,7 @@ FIRST_DAY, DAYS = dt.date(2020, 3, 20), 1800
 
 
 def main():
-    call_command("migrate", verbosity=0)
+    call_command("prepare_database", verbosity=0)
     call_command("createcachetable", verbosity=0)
     apply_roles()
     build.cluster()

@@ -33,7 +33,7 @@ LAST = ["کریمی", "نوری", "صالحی", "مرادی", "احمدی", "ر�
 
 
 def main():
-    call_command("migrate", verbosity=0)
+    call_command("prepare_database", verbosity=0)
     apply_roles()
     by = User.objects.create_user(email="issue@bench.example", full_name="سنجش")
     build.cluster()

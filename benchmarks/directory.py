@@ -39,7 +39,7 @@ DAY = dt.date(2024, 4, 1)
 
 
 def main():
-    call_command("migrate", verbosity=0)
+    call_command("prepare_database", verbosity=0)
     sections, leaves = trees()
     names = list(firm_names(PUBLISHED))
     fill(names[:FEW], 0, sections, leaves)

@@ -32,7 +32,7 @@ EMAIL = "exports@bench.example"
 
 
 def main():
-    call_command("migrate", verbosity=0)
+    call_command("prepare_database", verbosity=0)
     apply_roles()
     User.objects.create_superuser(email=EMAIL, full_name="سنجش", password=None)
     found = {}

@@ -98,7 +98,7 @@ def prepare():
     own = os.environ["DATABASE_URL"]
     beside = urlsplit(own)._replace(path="/benchmark_small").geturl()
     small = f"{own}.small" if connection.vendor == "sqlite" else beside
-    call_command("migrate", verbosity=0)
+    call_command("prepare_database", verbosity=0)
     if ProgressEntry.objects.count() < TIMES["entries"]:
         call_command("load_cluster", SAMPLE, sample=True, verbosity=0)
         refresh_entries()
@@ -149,7 +149,7 @@ def measure(few, many, times, *, news, **page):
 
 # Behind the pipe ---------------------------------------------------------------
 def serve():
-    call_command("migrate", verbosity=0, stdout=sys.stderr)
+    call_command("prepare_database", verbosity=0, stdout=sys.stderr)
     logging.getLogger("django.request").setLevel(logging.ERROR)  # links lead to pages that a role may not open
     clients, reports, newest_course = {}, [], Course.objects.latest("pk").pk
     for line in sys.stdin:

@@ -57,7 +57,7 @@ BEYOND = [
 
 
 def main():
-    call_command("migrate", verbosity=0)
+    call_command("prepare_database", verbosity=0)
     apply_roles()
     User.objects.create_user(email=EMAIL, full_name="سنجش")
     Section.objects.create(order=1, name="نرم‌افزار")

@@ -43,7 +43,7 @@ GROWTH = 1.5
 
 
 def main() -> None:
-    call_command("migrate", verbosity=0)
+    call_command("prepare_database", verbosity=0)
     apply_roles()
     by = User.objects.create_user(email="office@bench.example", full_name="سنجش")
     build.cluster()

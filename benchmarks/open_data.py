@@ -46,7 +46,7 @@ START, END = year_bounds(1403)
 
 
 def main():
-    call_command("migrate", verbosity=0)
+    call_command("prepare_database", verbosity=0)
     call_command("createcachetable", verbosity=0)
     apply_roles()
     by = User.objects.create_user(email="open@bench.example", full_name="سنجش")

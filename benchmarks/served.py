@@ -174,6 +174,6 @@ def rush(url, seconds=2, connections=64):
 
 def load_sample():
     """The sample of Khuzestan in the database that the environment names."""
-    call_command("migrate", verbosity=0)
+    call_command("prepare_database", verbosity=0)
     call_command("load_cluster", "samples/khuzestan/reported.toml", sample=True, verbosity=0, stdout=io.StringIO())
     call_command("apply_roles", verbosity=0)

@@ -96,7 +96,7 @@ class Machine:
         )
         self.make_database()
         self.write_settings()
-        self.manage("migrate", "--noinput", "--verbosity", "0")
+        self.manage("prepare_database", "--verbosity", "0")
         self.manage("apply_roles", "--verbosity", "0")
         self.manage("collectstatic", "--noinput", "--verbosity", "0")
         self.manage("load_cluster", "samples/khuzestan/reported.toml", "--verbosity", "0")

@@ -50,7 +50,7 @@ def collect_static() -> str:
 
 
 def migrate() -> str:
-    said_by("migrate", "--no-input", "--verbosity=0")
+    said_by("prepare_database", "--verbosity=0")
     return "up to date"
 
 

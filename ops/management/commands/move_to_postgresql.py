@@ -47,7 +47,7 @@ class Command(BaseCommand):
             with alone("move_to_postgresql"), connected(url) as target:
                 refuse_if_used(target)
                 self.stdout.write("Creating the tables. Visitors see the maintenance page once that is done.")
-                if (migrated := run_on(url, "migrate", "--no-input")).returncode:
+                if (migrated := run_on(url, "prepare_database")).returncode:
                     raise BackupError(f"The tables could not be created:\n{migrated.stdout[-1000:]}")
                 with at_rest():
                     self.copy(target, url)
