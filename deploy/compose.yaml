@@ -52,7 +52,7 @@ services:
     <<: *portal
     networks: [inside, outside]
     healthcheck:
-      test: [CMD, .venv/bin/python, -c, "import urllib.request as r; r.urlopen('http://127.0.0.1:8000/healthz')"]
+      test: [CMD, .venv/bin/python, -c, "import urllib.request as r; r.build_opener(r.ProxyHandler({})).open('http://127.0.0.1:8000/healthz')"]
       interval: 10s
 
   worker:

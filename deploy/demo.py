@@ -6,6 +6,7 @@ process ends, in whatever way, the pipe closes and the guard ends the groups: no
 """
 
 import hashlib
+import http.client
 import io
 import json
 import multiprocessing
@@ -17,13 +18,20 @@ import subprocess
 import sys
 import time
 import tomllib
-import urllib.request
-from contextlib import contextmanager, redirect_stdout
+from contextlib import closing, contextmanager, nullcontext, redirect_stdout
 from pathlib import Path
+
+import django
+from django.conf import settings
+from django.contrib.staticfiles.finders import get_finders
+from django.core.management import CommandError, call_command
+from django.db import connection
+from django.utils import timezone
 
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))  # this file is called by its path
 
+from core.db.validation import trusted_data  # noqa: E402  (found by the line above)
 from core.env_file import read_text, values_in  # noqa: E402  (found by the line above)
 from core.paths import IS_INSTALLED, data_folder, settings_path  # noqa: E402  (found by the line above)
 from core.progress import progress_dots  # noqa: E402  (found by the line above)
@@ -104,7 +112,7 @@ def main():
     household = Household({"PYTHONUNBUFFERED": "1"} | os.environ | secret | defaults)
     try:
         server = household.start(sys.executable, __file__, "serve")
-        print("Starting the demo. The first start takes a few minutes; Ctrl-C stops it.", flush=True)
+        print("Starting the demo. The first start takes about a minute; Ctrl-C stops it.", flush=True)
         wait_until_served(port, server)
         household.start(sys.executable, str(ROOT / "manage.py"), "worker")
         print(welcome(address, secret["SAMPLE_PASSWORD"]), flush=True)
@@ -189,7 +197,6 @@ def serve():
     os.environ.setdefault("WEB_THREADS", str(THREADS))
     os.environ.setdefault("DATABASE_POOL", str(THREADS))
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_portal.settings")
-    import django  # noqa: PLC0415  (only this step needs Django)
     from gunicorn.app.wsgiapp import run  # noqa: PLC0415  (only this step needs gunicorn)
 
     django.setup()
@@ -207,26 +214,42 @@ def serve():
 
 def prepare():
     """Bring database, roles, sample and static files up to date. Only an empty database gets the live demo."""
-    from django.core.management import CommandError, call_command  # noqa: PLC0415  (only this step needs Django)
-
     from reports.loading import is_empty  # noqa: PLC0415  (it needs Django's apps)
 
+    # On another core, and forked before this process connects to the database.
+    static = multiprocessing.get_context("fork").Process(target=collect_static, daemon=True)
+    static.start()
     try:
         with progress("1/4 Preparing the database"):
             call_command("check", stdout=io.StringIO())
-            call_command("migrate", interactive=False, verbosity=0)
+            call_command("prepare_database", verbosity=0)
             call_command("apply_roles", verbosity=0)
         is_new, sample = is_empty(), sample_to_load()
         with progress("2/4 Loading the sample up to today" if is_new else "2/4 Checking the sample"):
-            call_command("load_cluster", str(sample), sample=True, live=is_new, verbosity=0)
+            load_sample(sample, is_new=is_new)
     except CommandError as error:
         sys.exit(str(error))
     with progress("3/4 Running the scheduled jobs"):
-        send_due_messages(call_command)
+        send_due_messages()
     with progress("4/4 Collecting static files"):
-        collect_static(call_command)
-    if not is_new:
+        static.join()
+        if static.exitcode:
+            sys.exit(1)
+    if not is_new and not was_loaded_today():
         print(existing_database_note(), flush=True)
+
+
+def load_sample(sample: Path, *, is_new: bool) -> None:
+    """The tests validate our samples in full. In a database with data they may clash, which needs clear errors."""
+    with trusted_data() if is_new else nullcontext():
+        call_command("load_cluster", str(sample), sample=True, live=is_new, verbosity=0)
+
+
+def was_loaded_today() -> bool:
+    from accounts.demo_sign_in import demo_record  # noqa: PLC0415  (it needs Django's apps)
+
+    record = demo_record()
+    return record is not None and timezone.localdate(record.at) == timezone.localdate()
 
 
 @contextmanager
@@ -243,7 +266,7 @@ def progress(title):
         print(ending, flush=True)
 
 
-def send_due_messages(call_command):
+def send_due_messages():
     """The sample's invitations and reminders go to a file, so that the terminal shows only what a visitor causes."""
     from post.delivery import deliver_due  # noqa: PLC0415  (it needs Django's apps)
 
@@ -256,8 +279,6 @@ def send_due_messages(call_command):
 
 
 def existing_database_note():
-    from django.db import connection  # noqa: PLC0415  (only this step needs Django)
-
     name = connection.settings_dict["NAME"]
     fresh = f"move {name} away" if connection.vendor == "sqlite" else "set DATABASE_URL to an empty database"
     return (
@@ -266,11 +287,8 @@ def existing_database_note():
     )
 
 
-def collect_static(call_command):
+def collect_static():
     """Compressing takes seconds, so it is done only when a file changed."""
-    from django.conf import settings  # noqa: PLC0415  (only this step needs Django)
-    from django.contrib.staticfiles.finders import get_finders  # noqa: PLC0415
-
     files = [Path(storage.path(name)) for finder in get_finders() for name, storage in finder.list([])]
     state = sorted((str(path), path.stat().st_size, path.stat().st_mtime_ns) for path in files)
     now = hashlib.sha256(json.dumps(state).encode()).hexdigest()
@@ -278,6 +296,7 @@ def collect_static(call_command):
     manifest = Path(settings.STATIC_ROOT) / "staticfiles.json"
     if manifest.exists() and stamp.exists() and stamp.read_text() == now:
         return
+    stamp.unlink(missing_ok=True)  # an interrupted run must not pass for a finished one
     call_command("collectstatic", interactive=False, clear=True, verbosity=0)
     STATE.mkdir(exist_ok=True)
     stamp.write_text(now)
@@ -286,12 +305,20 @@ def collect_static(call_command):
 def wait_until_served(port, server):
     """However long the machine takes: the first start writes the whole sample year."""
     while server.poll() is None:
-        try:
-            with urllib.request.urlopen(f"http://127.0.0.1:{port}/readyz", timeout=5):
-                return
-        except OSError:
-            time.sleep(0.1)
+        if is_ready(port):
+            return
+        time.sleep(0.1)
     raise DemoError("The portal did not start. See its output above.")
+
+
+def is_ready(port: int) -> bool:
+    """Connects directly: urllib would send the request to ``http_proxy``."""
+    try:
+        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=5)) as client:
+            client.request("GET", "/readyz")
+            return client.getresponse().status == 200
+    except (OSError, http.client.HTTPException):
+        return False
 
 
 def welcome(address, password):

@@ -5,6 +5,20 @@ set -eu
 cd "$(dirname "$0")/.."
 requirements=$1
 new_enough='import sys; sys.exit(sys.version_info < (3, 11))'
+unfinished=.venv.unfinished
+
+case $(uname -sm 2>/dev/null) in
+    MINGW* | MSYS* | CYGWIN*)
+        echo "The portal does not run on Windows itself: install WSL (wsl --install) and run it there." >&2
+        exit 1 ;;
+    "Darwin x86_64")
+        echo "On an Intel Mac, cryptography is compiled: this needs Xcode's command line tools, Rust and OpenSSL." >&2
+        echo "If the install fails, run: xcode-select --install; brew install rust openssl@3" >&2 ;;
+esac
+
+# An interrupted first install can leave half a package that counts as installed, so it starts again.
+# An environment that was once complete is never removed for that: a portal may be running from it.
+is_usable() { [ ! -e $unfinished ] && .venv/bin/python -c "$new_enough" >/dev/null 2>&1; }
 
 # Prefer the system's Python: servers run on it, and it is faster than a locally compiled one.
 case ":$PATH:" in *:/usr/bin:*) own=$(echo /usr/bin/python3.1[1-4]) ;; *) own= ;; esac
@@ -19,20 +33,23 @@ for wanted in "import ensurepip; $new_enough" "$new_enough"; do
 done
 
 if command -v uv >/dev/null 2>&1; then
-    .venv/bin/python -c "$new_enough" >/dev/null 2>&1 || uv venv --quiet --clear --python "${python:-3.11}" .venv
+    is_usable || { : >$unfinished; uv venv --quiet --clear --python "${python:-3.11}" .venv; }
     echo "Installing $requirements into .venv with uv ..."
-    exec uv pip install --quiet --python .venv/bin/python --require-hashes -r "$requirements"
+    uv pip install --quiet --python .venv/bin/python --require-hashes -r "$requirements"
+    exec rm -f $unfinished
 fi
 if [ -z "$python" ]; then
     found=$(python3 --version 2>/dev/null || echo "no python3")
     echo "The portal needs Python 3.11 or newer, but this machine has $found. Install a newer Python, or uv." >&2
     exit 1
 fi
-if ! .venv/bin/python -m pip --version >/dev/null 2>&1 || ! .venv/bin/python -c "$new_enough"; then
+if ! is_usable || ! .venv/bin/python -m pip --version >/dev/null 2>&1; then
+    : >$unfinished
     if ! "$python" -m venv --clear .venv >/dev/null 2>&1; then
         echo "$python cannot create a virtual environment. Install its venv module (on Debian: apt-get install python3-venv)." >&2
         exit 1
     fi
 fi
 echo "Installing $requirements into .venv with pip ..."
-exec .venv/bin/python -m pip install --quiet --disable-pip-version-check --no-input --require-hashes -r "$requirements"
+.venv/bin/python -m pip install --quiet --disable-pip-version-check --no-input --require-hashes -r "$requirements"
+rm -f $unfinished

@@ -7,6 +7,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from simple_history.utils import bulk_create_with_history
 
+from core.db.validation import validate
 from council.loading import DataFile, files, settings
 from council.loading.files import made, noon, rows_of
 from council.loading.removal import delete_with_history
@@ -222,7 +223,7 @@ def made_firm(place, row, loading):
     if row["key"] in loading.firms:
         raise place.at("key").refuse(_("This key appears twice."))
     with place:
-        firm.full_clean(exclude=["sort_text"])
+        validate(firm, exclude=["sort_text"])
     return firm
 
 

@@ -12,7 +12,6 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from django.core.management import call_command
 
 from post.models import Message
 
@@ -164,6 +163,6 @@ def test_messages_that_are_due_at_the_start_go_to_a_file(demo, settings, tmp_pat
     monkeypatch.setattr(demo, "MESSAGES", tmp_path / "messages.txt")
     Message.objects.create(key="sample", channel=Message.Channel.MAIL, to="a@sample.example", subject="Reminder")
 
-    demo.send_due_messages(call_command)
+    demo.send_due_messages()
 
     assert ("Subject: Reminder" in demo.MESSAGES.read_text(), capsys.readouterr().out) == (True, "")

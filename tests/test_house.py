@@ -113,7 +113,7 @@ def test_a_python_that_can_make_an_environment_goes_before_an_older_one_that_can
     shutil.copy(ROOT / "deploy/install.sh", tmp_path / "deploy")
     programs = tmp_path / "programs"
     programs.mkdir()
-    for name in ("sh", "dirname", "mkdir", "cp"):
+    for name in ("sh", "dirname", "mkdir", "cp", "rm"):
         (programs / name).symlink_to(shutil.which(name))
     makes = '[ "$2" != venv ] || { mkdir -p .venv/bin && cp "$0" .venv/bin/python; }\n'
     for name, does in {"python3.11": 'case "$*" in *ensurepip*|*venv*) exit 1; esac\n', "python3.13": makes}.items():

@@ -38,6 +38,7 @@ from actionplans.services.proposals import move_plan
 from actionplans.services.reductions import apply_reductions
 from actionplans.services.weights import check_activity_weights, check_plan_weights
 from actionplans.snapshots import BUDGET, FIELDS, INDICATORS, REDUCTIONS, snapshot_of
+from core.db.validation import validate
 from council.models import Decision, ProgramYear
 from filing.services import record_change
 from persian.digits import localised
@@ -169,7 +170,7 @@ def freeze(plan, decision, activities):
         decision=decision,
         in_force_on=decision.adopted_on,
     )
-    baseline.full_clean()
+    validate(baseline)
     baseline.save()
     words = {name: getattr(plan, name) for name in WORDS}
     lead = {name: getattr(plan.lead, name) for name in ("key", "name", "name_en")} if plan.lead else {}
@@ -295,6 +296,6 @@ def save_changed(row, values):
     for name, value in values.items():
         setattr(row, name, value)
     row.clean_fields()
-    row.full_clean()
+    validate(row)
     row.row_version += 1
     row.save()

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from simple_history.utils import bulk_create_with_history
 
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
+from core.db.validation import validate
 from council.models import Institution, ProgramYear, Section
 from filing.services import record_change
 from persian import clock
@@ -50,7 +51,7 @@ def write_draft(year: ProgramYear, draft: Draft, by: Any) -> ActionPlan:
     plan.year = year
     if plan.number is None or ActionPlan.history.filter(year_id=year.pk, number=plan.number).exists():
         plan.number = next_number(year)
-    plan.full_clean()
+    validate(plan)
     plan.save(force_insert=True)
     plan.sections.set(draft.sections)
     plan.partners.set(draft.partners)
@@ -121,7 +122,7 @@ def take_over(row: Any, said: Any, kept: frozenset[str]) -> None:
         if field_.name not in kept and value not in (None, ""):
             setattr(row, field_.attname, value)
     row.row_version += 1
-    row.full_clean()
+    validate(row)
     row.save()
 
 

@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 
 from actionplans.models import Funding, Payment, PaymentReversal
 from actionplans.models.undecided import is_undecided
+from core.db.validation import validate
 from council.models import Decision, ProgramYear
 from council.services import lock, raise_version
 from filing.models import StoredFile
@@ -83,7 +84,7 @@ def accept_funding(*, funding, decision, by):
         )
     funding.approved = funding.pledged
     funding.row_version += 1
-    funding.full_clean()
+    validate(funding)
     funding.save(update_fields=["approved", "row_version"])
     record_change(funding, by=by, old=PROPOSED, new=APPROVED, why=decision.number)
     return funding
@@ -100,7 +101,7 @@ def record_payment(*, funding, amount, paid_on, by, note="", file=None):
     payment = Payment(
         funding=funding, amount=amount, paid_on=paid_on, note=note, recorded_by=by, recorded_at=clock.now()
     )
-    payment.full_clean()
+    validate(payment)
     payment.file = kept(file, by)
     payment.save(force_insert=True)
     record_change(payment, by=by, old="", new=RECORDED)

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from actionplans.models import Activity, Evidence, Indicator, IndicatorReading, ProgressEntry
 from actionplans.services.closing import settle_closed
 from actionplans.services.year_rows import hold_year
+from core.db.validation import validate
 from filing.models import StoredFile
 from filing.services import record_change
 from filing.uploads import store_file
@@ -77,7 +78,7 @@ def record_reading(*, indicator, as_of, value, by, note="", files=()):
 
 def save_recorded(row, files, by):
     row.recorded_at = clock.now()
-    row.full_clean()
+    validate(row)
     row.save(force_insert=True)
     add_evidence(row, files, by)
     record_change(row, by=by, old="", new=RECORDED)
@@ -98,7 +99,7 @@ def add_evidence(row, files, by):
             added_at=row.recorded_at,
             **{link: row},
         )
-        evidence.full_clean()
+        validate(evidence)
         evidence.save(force_insert=True)
 
 

@@ -6,6 +6,7 @@ from actionplans.models import IndicatorReading, ProgressEntry, Verification
 from actionplans.next_indicators import following_copies, restart
 from actionplans.services.closing import settle_closed
 from actionplans.services.progress import RECORDED, hold_year
+from core.db.validation import validate
 from filing.services import record_change
 from persian import clock
 
@@ -49,13 +50,14 @@ def return_reading(*, reading, by, reason, visit=None):
 
 def hold(model, row):
     """The year first, so that it is not closed between the verdict and what follows from it."""
-    hold_year(model.objects.get(pk=row.pk).plan.year_id)
-    return model.objects.select_for_update().get(pk=row.pk)
+    year = "activity__plan__year" if model is ProgressEntry else "indicator__plan__year"
+    hold_year(model.objects.values_list(year, flat=True).get(pk=row.pk))
+    return model.objects.select_for_update(of=("self",)).select_related(year).get(pk=row.pk)
 
 
 def give_verdict(row, by, verification):
     verification.by, verification.at = by, clock.now()
-    verification.full_clean()
+    validate(verification)
     before = row.verifications.order_by("-pk").values_list("verdict", flat=True).first()
     copies = following_copies(row.indicator) if isinstance(row, IndicatorReading) else []
     verification.save(force_insert=True)

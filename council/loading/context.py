@@ -8,6 +8,7 @@ from pathlib import Path
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils.translation import gettext as _
 
+from core.db.validation import validate
 from council.loading.files import DataFileError
 from council.models import Cluster, Decision, Institution, Seat, Source
 from filing.models import StoredFile
@@ -88,7 +89,7 @@ class Context:
         """
         unsaved = names_of_unsaved(row)
         with place:
-            row.full_clean(exclude=unsaved)
+            validate(row, exclude=unsaved)
             if unsaved:
                 return row
             row.save(force_insert=True)

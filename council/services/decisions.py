@@ -6,6 +6,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from core.db.validation import validate
 from council import effects, subjects
 from council.electorate import quorum_of
 from council.models import Decision, Meeting, Vote
@@ -286,7 +287,7 @@ def freeze(decision, meeting, *, by, why="", day=None):
     decision.recorded_at = clock.now()
     if decision.supersedes_id:  # held, so that of two decisions only one takes its place
         Decision.objects.select_for_update().get(pk=decision.supersedes_id)
-    decision.full_clean(exclude=["recorded_by"])
+    validate(decision, exclude=["recorded_by"])
     decision.save()
     keep_words([decision])
     raise_version(meeting)

@@ -4,6 +4,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from core.db.validation import validate
 from council.models import Section
 from filing.services import record_change
 from members.aggregates import cell_of, measured, moved
@@ -171,7 +172,7 @@ def write_return(filed, figures, sections, *, by, at=None):
     filed.filed_by, filed.filed_at = by, at or clock.now()
     filed.is_sample = filed.firm.is_sample
     filed.row_version += 1
-    filed.full_clean(exclude=["filed_by"])
+    validate(filed, exclude=["filed_by"])
     filed.save()
     return filed
 
