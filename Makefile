@@ -3,14 +3,14 @@ SHELL := /bin/sh
 .DEFAULT_GOAL := help
 .SUFFIXES:
 .PHONY: help run test test-postgresql old-browsers check coverage lint proofs messages lock audit bench deploy-check
-.PHONY: simulate
+.PHONY: simulate snapshot test-all test-extended
 
 # Always cache bytecode, whatever the environment says: otherwise every process compiles every module again.
 export PYTHONDONTWRITEBYTECODE :=
 
 PYTHON := .venv/bin/python
 PYTEST := $(PYTHON) -m pytest
-export WORKERS ?= 2
+export WORKERS ?= logical
 MINUTES ?= 10
 # A production-like environment for the deployment check; none of these values is used anywhere else.
 PRODUCTION := ENV_FILE=/dev/null DEBUG=0 DEMO=0 TESTING=0 ALLOWED_HOSTS=portal.example SITE_URL=https://portal.example \
@@ -26,13 +26,18 @@ help: ## show this list
 run: .venv/.installed ## start the demo at http://localhost:8000 (PORT, DATABASE_URL, DEMO_SAMPLE)
 	@exec $(PYTHON) deploy/demo.py
 
-test: .venv/.installed-dev ## run lint, all tests on SQLite with the browser, and the marked tests on PostgreSQL
+test: .venv/.installed-dev ## run lint and the ordinary tests on SQLite; needs no system package
 	@$(MAKE) --no-print-directory --jobs=2 lint proofs
-	@deploy/run_tests.sh sqlite postgresql-marked
+	@deploy/run_tests.sh ordinary
+	@echo "== make test-all adds the browser, long, race, simulation and nginx tests, and the suite on PostgreSQL."
 
-# `make test test-postgresql` runs the marked tests only once.
+test-all: test test-extended ## run everything that CI runs; installs Chromium, nginx and PostgreSQL if they are missing
+
+test-extended: .venv/.installed-dev ## run only what test-all adds to test
+	@deploy/run_tests.sh extended postgresql
+
 test-postgresql: .venv/.installed-dev ## run all but the browser tests on PostgreSQL
-	@deploy/run_tests.sh $(if $(filter test,$(MAKECMDGOALS)),postgresql-unmarked,postgresql)
+	@deploy/run_tests.sh postgresql
 
 old-browsers: .venv/.installed-dev ## install Chrome 90 and Firefox ESR, and test ten pages in each
 	@deploy/old_browsers.sh
@@ -43,9 +48,9 @@ CHANGED = $(shell { git diff --name-only $$(git merge-base HEAD main || echo HEA
 	| sed -E 's,^(tests|templates/admin|templates)/,,; s,/.*,,' | grep -E '^(test_.*|[^.]*)$$')
 TESTS ?= $(sort $(wildcard $(addprefix tests/,$(CHANGED) test_architecture.py test_house.py test_translations.py)))
 
-check: .venv/.installed-dev ## run lint and the quick tests of the packages that differ from main (TESTS)
+check: .venv/.installed-dev ## run lint and the ordinary tests of the packages that differ from main (TESTS)
 	@$(MAKE) --no-print-directory --jobs=2 lint proofs
-	$(ON_SQLITE) $(PYTEST) -n $(WORKERS) -m "not (browser or race or long)" $(TESTS)
+	@PYTEST_PATHS="$(TESTS)" deploy/run_tests.sh ordinary
 
 simulate: .venv/.installed-dev ## simulate random years, for MINUTES per state machine (MACHINE, SEED, ENGINE=postgresql, SHRINK)
 	SIMULATE_MINUTES=$(MINUTES) SIMULATE_SEED=$(SEED) SIMULATE_SHRINK_SECONDS=$(or $(SHRINK),300) \
@@ -69,6 +74,10 @@ proofs: .venv/.installed-dev
 
 messages: .venv/.installed-dev ## update the Persian catalogue and list missing translations
 	$(PYTHON) locale/messages.py
+
+snapshot: .venv/.installed-dev ## generate the schema snapshots of both databases from the migrations
+	$(QUIET_ENV) $(PYTHON) -m deploy.write_snapshot
+	$(QUIET_ENV) $(PYTHON) deploy/with_postgres.py $(PYTHON) -m deploy.write_snapshot
 
 lock: ## pin the newest allowed versions with their hashes (needs uv)
 	@command -v uv >/dev/null || { echo "make lock needs uv: see https://docs.astral.sh/uv/." >&2; exit 1; }
@@ -98,10 +107,11 @@ deploy-check: .venv/.installed ## test the production configuration on this mach
 LOST := $(shell test -x $(PYTHON) || echo lost-python)
 .PHONY: $(LOST)
 
+# Python compiles the modules that are used; pip would spend half of its time compiling all of them.
 .venv/.installed: requirements.txt $(LOST)
-	@deploy/install.sh requirements.txt
+	@PIP_COMPILE=0 deploy/install.sh requirements.txt
 	@touch $@
 
 .venv/.installed-dev: requirements-dev.txt $(LOST)
-	@deploy/install.sh requirements-dev.txt
+	@PIP_COMPILE=0 deploy/install.sh requirements-dev.txt
 	@touch $@ .venv/.installed

@@ -1,11 +1,11 @@
 #!/bin/sh
 # Run the test suite for the Makefile. Installs the programs that it needs, and ends with each run's result and duration
 # and with the tests that could not run. With REQUIRE_ALL_TESTS=1, a missing program is a failure.
-# usage: deploy/run_tests.sh sqlite|postgresql|postgresql-marked|postgresql-unmarked ...
+# usage: deploy/run_tests.sh ordinary|extended|postgresql ...
 set -eu
 cd "$(dirname "$0")/.."
 python=.venv/bin/python
-marked="(engines or postgresql or race)"
+extended="(browser or long or race or simulation or nginx or system_postgresql)"
 excluded= summary= status=0
 
 report() { summary="$summary== $1
@@ -23,25 +23,27 @@ run() {
     title=$1 markers=$2 started=$(date +%s) result=passed
     shift 2
     echo "== $title"
-    "$@" "$python" -m pytest -n "${WORKERS:-2}" --durations=10 -m "$markers$excluded" || { result=FAILED; status=1; }
+    "$@" "$python" -m pytest -n "${WORKERS:-logical}" --durations=10 -m "$markers$excluded" ${PYTEST_PATHS:-} ||
+        { result=FAILED; status=1; }
     seconds=$(($(date +%s) - started))
     report "$title: $result in $((seconds / 60)) min $((seconds % 60)) s"
 }
 
 on_postgresql() { "$python" deploy/with_postgres.py "$@"; }
 
-case " $* " in *" sqlite "*)
+case " $* " in *" extended "*)
     if CHROMIUM=$(deploy/chromium.sh); then export CHROMIUM; else exclude browser "no Chromium could be installed"; fi
 esac
-deploy/nginx.sh >/dev/null || exclude nginx "nginx is not installed"
-deploy/postgres.sh >/dev/null || exclude system_postgresql "only the embedded PostgreSQL is available"
+if [ "$*" != ordinary ]; then
+    deploy/nginx.sh >/dev/null || exclude nginx "nginx is not installed"
+    deploy/postgres.sh >/dev/null || exclude system_postgresql "only the embedded PostgreSQL is available"
+fi
 
 for name in "$@"; do
     case $name in
-        sqlite) run "All tests on SQLite" "not postgresql" env -u DATABASE_URL ;;
+        ordinary) run "Ordinary tests on SQLite" "not $extended" env -u DATABASE_URL ;;
+        extended) run "Extended tests on SQLite" "$extended" env -u DATABASE_URL ;;
         postgresql) run "All tests on PostgreSQL" "not browser" on_postgresql ;;
-        postgresql-marked) run "Marked tests on PostgreSQL" "$marked and not browser" on_postgresql ;;
-        postgresql-unmarked) run "Unmarked tests on PostgreSQL" "not $marked and not browser" on_postgresql ;;
         *) echo "Unknown test run: $name" >&2; exit 2 ;;
     esac
 done

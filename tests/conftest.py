@@ -4,17 +4,19 @@ The cast are the nine roles of the product: nobody (``client``), a pending firm,
 supervisor, facilitator, staff and administrator. Each is a person in the group that ``apply_roles()`` makes.
 """
 
+import gc
 import ipaddress
 import itertools
 import os
 import socket
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from functools import cache
 
 import pytest
 from django.conf import settings
 from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
+from django.core.management import call_command
 from django.db import connection, models, transaction
 from django.test import TransactionTestCase
 from django.utils import translation
@@ -22,7 +24,7 @@ from hypothesis import settings as hypothesis_settings
 
 from accounts import roles
 from persian import holidays
-from tests import build, first_rows, prepared_databases, serials, widths
+from tests import build, clock, first_rows, fixtures, prepared_databases, serials, widths
 from tests.live import LivePortal
 from tests.settings import SCRATCH
 
@@ -50,7 +52,10 @@ def pytest_addoption(parser):
 
 
 def pytest_configure(config):
+    gc.set_threshold(50_000)  # with Python's default, collecting takes 6% of a run
+    clock.start()
     config.pluginmanager.register(serials)
+    config.pluginmanager.register(fixtures)
 
 
 def pytest_collection_modifyitems(config, items):
@@ -63,6 +68,12 @@ def pytest_collection_modifyitems(config, items):
     selected = [item for item in items if not item.get_closest_marker(other_engine)]
     slow_files = {item.path for item in selected if any(map(item.get_closest_marker, ("browser", "long")))}
     items[:] = sorted(selected, key=lambda item: (item.path not in slow_files, item.path))
+
+
+def pytest_collection_finish():
+    """Modules and collected tests live to the end, so the garbage collector need not scan them again and again."""
+    gc.collect()
+    gc.freeze()
 
 
 @pytest.fixture(autouse=True)
@@ -124,11 +135,13 @@ def strict_widths():
 
 @pytest.fixture(scope="session")
 def django_db_setup(django_test_environment, django_db_blocker):
-    """A copy of the migrated database (see ``tests/prepared_databases.py``). The groups are made once for all tests,
+    """The database of this process, from the schema snapshot. The groups are made once for all tests,
     and what a test committed is undone (see ``tests/first_rows.py``).
     """
+    database = ExitStack()
     with django_db_blocker.unblock():
-        before = prepared_databases.make_database()
+        database.enter_context(prepared_databases.empty_database(""))
+        call_command("prepare_database", verbosity=0)
         roles.apply_roles()
         first_rows.keep()
         assert connection.features.supports_json_field  # asked once a process, so not in a test that counts questions
@@ -137,7 +150,7 @@ def django_db_setup(django_test_environment, django_db_blocker):
         yield
     first_rows.forget()
     with django_db_blocker.unblock():
-        connection.creation.destroy_test_db(before, verbosity=0)
+        database.close()
 
 
 @contextmanager

@@ -9,6 +9,7 @@ from functools import cache
 from pathlib import Path
 
 from tests.live import free_port
+from tests.processes import children
 
 
 @cache
@@ -74,7 +75,3 @@ class DebianPostgres:
         if os.geteuid() == 0:  # PostgreSQL refuses root
             command = ["runuser", "-u", "postgres", "--", *command]
         subprocess.run(command, cwd="/", stdout=subprocess.DEVNULL, check=True, timeout=60)
-
-
-def children(process):
-    return [int(number) for number in Path(f"/proc/{process}/task/{process}/children").read_text().split()]

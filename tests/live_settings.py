@@ -4,6 +4,10 @@ import os
 
 from cluster_portal.settings import *  # noqa: F403
 from cluster_portal.settings import INSTALLED_APPS, STORAGES
+from tests import clock
+
+if clock.OFFSET in os.environ:
+    clock.start()
 
 # An app of the tests that takes a guard off (see ``tests/unguarded``).
 INSTALLED_APPS = [*INSTALLED_APPS, *os.environ.get("TEST_APP", "").split()]

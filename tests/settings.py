@@ -27,6 +27,8 @@ os.environ |= {
 }
 for _name in ("EMAIL_URL", "SMS_GATEWAY", "SAMPLE_PASSWORD", "BEHIND_PROXY", "UPLOAD_MAX_BYTES"):
     os.environ.pop(_name, None)
+for _name in [name for name in os.environ if name.lower().endswith("_proxy")]:  # every server in a test is local
+    del os.environ[_name]
 
 from cluster_portal.settings import *  # noqa: E402, F403  (the environment above must stand first)
 from cluster_portal.settings import DATABASES, STORAGES  # noqa: E402

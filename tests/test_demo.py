@@ -1,5 +1,6 @@
 """What ``make run`` starts is ended with it, in whatever way it ends."""
 
+import datetime as dt
 import os
 import re
 import select
@@ -7,13 +8,19 @@ import signal
 import socket
 import subprocess
 import sys
+import threading
 from contextlib import contextmanager
 from pathlib import Path
 from types import SimpleNamespace
+from wsgiref.simple_server import make_server
 
 import pytest
+import time_machine
 
+from accounts.demo_sign_in import DEMO_CREATED
+from filing.services import record_change
 from post.models import Message
+from tests.processes import is_alive
 
 DEPLOY = Path(__file__).resolve().parent.parent / "deploy"
 SLEEPER = "import os, time; os.fork(); os.write(1, b'%d\\n' % os.getpid()); time.sleep(60)"
@@ -70,14 +77,6 @@ def test_a_child_that_will_not_end_is_ended_for_good():
         process.send_signal(signal.SIGKILL)
 
         assert process.stdout.read() == ""
-
-
-def is_alive(pid):
-    """Neither gone nor a zombie that waits for its parent."""
-    try:
-        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
-    except OSError:
-        return False
 
 
 def test_the_demo_serves_with_threads(demo, monkeypatch):
@@ -166,3 +165,58 @@ def test_messages_that_are_due_at_the_start_go_to_a_file(demo, settings, tmp_pat
     demo.send_due_messages()
 
     assert ("Subject: Reminder" in demo.MESSAGES.read_text(), capsys.readouterr().out) == (True, "")
+
+
+@pytest.mark.parametrize(("status", "expected"), [(200, True), (503, False)])
+def test_the_readiness_check_bypasses_a_proxy(demo, monkeypatch, status, expected):
+    def portal(_environ, respond):
+        respond(f"{status} Status", [])
+        return []
+
+    with free_port_nobody_serves() as proxy, make_server("127.0.0.1", 0, portal) as server:
+        monkeypatch.setenv("http_proxy", f"http://127.0.0.1:{proxy}")
+        threading.Thread(target=server.handle_request, daemon=True).start()
+
+        assert demo.is_ready(server.server_port) is expected
+
+
+def test_an_interrupted_collection_of_static_files_is_repeated(demo, settings, tmp_path, monkeypatch):
+    settings.STATIC_ROOT, manifest, calls = tmp_path, tmp_path / "staticfiles.json", []
+
+    def collect(name, **_options):
+        manifest.touch()
+        calls.append(name)
+        if len(calls) == 2:
+            raise KeyboardInterrupt
+
+    monkeypatch.setattr(demo, "STATE", tmp_path)
+    monkeypatch.setattr(demo, "call_command", collect)
+    demo.collect_static()
+    manifest.unlink()
+    with pytest.raises(KeyboardInterrupt):
+        demo.collect_static()
+
+    demo.collect_static()
+    demo.collect_static()
+
+    assert calls == ["collectstatic"] * 3
+
+
+def test_a_sample_that_was_loaded_today_is_current(demo, cluster):
+    assert not demo.was_loaded_today()
+    record_change(cluster, by=None, old="", new=DEMO_CREATED)
+
+    assert demo.was_loaded_today()
+    with time_machine.travel(dt.timedelta(days=1)):
+        assert not demo.was_loaded_today()
+
+
+@pytest.mark.parametrize("module", ["manage", "deploy.demo", "cluster_portal.command", "cluster_portal.settings"])
+def test_on_windows_each_entry_point_names_wsl(module):
+    """Libraries are imported first, because they would look for their Windows modules."""
+    pretend = "import sys, multiprocessing, django.contrib.admin; sys.platform = 'win32'; sys.modules['fcntl'] = None"
+    command = [sys.executable, "-c", f"{pretend}; import {module}"]
+
+    done = subprocess.run(command, cwd=DEPLOY.parent, capture_output=True, text=True, check=False)
+
+    assert (done.returncode, done.stderr.count("\n"), "install WSL" in done.stderr) == (1, 1, True), done.stderr

@@ -72,6 +72,8 @@ def test_the_helping_target_names_every_other_one():
             "help",
             "run",
             "test",
+            "test-all",
+            "test-extended",
             "test-postgresql",
             "old-browsers",
             "check",
@@ -79,6 +81,7 @@ def test_the_helping_target_names_every_other_one():
             "coverage",
             "lint",
             "messages",
+            "snapshot",
             "lock",
             "audit",
             "bench",
@@ -97,7 +100,7 @@ def test_all_is_installed_anew_when_the_python_below_is_gone(tmp_path):
     def told():
         command = ["make", "--dry-run", "--file", ROOT / "Makefile", "run", "messages"]
         said = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True).stdout
-        return re.findall(r"^deploy/install.sh (\S+)", said, re.MULTILINE)
+        return re.findall(r"deploy/install.sh (\S+)", said)
 
     (installed / "bin/python").symlink_to(sys.executable)
     assert told() == []

@@ -13,7 +13,6 @@ import venv
 import zipfile
 from contextlib import closing, contextmanager
 from importlib.metadata import distribution
-from urllib.error import URLError
 from urllib.request import urlopen
 
 import pytest
@@ -21,11 +20,12 @@ from django.conf import settings
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from tests import prepared_databases
+from deploy.demo import is_ready
+from tests import clock
 from tests.live import free_port
 from tests.post.mail_server import MailServer
 from tests.post.provider import Provider
-from tests.releases.stored import RELEASES, unpack
+from tests.releases.stored import RELEASES, restore_sqlite, unpack
 
 pytestmark = [pytest.mark.long, pytest.mark.sqlite]  # what is installed is the same for both databases
 ROOT = settings.BASE_DIR
@@ -57,18 +57,20 @@ def wheel(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def program(wheel, tmp_path_factory):
-    """The command, in an environment that has only those libraries which the package asks for."""
+    """The command, in an environment that has only those libraries which the package asks for, and the tests' clock."""
     home = tmp_path_factory.mktemp("installed")
     venv.create(home, symlinks=True)
     command = [sys.executable, "-m", "pip", "--python", home / "bin" / "python", "install", "--quiet"]
     subprocess.run([*command, "--no-index", "--no-deps", "--no-compile", wheel], check=True)
     place = next(home.glob("lib/*/site-packages"))
-    for library in libraries(asked_by(place)):
+    for library in libraries([*asked_by(place), "time-machine"]):
         for first in {file.parts[0] for file in library.files} - {"..", "__pycache__"}:
             if not (place / first).exists():
                 (place / first).symlink_to(library.locate_file(first))
     (place / "quickly.py").write_text(QUICKLY)
     (place / "quickly.pth").write_text("import quickly\n")  # Debian's own sitecustomize would stand before ours
+    shutil.copy(clock.__file__, place / "test_clock.py")
+    (place / "test_clock.pth").write_text("import test_clock; test_clock.start()\n")
     return home / "bin" / "cluster-portal"
 
 
@@ -93,7 +95,7 @@ def libraries(lines):
 
 
 def own_environment(**more):
-    return {"PATH": os.environ["PATH"], "LANG": "C.UTF-8"} | more
+    return {"PATH": os.environ["PATH"], "LANG": "C.UTF-8", clock.OFFSET: os.environ[clock.OFFSET]} | more
 
 
 def call(program, *words, folder, **environment):
@@ -180,23 +182,21 @@ def test_the_rooms_are_on_the_path_of_the_command_alone(program, tmp_path):
     assert call(program, "version", folder=tmp_path).stdout == f"{version}\n"
 
 
-@pytest.fixture(scope="module")
-def sample_year(django_db_setup, django_db_blocker):
-    """As an earlier release loaded it: to load it takes longer than all the rest."""
-    with django_db_blocker.unblock():
-        return prepared_databases.upgraded_file(RELEASES / "5741afa" / "used.sqlite3.gz")
-
-
-def test_the_installed_demo_opens_its_pages_and_makes_pdfs(program, sample_year, tmp_path):
+def test_the_installed_demo_opens_its_pages_and_makes_pdfs_after_an_interrupted_start(program, tmp_path):
     folder, port, log = tmp_path / FOLDER, free_port(), tmp_path / "log"
     folder.mkdir()
     (folder / "search.py").write_text("raise SystemExit('the wrong one')")
-    shutil.copyfile(sample_year, folder / "db.sqlite3")
-    with closing(sqlite3.connect(folder / "db.sqlite3")) as database:
-        (code,) = database.execute("SELECT code FROM trainings_certificate WHERE revoked_at IS NULL").fetchone()
     before = files_of(program)
     with begun(program, "demo", "--port", str(port), folder=folder, log=log) as process:
-        until_served(process, port, log)
+        until(lambda: any(folder.glob("media/files/*/*")), process, log)  # the sample is half loaded
+    assert "The demo has stopped." in log.read_text()
+
+    proxy = f"http://127.0.0.1:{free_port()}"
+    with begun(program, "demo", "--port", str(port), folder=folder, log=log, http_proxy=proxy) as process:
+        until(lambda: "The portal is open" in log.read_text(), process, log)
+        with closing(sqlite3.connect(folder / "db.sqlite3")) as database:
+            (code,) = database.execute("SELECT code FROM trainings_certificate WHERE revoked_at IS NULL").fetchone()
+        assert len(set(re.findall(rb"/progress/1404/plans/(\d)/", get(port, "/progress/1404/plans/")))) == 9
         papers = ["/council/meetings/1403-05/minutes.pdf", f"/certificates/{code}/certificate.pdf"]
         opened = {path: get(port, path) for path in PAGES + papers}
         style = re.search(r'href="(/static/css/site\.\w+\.css)"', opened["/"].decode())[1]
@@ -206,15 +206,28 @@ def test_the_installed_demo_opens_its_pages_and_makes_pdfs(program, sample_year,
         assert b"Vazirmatn" in get(port, style)
 
     assert "Traceback" not in log.read_text()
+    assert "already has data" not in log.read_text()
     assert {"staticfiles", ".env"} <= {path.name for path in folder.iterdir()}
     assert files_of(program) == before
 
 
-def test_the_installed_command_sets_up_a_portal_of_ones_own(program, django_db_setup, tmp_path):
+def test_the_installed_demo_opens_the_database_of_an_earlier_release(program, tmp_path):
+    port, log = free_port(), tmp_path / "log"
+    restore_sqlite(RELEASES / "3ce93a35", "used", tmp_path).rename(tmp_path / "db.sqlite3")
+    unpack(RELEASES / "3ce93a35" / "used-media.tar.gz", tmp_path)
+
+    with begun(program, "demo", "--port", str(port), folder=tmp_path, log=log) as process:
+        until(lambda: is_ready(port), process, log)
+        assert [path for path in PAGES if "خوشه فناوری اطلاعات خوزستان" not in get(port, path).decode()] == []
+
+    assert "Traceback" not in log.read_text()
+    assert "already has data" in log.read_text()
+
+
+def test_the_installed_command_sets_up_a_portal_of_ones_own(program, tmp_path):
     """Settings that were tried, a letter and an SMS that left, an administrator, a cluster, a server."""
     folder, port = tmp_path / FOLDER, free_port()
     folder.mkdir()
-    shutil.copyfile(prepared_databases.migrated_file(), folder / "db.sqlite3")  # migrating takes as long as the rest
     with MailServer() as mail, Provider(TAKEN) as provider:
         (folder / "own_sms.py").write_text(
             f"from post.gateways import Kavenegar\nclass Sms(Kavenegar):\n    address = {provider.url!r}\n"
@@ -236,7 +249,7 @@ def test_the_installed_command_sets_up_a_portal_of_ones_own(program, django_db_s
     assert (folder / ".env").stat().st_mode & 0o777 == 0o600
     assert {"staticfiles", "media"} <= {path.name for path in folder.iterdir()}
     with begun(program, "serve", "--port", str(port), folder=folder, log=tmp_path / "log") as process:
-        until_served(process, port, tmp_path / "log")
+        until(lambda: is_ready(port), process, tmp_path / "log")
         assert "خوشه پوشاک" in get(port, "/").decode()
 
 
@@ -254,13 +267,10 @@ def begun(program, *words, folder, log, **environment):
         process.wait(timeout=60)
 
 
-def until_served(process, port, log):
-    while process.poll() is None:
-        try:
-            return get(port, "/readyz")
-        except URLError:
-            time.sleep(0.1)  # polling a process that starts: there is nothing to wait on
-    return pytest.fail(f"It ended by itself:\n{log.read_text()}")
+def until(condition, process, log):
+    while not condition():
+        assert process.poll() is None, f"It ended by itself:\n{log.read_text()}"
+        time.sleep(0.1)  # polling a process that starts: there is nothing to wait on
 
 
 def get(port, path):

@@ -1,4 +1,4 @@
-"""The scripts behind ``make test`` on machines that lack programs or root, with a stub for each command."""
+"""The scripts behind the Makefile on machines that lack programs or root, with a stub for each command."""
 
 import shutil
 import subprocess
@@ -20,7 +20,7 @@ class Machine:
             (folder / name).mkdir(parents=True)
         for script in ROOT.glob("deploy/*.sh"):
             shutil.copy(script, folder / "deploy")
-        for name in ("cp", "date", "dirname", "env"):
+        for name in ("cp", "date", "dirname", "env", "rm"):
             (folder / "bin" / name).symlink_to(shutil.which(name))
         (folder / "calls").touch()
         self.stub("bin/id", "echo 1000")
@@ -96,22 +96,57 @@ def test_a_browser_that_cannot_be_downloaded_or_started_is_missing(machine, fail
 def test_tests_of_a_missing_program_are_left_out_and_named_but_ci_fails(equipped, script, marker):
     equipped.stub(f"deploy/{script}", "exit 1")
 
-    done = equipped.run("run_tests.sh", "sqlite", "postgresql-marked")
+    done = equipped.run("run_tests.sh", "extended", "postgresql")
 
     assert (done.returncode, done.stdout.count("NOT RUN")) == (0, 1)
     assert f"NOT RUN: the tests marked '{marker}'" in done.stdout
     assert [call.endswith(f" and not {marker}") for call in equipped.calls("python")] == [True, True]
-    assert equipped.run("run_tests.sh", "sqlite", REQUIRE_ALL_TESTS="1").returncode == 1
+    assert equipped.run("run_tests.sh", "extended", REQUIRE_ALL_TESTS="1").returncode == 1
 
 
 def test_a_failure_on_sqlite_fails_the_whole_and_postgresql_still_runs(equipped):
     equipped.stub(".venv/bin/python", '[ "$1" = deploy/with_postgres.py ]')
 
-    done = equipped.run("run_tests.sh", "sqlite", "postgresql-marked")
+    done = equipped.run("run_tests.sh", "extended", "postgresql")
 
     assert done.returncode == 1
-    assert "All tests on SQLite: FAILED" in done.stdout
-    assert "Marked tests on PostgreSQL: passed" in done.stdout
+    assert "Extended tests on SQLite: FAILED" in done.stdout
+    assert "All tests on PostgreSQL: passed" in done.stdout
+
+
+def test_the_ordinary_tests_look_for_no_program_and_the_extended_ones_are_all_others(equipped):
+    assert equipped.run("run_tests.sh", "ordinary").returncode == 0
+    assert [equipped.calls(script) for script in ("chromium.sh", "nginx.sh", "postgres.sh")] == [[], [], []]
+
+    equipped.run("run_tests.sh", "extended")
+
+    ordinary, extended = (call.rpartition(" -m ")[2] for call in equipped.calls("python"))
+    assert ordinary == f"not {extended}"
+
+
+@pytest.mark.parametrize("creator", ["uv", "python3"])
+def test_only_an_interrupted_first_install_starts_again(machine, creator):
+    install = 'case "$*" in *"pip install"*) exit "${STATUS:-0}"; esac'
+    machine.stub("python", install)
+    machine.stub(f"bin/{creator}", f'{install}\ncase "$*" in *--clear*) cp python .venv/bin/python; esac')
+
+    def environments_after(**environment):
+        machine.run("install.sh", "requirements.txt", **environment)
+        return sum("--clear" in call for call in machine.calls(creator))
+
+    assert [environments_after(STATUS=status) for status in ("130", "0", "130", "0")] == [1, 2, 2, 2]
+
+
+@pytest.mark.parametrize(
+    ("system", "status", "advice"), [("MINGW64_NT x86_64", 1, "WSL"), ("Darwin x86_64", 0, "Rust")]
+)
+def test_the_install_says_what_other_systems_need(machine, system, status, advice):
+    machine.stub("bin/uname", f"echo {system}")
+    machine.stub("bin/uv")
+
+    done = machine.run("install.sh", "requirements.txt")
+
+    assert (done.returncode, advice in done.stderr) == (status, True)
 
 
 def test_coverage_measures_every_package():

@@ -36,7 +36,7 @@ def finish_elsewhere(file: Path, written: set[str], *, administrator: dict[str, 
 
 def finish(told: dict[str, Any], say: Callable[[str], Any]) -> None:
     """Each part may be done again. Raises CommandError."""
-    say(_("Preparing the database. This takes a minute or two."))
+    say(_("Preparing the database."))
     try:
         # What it stores must not depend on the operator's language.
         with override(settings.LANGUAGE_CODE), progress():

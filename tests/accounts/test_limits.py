@@ -7,22 +7,17 @@ import sys
 
 import pytest
 import time_machine
-from django.contrib.messages import get_messages
 from django.test import Client
 from django.urls import reverse
 
 from accounts import waits, words
 from tests import build
 from tests.accounts.codes import code_sent_to, letters_to
+from tests.responses import queued_messages
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long test password"
 NOON = dt.datetime(2026, 9, 21, 12, 0, tzinfo=dt.UTC)
-
-
-@pytest.fixture
-def person():
-    return build.user(email="person@example.org", mobile="09120000001")
 
 
 @pytest.fixture
@@ -33,10 +28,6 @@ def clock():
 
 def sign_in(client, name="person@example.org", password=PASSWORD, **extra):
     return client.post(reverse("account_login"), {"login": name, "password": password}, **extra)
-
-
-def said(response):
-    return [str(message) for message in get_messages(response.wsgi_request)]
 
 
 def test_wrong_passwords_of_a_whole_class_shut_nobody_out(person):
@@ -123,11 +114,11 @@ def test_a_refusal_says_how_long_it_really_is(client, clock):
     clock.shift(dt.timedelta(seconds=5))
 
     again = client.post(asked.url, {"action": "resend"})
-    assert said(again) == ["تعداد تلاش‌ها بیش از اندازه بود. ۲۵ ثانیه دیگر دوباره امتحان کنید."]
+    assert queued_messages(again) == ["تعداد تلاش‌ها بیش از اندازه بود. ۲۵ ثانیه دیگر دوباره امتحان کنید."]
 
     wrong = "000000" if code_sent_to("+989123456789") != "000000" else "111111"
     last = [client.post(asked.url, {"code": wrong}) for _try in range(3)][-1]
-    assert said(last)[-1] == waits.too_many(0)
+    assert queued_messages(last)[-1] == waits.too_many(0)
 
 
 def test_the_page_of_a_refusal_says_it_too(settings, clock):
@@ -159,7 +150,7 @@ def test_who_comes_in_by_a_code_on_the_way_to_their_address_is_not_told_that_it_
 
     arrived = client.post(asked.url, {"code": code_sent_to(person.email), "next": wanted})
 
-    assert (arrived.url, said(arrived), "known_browser" in arrived.cookies) == (wanted, [], True)
+    assert (arrived.url, queued_messages(arrived), "known_browser" in arrived.cookies) == (wanted, [], True)
 
 
 def test_a_second_code_by_sms_within_half_a_minute_is_refused_with_its_wait(client):

@@ -26,11 +26,6 @@ def sign_in(client, name="person@example.org", password=PASSWORD, next_page="", 
     return client.post(reverse("account_login"), {"login": name, "password": password, "next": next_page}, **extra)
 
 
-@pytest.fixture
-def person():
-    return build.user(email="person@example.org", mobile="09120000001")
-
-
 # Where it leads -----------------------------------------------------------
 
 

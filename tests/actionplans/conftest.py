@@ -17,3 +17,8 @@ def running(shared):
 def plan(db, running):
     """The one approved plan of the running year 1403."""
     return ActionPlan.objects.get(pk=running.pk)
+
+
+@pytest.fixture
+def activity(plan):
+    return plan.activities.get()

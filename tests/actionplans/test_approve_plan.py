@@ -4,8 +4,6 @@ import datetime as dt
 from decimal import Decimal
 
 import pytest
-from django.core.exceptions import ValidationError
-from django.utils.translation import override
 
 from actionplans import services
 from actionplans.models import ActionPlan, Activity, Baseline, PlanProposal
@@ -13,21 +11,10 @@ from council.models import ProgramYear
 from filing.models import StateChange
 from tests import build
 from tests.actionplans import build_plans
+from tests.refusals import refusal_messages
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 APPROVE, AMEND, STOP = PlanProposal.Act.APPROVE, PlanProposal.Act.AMEND, PlanProposal.Act.STOP
-
-
-def refusal(function, *args, **kwargs):
-    with pytest.raises(ValidationError) as caught:
-        function(*args, **kwargs)
-    return caught.value.messages
-
-
-@pytest.fixture(autouse=True)
-def english():
-    with override("en"):
-        yield
 
 
 def test_a_proposed_plan_stands_in_the_book(facilitator):
@@ -79,7 +66,7 @@ def test_activity_weights_that_miss_100_are_refused_with_their_sum(facilitator, 
         build.activity(plan, weight=Decimal(weight))
     decision = build_plans.proposed_decision(year)
 
-    messages = refusal(services.propose_plans, decision=decision, plans=[plan], by=facilitator)
+    messages = refusal_messages(services.propose_plans, decision=decision, plans=[plan], by=facilitator)
 
     assert messages == [f"The activity weights for 1. آزمون add up to {shown}. They must add up to 100."]
     assert PlanProposal.objects.count() == 0
@@ -93,7 +80,7 @@ def test_weights_changed_after_the_proposal_are_checked_again_at_adoption(facili
     Activity.objects.update(weight=Decimal("99.99"))
     build_plans.adopt(decision)
 
-    messages = refusal(services.approve_plan, proposal=proposal, by=facilitator)
+    messages = refusal_messages(services.approve_plan, proposal=proposal, by=facilitator)
 
     assert messages == [f"The activity weights for {plan} add up to 99.99. They must add up to 100."]
     assert Baseline.objects.count() == 0
@@ -104,7 +91,7 @@ def test_a_plan_without_activities_is_not_proposed(facilitator):
     plan = build.plan(1, year=year)
     decision = build_plans.proposed_decision(year)
 
-    messages = refusal(services.propose_plans, decision=decision, plans=[plan], by=facilitator)
+    messages = refusal_messages(services.propose_plans, decision=decision, plans=[plan], by=facilitator)
 
     assert messages == [f"{plan} has no activities. Add them first."]
 
@@ -114,7 +101,9 @@ def test_a_plan_is_approved_by_an_adopted_decision_only(facilitator):
     decision = build_plans.proposed_decision(year)
     [proposal] = services.propose_plans(decision=decision, plans=[build_plans.draft(year, "100")], by=facilitator)
 
-    assert refusal(services.approve_plan, proposal=proposal, by=facilitator) == ["The decision has not been adopted."]
+    assert refusal_messages(services.approve_plan, proposal=proposal, by=facilitator) == [
+        "The decision has not been adopted."
+    ]
     assert ActionPlan.objects.get().state == ActionPlan.State.PROPOSED
 
 
@@ -126,7 +115,7 @@ def test_of_two_decisions_only_the_first_approves(facilitator):
     PlanProposal.objects.create(decision=second, plan=plan)
     services.run_plan_proposals(build_plans.adopt(first), facilitator)
 
-    messages = refusal(services.run_plan_proposals, build_plans.adopt(second), facilitator)
+    messages = refusal_messages(services.run_plan_proposals, build_plans.adopt(second), facilitator)
 
     plan.refresh_from_db()
     assert messages == [f"{plan} has already been approved by another decision."]
@@ -137,7 +126,7 @@ def test_only_an_open_decision_takes_plans(facilitator):
     year = build_plans.planning_year()
     decision = build_plans.adopt(build_plans.proposed_decision(year))
 
-    messages = refusal(
+    messages = refusal_messages(
         services.propose_plans, decision=decision, plans=[build_plans.draft(year, "100")], by=facilitator
     )
 
@@ -150,7 +139,7 @@ def test_a_plan_waits_for_one_decision_at_a_time(facilitator):
     first, second = (build_plans.proposed_decision(year) for _meeting in range(2))
     services.propose_plans(decision=first, plans=[plan], by=facilitator)
 
-    messages = refusal(services.propose_plans, decision=second, plans=[plan], by=facilitator)
+    messages = refusal_messages(services.propose_plans, decision=second, plans=[plan], by=facilitator)
 
     assert messages == [f"{plan} is already awaiting another decision."]
 
@@ -170,7 +159,7 @@ def test_an_adopted_proposal_is_not_withdrawn(facilitator):
     year = build_plans.planning_year()
     build_plans.approved(year, "100", by=facilitator)
 
-    messages = refusal(services.withdraw_proposal, proposal=PlanProposal.objects.get(), by=facilitator)
+    messages = refusal_messages(services.withdraw_proposal, proposal=PlanProposal.objects.get(), by=facilitator)
 
     assert messages == ["The decision has been adopted and can be changed only by a later decision."]
 
@@ -182,7 +171,7 @@ def test_in_a_running_year_an_addition_needs_weights_that_still_sum_to_100(facil
     new = build_plans.draft(year, "10")
     later = dt.date(2024, 10, 22)
 
-    messages = refusal(build_plans.decide, year, (new, APPROVE, {}), day=later, by=facilitator)
+    messages = refusal_messages(build_plans.decide, year, (new, APPROVE, {}), day=later, by=facilitator)
     assert messages == [
         "From 22 October 2024, the weights of the approved plans add up to 110.00. They must add up to 100."
     ]

@@ -16,6 +16,7 @@ from persian.jalali import to_gregorian
 from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.build_desk import entries, row, save
+from tests.refusals import refusal_messages
 
 pytestmark = pytest.mark.django_db
 CLOSE = "/en/admin/actionplans/actionplan/year/1403/close/"
@@ -37,12 +38,6 @@ def built(shared_cast):
 def plan(db, built):
     """A running plan with activities that are: untouched, reported, returned, done."""
     return ActionPlan.objects.get(pk=built.pk)
-
-
-def refusal(function, **kwargs):
-    with pytest.raises(ValidationError) as caught:
-        function(**kwargs)
-    return caught.value.messages
 
 
 def after_year(plan):
@@ -89,7 +84,7 @@ def test_what_the_next_year_has_taken_along_is_not_asked_about(client, facilitat
     assert [kind.rows[0][0] for kind in context["kinds"] if "later year" in kind.title] == [
         f"{plan} › {untouched}, in 1404"
     ]
-    [said] = refusal(services.close_year, year=plan.year, by=facilitator, ending=[untouched])
+    [said] = refusal_messages(services.close_year, year=plan.year, by=facilitator, ending=[untouched])
     assert said.endswith("has already been continued in a later year.")
 
 
@@ -127,7 +122,7 @@ def test_a_year_is_not_closed_while_the_council_has_something_of_it_to_decide(fa
     decision = build_plans.proposed_decision(plan.year)
     services.propose_plans(decision=decision, plans=[plan], act="stop", by=facilitator)
 
-    [message] = refusal(services.close_year, year=plan.year, by=facilitator)
+    [message] = refusal_messages(services.close_year, year=plan.year, by=facilitator)
 
     assert (
         message == "شورا هنوز باید درباره چیزی از این سال تصمیم بگیرد. تصمیم شورا را ثبت کنید یا پیشنهاد را پس بگیرید."
@@ -161,7 +156,7 @@ def test_work_that_a_later_year_took_along_or_that_ends_leaves_the_desk(facilita
     build.activity(next_plan, continues=first)
 
     assert list(Activity.objects.to_take_along()) == [third]
-    assert refusal(services.decide_leftover, activity=first, after="ends", by=facilitator) == [
+    assert refusal_messages(services.decide_leftover, activity=first, after="ends", by=facilitator) == [
         f"{first} در سال بعد ادامه یافته است."
     ]
     services.decide_leftover(activity=third, after="ends", by=facilitator)
@@ -176,7 +171,9 @@ def test_a_returned_report_is_corrected_after_the_closing_and_no_other_is_writte
     save(client, row(first, "5"), row(third, "70", seen=third.entries.get().pk))
 
     assert (entries(first), entries(third)) == ([], [Decimal(60), Decimal(70)])
-    [message] = refusal(services.record_entry, activity=first, as_of=dt.date(2024, 9, 21), percent=5, by=facilitator)
+    [message] = refusal_messages(
+        services.record_entry, activity=first, as_of=dt.date(2024, 9, 21), percent=5, by=facilitator
+    )
     assert "۱۴۰۳" in message
 
 
@@ -200,7 +197,9 @@ def test_money_that_nobody_will_pay_leaves_the_desk_with_a_reason(client, facili
     assert not Funding.objects.unpaid().exists()
     assert (
         "منحل"
-        in refusal(services.record_payment, funding=funding, amount=1, paid_on=dt.date(2024, 9, 1), by=facilitator)[0]
+        in refusal_messages(
+            services.record_payment, funding=funding, amount=1, paid_on=dt.date(2024, 9, 1), by=facilitator
+        )[0]
     )
     client.post(end, {"why": "اشتباه بود"})
 
@@ -210,7 +209,7 @@ def test_money_that_nobody_will_pay_leaves_the_desk_with_a_reason(client, facili
 
 
 def test_a_year_with_reports_is_not_put_back_before_its_start(facilitator, plan):
-    [message] = refusal(services.take_back_step, year=plan.year, by=facilitator, why="اشتباه")
+    [message] = refusal_messages(services.take_back_step, year=plan.year, by=facilitator, why="اشتباه")
 
     plan.year.refresh_from_db()
     assert plan.year.state == "running"
@@ -225,7 +224,7 @@ def test_a_room_above_says_what_rests_on_the_closing(monkeypatch, facilitator, p
 
     monkeypatch.setattr(year_guards, "_guards", [guard])
 
-    assert refusal(services.take_back_step, year=plan.year, by=facilitator, why="x") == ["1403 is published"]
+    assert refusal_messages(services.take_back_step, year=plan.year, by=facilitator, why="x") == ["1403 is published"]
 
 
 def test_from_the_first_day_after_it_the_first_page_leads_to_the_closing(client, facilitator, supervisor, plan):

@@ -16,11 +16,6 @@ pytestmark = pytest.mark.django_db
 SHAHRIVAR = dt.date(2024, 9, 21)
 
 
-@pytest.fixture
-def activity(plan):
-    return plan.activities.get()
-
-
 def test_a_fall_without_a_reason_is_refused_in_admin(client, facilitator, activity):
     build.entry(activity, percent=Decimal(60))
     client.force_login(facilitator)

@@ -5,7 +5,6 @@ import datetime as dt
 import pytest
 from django.contrib.auth.models import AnonymousUser
 from django.core.exceptions import ValidationError
-from django.utils import translation
 
 from actionplans import services
 from actionplans.models import Funding
@@ -18,13 +17,7 @@ from tests import build
 from tests.actionplans import build_money, build_plans
 from tests.council.build_council import stays_proposed
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def english():
-    with translation.override("en"):
-        yield
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 
 
 def refusal(act, **arguments):

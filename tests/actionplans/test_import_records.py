@@ -17,12 +17,6 @@ READINGS = "admin:actionplans_indicatorreading_import"
 
 
 @pytest.fixture
-def desk(client, facilitator):
-    client.force_login(facilitator)
-    return client
-
-
-@pytest.fixture
 def funding():
     plan = build_money.approved_plan(title="بازار مشترک")
     return build_money.approved_funding(10_000_000, plan=plan, institution=build.institution("fanni", "فنی و حرفه‌ای"))

@@ -22,12 +22,6 @@ PAYMENTS = "admin:actionplans_funding_payments"
 
 
 @pytest.fixture
-def desk(client, facilitator):
-    client.force_login(facilitator)
-    return client
-
-
-@pytest.fixture
 def funding():
     """One million rials, approved on 26 Ordibehesht of 1403."""
     return build_money.approved_funding(1_000_000, institution=build.institution(name="اداره نمونه"))

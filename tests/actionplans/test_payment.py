@@ -7,7 +7,6 @@ import time_machine
 from django.contrib.auth.models import AnonymousUser
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.utils import translation
 
 from actionplans import services
 from actionplans.models import Funding, Payment, PaymentReversal
@@ -16,13 +15,7 @@ from tests import build
 from tests.actionplans import build_money
 from tests.actionplans.build_money import DAY
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def english():
-    with translation.override("en"):
-        yield
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 
 
 def pay(funding, amount, by, paid_on=DAY, **fields):

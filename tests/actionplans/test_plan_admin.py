@@ -22,12 +22,6 @@ def new_row(index=0, **fields):
 
 
 @pytest.fixture
-def desk(client, facilitator):
-    client.force_login(facilitator)
-    return client
-
-
-@pytest.fixture
 def draft():
     return build.plan(1, year=build_plans.planning_year(), weight=Decimal("10"))
 

@@ -18,12 +18,6 @@ PLANNING, SHEET = "admin:actionplans_planning", "admin:actionplans_sheet"
 
 
 @pytest.fixture
-def desk(client, facilitator):
-    client.force_login(facilitator)
-    return client
-
-
-@pytest.fixture
 def running(facilitator):
     """Plan 1 of the running year 1403, with two activities of which the first is complete."""
     plan = build_plans.running_plan(by=facilitator, activities=2)

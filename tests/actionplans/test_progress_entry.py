@@ -6,9 +6,7 @@ from decimal import Decimal
 import pytest
 import time_machine
 from django.contrib.auth.models import AnonymousUser
-from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.utils.translation import override
 
 from actionplans import services
 from actionplans.models import Evidence, IndicatorReading, PlanProposal, ProgressEntry
@@ -16,26 +14,10 @@ from council.models import ProgramYear
 from filing.models import StateChange, StoredFile
 from tests import build
 from tests.actionplans import build_plans
+from tests.refusals import refusal_by_field
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 SHAHRIVAR = dt.date(2024, 9, 21)
-
-
-@pytest.fixture(autouse=True)
-def english():
-    with override("en"):
-        yield
-
-
-@pytest.fixture
-def activity(plan):
-    return plan.activities.get()
-
-
-def refusal(function, *args, **kwargs):
-    with pytest.raises(ValidationError) as caught:
-        function(*args, **kwargs)
-    return caught.value.message_dict
 
 
 def record(activity, by, percent="60", as_of=SHAHRIVAR, **fields):
@@ -61,7 +43,7 @@ def test_an_entry_is_kept_with_its_evidence_and_stands_in_the_book(activity, fac
 
 
 def test_a_forbidden_file_refuses_the_whole_entry_and_names_the_file(activity, facilitator):
-    errors = refusal(record, activity, facilitator, files=[SimpleUploadedFile("x.exe", b"MZ")])
+    errors = refusal_by_field(record, activity, facilitator, files=[SimpleUploadedFile("x.exe", b"MZ")])
 
     assert list(errors) == ["files"]
     assert errors["files"][0].startswith("x.exe: This file type is not accepted.")
@@ -79,13 +61,13 @@ def test_a_stored_file_may_be_evidence_too(activity, facilitator):
 
 @pytest.mark.parametrize("percent", ["101", "100.01", "-0.01"])
 def test_progress_lies_between_0_and_100(activity, facilitator, percent):
-    assert next(iter(refusal(record, activity, facilitator, percent=percent))) == "percent"
+    assert next(iter(refusal_by_field(record, activity, facilitator, percent=percent))) == "percent"
     assert ProgressEntry.objects.count() == 0
 
 
 def test_an_entry_dated_tomorrow_is_refused(activity, facilitator):
     with time_machine.travel("2024-09-20T23:59+03:30", tick=False):
-        errors = refusal(record, activity, facilitator)
+        errors = refusal_by_field(record, activity, facilitator)
     with time_machine.travel("2024-09-21T00:01+03:30", tick=False):
         record(activity, facilitator)
 
@@ -95,7 +77,7 @@ def test_an_entry_dated_tomorrow_is_refused(activity, facilitator):
 
 @pytest.mark.parametrize("day", ["2024-03-19", "2025-03-21"])
 def test_an_entry_outside_the_year_is_refused(activity, facilitator, day):
-    errors = refusal(record, activity, facilitator, as_of=dt.date.fromisoformat(day))
+    errors = refusal_by_field(record, activity, facilitator, as_of=dt.date.fromisoformat(day))
 
     assert errors == {"as_of": ["The date is outside programme year 1403."]}
 
@@ -109,7 +91,7 @@ def test_the_first_and_the_last_day_of_the_year_are_inside(activity, facilitator
 def test_progress_is_recorded_while_the_year_runs(activity, facilitator, state):
     ProgramYear.objects.update(state=state)
 
-    errors = refusal(record, activity, facilitator)
+    errors = refusal_by_field(record, activity, facilitator)
 
     assert errors == {
         "__all__": [f"Progress can be recorded only while the year is in progress. The year 1403 is {state}."]
@@ -119,7 +101,7 @@ def test_progress_is_recorded_while_the_year_runs(activity, facilitator, state):
 def test_a_draft_has_no_progress(plan, facilitator):
     draft = build_plans.draft(plan.year, "5")
 
-    errors = refusal(record, draft.activities.get(), facilitator)
+    errors = refusal_by_field(record, draft.activities.get(), facilitator)
 
     assert errors == {"__all__": ["This plan is a draft. Progress can be recorded only for approved plans."]}
 
@@ -130,7 +112,7 @@ def test_a_dropped_activity_has_no_progress_from_then_on(plan, facilitator):
     day = dt.date(2024, 10, 22)
     build_plans.decide(plan.year, (plan, PlanProposal.Act.AMEND, {"activities": [new]}), day=day, by=facilitator)
 
-    errors = refusal(record, old, facilitator, as_of=day)
+    errors = refusal_by_field(record, old, facilitator, as_of=day)
 
     assert errors == {"__all__": ["The activity is not in the version of the plan approved for this date."]}
     assert record(old, facilitator, as_of=dt.date(2024, 10, 21)).pk
@@ -139,7 +121,7 @@ def test_a_dropped_activity_has_no_progress_from_then_on(plan, facilitator):
 def test_a_stopped_plan_has_no_progress_after_its_last_day(plan, activity, facilitator):
     build_plans.decide(plan.year, (plan, PlanProposal.Act.STOP, {}), day=SHAHRIVAR, by=facilitator)
 
-    errors = refusal(record, activity, facilitator, as_of=SHAHRIVAR + dt.timedelta(days=1))
+    errors = refusal_by_field(record, activity, facilitator, as_of=SHAHRIVAR + dt.timedelta(days=1))
 
     assert errors == {"as_of": ["The plan was stopped on 21 September 2024."]}
     assert record(activity, facilitator).pk
@@ -154,10 +136,10 @@ def test_a_fall_against_either_neighbour_needs_a_reason(activity, facilitator, p
     build.entry(activity, percent=Decimal(80), as_of=dt.date(2024, 9, 24))
     as_of = dt.date.fromisoformat(day)
 
-    errors = refusal(record, activity, facilitator, percent=percent, as_of=as_of)
+    errors = refusal_by_field(record, activity, facilitator, percent=percent, as_of=as_of)
 
     assert errors == {"fall_reason": ["Explain why progress has decreased."]}
-    assert refusal(record, activity, facilitator, percent=percent, as_of=as_of, fall_reason="  ") == errors
+    assert refusal_by_field(record, activity, facilitator, percent=percent, as_of=as_of, fall_reason="  ") == errors
     assert record(activity, facilitator, percent=percent, as_of=as_of, fall_reason="خرابی").pk
 
 
@@ -169,7 +151,7 @@ def test_an_entry_that_stands_is_held_against_the_others_and_not_against_itself(
     entry.full_clean()
     entry.percent = Decimal(40)
 
-    assert refusal(entry.full_clean) == {"fall_reason": ["Explain why progress has decreased."]}
+    assert refusal_by_field(entry.full_clean) == {"fall_reason": ["Explain why progress has decreased."]}
 
 
 def test_a_returned_entry_is_no_neighbour(activity, facilitator):
@@ -181,7 +163,7 @@ def test_a_returned_entry_is_no_neighbour(activity, facilitator):
 def test_a_locked_month_takes_no_entry_until_it_is_opened(plan, activity, facilitator, staff):
     services.lock_month(year=plan.year, month=6, by=facilitator)
 
-    assert refusal(record, activity, facilitator) == {
+    assert refusal_by_field(record, activity, facilitator) == {
         "as_of": [
             "This month is closed. Choose a date in an open month, or ask for it to be reopened, giving a reason."
         ]

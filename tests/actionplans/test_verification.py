@@ -5,21 +5,14 @@ from decimal import Decimal
 
 import pytest
 import time_machine
-from django.core.exceptions import ValidationError
-from django.utils.translation import override
 
 from actionplans import services
 from actionplans.models import MonthLock, Verification
 from filing.models import StateChange
 from tests import build
+from tests.refusals import refusal_by_field, refusal_messages
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def english():
-    with override("en"):
-        yield
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 
 
 @pytest.fixture
@@ -34,12 +27,6 @@ def reading(plan, facilitator):
     )
 
 
-def refusal(function, *args, **kwargs):
-    with pytest.raises(ValidationError) as caught:
-        function(*args, **kwargs)
-    return caught.value.message_dict
-
-
 def test_an_entry_is_verified_with_its_own_percent(entry, supervisor):
     services.verify_entry(entry=entry, by=supervisor)
 
@@ -50,7 +37,7 @@ def test_an_entry_is_verified_with_its_own_percent(entry, supervisor):
 
 
 def test_another_percent_needs_a_reason(entry, supervisor):
-    errors = refusal(services.verify_entry, entry=entry, by=supervisor, percent=Decimal(55))
+    errors = refusal_by_field(services.verify_entry, entry=entry, by=supervisor, percent=Decimal(55))
     services.verify_entry(entry=entry, by=supervisor, percent=Decimal(55), reason="بازدید")
 
     assert errors == {"reason": ["Explain why the verified figure differs from the reported one."]}
@@ -59,7 +46,7 @@ def test_another_percent_needs_a_reason(entry, supervisor):
 
 @pytest.mark.parametrize("percent", ["100.01", "-1"])
 def test_a_verified_percent_lies_between_0_and_100(entry, supervisor, percent):
-    refusal(services.verify_entry, entry=entry, by=supervisor, percent=Decimal(percent), reason="بازدید")
+    refusal_by_field(services.verify_entry, entry=entry, by=supervisor, percent=Decimal(percent), reason="بازدید")
 
     assert Verification.objects.count() == 0
 
@@ -67,14 +54,14 @@ def test_a_verified_percent_lies_between_0_and_100(entry, supervisor, percent):
 def test_nobody_verifies_or_returns_their_own_entry(entry, facilitator):
     own = {"__all__": ["You recorded this, so someone else must verify it."]}
 
-    assert refusal(services.verify_entry, entry=entry, by=facilitator) == own
-    assert refusal(services.return_entry, entry=entry, by=facilitator, reason="بی‌سند") == own
+    assert refusal_by_field(services.verify_entry, entry=entry, by=facilitator) == own
+    assert refusal_by_field(services.return_entry, entry=entry, by=facilitator, reason="بی‌سند") == own
     assert Verification.objects.count() == 0
 
 
 @pytest.mark.parametrize("reason", ["", "   "])
 def test_a_return_needs_a_reason(entry, supervisor, reason):
-    refusal(services.return_entry, entry=entry, by=supervisor, reason=reason)
+    refusal_by_field(services.return_entry, entry=entry, by=supervisor, reason=reason)
 
     assert Verification.objects.count() == 0
 
@@ -91,7 +78,7 @@ def test_every_verdict_stays_and_the_newest_holds(entry, supervisor):
 
 
 def test_a_reading_is_verified_with_its_own_or_another_value(reading, supervisor):
-    errors = refusal(services.verify_reading, reading=reading, by=supervisor, value=Decimal(11))
+    errors = refusal_by_field(services.verify_reading, reading=reading, by=supervisor, value=Decimal(11))
     services.verify_reading(reading=reading, by=supervisor)
     services.verify_reading(reading=reading, by=supervisor, value=Decimal(11), reason="شمارش دوباره")
 
@@ -100,8 +87,8 @@ def test_a_reading_is_verified_with_its_own_or_another_value(reading, supervisor
 
 
 def test_nobody_verifies_or_returns_their_own_reading(reading, facilitator, supervisor):
-    refusal(services.verify_reading, reading=reading, by=facilitator)
-    refusal(services.return_reading, reading=reading, by=facilitator, reason="نادرست")
+    refusal_by_field(services.verify_reading, reading=reading, by=facilitator)
+    refusal_by_field(services.return_reading, reading=reading, by=facilitator, reason="نادرست")
     services.return_reading(reading=reading, by=supervisor, reason="نادرست")
 
     assert [row.by for row in Verification.objects.all()] == [supervisor]
@@ -134,12 +121,6 @@ def test_a_month_is_opened_again_with_a_reason_only(plan, facilitator, staff):
 
 @pytest.mark.parametrize("month", [0, 13])
 def test_a_year_has_twelve_months(plan, facilitator, month):
-    refusal(services.lock_month, year=plan.year, month=month, by=facilitator)
+    refusal_by_field(services.lock_month, year=plan.year, month=month, by=facilitator)
 
     assert MonthLock.objects.count() == 0
-
-
-def refusal_messages(function, **kwargs):
-    with pytest.raises(ValidationError) as caught:
-        function(**kwargs)
-    return caught.value.messages

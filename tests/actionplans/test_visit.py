@@ -8,7 +8,6 @@ import time_machine
 from django.contrib.auth.models import AnonymousUser
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.utils import translation
 
 from actionplans import services
 from actionplans.models import IndicatorReading, SupervisionVisit, Verification
@@ -17,14 +16,8 @@ from filing.models import StateChange
 from tests import build
 from tests.actionplans import build_money
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 DAY = build_money.DAY
-
-
-@pytest.fixture(autouse=True)
-def english():
-    with translation.override("en"):
-        yield
 
 
 @pytest.fixture

@@ -19,12 +19,6 @@ TIR_31 = dt.date(2024, 7, 21)
 
 
 @pytest.fixture
-def desk(client, supervisor):
-    client.force_login(supervisor)
-    return client
-
-
-@pytest.fixture
 def plan():
     return approved_plan()[0]
 
@@ -34,10 +28,10 @@ def send(client, *plans, key="one", **fields):
     return client.post(reverse(RECORD), data | {"findings": "کارگاه برپا بود.", "findings_en": ""} | fields)
 
 
-def test_a_visit_is_recorded_with_its_file_and_leads_to_the_verify_desk(desk, plan, supervisor):
+def test_a_visit_is_recorded_with_its_file_and_leads_to_the_verify_desk(supervisor_client, plan, supervisor):
     file = SimpleUploadedFile("گزارش بازدید.txt", "دیده شد".encode())
 
-    response = send(desk, plan, file=file, is_file_public="on")
+    response = send(supervisor_client, plan, file=file, is_file_public="on")
 
     made = SupervisionVisit.objects.get()
     facts = (made.visited_on, list(made.plans.all()), made.findings, made.file.name, made.is_file_public, made.by)
@@ -45,10 +39,10 @@ def test_a_visit_is_recorded_with_its_file_and_leads_to_the_verify_desk(desk, pl
     assert response.url == f"{address(VERIFY)}?year=1403&visit={made.pk}"
 
 
-def test_the_same_visit_sent_twice_is_recorded_once(desk, plan):
-    send(desk, plan)
-    assert send(desk, plan).url == reverse(LIST)
-    send(desk, plan, key="two")
+def test_the_same_visit_sent_twice_is_recorded_once(supervisor_client, plan):
+    send(supervisor_client, plan)
+    assert send(supervisor_client, plan).url == reverse(LIST)
+    send(supervisor_client, plan, key="two")
 
     assert SupervisionVisit.objects.count() == 2
 
@@ -64,29 +58,29 @@ def test_the_same_visit_sent_twice_is_recorded_once(desk, plan):
         ({"file": SimpleUploadedFile("a.exe", b"MZ")}, ["file"]),
     ],
 )
-def test_a_refused_visit_says_where_and_keeps_what_was_typed(desk, plan, fields, errors):
-    response = send(desk, plan, **({"findings": "متن بلند یافته‌ها"} | fields))
+def test_a_refused_visit_says_where_and_keeps_what_was_typed(supervisor_client, plan, fields, errors):
+    response = send(supervisor_client, plan, **({"findings": "متن بلند یافته‌ها"} | fields))
 
     assert list(response.context["form"].errors) == errors
     assert fields.get("findings") or "متن بلند یافته‌ها" in response.content.decode()
     assert not SupervisionVisit.objects.exists()
 
 
-def test_drafts_and_plans_of_other_years_are_not_offered(desk, plan):
+def test_drafts_and_plans_of_other_years_are_not_offered(supervisor_client, plan):
     build.plan()
     other = build.plan(year=build.year(1404))
     build.approve(other)
 
-    form = desk.get(f"{reverse(RECORD)}?year=1403").context["form"]
+    form = supervisor_client.get(f"{reverse(RECORD)}?year=1403").context["form"]
 
     assert list(form.fields["plans"].queryset) == [plan]
 
 
-def test_a_year_that_does_not_run_takes_no_visit(desk, plan):
+def test_a_year_that_does_not_run_takes_no_visit(supervisor_client, plan):
     plan.year.state = "closed"
     plan.year.save(update_fields=["state"])
 
-    assert send(desk, plan).context["form"] is None
+    assert send(supervisor_client, plan).context["form"] is None
     assert not SupervisionVisit.objects.exists()
 
 
@@ -103,32 +97,32 @@ def test_the_list_shows_visits_with_what_was_seen(client, council_member, plan, 
     assert client.get(reverse("admin:actionplans_supervisionvisit_add")).status_code == 403
 
 
-def test_the_chosen_visit_goes_through_the_review_into_every_verdict(desk, plan):
+def test_the_chosen_visit_goes_through_the_review_into_every_verdict(supervisor_client, plan):
     made, entry = build.visit([plan]), waiting(plan.activities.get())
-    assert desk.get(f"{address(VERIFY)}?visit={made.pk}").context["visit"] == made
+    assert supervisor_client.get(f"{address(VERIFY)}?visit={made.pk}").context["visit"] == made
 
-    review = decide(desk, (f"e{entry.pk}", "v"), visit=made.pk)
+    review = decide(supervisor_client, (f"e{entry.pk}", "v"), visit=made.pk)
     carried = dict(review.context["carried"])
-    confirm(desk, (f"e{entry.pk}", "v"), visit=carried["visit"])
+    confirm(supervisor_client, (f"e{entry.pk}", "v"), visit=carried["visit"])
 
     assert "بازدید ۳۱ تیر ۱۴۰۳" in review.content.decode()
     assert Verification.objects.get().visit == made
 
 
-def test_a_return_at_a_visit_carries_it_too(desk, plan):
+def test_a_return_at_a_visit_carries_it_too(supervisor_client, plan):
     made, entry = build.visit([plan]), waiting(plan.activities.get())
 
-    confirm(desk, (f"e{entry.pk}", "r", "", "سندی نبود."), visit=made.pk)
+    confirm(supervisor_client, (f"e{entry.pk}", "r", "", "سندی نبود."), visit=made.pk)
 
     assert Verification.objects.get().visit == made
 
 
-def test_a_visit_that_did_not_see_the_plan_is_refused_before_the_review(desk, plan):
+def test_a_visit_that_did_not_see_the_plan_is_refused_before_the_review(supervisor_client, plan):
     other, _activities = approved_plan()
     wrong, entry = build.visit([other]), waiting(plan.activities.get())
 
     for act in (decide, confirm):
-        response = act(desk, (f"e{entry.pk}", "v"), visit=wrong.pk)
+        response = act(supervisor_client, (f"e{entry.pk}", "v"), visit=wrong.pk)
         [item] = response.context["failed"]
         assert [str(error) for error in item.other_errors] == [
             f"در بازدید ۳۱ تیر ۱۴۰۳، «{plan}» دیده نشده است. بازدید دیگری برگزینید یا هیچ‌کدام را."
@@ -136,15 +130,15 @@ def test_a_visit_that_did_not_see_the_plan_is_refused_before_the_review(desk, pl
     assert not Verification.objects.exists()
 
 
-def test_only_visits_of_the_year_that_were_made_can_be_chosen(desk, plan):
+def test_only_visits_of_the_year_that_were_made_can_be_chosen(supervisor_client, plan):
     with time_machine.travel("2024-09-21T12:00+03:30", tick=False):
         made = build.visit([plan])
         build.visit([plan], visited_on=dt.date(2024, 9, 22))
         build.visit([plan], year=build.year(1404))
         entry = waiting(plan.activities.get())
-        desk.get(address(VERIFY))
+        supervisor_client.get(address(VERIFY))
 
-        assert desk.get(f"{address(VERIFY)}?year=1403").context["visits"] == [made]
-        confirm(desk, (f"e{entry.pk}", "v"), visit="rubbish")
+        assert supervisor_client.get(f"{address(VERIFY)}?year=1403").context["visits"] == [made]
+        confirm(supervisor_client, (f"e{entry.pk}", "v"), visit="rubbish")
 
     assert Verification.objects.get().visit is None

@@ -20,12 +20,6 @@ def act(client, year, name):
     return [str(message) for message in response.context["messages"]]
 
 
-@pytest.fixture
-def desk(client, facilitator):
-    client.force_login(facilitator)
-    return client
-
-
 def test_the_year_is_refused_at_99_50_and_approved_at_100(desk, facilitator):
     year = build_plans.planning_year()
     first, second = build_plans.approved(year, "60", "39.5", by=facilitator)

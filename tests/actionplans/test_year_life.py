@@ -5,9 +5,7 @@ from decimal import Decimal
 
 import pytest
 import time_machine
-from django.core.exceptions import ValidationError
 from django.urls import reverse
-from django.utils.translation import override
 
 from actionplans import services
 from actionplans.models import ActionPlan, Baseline, PlanProposal
@@ -15,23 +13,12 @@ from council.models import ProgramYear
 from filing.models import StateChange
 from tests import build
 from tests.actionplans import build_plans
+from tests.refusals import refusal_messages
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 APPROVE, AMEND, STOP = PlanProposal.Act.APPROVE, PlanProposal.Act.AMEND, PlanProposal.Act.STOP
 MEHR = dt.date(2024, 10, 22)
 DEY = dt.date(2025, 1, 5)
-
-
-@pytest.fixture(autouse=True)
-def english():
-    with override("en"):
-        yield
-
-
-def refusal(function, *args, **kwargs):
-    with pytest.raises(ValidationError) as caught:
-        function(*args, **kwargs)
-    return caught.value.messages
 
 
 def weights(plan):
@@ -43,7 +30,7 @@ def test_a_year_is_approved_only_when_its_approved_plans_sum_to_100(facilitator)
     build_plans.approved(year, "60", "39.50", by=facilitator)
     build_plans.draft(year, "0.50")
 
-    messages = refusal(services.approve_year, year=year, by=facilitator)
+    messages = refusal_messages(services.approve_year, year=year, by=facilitator)
 
     year.refresh_from_db()
     assert messages == ["From 15 May 2024, the weights of the approved plans add up to 99.50. They must add up to 100."]
@@ -66,14 +53,16 @@ def test_a_year_is_approved_on_the_day_of_the_newest_decision(facilitator):
 def test_a_year_without_approved_plans_is_not_approved(facilitator):
     year = build_plans.planning_year()
 
-    assert refusal(services.approve_year, year=year, by=facilitator) == ["No plans have been approved for 1403 yet."]
+    assert refusal_messages(services.approve_year, year=year, by=facilitator) == [
+        "No plans have been approved for 1403 yet."
+    ]
 
 
 def test_a_year_is_not_approved_before_its_plans(facilitator):
     year = build_plans.planning_year()
     build_plans.approved(year, "100", by=facilitator)
 
-    messages = refusal(services.approve_year, year=year, by=facilitator, on=dt.date(2024, 5, 14))
+    messages = refusal_messages(services.approve_year, year=year, by=facilitator, on=dt.date(2024, 5, 14))
 
     assert messages == ["The year’s approval date cannot be earlier than the last decision on its plans."]
 
@@ -82,7 +71,7 @@ def test_a_year_starts_with_its_plans_and_takes_each_step_once(facilitator):
     year = build_plans.planning_year()
     [plan] = build_plans.approved(year, "100", by=facilitator)
 
-    assert refusal(services.start_year, year=year, by=facilitator) == [
+    assert refusal_messages(services.start_year, year=year, by=facilitator) == [
         "The year 1403 cannot change from “in planning” to “in progress”."
     ]
     services.approve_year(year=year, by=facilitator)
@@ -90,7 +79,7 @@ def test_a_year_starts_with_its_plans_and_takes_each_step_once(facilitator):
     plan.refresh_from_db()
 
     assert plan.state == ActionPlan.State.RUNNING
-    assert refusal(services.approve_year, year=year, by=facilitator) == [
+    assert refusal_messages(services.approve_year, year=year, by=facilitator) == [
         "The year 1403 cannot change from “in progress” to “approved”."
     ]
 
@@ -99,7 +88,7 @@ def test_a_year_is_closed_from_its_last_day_on(facilitator):
     plan = build_plans.running_plan(by=facilitator)
 
     with time_machine.travel("2025-03-19T23:59+03:30", tick=False):
-        assert refusal(services.close_year, year=plan.year, by=facilitator) == [
+        assert refusal_messages(services.close_year, year=plan.year, by=facilitator) == [
             "The year 1403 ends on 20 March 2025 and cannot be closed before then."
         ]
     with time_machine.travel("2025-03-20T00:01+03:30", tick=False):
@@ -150,7 +139,7 @@ def test_a_decision_after_which_the_weights_miss_100_is_refused_whole(facilitato
     _first, second = build_plans.approved(year, "60", "40", by=facilitator)
     services.approve_year(year=year, by=facilitator)
 
-    messages = refusal(build_plans.decide, year, (second, AMEND, {"weight": weight}), day=MEHR, by=facilitator)
+    messages = refusal_messages(build_plans.decide, year, (second, AMEND, {"weight": weight}), day=MEHR, by=facilitator)
 
     second.refresh_from_db()
     total = f"{60 + Decimal(weight):.2f}"
@@ -174,7 +163,9 @@ def test_a_stopped_plan_keeps_its_weight(facilitator):
 def test_a_plan_stops_on_a_day_of_its_year(facilitator, day):
     plan = build_plans.running_plan(by=facilitator)
 
-    messages = refusal(build_plans.decide, plan.year, (plan, STOP, {"stopped_on": day}), day=MEHR, by=facilitator)
+    messages = refusal_messages(
+        build_plans.decide, plan.year, (plan, STOP, {"stopped_on": day}), day=MEHR, by=facilitator
+    )
 
     assert messages == [f"The stop date for {plan} is outside its year."]
 
@@ -228,7 +219,7 @@ def test_an_amendment_moves_drops_and_adds_activities(facilitator):
 def test_a_bad_amendment_is_refused_in_words(facilitator, payload, message):
     plan = build_plans.running_plan(by=facilitator)
 
-    messages = refusal(build_plans.decide, plan.year, (plan, AMEND, payload), day=MEHR, by=facilitator)
+    messages = refusal_messages(build_plans.decide, plan.year, (plan, AMEND, payload), day=MEHR, by=facilitator)
 
     assert message in messages[0]
     assert plan.baselines.count() == 1
@@ -238,7 +229,7 @@ def test_a_stopped_plan_is_only_re_weighted(facilitator):
     plan = build_plans.running_plan(by=facilitator)
     build_plans.decide(plan.year, (plan, STOP, {}), day=MEHR, by=facilitator)
 
-    messages = refusal(build_plans.decide, plan.year, (plan, AMEND, {"targets": {}}), day=DEY, by=facilitator)
+    messages = refusal_messages(build_plans.decide, plan.year, (plan, AMEND, {"targets": {}}), day=DEY, by=facilitator)
 
     assert messages == ["Parts of the proposal were not recognised: targets."]
 
@@ -247,7 +238,7 @@ def test_an_earlier_meeting_does_not_overtake_a_later_baseline(facilitator):
     plan = build_plans.running_plan(by=facilitator)
     later = build_plans.decide(plan.year, (plan, AMEND, {}), day=DEY, by=facilitator)
 
-    messages = refusal(build_plans.decide, plan.year, (plan, AMEND, {}), day=MEHR, by=facilitator)
+    messages = refusal_messages(build_plans.decide, plan.year, (plan, AMEND, {}), day=MEHR, by=facilitator)
 
     assert messages == [f"{plan} already has a version approved by a later decision: {later}."]
 
@@ -256,7 +247,7 @@ def test_a_closed_year_takes_no_decisions(facilitator):
     plan = build_plans.running_plan(by=facilitator)
     services.close_year(year=plan.year, by=facilitator)
 
-    messages = refusal(build_plans.decide, plan.year, (plan, AMEND, {}), day=DEY, by=facilitator)
+    messages = refusal_messages(build_plans.decide, plan.year, (plan, AMEND, {}), day=DEY, by=facilitator)
 
     assert messages == [f"{plan} is closed, so this cannot be proposed."]
 
@@ -264,7 +255,9 @@ def test_a_closed_year_takes_no_decisions(facilitator):
 def test_a_decision_after_the_years_end_changes_nothing_of_it(facilitator):
     plan = build_plans.running_plan(by=facilitator)
 
-    messages = refusal(build_plans.decide, plan.year, (plan, AMEND, {}), day=dt.date(2025, 3, 21), by=facilitator)
+    messages = refusal_messages(
+        build_plans.decide, plan.year, (plan, AMEND, {}), day=dt.date(2025, 3, 21), by=facilitator
+    )
 
     assert messages == ["The decision was taken after the end of 1403."]
 
@@ -275,7 +268,7 @@ def test_a_plan_added_on_the_day_of_approval_would_count_from_the_first_day(faci
     services.approve_year(year=year, by=facilitator)
     second = build_plans.draft(year, "10")
 
-    messages = refusal(
+    messages = refusal_messages(
         build_plans.decide, year, (first, AMEND, {"weight": "90"}), (second, APPROVE, {}), by=facilitator
     )
 

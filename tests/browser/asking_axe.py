@@ -12,8 +12,9 @@ from pathlib import Path
 from axe_playwright_python.base import AXE_FILE_PATH
 
 from tests.browser.serving import AXE
-from tests.prepared_databases import KEPT, ROOT
+from tests.live import ROOT
 
+KEPT = ROOT / ".run" / "tests"
 RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 OPTIONS = {"runOnly": RULES, "resultTypes": ["violations"], "preload": False, "selectors": False, "iframes": False}
 SCRIPT = (Path(__file__).parent / "asking_axe.js").read_text()

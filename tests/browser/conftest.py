@@ -10,12 +10,14 @@ from pathlib import Path
 
 import pytest
 from django.contrib.staticfiles import handlers
+from django.test import Client
 from django.urls import set_script_prefix
 from playwright.sync_api import TimeoutError as TookTooLong
 from playwright.sync_api import sync_playwright
 from pytest_django.live_server_helper import LiveServer
 
 from tests.browser.asking_axe import ask_axe
+from tests.browser.counting import Hand
 from tests.browser.looking import STICKS_OUT, Looking
 from tests.browser.serving import KeptFiles
 from tests.browser.starting import start
@@ -221,3 +223,16 @@ def look_over(visit):
 
 TELL_OF_CSP = """addEventListener('securitypolicyviolation',
     event => console.error('CSP: ' + event.violatedDirective + ' ' + event.blockedURI))"""
+
+
+@pytest.fixture
+def desk_of(visit, person_in):
+    """``desk_of("facilitator")``: that person's hand, at the first page after signing in."""
+
+    def open_desk(role):
+        browser = visit()
+        browser.sign_in(Client(), person_in(role))
+        browser.page.goto("/admin/")
+        return Hand(browser.page)
+
+    return open_desk

@@ -6,6 +6,7 @@ from django.urls import reverse
 
 from market.models import ProcurementCase
 from tests import build
+from tests.browser.buttons import press
 from tests.market import build_cases
 from tests.members import build_firms
 
@@ -37,11 +38,6 @@ def file(page, buyer, amount):
     page.select_option("#id_winner", "other_province")
     page.check("[name=reasons][value=price]")
     press(page, "form#case button.btn")
-
-
-def press(page, button):
-    with page.expect_navigation():
-        page.locator(button).last.click()
 
 
 def test_from_the_unions_report_to_the_public_table(visit, axe, no_horizontal_scroll, look_over, cluster, staff):

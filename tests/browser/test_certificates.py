@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from django.core.cache import cache
 from django.core.management import call_command
 
 from tests.trainings.certifying import certificate, ended_course, taught
@@ -11,13 +10,9 @@ from trainings.asking.views import feedback_token
 from trainings.models import Certificate, CourseFeedback
 from trainings.services.certificates import revoke_certificate
 
+pytestmark = pytest.mark.usefixtures("empty_cache")
 PHONE = {"width": 360, "dark": True}
 LONG = "طراحی و پیاده‌سازی سامانه‌های اطلاعات مدیریت در بنگاه‌های کوچک و متوسط استان"
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
 
 
 def check(page, axe, no_horizontal_scroll):

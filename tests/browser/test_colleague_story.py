@@ -15,6 +15,7 @@ from persian.digits import to_latin
 from persian.jalali import format_day, today
 from tests import build
 from tests.accounts.codes import code_sent_to
+from tests.browser.buttons import press
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.notices import build_notices
@@ -36,11 +37,6 @@ def browser_of(visit):
         return browser.page
 
     return open_browser
-
-
-def press(page, button):
-    with page.expect_navigation():
-        page.locator(button).last.click()
 
 
 def delivered():

@@ -2,34 +2,17 @@
 
 from decimal import Decimal
 
-import pytest
-from django.test import Client
-
 from actionplans.models import ProgressEntry
 from council.models import Decision, Meeting, Minutes, Seat
 from persian.jalali import format_day, today, year_of
 from tests import build
 from tests.actionplans import build_plans
-from tests.browser.counting import Hand
 from tests.browser.meeting_keys import Keyboard
 
 INTERACTIONS = 60
 KEY, PRESS = 0.28, 1.5  # seconds: forty words a minute, and a hand that goes to the mouse and back
 MONTH = 5 * 60  # seconds
 SENTENCE = "جلسه با پیمانکار برگزار شد"
-
-
-@pytest.fixture
-def desk_of(visit, person_in):
-    """``desk_of("facilitator")``: that person's hand, at the first page after signing in."""
-
-    def open_desk(role):
-        browser = visit()
-        browser.sign_in(Client(), person_in(role))
-        browser.page.goto("/admin/")
-        return Hand(browser.page)
-
-    return open_desk
 
 
 def test_a_real_meeting_goes_from_new_to_published_in_sixty_interactions(desk_of):

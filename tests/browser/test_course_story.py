@@ -4,7 +4,6 @@ import datetime as dt
 import re
 
 import pytest
-from django.core.cache import cache
 from django.core.management import call_command
 from django.db.models import F
 from django.test import Client
@@ -14,20 +13,17 @@ from actionplans.models import IndicatorReading
 from persian.jalali import format_day, today, year_of
 from post.models import Message
 from tests import build
-from tests.trainings.enrolling import code_in
+from tests.browser.buttons import press
+from tests.outbox import code_in
 from trainings.models import Certificate, Course, CourseSession, Enrolment
 
+pytestmark = pytest.mark.usefixtures("empty_cache")
 FIRST, SECOND = "first@example.org", "second@example.org"
 FORM = {
     "title": "امنیت شبکه برای بنگاه‌ها", "title_en": "Network security", "hours": "۸", "seats": "۱",
     "summary": "رمز، پشتیبان و پاسخ به رخداد", "place": "سالن ۲", "attendance_share": "۷۵", "offer_hours": "۴۸",
     "fee": "۰",
 }  # fmt: skip
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
 
 
 @pytest.fixture
@@ -53,11 +49,6 @@ def as_person(visit):
         return browser.page
 
     return page_of
-
-
-def press(page, button):
-    with page.expect_navigation():
-        page.locator(button).last.click()
 
 
 def announce(page, plan):

@@ -3,7 +3,6 @@
 from io import StringIO
 
 import pytest
-from django.core.cache import cache
 from django.core.management import call_command
 from django.test import Client
 
@@ -12,19 +11,16 @@ from council.models import Decision
 from editions.freezing_jobs import run_waiting
 from editions.models import YearEdition
 from tests import build
+from tests.browser.buttons import press_first
 from tests.council.build_council import council, held_meeting
 from tests.editions import build_editions as build_here
 from tests.editions.test_verifying import behind_the_back
 from tests.reports.build_year import day, small_year
 
+pytestmark = pytest.mark.usefixtures("empty_cache")
 PREPARE = "/admin/editions/yearedition/prepare/1403/"
 FIRST, SECOND = "/progress/1403/editions/1/", "/progress/1403/editions/2/"
 BEHIND = ("behind:1403/1", "behind:1403/2")
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
 
 
 @pytest.fixture
@@ -35,11 +31,6 @@ def year(facilitator, supervisor):
     made.seats = council(7)
     made.next = build.year(1404, ordinal=4, state="planning", approved_on=None)
     return made
-
-
-def press(page, button):
-    with page.expect_navigation():
-        page.locator(button).first.click()
 
 
 def say(page, subject, reason, action=""):
@@ -54,12 +45,12 @@ def say(page, subject, reason, action=""):
 def complete(page):
     for subject in BEHIND:
         say(page, subject, "قرارداد دیر بسته شد.", "نشست هفتگی")
-    press(page, "[name=act][value=note]")
+    press_first(page, "[name=act][value=note]")
 
 
 def freeze(page):
     """Order it, let the worker work, find the page again."""
-    press(page, "[name=act][value=freeze]")
+    press_first(page, "[name=act][value=freeze]")
     assert run_waiting() == 1
     page.goto(PREPARE)
 
@@ -70,10 +61,10 @@ def publish(page, year, number):
     proposal = build.decision(build.agenda_item(meeting), text=f"نسخه {number} منتشر شود.")
     page.goto(f"/admin/editions/yearedition/propose/{proposal.pk}/")
     page.select_option("[name=edition]", index=1)
-    press(page, "[name=act][value=propose]")
+    press_first(page, "[name=act][value=propose]")
     page.goto(f"/admin/council/decision/{proposal.pk}/decide/")
     page.check("[name=by_consensus]", force=True)
-    press(page, "button[name=act][value=adopted]")
+    press_first(page, "button[name=act][value=adopted]")
     assert Decision.objects.get(pk=proposal.pk).state == "adopted"
 
 
@@ -85,7 +76,7 @@ def look(page, path):
 def verdict(page, content, name="report.pdf"):
     page.goto("/progress/check/")
     page.set_input_files("#id_file", {"name": name, "mimeType": "application/pdf", "buffer": content})
-    press(page, "form[method=post] button")
+    press_first(page, "form[method=post] button")
     return page.locator("[data-verdict]").get_attribute("data-verdict")
 
 
@@ -96,8 +87,8 @@ def test_a_year_is_frozen_decided_corrected_and_checked(visit, year, facilitator
     page = desk.page
 
     page.goto(PREPARE)
-    press(page, "[name=act][value=begin]")
-    press(page, "[name=act][value=freeze]")
+    press_first(page, "[name=act][value=begin]")
+    press_first(page, "[name=act][value=freeze]")
     refusal = page.locator("[role=alert]").inner_text()
     assert "هنوز نمی‌توان نسخه را قطعی کرد" in refusal
     assert "گزارش ۳۱ تیر ۱۴۰۳ درباره فعالیت ۱ از برنامه ۱" in refusal
@@ -115,7 +106,7 @@ def test_a_year_is_frozen_decided_corrected_and_checked(visit, year, facilitator
 
     page.goto(PREPARE)
     page.fill("[name=erratum]", "گزارش ۳۱ تیر پس از قطعی کردن تأیید شد.")
-    press(page, "[name=act][value=begin]")
+    press_first(page, "[name=act][value=begin]")
     complete(page)
     freeze(page)
     publish(page, year, 2)

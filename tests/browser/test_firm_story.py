@@ -10,8 +10,10 @@ from members.models import Firm, ReviewReason
 from members.services.snapshots import publish_due_snapshots
 from post.models import Message
 from tests import build
+from tests.browser.buttons import press
 from tests.browser.test_registration import PDF
 from tests.members import build_firms
+from tests.members.build_firms import account_url
 from tests.members.build_review import CHECKS, application, reason
 from tests.reports.build_year import small_year
 from tests.reports.test_firms_block import file_many
@@ -45,12 +47,6 @@ def as_person(visit):
     return page_of
 
 
-def press(page, button):
-    """Send a form and wait for the page that answers."""
-    with page.expect_navigation():
-        page.locator(button).last.click()
-
-
 def decide(page, firm, verdict, because="", checks=()):
     page.goto(reverse("admin:members_review", args=[firm.pk]))
     for check in checks:
@@ -59,10 +55,6 @@ def decide(page, firm, verdict, because="", checks=()):
     if because:
         page.get_by_label(because).check()  # its text makes the letter
     press(page, "button[value=send]")
-
-
-def desk(firm, name="desk_firm", *args):
-    return reverse(f"members:{name}", args=[firm.tracking_code, *args])
 
 
 def found(page, asked):
@@ -98,17 +90,17 @@ def test_a_firm_is_asked_approved_found_renamed_and_counted(visit, as_person, of
 
     ask(official, firm)
     assert (Firm.objects.get(pk=firm.pk).state, LETTER in Message.objects.get().body) == ("more_information", True)
-    phone.goto(desk(firm))
+    phone.goto(account_url(firm))
     assert LETTER in phone.locator("blockquote").inner_text()
     phone.fill("#id_message", "روشن‌تر فرستادیم.")
     phone.select_option("#id_kind", "registration")
     phone.set_input_files("#id_file", PDF)
-    press(phone, f'form[action="{desk(firm, "desk_answer")}"] button')
+    press(phone, f'form[action="{account_url(firm, "desk_answer")}"] button')
     assert Firm.objects.get(pk=firm.pk).state == "applied"
     decide(official, firm, "approve", checks=CHECKS)
     assert found(visitor, "داده پردازي كارون ٢٤") == ["داده‌پردازی کارون ۲۴"]
 
-    phone.goto(desk(firm, "desk_change"))
+    phone.goto(account_url(firm, "desk_change"))
     phone.fill("#id_name", "داده‌پردازی خوزستان")
     press(phone, "form.deskform button")
     assert found(visitor, "داده پردازي") == ["داده‌پردازی کارون ۲۴"]
@@ -118,7 +110,7 @@ def test_a_firm_is_asked_approved_found_renamed_and_counted(visit, as_person, of
 
     Firm.objects.filter(pk=firm.pk).update(active_since=dt.date(2024, 4, 1))  # only who was a member is asked of 1403
     assert "۱۱۵" in jobs(visitor)
-    phone.goto(desk(firm, "firm_return", 1403))
+    phone.goto(account_url(firm, "firm_return", 1403))
     for name, typed in FIGURES.items():
         phone.fill(f"[name={name}]", typed)
     phone.select_option("[name=sales_band]", "1_to_10")
@@ -136,11 +128,11 @@ def test_a_rejected_firm_reads_why_and_applies_again(as_person, offered, firm_a,
     firm = application("رایان‌گستر کارون", user=firm_a, sections=[build_firms.section()], postal_code="6135718946")
     decide(as_person(staff), firm, "reject", "حوزه دیگر")
     phone = as_person(firm_a, 360)
-    phone.goto(desk(firm))
+    phone.goto(account_url(firm))
     assert REFUSAL in phone.locator("blockquote").inner_text()
 
     phone.fill("#id_message", "حوزه کار ما نرم‌افزار است؛ معرفی را روشن‌تر نوشتیم.")
-    press(phone, f'form[action="{desk(firm, "desk_apply_again")}"] button')
+    press(phone, f'form[action="{account_url(firm, "desk_apply_again")}"] button')
 
     firm.refresh_from_db()
     assert (firm.state, firm.round, list(firm.reviews.values_list("act", flat=True))[-2:]) == (

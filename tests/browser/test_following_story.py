@@ -8,6 +8,7 @@ from notices.following.links import mine_token, stop_token
 from notices.models import Follower
 from tests import build
 from tests.accounts.codes import code_sent_to
+from tests.browser.buttons import press_first
 from tests.notices.build_follows import READER, an_hour_ago, follower, next_morning
 
 
@@ -20,26 +21,21 @@ def plan(db):
     return made
 
 
-def press(page, button):
-    with page.expect_navigation():
-        page.locator(button).first.click()
-
-
 def test_a_plan_is_followed_from_its_page_until_one_press_ends_it(visit, plan):
     page = visit(360, 1200, script=False).page
     page.goto("/progress/1403/plans/1/")
-    press(page, "main .head a.btn")
+    press_first(page, "main .head a.btn")
     page.fill("#id_contact", READER)
-    press(page, "main form .btn")
+    press_first(page, "main form .btn")
     page.fill("#id_code", code_sent_to(READER))
-    press(page, "[name=go][value=confirm]")
+    press_first(page, "[name=go][value=confirm]")
     assert "بازار وب" in page.inner_text("main")
 
     build.verification(build.entry(plan.activities.get()), percent=40, at=an_hour_ago())
     [letter] = next_morning()
     page.goto(re.search(r"https?://[^/\s]+(\S*#entry-\d+)", letter.body)[1])
     page.goto(re.search(r"https?://[^/\s]+(\S*/follow/stop/\S+)", letter.body)[1])
-    press(page, "main form .btn")
+    press_first(page, "main form .btn")
 
     assert "دیگر این مورد را دنبال نمی‌کنید" in page.inner_text("main")
     assert not Follower.objects.exists()

@@ -1,15 +1,11 @@
 """A person who forgot the password sets a new one with the code of a letter."""
 
 import pytest
-from django.core.cache import cache
 from django.urls import reverse
 
 from tests.accounts.codes import code_sent_to
 
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
+pytestmark = pytest.mark.usefixtures("empty_cache")
 
 
 def test_a_forgotten_password_is_set_anew(visit, firm_a):

@@ -1,21 +1,17 @@
 """The hand-over from end to end: assessed, passed on duty by duty, refused once for a missing must-have, decided."""
 
 import pytest
-from django.core.cache import cache
 from django.test import Client
 
 from council.models import Meeting
 from handover.models import Criterion, Duty, HandoverClosing
 from tests import build
+from tests.browser.buttons import press_first
 from tests.council.build_council import ready
 from tests.handover import build_handover as build_here
 
+pytestmark = pytest.mark.usefixtures("empty_cache")
 SCORECARD = "/handover/"
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
 
 
 @pytest.fixture
@@ -31,31 +27,26 @@ def as_person(visit):
     return open_browser
 
 
-def press(page, button):
-    with page.expect_navigation():
-        page.locator(button).first.click()
-
-
 def assess(page, criterion, score):
     page.goto(f"/admin/handover/criterion/{criterion.pk}/assess/")
     page.fill("#id_as_of", "۱۴۰۳/۰۲/۲۶")  # the day of the meeting: later scores do not count at its decision
     page.check(f"[name=score][value='{score}']", force=True)
     page.fill("#id_note", "سند ثبت دیده شد")
-    press(page, "form.card button[type=submit]")
+    press_first(page, "form.card button[type=submit]")
 
 
 def confirm(page, criterion, decision):
     page.goto("/admin/handover/criterion/confirm/")
     page.select_option("#id_decision", str(decision.pk))
     page.check(f"[name=criteria][value='{criterion.pk}']", force=True)
-    press(page, "form.card button[type=submit]")
+    press_first(page, "form.card button[type=submit]")
 
 
 def adopt(page, decision):
     """The council's word as the secretary records it; gives what stands in the way, if anything does."""
     page.goto(f"/admin/council/decision/{decision.pk}/decide/")
     page.check("[name=by_consensus]", force=True)
-    press(page, "button[name=act][value=adopted]")
+    press_first(page, "button[name=act][value=adopted]")
     return page.locator("#errors").inner_text().strip() if page.locator("#errors").count() else ""
 
 
@@ -69,16 +60,16 @@ def test_the_hand_over_reaches_its_decision_after_one_refusal(as_person, supervi
 
     assess(watcher, must_have, 2)
     desk.page.goto("/admin/handover/duty/board/")
-    press(desk.page, "form button:has-text('انجام مشترک')")
-    press(desk.page, "form button:has-text('واگذاری')")
+    press_first(desk.page, "form button:has-text('انجام مشترک')")
+    press_first(desk.page, "form button:has-text('واگذاری')")
     network = as_person(secretary, 360).page
     network.goto("/handover/desk/")
-    press(network, "button:has-text('پذیرش')")
+    press_first(network, "button:has-text('پذیرش')")
     duty.refresh_from_db()
     assert (duty.state, duty.accepted_by) == (Duty.State.ACCEPTED, secretary)
 
     desk.page.goto(f"/admin/handover/handoverclosing/propose/{decision.pk}/")
-    press(desk.page, "[name=act][value=propose]")
+    press_first(desk.page, "[name=act][value=propose]")
     desk.forgive("Failed to load resource")
     refusal = adopt(desk.page, decision)
     assert "واگذاری را هنوز نمی‌توان بست" in refusal
@@ -94,7 +85,7 @@ def test_the_hand_over_reaches_its_decision_after_one_refusal(as_person, supervi
     stranger = as_person().page
     stranger.goto(SCORECARD)
     assert "در ۲۶ اردیبهشت ۱۴۰۳ واگذار شد" in stranger.inner_text("main")
-    press(stranger, ".notice--done a")
+    press_first(stranger, ".notice--done a")
     assert stranger.locator("#handover").count() == 1
 
 

@@ -1,16 +1,17 @@
 """An idea travels to a plan: a stranger submits it, two people score it, the council adopts it, it becomes a draft."""
 
 import pytest
-from django.core.cache import cache
 from django.test import Client
 
 from council.models import Decision
 from ideas.models import Idea
 from tests import build
+from tests.browser.buttons import press
 from tests.ideas import build_ideas
-from tests.ideas.submitting import code_in, last_message
 from tests.members import build_firms
+from tests.outbox import code_in, last_message
 
+pytestmark = pytest.mark.usefixtures("empty_cache")
 TYPED = {
     "title": "انبار مشترک قطعات",
     "problem": "هر بنگاه قطعه را جداگانه و گران می‌خرد.",
@@ -18,11 +19,6 @@ TYPED = {
     "expected_effect": "کاهش ده‌درصدی هزینه خرید.",
     "name": "سارا کارون",
 }
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
 
 
 @pytest.fixture
@@ -47,11 +43,6 @@ def as_person(visit):
         return browser
 
     return browser_of
-
-
-def press(page, button):
-    with page.expect_navigation():
-        page.locator(button).last.click()
 
 
 def submit(browser, call):

@@ -10,9 +10,10 @@ from actionplans.measures import with_live
 from actionplans.models import Indicator
 from post.models import Message
 from tests import build
+from tests.browser.buttons import press
 from tests.members import build_firms
+from tests.outbox import code_in
 from tests.trainings import build_jobs
-from tests.trainings.enrolling import code_in
 from trainings.links import learner_token
 from trainings.models import Learner, Vacancy
 from trainings.services.hires import publish_hires
@@ -31,11 +32,6 @@ def as_person(visit):
         return browser.page
 
     return page_of
-
-
-def press(page, button):
-    with page.expect_navigation():
-        page.locator(button).last.click()
 
 
 def letter(kind, to):

@@ -11,6 +11,7 @@ from market.models import Need, NeedAnswer
 from members.models import Capability, Firm
 from post.models import Message
 from tests import build
+from tests.browser.buttons import press
 from tests.market import build_needs
 from tests.members import build_firms
 
@@ -45,11 +46,6 @@ def as_person(visit):
         return browser.page
 
     return page_of
-
-
-def press(page, button):
-    with page.expect_navigation():
-        page.locator(button).last.click()
 
 
 def letters(kind):

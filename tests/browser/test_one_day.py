@@ -5,7 +5,6 @@ they got, and goes on by links and buttons alone.
 import datetime as dt
 
 import pytest
-from django.core.cache import cache
 from django.core.management import call_command
 
 from council.models import Meeting
@@ -20,13 +19,9 @@ from tests.trainings import build_trainings
 from trainings.models import Enrolment
 from trainings.services.places import enrol
 
+pytestmark = pytest.mark.usefixtures("empty_cache")
 SARA = "sara@example.org"
 WORDS = "فهرست خریدهای سه ماه گردآوری شود"
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from members.models import Firm, RegistrationDraft
 from post.models import Message
 from tests import build
 from tests.members import build_firms
-from tests.members.registering import code_in, last_message
+from tests.outbox import code_in, last_message
 
 WITHIN = 180  # seconds, for a prepared person
 KEY = 0.15  # seconds that a person needs for one letter on a phone

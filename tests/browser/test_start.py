@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from django.core.cache import cache
 
 from members.models import Firm
 from tests import build
@@ -13,12 +12,8 @@ from tests.market import build_cases, build_needs
 from tests.members import build_firms
 from tests.trainings import build_trainings
 
+pytestmark = pytest.mark.usefixtures("empty_cache")
 PREFIXES = {"fa": "", "en": "/en"}
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
 
 
 def enter(page, prefix, address):

@@ -4,13 +4,11 @@ import datetime as dt
 from decimal import Decimal
 
 import pytest
-from django.test import Client
 
 from actionplans.models import ActionPlan, Activity, PlanProposal, ProgressEntry
 from council.models import Cluster, Decision, Meeting, ProgramYear, Seat
 from tests import build
 from tests.actionplans import build_plans
-from tests.browser.counting import Hand
 from tests.browser.meeting_keys import Keyboard
 
 OLD, NEW = 1403, 1404
@@ -37,19 +35,6 @@ def old_year(person_in):
     build.funding(plans[0], approved=1_000_000, decision=decision)
     Cluster.objects.update(years=5)
     return year
-
-
-@pytest.fixture
-def desk_of(visit, person_in):
-    """``desk_of("facilitator")``: that person's hand, at the first page of the desk."""
-
-    def open_desk(role):
-        browser = visit()
-        browser.sign_in(Client(), person_in(role))
-        browser.page.goto("/admin/")
-        return Hand(browser.page)
-
-    return open_desk
 
 
 def test_the_turn_of_a_year_loses_nothing(old_year, desk_of):

@@ -13,22 +13,14 @@ from core import palette
 from council.models import Cluster
 from post.delivery import deliver_due
 from post.services import send_later
-from tests import build
 from tests.council.build_minutes import rich_meeting
 from tests.images import image
-from tests.simulation.browser import Browser
 from tests.trainings import certifying
 from tests.word_text import Word
 
 pytestmark = pytest.mark.django_db
 RED = "#9a2b35"
 IMAGE = re.compile(rb"/Subtype\s*/Image")
-
-
-@pytest.fixture
-def office(staff):
-    build.cluster()
-    return Browser(staff, before_request=lambda: None)
 
 
 def set_brand(office, **values):

@@ -17,12 +17,6 @@ COURSES, INSTITUTIONS = "/en/admin/lists/course-kinds/", "/en/admin/lists/instit
 BANDS = "/en/admin/lists/sales-bands/"
 
 
-@pytest.fixture
-def office(staff):
-    build.cluster()
-    return Browser(staff, before_request=lambda: None)
-
-
 def edit(office, path, values):
     return office.open(path).find_form("limits" if path == BANDS else "new-name").submit(values)
 

@@ -11,12 +11,6 @@ from tests.actionplans.editing import elements
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def browser(client, staff):
-    client.force_login(staff)
-    return client
-
-
 def address(row, page):
     return reverse(f"admin:{row._meta.app_label}_{row._meta.model_name}_{page}", args=[row.pk])
 
@@ -25,23 +19,23 @@ def is_offered(browser, row):
     return address(row, "delete") in browser.get(address(row, "change")).text
 
 
-def test_a_row_that_others_refer_to_says_so_instead_of_offering_delete(browser):
+def test_a_row_that_others_refer_to_says_so_instead_of_offering_delete(staff_client):
     free, used = build.seat(), build.seat(institution=build.institution())
     build.attendance(build.meeting(), used)
 
-    pages = [browser.get(address(row, "change")) for row in (free, used)]
+    pages = [staff_client.get(address(row, "change")) for row in (free, used)]
 
-    assert [is_offered(browser, row) for row in (free, used, used.institution)] == [True, False, False]
+    assert [is_offered(staff_client, row) for row in (free, used, used.institution)] == [True, False, False]
     assert [len(elements(page, "#in-use")) for page in pages] == [0, 1]
     assert elements(pages[1], ".delete-related") == []
 
 
-def test_a_refused_deletion_leads_back_to_the_list(browser):
+def test_a_refused_deletion_leads_back_to_the_list(staff_client):
     seat, seats = build.seat(), reverse("admin:council_seat_changelist")
     build.attendance(build.meeting(), seat)
 
-    one = browser.get(address(seat, "delete"))
-    chosen = browser.post(seats, {"action": "delete_selected", "_selected_action": seat.pk})
+    one = staff_client.get(address(seat, "delete"))
+    chosen = staff_client.post(seats, {"action": "delete_selected", "_selected_action": seat.pk})
 
     assert [f'<a class="button" href="{seats}">' in page.text for page in (one, chosen)] == [True, True]
     assert Seat.objects.count() == 1
@@ -57,27 +51,27 @@ def full_draft():
 
 
 @pytest.mark.parametrize("is_from_list", [False, True])
-def test_a_draft_plan_is_deleted_with_its_own_rows(browser, is_from_list):
+def test_a_draft_plan_is_deleted_with_its_own_rows(staff_client, is_from_list):
     plan, other = full_draft(), full_draft()
-    assert is_offered(browser, plan)
+    assert is_offered(staff_client, plan)
 
     if is_from_list:
         chosen = {"action": "delete_selected", "_selected_action": plan.pk, "post": "yes"}
-        browser.post(reverse("admin:actionplans_actionplan_changelist"), chosen)
+        staff_client.post(reverse("admin:actionplans_actionplan_changelist"), chosen)
     else:
-        browser.post(address(plan, "delete"), {"post": "yes"})
+        staff_client.post(address(plan, "delete"), {"post": "yes"})
 
     assert list(ActionPlan.objects.all()) == [other]
     assert [model.objects.count() for model in (Activity, Indicator, Funding)] == [12, 1, 1]
 
 
-def test_a_draft_stays_while_a_report_or_a_decision_refers_to_one_of_its_rows(browser):
+def test_a_draft_stays_while_a_report_or_a_decision_refers_to_one_of_its_rows(staff_client):
     reported, funded = full_draft(), full_draft()
     build.entry(reported.activities.first())
     funded.fundings.update(decision=build.decision())
 
     for plan in (reported, funded):
-        assert not is_offered(browser, plan)
-        browser.post(address(plan, "delete"), {"post": "yes"})
+        assert not is_offered(staff_client, plan)
+        staff_client.post(address(plan, "delete"), {"post": "yes"})
 
     assert (ActionPlan.objects.count(), Activity.objects.count()) == (2, 24)

@@ -34,13 +34,8 @@ from tests.members import build_firms
 from tests.simulation.browser import Browser
 from tests.trainings import build_jobs
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 PAGE = "/en/admin/modules/"
-
-
-@pytest.fixture(autouse=True)
-def cluster(db):
-    return build.cluster()
 
 
 def as_user(user=None):

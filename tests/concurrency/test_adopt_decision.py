@@ -13,6 +13,7 @@ from council.services.decisions import as_shown
 from filing.models import StateChange
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
+from tests.council.editing import board
 from tests.council.test_council_admin import change_url, meeting_data
 
 pytestmark = pytest.mark.race
@@ -23,10 +24,6 @@ CONFIRM = {"act": "move-confirmed", "base": "{}"}
 
 def decide_url(decision):
     return reverse("admin:council_decision_decide", args=[decision.pk])
-
-
-def board(meeting):
-    return reverse("admin:council_meeting_board", args=[meeting.pk])
 
 
 def at_once(jobs):

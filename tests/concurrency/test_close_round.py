@@ -1,6 +1,5 @@
 """Staff close a round of returns while firms file and correct, on a real server with several processes."""
 
-from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
 import pytest
@@ -12,6 +11,7 @@ from members.models import FirmReturn, ReturnRound
 from members.services import returns
 from members.services.growth import grown_anew
 from tests import build
+from tests.concurrency.parallel import at_once
 from tests.members import build_firms
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
@@ -46,12 +46,6 @@ def filing(firm, session, year, **changes):
 
 def closing(session, opened):
     return partial(session.post, reverse("admin:members_returnround_change", args=[opened.pk]), {"act": "close"})
-
-
-def at_once(jobs):
-    """The answers in the order of the jobs, all sent together."""
-    with ThreadPoolExecutor(len(jobs)) as crowd:
-        return list(crowd.map(lambda job: job(), jobs))
 
 
 def book(year):

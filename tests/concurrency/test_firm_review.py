@@ -1,6 +1,5 @@
 """Two reviewers of one firm, the last two of its people: at once, on a real server with several processes."""
 
-from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
 import pytest
@@ -12,6 +11,7 @@ from members.services.people import token_of
 from members.services.states import move_firm
 from post.models import Message
 from tests import build
+from tests.concurrency.parallel import at_once
 from tests.members import build_firms
 from tests.members.build_review import application, posted, reason
 
@@ -27,12 +27,6 @@ def reviewers(groups):
     for person, role in zip(people, [STAFF, STAFF, FACILITATOR, FACILITATOR], strict=True):
         person.groups.add(groups[role])
     return people
-
-
-def at_once(jobs):
-    """The answers in the order of the jobs, all sent together."""
-    with ThreadPoolExecutor(len(jobs)) as crowd:
-        return list(crowd.map(lambda job: job(), jobs))
 
 
 def decided(firm):

@@ -1,7 +1,5 @@
 """Payments of one commitment at once, on a real server with several processes: never more than was approved."""
 
-from concurrent.futures import ThreadPoolExecutor
-
 import pytest
 from django.db.models import Sum
 from django.urls import reverse
@@ -9,15 +7,10 @@ from django.urls import reverse
 from actionplans.models import Payment
 from tests import build
 from tests.actionplans import build_money
+from tests.concurrency.parallel import post_at_once
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 AT_ONCE = 8
-
-
-def at_once(posts):
-    """Send all posts at the same time, each (session, path, data); gives the answers in order."""
-    with ThreadPoolExecutor(len(posts)) as pool:
-        return list(pool.map(lambda post: post[0].post(*post[1:]), posts))
 
 
 def page(funding):
@@ -36,7 +29,7 @@ def test_payments_at_once_never_exceed_what_was_approved(portal, facilitator):
         form = {"amount": "300", "paid_on": "1403/04/31", "note": ""}
         posts = [(portal.session(facilitator), page(funding), form | {"key": f"k{n}"}) for n in range(AT_ONCE)]
 
-        answers = at_once(posts)
+        answers = post_at_once(posts)
 
         assert sorted(answer.status for answer in answers) == [200] * 5 + [302] * 3
         assert sum("مانده: ۱۰۰ ریال" in answer.text for answer in answers) == 5
@@ -47,7 +40,7 @@ def test_the_same_payment_many_times_at_once_is_paid_once(portal, facilitator):
     funding = build_money.approved_funding(1_000)
     form = {"amount": "100", "paid_on": "1403/04/31", "note": "", "key": "one"}
 
-    answers = at_once([(portal.session(facilitator), page(funding), form) for _number in range(AT_ONCE)])
+    answers = post_at_once([(portal.session(facilitator), page(funding), form) for _number in range(AT_ONCE)])
 
     assert {answer.status for answer in answers} == {302}
     assert paid() == 100
@@ -57,7 +50,7 @@ def test_a_reversal_many_times_at_once_reverses_once(portal, facilitator):
     payment = build.payment(build_money.approved_funding(1_000), 400)
     path = reverse("admin:actionplans_payment_reverse", args=[payment.pk])
 
-    answers = at_once([(portal.session(facilitator), path, {"reason": "اشتباه"}) for _number in range(AT_ONCE)])
+    answers = post_at_once([(portal.session(facilitator), path, {"reason": "اشتباه"}) for _number in range(AT_ONCE)])
 
     assert sorted(answer.status for answer in answers) == [200] * (AT_ONCE - 1) + [302]
     assert paid() is None

@@ -15,17 +15,10 @@ from editions.models import EditionFile, YearEdition
 from editions.services import publishing, run_publication
 from tests import build
 from tests.editions import build_editions as build_here
+from tests.editions.build_editions import states
 
-pytestmark = [
-    pytest.mark.django_db(transaction=True),
-    pytest.mark.race,
-]
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.race, pytest.mark.usefixtures("cheap_files")]
 PATIENCE = 60  # seconds
-
-
-@pytest.fixture(autouse=True)
-def cheap_files(monkeypatch):
-    monkeypatch.setattr("editions.services.freezing.made_files", build_here.cheap_files)
 
 
 def at_once(first, second, by):
@@ -81,10 +74,6 @@ def is_somebody_waiting():
             "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
         )
         return cursor.fetchone()[0] > 0
-
-
-def states():
-    return list(YearEdition.objects.order_by("number").values_list("state", flat=True))
 
 
 @contextmanager

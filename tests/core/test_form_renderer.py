@@ -5,16 +5,11 @@ import re
 import pytest
 from django import forms
 from django.template import engines
-from django.utils import translation
 
 from core.forms.layouts import Drawn, English, Group, laid_out
 from tests.page_forms import Forms
 
-
-@pytest.fixture(autouse=True)
-def english():
-    with translation.override("en"):
-        yield
+pytestmark = pytest.mark.usefixtures("english")
 
 
 class TownForm(forms.Form):

@@ -1,17 +1,21 @@
-"""Who sits at the council's desk, and the meeting on it."""
+"""A meeting, and a council member's seat and institution."""
 
 import pytest
 
+from tests import build
 from tests.council.editing import table_meeting
-
-
-@pytest.fixture
-def desk(client, facilitator):
-    """A browser in which the facilitator is signed in."""
-    client.force_login(facilitator)
-    return client
 
 
 @pytest.fixture
 def table():
     return table_meeting()
+
+
+@pytest.fixture
+def office():
+    return build.institution("tvto", "اداره کل فنی و حرفه‌ای")
+
+
+@pytest.fixture
+def seat(council_member, office):
+    return build.seat("ژاله", user=council_member, institution=office)

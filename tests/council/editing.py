@@ -3,6 +3,7 @@
 import re
 
 from django.contrib.auth import get_user
+from django.contrib.auth.models import Permission
 from django.urls import reverse
 
 from council.editor.cells import base_of
@@ -48,10 +49,6 @@ def keep(client, meeting, base, **fields):
     return client.post(reverse("admin:council_meeting_draft", args=[meeting.pk]), fields | {"base": base})
 
 
-def told(response):
-    return [str(message) for message in response.context["messages"]]
-
-
 def errors(response):
     return {cell.name: cell.errors for cell in response.context["board"].cells if cell.errors}
 
@@ -77,3 +74,9 @@ def table_meeting():
 def type_line(client, meeting, text, kind="auto", follow=True):
     line = {"c-text": text, "c-kind": kind, "c-item": meeting.agenda.first().pk}
     return send(client, meeting, act="capture", follow=follow, **line)
+
+
+def clerk(*permissions):
+    person = build.user(is_staff=True)
+    person.user_permissions.set(Permission.objects.filter(codename__in=permissions))
+    return person

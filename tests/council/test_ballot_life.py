@@ -21,8 +21,8 @@ from tests import build
 from tests.accounts.links import confirm_by_code
 from tests.council.build_council import held_meeting
 from tests.council.build_council import proposal as at_meeting
-from tests.council.editing import told
 from tests.council.voting_by_mail import NOON, choices, close, link, members, newest, page, proposal, send
+from tests.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 YESTERDAY = NOON.date() - dt.timedelta(days=1)
@@ -259,7 +259,7 @@ def test_it_is_resent_to_the_present_address_of_those_who_have_not_voted(desk, v
     deliver_due()
 
     assert [sent.to for sent in mail.outbox] == [["new@example.org"]]
-    assert "سارا امینی" in told(answer)[-1]
+    assert "سارا امینی" in shown_messages(answer)[-1]
     assert voter.get(first_link).status_code == 403
 
 

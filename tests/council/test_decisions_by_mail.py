@@ -12,7 +12,7 @@ from council.models import Ballot, BallotPaper, Decision, MailRule, Meeting, Sea
 from council.signing import token_of
 from post.models import Message
 from tests import build
-from tests.council.editing import told
+from tests.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 NOON = dt.datetime(2024, 6, 1, 8, 30, tzinfo=dt.UTC)  # 12 Khordad 1403
@@ -97,7 +97,7 @@ def test_a_proposal_goes_to_the_members_is_answered_by_links_and_becomes_a_publi
     answered = client.post(reverse("admin:council_decision_ballot_close", args=[decision.pk]), follow=True)
 
     decision.refresh_from_db()
-    assert told(answered)[-1] == "مصوبه \u2066۱۴۰۳/۰۰-۰۱\u2069 ثبت شد."
+    assert shown_messages(answered)[-1] == "مصوبه \u2066۱۴۰۳/۰۰-۰۱\u2069 ثبت شد."
     assert (decision.number, decision.adopted_on, decision.votes_for) == ("1403/00-01", NOON.date(), 3)
     assert papers[3].recorded_by is None
     assert BallotPaper.objects.get(pk=papers[3].pk).recorded_by == facilitator

@@ -1,19 +1,12 @@
 """Who may write in the editor, and what its page costs."""
 
 import pytest
-from django.contrib.auth.models import Permission
 
 from council.models import AgendaItem, Meeting, Remark
 from tests import build
-from tests.council.editing import board, send, type_line
+from tests.council.editing import board, clerk, send, type_line
 
 pytestmark = pytest.mark.django_db
-
-
-def clerk(*permissions):
-    person = build.user(is_staff=True)
-    person.user_permissions.set(Permission.objects.filter(codename__in=permissions))
-    return person
 
 
 def test_who_may_only_read_has_no_boxes_and_cannot_write(client, table, council_member):

@@ -12,7 +12,8 @@ from council.services import adopt_decision
 from filing.models import StateChange
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
-from tests.council.editing import errors, post, send, shown, told
+from tests.council.editing import errors, post, send, shown
+from tests.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 
@@ -30,7 +31,7 @@ def test_a_decision_is_adopted_by_the_count_typed_beside_it(desk, facilitator):
     response = send(desk, meeting, act=f"adopt-{decision.pk}", **{f"{name}-for": "۴", f"{name}-against": "١"})
 
     decision.refresh_from_db()
-    assert told(response) == ["مصوبه \u2066۱۴۰۳/۰۱-۰۱\u2069 ثبت شد."]
+    assert shown_messages(response) == ["مصوبه \u2066۱۴۰۳/۰۱-۰۱\u2069 ثبت شد."]
     assert (decision.votes_for, decision.votes_against, decision.recorded_by) == (4, 1, facilitator)
 
 

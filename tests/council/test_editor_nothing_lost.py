@@ -11,7 +11,8 @@ from council.models import ActionItem, AgendaItem, Attendance, Decision, EditorD
 from council.services import adopt_decision, close_action_item, drop_item
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
-from tests.council.editing import board, errors, keep, post, send, shown, stands, table_meeting, text_of, told
+from tests.council.editing import board, errors, keep, post, send, shown, stands, table_meeting, text_of
+from tests.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long test password"  # of build.user
@@ -162,7 +163,7 @@ def test_what_is_typed_on_an_item_that_somebody_removed_stays_until_it_is_emptie
     again = send(desk, table, base=response.context["base"], **{text: typed[text]})
     assert [one.text for one in again.context["board"].leftovers] == ["سخن من\nدر دو سطر"]
     done = send(desk, table, base=again.context["base"], **{text: ""})
-    assert (done.status_code, told(done), EditorDraft.objects.count()) == (200, ["ذخیره شد."], 0)
+    assert (done.status_code, shown_messages(done), EditorDraft.objects.count()) == (200, ["ذخیره شد."], 0)
 
 
 def test_untouched_boxes_of_a_removed_item_are_no_news(desk, table):
@@ -310,7 +311,7 @@ def test_a_page_that_somebody_else_opened_is_neither_saved_nor_kept_under_my_nam
     response = send(desk, table, guests="مهمان", who=str(staff.pk))
     kept = keep(desk, table, "{}", guests="مهمان", who=str(staff.pk))
 
-    assert told(response) == ["این صفحه را کس دیگری باز کرده بود و چیزی از آن ذخیره نشد."]
+    assert shown_messages(response) == ["این صفحه را کس دیگری باز کرده بود و چیزی از آن ذخیره نشد."]
     assert (kept.json()["kept"], Attendance.objects.count(), EditorDraft.objects.count()) == (False, 0, 0)
 
 

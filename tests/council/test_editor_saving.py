@@ -7,7 +7,8 @@ from council.models import AgendaItem, Attendance, EditorDraft, Meeting
 from filing.models import StateChange
 from tests import build
 from tests.council.build_council import held_meeting
-from tests.council.editing import board, post, send, shown, text_of, told
+from tests.council.editing import board, post, send, shown, text_of
+from tests.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 
@@ -135,7 +136,7 @@ def test_a_meeting_goes_its_way_from_the_editor(desk, facilitator):
     Meeting.objects.update(state="called")
 
     for state, word in [("held", "برگزارشده"), ("confirmed", "صورت‌جلسه تأییدشده"), ("published", "منتشرشده")]:
-        assert told(send(desk, meeting, act=f"move-{state}")) == [f"وضعیت نشست اکنون «{word}» است."]
+        assert shown_messages(send(desk, meeting, act=f"move-{state}")) == [f"وضعیت نشست اکنون «{word}» است."]
 
     assert set(StateChange.objects.values_list("by", flat=True)) == {facilitator.pk}
 
@@ -174,6 +175,8 @@ def test_what_is_typed_while_the_minutes_close_is_kept_and_changes_nothing(desk,
 
     response = send(desk, table, base=base, **{f"item-{item.pk}-text": "دیر رسید"})
 
-    assert told(response) == ["صورت‌جلسه این نشست بسته شده است و دیگر تغییر نمی‌کند. به جای آن، اصلاح ثبت کنید."]
+    assert shown_messages(response) == [
+        "صورت‌جلسه این نشست بسته شده است و دیگر تغییر نمی‌کند. به جای آن، اصلاح ثبت کنید."
+    ]
     item.refresh_from_db()
     assert (item.text, EditorDraft.objects.get().fields[f"item-{item.pk}-text"]) == ("", "دیر رسید")

@@ -6,14 +6,13 @@ from html import unescape
 import pytest
 import time_machine
 from django.core.exceptions import ValidationError
-from icalendar import Calendar
 
 from council import services
 from council.models import Meeting
 from persian.jalali import today
 from tests import build
 from tests.council.build_minutes import FAR
-from tests.feeds import root_of
+from tests.feeds import events, root_of
 
 pytestmark = pytest.mark.django_db
 ATOM = "{http://www.w3.org/2005/Atom}"
@@ -102,12 +101,6 @@ def test_the_feed_takes_two_queries(client, django_assert_num_queries, rows):
         build.adopted_decision(item)
     with django_assert_num_queries(2):
         client.get("/feed.atom")
-
-
-def events(client, path):
-    response = client.get(path)
-    assert response.headers["Content-Type"] == "text/calendar; charset=utf-8"
-    return Calendar.from_ical(response.content).walk("VEVENT")
 
 
 def test_a_meeting_can_be_put_into_a_calendar(client):

@@ -21,42 +21,36 @@ ROWS = [
 ]
 
 
-@pytest.fixture
-def desk(client, staff):
-    client.force_login(staff)
-    return client
-
-
 def seats():
     return list(Seat.objects.order_by("pk").values_list("person", "role", "institution__key", "valid_from"))
 
 
-def test_members_come_in_with_one_first_day_for_all(desk):
+def test_members_come_in_with_one_first_day_for_all(staff_client):
     build.institution("shahrak", "شرکت شهرک‌های صنعتی", short_name="شرکت شهرک‌ها")
     build.seat("رضا احمدی")
 
-    page = send(desk, reverse(ADDRESS), xlsx(ROWS))
+    page = send(staff_client, reverse(ADDRESS), xlsx(ROWS))
     assert [one.name for one in page.context["checked"].missing] == ["valid_from"]
-    page = go_on(desk, page, "answer", **{"value-valid_from": "۱ فروردین ۱۴۰۳"})
+    page = go_on(staff_client, page, "answer", **{"value-valid_from": "۱ فروردین ۱۴۰۳"})
     assert problems(page) == []
     assert Seat.objects.count() == 1  # the trial left nothing behind
-    go_on(desk, page)
+    go_on(staff_client, page)
 
     assert seats()[1:] == [("سارا کریمی", "chair", "shahrak", dt.date(2024, 3, 20))]
 
 
-def test_a_second_chair_is_refused_at_its_row(desk):
+def test_a_second_chair_is_refused_at_its_row(staff_client):
     build.seat("دیگری", Seat.Role.CHAIR)
 
-    page = send(desk, reverse(ADDRESS), xlsx([["نام", "نقش", "از"], ["سارا کریمی", "رئیس", "1403/1/1"]]))
+    page = send(staff_client, reverse(ADDRESS), xlsx([["نام", "نقش", "از"], ["سارا کریمی", "رئیس", "1403/1/1"]]))
 
     assert [row for row, _head, _why in problems(page)] == [2]
     assert len(seats()) == 1
 
 
-def test_the_file_to_fill_in_comes_back(desk):
+def test_the_file_to_fill_in_comes_back(staff_client):
     build.institution("shahrak", "شرکت شهرک‌ها")
-    book = downloaded(desk, reverse(BLANK))
+    book = downloaded(staff_client, reverse(BLANK))
     heads = [cell.value for cell in book.active[1]]
     said = {
         "شخص": "سارا کریمی",
@@ -67,7 +61,7 @@ def test_the_file_to_fill_in_comes_back(desk):
     }
     book.active.append([said.get(head, "") for head in heads])
 
-    go_on(desk, send(desk, reverse(ADDRESS), saved(book)))
+    go_on(staff_client, send(staff_client, reverse(ADDRESS), saved(book)))
 
     assert seats() == [("سارا کریمی", "chair", "shahrak", dt.date(2024, 3, 20))]
     assert not Seat.objects.get().is_voting
@@ -79,40 +73,44 @@ def test_who_may_not_add_seats_may_not_send_them(client, facilitator):
     assert {client.get(reverse(name)).status_code for name in (ADDRESS, BLANK)} == {403}
 
 
-def test_a_column_matched_by_hand_is_known_next_time(desk):
+def test_a_column_matched_by_hand_is_known_next_time(staff_client):
     rows = [["صاحب کرسی", "نقش", "از"], ["سارا کریمی", "رئیس", "1403/1/1"]]
 
-    page = send(desk, reverse(ADDRESS), xlsx(rows))
+    page = send(staff_client, reverse(ADDRESS), xlsx(rows))
     assert [one.name for one in page.context["checked"].missing] == ["person"]
-    page = go_on(desk, page, "answer", **{"column-0-0": "person", "column-0-1": "role", "column-0-2": "valid_from"})
+    page = go_on(
+        staff_client, page, "answer", **{"column-0-0": "person", "column-0-1": "role", "column-0-2": "valid_from"}
+    )
     assert page.context["is_good"]
 
-    assert send(desk, reverse(ADDRESS), xlsx(rows)).context["is_good"]
+    assert send(staff_client, reverse(ADDRESS), xlsx(rows)).context["is_good"]
 
 
-def test_two_columns_cannot_be_the_same(desk):
-    page = send(desk, reverse(ADDRESS), xlsx([["نام", "نقش", "از"], ["سارا کریمی", "رئیس", "1403/1/1"]]))
+def test_two_columns_cannot_be_the_same(staff_client):
+    page = send(staff_client, reverse(ADDRESS), xlsx([["نام", "نقش", "از"], ["سارا کریمی", "رئیس", "1403/1/1"]]))
 
-    page = go_on(desk, page, "answer", **{"column-0-0": "person", "column-0-1": "person", "column-0-2": "valid_from"})
+    page = go_on(
+        staff_client, page, "answer", **{"column-0-0": "person", "column-0-1": "person", "column-0-2": "valid_from"}
+    )
 
     assert page.context["asks"]
     assert "دو ستون" in str(next(iter(page.context["messages"])))
 
 
-def test_a_word_that_was_left_out_is_not_kept(desk):
+def test_a_word_that_was_left_out_is_not_kept(staff_client):
     """It may be the name of a person."""
     rows = [["نام", "نقش", "نهاد", "از"], ["سارا کریمی", "رئیس", "دفتر آقای احمدی", "1403/1/1"]]
-    page = send(desk, reverse(ADDRESS), xlsx(rows))
+    page = send(staff_client, reverse(ADDRESS), xlsx(rows))
     [(column, word)] = page.context["checked"].unknown
 
-    page = go_on(desk, page, "answer", **{"word-of": column, "word": word, "meaning-0": ""})
+    page = go_on(staff_client, page, "answer", **{"word-of": column, "word": word, "meaning-0": ""})
 
     assert page.context["is_good"]
     assert not ListWord.objects.filter(column=column).exists()
 
 
-def test_a_preview_is_only_for_who_sent_the_file(desk, client, staff):
-    page = send(desk, reverse(ADDRESS), xlsx([["نام", "نقش", "از"], ["سارا کریمی", "رئیس", "1403/1/1"]]))
+def test_a_preview_is_only_for_who_sent_the_file(staff_client, client, staff):
+    page = send(staff_client, reverse(ADDRESS), xlsx([["نام", "نقش", "از"], ["سارا کریمی", "رئیس", "1403/1/1"]]))
     other = build.user(is_staff=True)
     other.groups.set(staff.groups.all())
     client.force_login(other)

@@ -1,10 +1,8 @@
 """The page on which one decision is taken, and who may do what at the council's desk."""
 
 import datetime as dt
-import re
 
 import pytest
-from django.contrib.auth.models import Permission
 from django.urls import reverse
 
 from council.models import Attendance, Decision, Meeting
@@ -12,20 +10,14 @@ from filing.models import StateChange
 from persian.jalali import today
 from tests import build
 from tests.council.build_council import proposal, ready
+from tests.council.editing import clerk
+from tests.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 
 
 def at(name, row):
     return reverse(f"admin:council_{name}", args=[row.pk])
-
-
-def told(response):
-    return [str(message) for message in response.context["messages"]]
-
-
-def text_of(response):
-    return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", " ", response.content.decode()))
 
 
 def test_a_decision_is_adopted_with_the_votes_typed_in_any_digits(desk, facilitator):
@@ -35,7 +27,7 @@ def test_a_decision_is_adopted_with_the_votes_typed_in_any_digits(desk, facilita
     response = desk.post(at("decision_decide", decision), data, follow=True)
 
     decision.refresh_from_db()
-    assert told(response) == ["مصوبه \u2066۱۴۰۳/۰۱-۰۱\u2069 ثبت شد."]
+    assert shown_messages(response) == ["مصوبه \u2066۱۴۰۳/۰۱-۰۱\u2069 ثبت شد."]
     assert (decision.votes_for, decision.votes_against, decision.votes_abstain) == (4, 1, 0)
     assert decision.recorded_by == facilitator
     assert StateChange.objects.get().why == "اکثریت"
@@ -79,7 +71,7 @@ def test_a_decision_may_be_settled_without_adoption(desk, state):
 
     response = desk.post(at("decision_decide", decision), {"act": state, "why": "نیاز به بررسی"}, follow=True)
 
-    assert told(response) == [f"وضعیت پیشنهاد اکنون «{Decision.State(state).label}» است."]
+    assert shown_messages(response) == [f"وضعیت پیشنهاد اکنون «{Decision.State(state).label}» است."]
     assert (Decision.objects.get().state, StateChange.objects.get().why) == (state, "نیاز به بررسی")
 
 
@@ -164,13 +156,6 @@ def test_each_queue_leads_to_a_page(desk):
 
     for item in desk.get(reverse("admin:index")).context["waiting"]:
         assert desk.get(item.url).status_code == 200
-
-
-def clerk(*permissions):
-    """Somebody with a desk and only these permissions."""
-    person = build.user(is_staff=True)
-    person.user_permissions.set(Permission.objects.filter(codename__in=permissions))
-    return person
 
 
 def test_who_calls_meetings_does_not_by_that_publish_their_minutes(client):

@@ -12,6 +12,7 @@ from filing.models import ValueCorrection
 from persian.jalali import format_day
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
+from tests.council.build_proposals import publish
 from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
@@ -48,11 +49,6 @@ def correct(desk, meeting, day=RIGHT):
 def days():
     old, new = Seat.objects.filter(role="chair").order_by("pk")
     return Meeting.objects.get().held_on, Decision.objects.get().adopted_on, old.valid_to + DAY, new.valid_from
-
-
-def publish(meeting):
-    for state in ("confirmed", "published"):
-        services.move_meeting(meeting=meeting, state=state, by=None)
 
 
 def test_the_preview_says_what_follows_and_saves_nothing(desk, meeting):

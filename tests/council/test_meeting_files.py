@@ -10,9 +10,10 @@ from council.models import Decision, Meeting, MeetingFile, Minutes
 from filing.models import StateChange
 from tests import build
 from tests.council.build_minutes import FAR, rich_meeting
-from tests.council.editing import told
+from tests.council.build_proposals import publish
 from tests.council.pdf_text import text_of as pdf_text
 from tests.papers import PDF
+from tests.responses import shown_messages
 from tests.word_text import Word
 
 pytestmark = pytest.mark.django_db
@@ -33,11 +34,6 @@ def opens(client, row):
     return response.status_code
 
 
-def publish(meeting):
-    for state in (Meeting.State.CONFIRMED, Meeting.State.PUBLISHED):
-        services.move_meeting(meeting=meeting, state=state, by=None)
-
-
 @pytest.fixture
 def held(facilitator):
     return rich_meeting(state=Meeting.State.HELD, by=facilitator)
@@ -51,7 +47,7 @@ def test_papers_of_an_item_and_of_the_meeting_are_added_on_one_page(desk, held, 
     answer = desk.post(page_of(held), {"upload": paper("list.pdf", b"2")}, follow=True)
 
     assert form["agenda_item"].value() == str(item.pk)
-    assert told(answer)[-1] == "فایل نگهداری شد."
+    assert shown_messages(answer)[-1] == "فایل نگهداری شد."
     rows = MeetingFile.objects.values_list("agenda_item", "caption", "file__name", "kind", "added_by")
     assert list(rows) == [
         (item.pk, "گزارش شش‌ماهه", "report.pdf", "paper", facilitator.pk),
@@ -159,7 +155,7 @@ def test_a_wrong_scan_is_taken_away_also_later(client, facilitator):
 
     answer = client.post(reverse("admin:council_meeting_file_drop", args=[meeting.pk, row.pk]), follow=True)
 
-    assert told(answer) == ["فایل برداشته شد."]
+    assert shown_messages(answer) == ["فایل برداشته شد."]
     assert MeetingFile.objects.count() == 0
 
 

@@ -17,7 +17,8 @@ from post.delivery import deliver_due
 from post.models import Message
 from post.outcome import Outcome
 from tests import build
-from tests.council.editing import post, send, told
+from tests.council.editing import post, send
+from tests.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 DAY = dt.timedelta(days=1)
@@ -69,7 +70,7 @@ def test_moving_a_called_meeting_tells_everybody_who_was_told_with_a_calendar_en
         ZAHRA: ("CONFIRMED", 1, later),
         ALI: ("CANCELLED", 1, later),
     }
-    assert Outcome(queued=2).queued_text in told(page)
+    assert Outcome(queued=2).queued_text in shown_messages(page)
     post(desk, called, act="move-cancelled", why="سیل")
     assert list(delivered()) == [ZAHRA]
 
@@ -85,7 +86,7 @@ def test_a_change_that_no_invitation_says_sends_nothing_and_the_number_stays(des
 def test_staff_are_warned_when_a_change_could_not_be_sent(desk, called):
     page = edit(desk, called, place="")
 
-    assert told(page)[0].startswith("این تغییر به اعضا اطلاع داده نشد.")
+    assert shown_messages(page)[0].startswith("این تغییر به اعضا اطلاع داده نشد.")
 
 
 def test_a_change_is_told_against_the_invitation_that_arrived(desk, called):
@@ -159,4 +160,4 @@ def test_the_editor_says_how_many_were_written_to_and_who_was_not(desk, called):
     page = send(desk, called, act="move-cancelled", why="سیل")
 
     outcome = Outcome(queued=2, unreachable=("نادر",))
-    assert told(page)[1:] == [outcome.queued_text, outcome.unreachable_text]
+    assert shown_messages(page)[1:] == [outcome.queued_text, outcome.unreachable_text]

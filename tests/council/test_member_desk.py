@@ -19,16 +19,6 @@ DESK = "/council/desk/"
 
 
 @pytest.fixture
-def office():
-    return build.institution("tvto", "اداره کل فنی و حرفه‌ای")
-
-
-@pytest.fixture
-def seat(council_member, office):
-    return build.seat("ژاله", user=council_member, institution=office)
-
-
-@pytest.fixture
 def meeting(seat):
     """A called meeting with one item, to which the seat is invited."""
     meeting = build.meeting(state="called", held_on=today() + dt.timedelta(days=5))

@@ -8,13 +8,10 @@ from council import services
 from council.models import Institution, Meeting
 from tests import build
 from tests.council.build_minutes import rich_meeting
+from tests.responses import compact_html
 
 pytestmark = pytest.mark.django_db
 PATH = "/council/meetings/1403-02/"
-
-
-def text_of(response):
-    return " ".join(response.text.split())
 
 
 def rows_of(page, heading):
@@ -28,7 +25,7 @@ def rows_of(page, heading):
 
 def test_the_page_says_who_was_there_when_and_as_what(client):
     rich_meeting()
-    page = text_of(client.get(PATH))
+    page = compact_html(client.get(PATH))
 
     assert rows_of(page, 'id="h-attendance"') == [
         ["زهرا کریمی", "رئیس", "شرکت شهرک‌ها", "حاضر"],
@@ -43,7 +40,7 @@ def test_the_page_says_who_was_there_when_and_as_what(client):
 
 def test_the_page_shows_votes_what_is_to_be_done_and_how_to_check(client):
     meeting = rich_meeting()
-    page = text_of(client.get(PATH))
+    page = compact_html(client.get(PATH))
 
     assert "۲ موافق، ۱ مخالف، ۰ ممتنع" in page
     assert rows_of(page, 'id="h-follow"') == [["۱. فهرست شرکت‌ها", "سارا امینی فعال خوشه", "۳۱ خرداد ۱۴۰۳", "باز"]]
@@ -58,7 +55,7 @@ def test_the_state_of_an_action_item_is_that_of_today(client):
     rich_meeting()
     Meeting.objects.get().action_items.filter(number=1).update(state="done", closed_on=build.APPROVAL_DAY)
 
-    assert rows_of(text_of(client.get(PATH)), 'id="h-follow"')[0][3] == "انجام شد"
+    assert rows_of(compact_html(client.get(PATH)), 'id="h-follow"')[0][3] == "انجام شد"
 
 
 def test_the_page_reads_the_document_and_not_the_rows(client):
@@ -78,7 +75,7 @@ def test_the_draft_says_so_and_leads_to_the_papers(client, council_member):
     meeting = rich_meeting(state="held")
     client.force_login(council_member)
 
-    page = text_of(client.get(PATH))
+    page = compact_html(client.get(PATH))
 
     assert "پیش‌نویس: آنچه در زیر آمده است تنها برای خوانندگان پیش‌نویس دیده می‌شود" in page
     assert f'href="/admin/council/meeting/{meeting.pk}/papers/"' in page
@@ -88,7 +85,7 @@ def test_the_draft_says_so_and_leads_to_the_papers(client, council_member):
 def test_a_reported_meeting_offers_its_source_and_no_pdf(client):
     build.meeting(1, state="published", source=build.source())
 
-    page = text_of(client.get("/council/meetings/1403-01/"))
+    page = compact_html(client.get("/council/meetings/1403-01/"))
 
     assert "minutes.pdf" not in page
     assert 'href="/council/meetings/1403-01/meeting.ics"' in page
@@ -111,7 +108,7 @@ def test_frozen_minutes_take_the_same_queries_however_long_they_are(client, djan
 
 def test_the_english_page_speaks_english_and_marks_what_is_persian(client):
     rich_meeting()
-    page = text_of(client.get(f"/en{PATH}"))
+    page = compact_html(client.get(f"/en{PATH}"))
 
     assert rows_of(page, 'id="h-attendance"')[0] == ["Zahra Karimi", "chair", "Towns Company", "present"]
     assert "<h3>Budget</h3>" in page

@@ -32,9 +32,10 @@ from tests.council.build_proposals import (
     proposal_at,
     publish,
 )
-from tests.council.editing import board, post, send, told
+from tests.council.editing import board, post, send
 from tests.council.pdf_text import text_of as pdf_text
 from tests.papers import PDF
+from tests.responses import shown_messages
 from tests.word_text import Word
 
 pytestmark = pytest.mark.django_db
@@ -145,7 +146,7 @@ def test_unfinished_items_come_from_cancelled_and_older_meetings_too_and_only_on
     build.agenda_item(meeting_in(2, "cancelled"), title="لغوشده")
     third, fourth = meeting_in(3, "draft"), meeting_in(4, "draft")
 
-    answers = [told(send(desk, meeting, act="carry")) for meeting in (third, fourth)]
+    answers = [shown_messages(send(desk, meeting, act="carry")) for meeting in (third, fourth)]
 
     assert list(third.agenda.values_list("title", flat=True)) == ["کهنه", "آخرین", "لغوشده"]
     assert answers == [["۳ بند به این نشست منتقل شد."], ["از نشست‌های پیشین بند ناتمامی نمانده است."]]

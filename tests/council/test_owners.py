@@ -20,16 +20,6 @@ DESK = "/council/desk/"
 
 
 @pytest.fixture
-def office():
-    return build.institution("tvto", "اداره کل فنی و حرفه‌ای")
-
-
-@pytest.fixture
-def seat(council_member, office):
-    return build.seat("ژاله", user=council_member, institution=office)
-
-
-@pytest.fixture
 def item(seat):
     meeting = build.meeting(state="published")
     return build.action_item(meeting, seat=seat, text="تهیه فهرست", agenda_item=build.agenda_item(meeting))

@@ -11,6 +11,7 @@ from post.models import Message
 from post.outcome import Outcome
 from tests import build
 from tests.council.build_minutes import rich_meeting
+from tests.responses import compact_html, shown_messages
 
 pytestmark = pytest.mark.django_db
 
@@ -30,16 +31,8 @@ def at(meeting, name="papers"):
     return f"/admin/council/meeting/{meeting.pk}/{name}/"
 
 
-def told(response):
-    return [str(message) for message in response.context["messages"]]
-
-
-def text_of(response):
-    return " ".join(response.text.split())
-
-
 def test_the_page_says_who_was_invited_and_how(desk, called):
-    page = text_of(desk.get(at(called)))
+    page = compact_html(desk.get(at(called)))
 
     for words in ["زهرا کریمی", "شرکت میزبان", "دعوت ۱،", "رایانامه: در انتظار", "نشانی ندارد؛ دعوت‌نامه کاغذی بدهید"]:
         assert words in page, words
@@ -50,17 +43,17 @@ def test_a_changed_place_is_pointed_out_and_sent_again_once(desk, called):
     called.place = "فرمانداری"
     called.save()
 
-    page = text_of(desk.get(at(called)))
+    page = compact_html(desk.get(at(called)))
     first = desk.post(at(called, "call-again"), {"round": "1"}, follow=True)
     twice = desk.post(at(called, "call-again"), {"round": "1"}, follow=True)
 
     assert "تغییر کرده پس از واپسین دعوت: مکان. دعوت‌نامه را دوباره بفرستید." in page
     outcome = Outcome(queued=1, unreachable=("بی‌نشانی",))
-    assert told(first) == [outcome.queued_text, outcome.unreachable_text]
-    assert told(twice) == ["دعوت‌نامه پیش از این دوباره فرستاده شده است."]
+    assert shown_messages(first) == [outcome.queued_text, outcome.unreachable_text]
+    assert shown_messages(twice) == ["دعوت‌نامه پیش از این دوباره فرستاده شده است."]
     assert list(Invitation.objects.values_list("round", flat=True)) == [1, 1, 2, 2]
     assert "فرمانداری" in Message.objects.order_by("-pk").first().body
-    assert "تغییر کرده پس از واپسین دعوت" not in text_of(first)
+    assert "تغییر کرده پس از واپسین دعوت" not in compact_html(first)
 
 
 @pytest.mark.parametrize("change", [{"starts_at": None}, {"place": ""}, {"held_on": dt.date(2024, 9, 21)}])
@@ -68,16 +61,16 @@ def test_an_invitation_that_cannot_be_resent_shows_the_reason_instead_of_the_but
     assert at(called, "call-again") in desk.get(at(called)).text
     Meeting.objects.update(**change)
 
-    page = text_of(desk.get(at(called)))
+    page = compact_html(desk.get(at(called)))
 
     assert at(called, "call-again") not in page
-    assert told(desk.post(at(called, "call-again"), {"round": "1"}, follow=True))[0] in page
+    assert shown_messages(desk.post(at(called, "call-again"), {"round": "1"}, follow=True))[0] in page
 
 
 def test_a_refused_call_is_a_message(desk, called):
     Meeting.objects.update(place="")
 
-    assert told(desk.post(at(called, "call-again"), {"round": "1"}, follow=True)) == [
+    assert shown_messages(desk.post(at(called, "call-again"), {"round": "1"}, follow=True)) == [
         "مکان نشست را بنویسید؛ دعوت‌نامه آن را نام می‌برد."
     ]
     assert Invitation.objects.count() == 2
@@ -89,10 +82,10 @@ def test_a_correction_stands_dated_on_the_page_the_desk_and_in_the_list(desk, fa
     assert "اصلاحیه بر صورت‌جلسه تأییدشده" in desk.get(at(meeting, "correct")).text
     response = desk.post(at(meeting, "correct"), {"text": "به جای ۴۵٫۳ باید ۴۵٫۶ باشد."}, follow=True)
 
-    assert told(response) == ["اصلاحیه با تاریخ امروز به صورت‌جلسه افزوده شد."]
+    assert shown_messages(response) == ["اصلاحیه با تاریخ امروز به صورت‌جلسه افزوده شد."]
     assert list(Correction.objects.values_list("text", "by")) == [("به جای ۴۵٫۳ باید ۴۵٫۶ باشد.", facilitator.pk)]
     desk.logout()
-    page = text_of(desk.get("/council/meetings/1403-02/"))
+    page = compact_html(desk.get("/council/meetings/1403-02/"))
     assert "اصلاحیه‌های پس از تأیید" in page
     assert "به جای ۴۵٫۳ باید ۴۵٫۶ باشد." in page
     assert "میانگین پیشرفت ۴۵٫۳ درصد است." in page

@@ -11,22 +11,15 @@ from council.models import AgendaItem, Comment, Decision, Interest, Meeting, Min
 from persian.jalali import today
 from tests import build
 from tests.council.build_minutes import rich_meeting
+from tests.council.build_proposals import publish
 from tests.council.editing import errors, post, send, shown, type_line
 from tests.council.pdf_text import text_of as pdf_text
+from tests.responses import compact_html
 from tests.word_text import Word
 
 pytestmark = pytest.mark.django_db
 PATH = "/council/meetings/1403-02/"
 WHOLE = r"(?<![\w\u200c])\w+(?![\w\u200c])"  # words without a ZWNJ, at which the text of a PDF is cut
-
-
-def publish(meeting):
-    for state in (Meeting.State.CONFIRMED, Meeting.State.PUBLISHED):
-        services.move_meeting(meeting=meeting, state=state, by=None)
-
-
-def text_of(response):
-    return " ".join(response.text.split())
 
 
 @pytest.fixture
@@ -74,7 +67,7 @@ SAID = [
 
 
 def test_page_pdf_and_word_file_say_what_was_typed_into_the_editor(client, full):
-    page = text_of(client.get(PATH))
+    page = compact_html(client.get(PATH))
     client.logout()
     pdf = pdf_text(client.get(f"{PATH}minutes.pdf").content)
     word = Word(client.get(f"{PATH}minutes.docx").content).text()

@@ -90,3 +90,7 @@ def cheap_files(text, sha256, seal, tell=lambda _share: None, brand=None):
         Made(kind, language, f"{kind}{language}.{kind}", "text/plain", content.encode())
         for (kind, language), content in contents.items()
     ]
+
+
+def states():
+    return list(YearEdition.objects.order_by("number").values_list("state", flat=True))

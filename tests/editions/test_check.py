@@ -4,7 +4,6 @@ import time
 from io import BytesIO
 
 import pytest
-from django.core.cache import cache
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 
@@ -14,7 +13,7 @@ from filing.models import StoredFile
 from tests.editions import build_editions as build_here
 from tests.editions.test_marks import HASH, bomb, zipped
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 CHECK = "/progress/check/"
 
 
@@ -28,11 +27,6 @@ def editions(django_db_setup, django_db_blocker):
         build_here.frozen(made, erratum="منتشرنشده")
         yield made
         transaction.set_rollback(True)
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
 
 
 def edition(number):

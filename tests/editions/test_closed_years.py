@@ -7,12 +7,7 @@ from actionplans import services
 from council.models import ProgramYear
 from tests.editions import build_editions as build_here
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def cheap_files(monkeypatch):
-    monkeypatch.setattr("editions.services.freezing.made_files", build_here.cheap_files)
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cheap_files")]
 
 
 def test_a_year_is_reopened_until_an_edition_of_the_closed_year_is_published():

@@ -15,15 +15,10 @@ from tests import build
 from tests.editions import build_editions as build_here
 from tests.reports.build_year import small_year
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cheap_files")]
 PREPARE = "/admin/editions/yearedition/prepare/1403/"
 YEARS = "/admin/editions/yearedition/years/"
 REASON = {"reason": "قرارداد دیر بسته شد.", "corrective_action": "نشست هفتگی"}
-
-
-@pytest.fixture(autouse=True)
-def cheap_files(monkeypatch):
-    monkeypatch.setattr("editions.services.freezing.made_files", build_here.cheap_files)
 
 
 def posted_note(kind, subject, act="note", **values):

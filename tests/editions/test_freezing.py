@@ -19,13 +19,8 @@ from tests import build
 from tests.editions import build_editions as build_here
 from tests.reports.build_year import day, small_year
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cheap_files")]
 State = YearEdition.State
-
-
-@pytest.fixture(autouse=True)
-def cheap_files(monkeypatch):
-    monkeypatch.setattr("editions.services.freezing.made_files", build_here.cheap_files)
 
 
 def test_freezing_is_refused_with_everything_that_is_missing():

@@ -2,7 +2,6 @@
 
 import io
 import json
-import resource
 import time
 import zipfile
 from functools import cache
@@ -11,6 +10,7 @@ import pytest
 
 from editions.public.checking import typed_hash
 from editions.public.marks import END, MOST_MARKS, PIECE, marks_of
+from tests.processes import MEGABYTE, peak_memory
 
 HASH = "ab" * 32
 KEY = (1403, 1)
@@ -165,13 +165,13 @@ HOSTILE = {
 def test_a_hostile_file_costs_no_time_and_no_memory(name):
     make, expected = HOSTILE[name]
     file = io.BytesIO(make())
-    before, start = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss, time.process_time()
+    before, start = peak_memory(), time.process_time()
 
     found = marks_of(file)
 
     assert found.keys == expected
     assert time.process_time() - start < 1
-    assert resource.getrusage(resource.RUSAGE_SELF).ru_maxrss - before < 30 * 1024  # kilobytes
+    assert peak_memory() - before < 30 * MEGABYTE
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 from django.conf import settings
-from django.core.cache import cache
 from django.core.management import CommandError, call_command
 from django.db import transaction
 
@@ -21,7 +20,7 @@ from tests import build
 from tests.editions import build_editions as build_here
 from tests.reports.build_year import small_year
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 ONE, TWO, THREE = (f"/progress/1403/editions/{number}/" for number in (1, 2, 3))
 CHANGES, KINDS = f"{TWO}changes/", ("pdf", "docx", "xlsx", "csv")
 LONG_AGO = dt.datetime(2025, 4, 1, tzinfo=dt.UTC)
@@ -63,17 +62,6 @@ def editions(django_db_setup, django_db_blocker, media):
         build_here.frozen(made, erratum="هنوز منتشر نشده", erratum_en="Secret as yet")
         yield made
         transaction.set_rollback(True)
-
-
-@pytest.fixture(autouse=True)
-def fresh():
-    cache.clear()
-
-
-@pytest.fixture
-def reader(client, staff):
-    client.force_login(staff)
-    return client
 
 
 def taken(response):
@@ -261,9 +249,9 @@ def test_the_pages_name_the_feed_of_new_editions(client):
         assert 'rel="alternate" type="application/atom+xml" title="نسخه‌های قطعی"' in text, path
 
 
-def test_the_chain_names_published_editions_only(client, reader):
+def test_the_chain_names_published_editions_only(client, staff_client):
     assert [row["url"] for row in client.get(ONE).context["chain"]] == ["", TWO, THREE]
-    reader.logout()
+    staff_client.logout()
     assert [row["url"] for row in client.get(ONE).context["chain"]] == ["", TWO]
     assert edition(3).sha256[:16] not in client.get(TWO).text
 
@@ -276,23 +264,23 @@ def test_nothing_of_an_unpublished_edition_is_public(client, council_member, pag
     assert client.get(f"{prefix}{THREE}{page}").status_code == 404
 
 
-def test_staff_see_a_frozen_edition_with_a_notice_and_it_is_not_kept(reader):
-    response = reader.get(f"/en{THREE}")
+def test_staff_see_a_frozen_edition_with_a_notice_and_it_is_not_kept(staff_client):
+    response = staff_client.get(f"/en{THREE}")
 
     assert "Final, not published" in response.text
     assert response.headers["Cache-Control"] == "private, no-cache"
-    assert taken(reader.get(f"{THREE}snapshot.json")).headers["Cache-Control"] == "private, no-cache"
+    assert taken(staff_client.get(f"{THREE}snapshot.json")).headers["Cache-Control"] == "private, no-cache"
 
 
-def test_staff_see_a_draft_as_a_draft(reader, editions):
+def test_staff_see_a_draft_as_a_draft(staff_client, editions):
     build_here.publish(edition(3))
     build_here.draft(editions, erratum="در دست تهیه")
 
-    response = reader.get("/en/progress/1403/editions/4/")
+    response = staff_client.get("/en/progress/1403/editions/4/")
 
     assert (response.status_code, "In preparation" in response.text) == (200, True)
-    reader.logout()
-    assert reader.get("/progress/1403/editions/4/").status_code == 404
+    staff_client.logout()
+    assert staff_client.get("/progress/1403/editions/4/").status_code == 404
 
 
 @pytest.mark.parametrize(

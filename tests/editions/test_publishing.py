@@ -7,18 +7,10 @@ from editions.models import YearEdition
 from editions.services import propose_edition, run_publication, withdraw_edition
 from tests import build
 from tests.editions import build_editions as build_here
+from tests.editions.build_editions import states
 from tests.editions.test_verifying import behind_the_back
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def cheap_files(monkeypatch):
-    monkeypatch.setattr("editions.services.freezing.made_files", build_here.cheap_files)
-
-
-def states():
-    return list(YearEdition.objects.order_by("number").values_list("state", flat=True))
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cheap_files")]
 
 
 def test_an_edition_whose_document_was_changed_is_not_published():

@@ -23,14 +23,8 @@ from tests import build
 from tests.council.build_minutes import rich_meeting
 from tests.editions import build_editions as build_here
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cheap_files")]
 ONE = "1403/edition/1"
-
-
-@pytest.fixture(autouse=True)
-def cheap_files(monkeypatch):
-    """Bytes are bytes to the command: nothing is drawn for it here."""
-    monkeypatch.setattr("editions.services.freezing.made_files", build_here.cheap_files)
 
 
 @pytest.fixture(scope="module")

@@ -15,12 +15,6 @@ PAGE = "/admin/handover/criterion/assess/"
 DAY = "۱۴۰۳/۰۶/۳۱"
 
 
-@pytest.fixture
-def desk(client, supervisor):
-    client.force_login(supervisor)
-    return client
-
-
 def typed(criterion, score="", note="", **more):
     return {f"c{criterion.pk}-{name}": value for name, value in ({"score": score, "note": note} | more).items()}
 
@@ -40,12 +34,16 @@ def carried(response, act="confirm"):
     return data
 
 
-def test_scores_are_looked_at_and_then_recorded_together(desk, supervisor):
+def test_scores_are_looked_at_and_then_recorded_together(supervisor_client, supervisor):
     first, second = build_here.criterion(score=1), build_here.criterion()
     third = build_here.criterion(score=4)
     file = SimpleUploadedFile("سند.pdf", PDF)
 
-    shown = send(desk, typed(first, "3", "دو شبکه فعال", evidence=file, caption="ثبت"), typed(second, "2", "آغاز شد"))
+    shown = send(
+        supervisor_client,
+        typed(first, "3", "دو شبکه فعال", evidence=file, caption="ثبت"),
+        typed(second, "2", "آغاز شد"),
+    )
 
     assert [(row.former, row.new, row.will_be_met) for row in shown.context["scored"]] == [
         (1, 3, True),
@@ -54,8 +52,8 @@ def test_scores_are_looked_at_and_then_recorded_together(desk, supervisor):
     assert (round(shown.context["before"].share), round(shown.context["after"].share)) == (42, 75)
     assert Assessment.objects.count() == 2
 
-    assert desk.post(PAGE, carried(shown)).status_code == 302
-    assert desk.post(PAGE, carried(shown)).status_code == 302  # the same press again
+    assert supervisor_client.post(PAGE, carried(shown)).status_code == 302
+    assert supervisor_client.post(PAGE, carried(shown)).status_code == 302  # the same press again
     made = Assessment.objects.filter(by=supervisor).order_by("criterion")
     assert [(row.criterion, row.score, row.note, row.as_of) for row in made] == [
         (first, 3, "دو شبکه فعال", dt.date(2024, 9, 21)),
@@ -65,20 +63,22 @@ def test_scores_are_looked_at_and_then_recorded_together(desk, supervisor):
     assert Criterion.objects.with_newest(dt.date(2024, 9, 21)).get(pk=third.pk).score == 4
 
 
-def test_the_check_marks_what_is_a_sample(desk):
+def test_the_check_marks_what_is_a_sample(supervisor_client):
     fact, sample = build_here.criterion(), build_here.criterion()
     Criterion.objects.filter(pk=sample.pk).update(is_sample=True)
 
-    pages = [send(desk, typed(row, "2", "آغاز شد")).text for row in (fact, sample)]
+    pages = [send(supervisor_client, typed(row, "2", "آغاز شد")).text for row in (fact, sample)]
 
     assert ['class="tag">نمونه' in page for page in pages] == [False, True]
 
 
-def test_back_from_the_check_brings_everything_that_was_typed(desk):
+def test_back_from_the_check_brings_everything_that_was_typed(supervisor_client):
     row = build_here.criterion()
-    shown = send(desk, typed(row, "3", "دو شبکه فعال", evidence=SimpleUploadedFile("سند.pdf", PDF), caption="ثبت"))
+    shown = send(
+        supervisor_client, typed(row, "3", "دو شبکه فعال", evidence=SimpleUploadedFile("سند.pdf", PDF), caption="ثبت")
+    )
 
-    again = desk.post(PAGE, carried(shown, "back"))
+    again = supervisor_client.post(PAGE, carried(shown, "back"))
 
     [back] = again.context["rows"]
     assert (again.status_code, back.chosen, len(back.kept)) == (200, "3", 1)
@@ -87,11 +87,13 @@ def test_back_from_the_check_brings_everything_that_was_typed(desk):
     assert not Assessment.objects.exists()
 
 
-def test_one_wrong_row_records_none_and_loses_none(desk):
+def test_one_wrong_row_records_none_and_loses_none(supervisor_client):
     right, wrong, silent = (build_here.criterion() for _row in range(3))
 
     for act in ("review", "confirm"):
-        answer = send(desk, typed(right, "3", "دو شبکه فعال"), typed(wrong, "", "بی امتیاز"), typed(silent), act=act)
+        answer = send(
+            supervisor_client, typed(right, "3", "دو شبکه فعال"), typed(wrong, "", "بی امتیاز"), typed(silent), act=act
+        )
 
         assert answer.status_code == 422
         assert [list(form.errors) for form in answer.context["refused"]] == [["score"]]
@@ -100,25 +102,25 @@ def test_one_wrong_row_records_none_and_loses_none(desk):
 
 
 @pytest.mark.parametrize("day", ["۱۴۹۹/۰۱/۰۱", "دیروز", ""])
-def test_a_day_that_cannot_be_is_told_and_the_scores_stay(desk, day):
+def test_a_day_that_cannot_be_is_told_and_the_scores_stay(supervisor_client, day):
     row = build_here.criterion()
 
-    answer = send(desk, typed(row, "3", "دو شبکه فعال"), as_of=day)
+    answer = send(supervisor_client, typed(row, "3", "دو شبکه فعال"), as_of=day)
 
     assert (answer.status_code, list(answer.context["day_form"].errors)) == (422, ["as_of"])
     assert answer.context["rows"][0].chosen == "3"
 
 
-def test_nothing_scored_says_so(desk):
+def test_nothing_scored_says_so(supervisor_client):
     row = build_here.criterion()
 
-    assert send(desk, typed(row)).context["problems"] == ["هنوز امتیازی داده نشده است."]
+    assert send(supervisor_client, typed(row)).context["problems"] == ["هنوز امتیازی داده نشده است."]
 
 
-def test_a_score_for_an_earlier_day_is_recorded_and_said_to_count_no_more(desk):
+def test_a_score_for_an_earlier_day_is_recorded_and_said_to_count_no_more(supervisor_client):
     row = build_here.criterion(score=4, as_of=dt.date(2024, 10, 1))
 
-    shown = send(desk, typed(row, "1", "آن روز چنین بود"))
+    shown = send(supervisor_client, typed(row, "1", "آن روز چنین بود"))
 
     assert shown.context["scored"][0].is_older
     assert shown.context["after"] == shown.context["before"]

@@ -3,7 +3,6 @@
 import datetime as dt
 
 import pytest
-from django.contrib.messages import get_messages
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
@@ -17,12 +16,9 @@ from tests import build
 from tests.council.build_council import ready
 from tests.handover import build_handover as build_here
 from tests.papers import PDF
+from tests.responses import queued_messages
 
 pytestmark = pytest.mark.django_db
-
-
-def told(response):
-    return [str(message) for message in get_messages(response.wsgi_request)]
 
 
 def score(client, criterion, **data):
@@ -124,7 +120,7 @@ def test_the_board_takes_a_duty_to_the_network_step_by_step(client, facilitator)
     duty.refresh_from_db()
     assert (answer.status_code, duty.state, duty.transferred_by) == (302, "transferred", facilitator)
     again = step(client, duty, "transfer")
-    assert "نمی‌تواند" in told(again)[-1]
+    assert "نمی‌تواند" in queued_messages(again)[-1]
     assert step(client, duty, "accept").status_code == 404
 
 
@@ -186,9 +182,9 @@ def test_accepting_as_the_giver_is_told_in_words_and_nothing_changes(client, fac
     answer = accept(client, duty)
 
     assert (answer.status_code, answer.url) == (302, reverse("admin:handover_board"))
-    assert told(answer)[-1].startswith("شما در سوی واگذارنده‌اید")
+    assert queued_messages(answer)[-1].startswith("شما در سوی واگذارنده‌اید")
     build_here.officer(duty.receiver, facilitator)
-    assert "شما در سوی واگذارنده‌اید" in told(accept(client, duty))[-1]
+    assert "شما در سوی واگذارنده‌اید" in queued_messages(accept(client, duty))[-1]
     duty.refresh_from_db()
     assert duty.state == "transferred"
 

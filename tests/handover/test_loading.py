@@ -14,7 +14,7 @@ from tests.handover import build_handover as build_here
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, refuse_each, replace
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 FILE = "sample-handover.toml"
 NETWORK = """
 [[network]]
@@ -65,11 +65,6 @@ holder = "tvto"
 network = "all"
 due_on = "1403/12/29"
 """
-
-
-@pytest.fixture(autouse=True)
-def demo(settings):
-    settings.DEMO = True
 
 
 @pytest.fixture

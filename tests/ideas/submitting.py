@@ -1,9 +1,7 @@
 """A stranger with an idea, with the test client."""
 
-import re
-
 from ideas.models import Idea
-from post.models import Message
+from tests.outbox import code_in, last_message
 
 EMAIL = "thinker@example.org"
 TYPED = {
@@ -13,14 +11,6 @@ TYPED = {
     "expected_effect": "ارزان‌تر شدن",
     "name": "سارا کارون",
 }
-
-
-def last_message():
-    return Message.objects.order_by("-pk").first()
-
-
-def code_in(message):
-    return re.search(r"[0-9۰-۹]{6}", message.body)[0]
 
 
 def begin(client, contact=EMAIL):

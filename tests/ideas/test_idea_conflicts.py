@@ -12,6 +12,7 @@ from ideas.services.conflicts import barred_people, conflict_of
 from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms
+from tests.refusals import code_of
 from tests.reports.shown import shown
 
 pytestmark = pytest.mark.django_db
@@ -20,10 +21,6 @@ MOBILE = "+989161234567"
 
 def desk(idea):
     return f"/admin/ideas/idea/{idea.pk}/desk/"
-
-
-def code_of(refusal):
-    return refusal.value.error_list[0].code
 
 
 def tied(tie, person, state="screened"):

@@ -1,21 +1,16 @@
 """A session that ended while somebody wrote: what they send then is not lost, and nobody else reads or keeps it."""
 
 import pytest
-from django.core.cache import cache
 from django.test import Client
 
 from ideas.models import Idea, IdeaDraft
-from tests.ideas.submitting import TYPED, begin, last_message, type_in
+from tests.ideas.submitting import TYPED, begin, type_in
 from tests.ideas.test_submitting import link_in
+from tests.outbox import last_message
 from tests.reports.shown import shown
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 TITLE = "عنوانی که پس از پایان نشست نوشته شد"
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
 
 
 def end_session(client):

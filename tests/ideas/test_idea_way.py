@@ -16,12 +16,9 @@ from post.models import Message
 from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms
+from tests.refusals import code_of
 
 pytestmark = pytest.mark.django_db
-
-
-def code_of(refusal):
-    return refusal.value.error_list[0].code
 
 
 def fresh(idea):

@@ -18,7 +18,7 @@ from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, refuse_each, replace
 from tests.reports.counted import rows
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 IDEAS = """
 sample = true
 
@@ -80,11 +80,6 @@ decision = "plans"
 act = "reject"
 reason = "بودجه ندارد."
 """
-
-
-@pytest.fixture(autouse=True)
-def demo(settings):
-    settings.DEMO = True
 
 
 @pytest.fixture

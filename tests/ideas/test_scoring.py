@@ -12,6 +12,7 @@ from ideas.models import EQUAL, Idea, IdeaScore
 from ideas.results import result_of
 from tests.ideas import build_ideas
 from tests.members import build_firms
+from tests.refusals import code_of
 
 pytestmark = pytest.mark.django_db
 GRADES = {"feasibility": 4, "effect": 5, "cost": 3, "fit": 2}
@@ -20,10 +21,6 @@ GRADES = {"feasibility": 4, "effect": 5, "cost": 3, "fit": 2}
 @pytest.fixture
 def idea():
     return build_ideas.idea(state="screened")
-
-
-def code_of(refusal):
-    return refusal.value.error_list[0].code
 
 
 def test_two_scorers_are_asked_and_the_second_answer_reveals_both(idea, council_member, supervisor, facilitator):

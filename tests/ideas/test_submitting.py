@@ -23,23 +23,16 @@ from ideas.services.submitting import submit_idea
 from persian.jalali import today
 from post.models import Message
 from tests.ideas import build_ideas
-from tests.ideas.submitting import EMAIL, TYPED, begin, code_in, last_message, send, submitted, type_in
+from tests.ideas.submitting import EMAIL, TYPED, begin, send, submitted, type_in
 from tests.members import build_firms
+from tests.outbox import code_in, last_message
 from tests.papers import PDF
 from tests.persian import hostile
 from tests.persian.hostile import HOSTILE
 from tests.reports.shown import shown
+from tests.responses import error_summary
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
-
-
-def errors(response):
-    return shown(response).one("div", id="errors").text
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 
 
 def link_in(message):
@@ -83,8 +76,8 @@ def test_what_was_typed_is_kept_right_or_wrong(client):
     again = client.get(page)
 
     assert refused.status_code == 422
-    assert "عنوان ایده" in errors(refused)
-    assert "مسئله" in errors(refused)
+    assert "عنوان ایده" in error_summary(refused)
+    assert "مسئله" in error_summary(refused)
     draft = IdeaDraft.objects.get()
     assert (draft.payload["title"], draft.payload["problem"]) == ([""], ["م" * 3001])
     assert shown(again).one("textarea", name="solution").text == "سفارش گروهی"
@@ -140,7 +133,7 @@ def test_the_right_code_after_too_many_guesses_is_void(client):
     refused = send(client, page, code)
 
     assert refused.status_code == 422
-    assert "یک کد تازه" in errors(refused) or "کد" in errors(refused)
+    assert "یک کد تازه" in error_summary(refused) or "کد" in error_summary(refused)
     assert Idea.objects.count() == 0
 
 
@@ -173,7 +166,7 @@ def test_files_are_checked_kept_and_private(client, firm_a, facilitator):
     bad = SimpleUploadedFile("x.exe", b"MZ")
     refused = client.post(page, TYPED | {"seen": 0, "go": "add", "files": [good, bad]})
     assert refused.status_code == 422
-    assert "x.exe" in errors(refused)
+    assert "x.exe" in error_summary(refused)
     code = code_in(last_message())
     assert type_in(client, page).status_code == 302
     assert send(client, page, code).status_code == 302
@@ -214,7 +207,7 @@ def test_no_more_than_five_files(client):
     refused = client.post(page, TYPED | {"seen": 0, "go": "add", "files": files})
 
     assert refused.status_code == 422
-    assert "۵" in errors(refused)
+    assert "۵" in error_summary(refused)
     assert IdeaAttachment.objects.count() == 5
 
 
@@ -227,7 +220,7 @@ def test_a_call_that_closes_while_one_writes_is_refused_with_words(client):
     response = client.get(f"{page}send/")
 
     assert response.headers["Location"] == f"{page}?errors=1"
-    assert "در پاسخ به فراخوان" in errors(client.get(response.headers["Location"]))
+    assert "در پاسخ به فراخوان" in error_summary(client.get(response.headers["Location"]))
     assert send(client, page, code).status_code == 302
     assert Idea.objects.count() == 0
 

@@ -1,7 +1,6 @@
 """Following an idea by its code: what the page tells, who answers what was asked, how often one may guess."""
 
 import pytest
-from django.core.cache import cache
 from django.test import Client
 
 from ideas import throttle
@@ -9,12 +8,7 @@ from tests.ideas import build_ideas
 from tests.members import build_firms
 from tests.reports.shown import shown
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 
 
 def test_guesses_of_tracking_codes_are_throttled_and_the_owner_is_not_counted(client, monkeypatch):

@@ -4,13 +4,8 @@ import re
 
 import pytest
 from django.template.loader import render_to_string
-from django.utils import translation
 
-
-@pytest.fixture(autouse=True)
-def english():
-    with translation.override("en"):
-        yield
+pytestmark = pytest.mark.usefixtures("english")
 
 
 def drawn(name, /, **context):

@@ -15,7 +15,7 @@ from tests.market import build_findings as make
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, replace
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 FINDINGS = """
 sample = true
 
@@ -53,11 +53,6 @@ identified_on = "1403/03/20"
 origin = "firm"
 source_text = "گفته"
 """
-
-
-@pytest.fixture(autouse=True)
-def demo(settings):
-    settings.DEMO = True
 
 
 @pytest.fixture

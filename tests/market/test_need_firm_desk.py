@@ -7,17 +7,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from market.models import NeedAnswer
-from tests import build
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.reports.shown import shown
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def cluster(db):
-    return build.cluster()
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 
 
 @pytest.fixture

@@ -18,13 +18,8 @@ from tests.market.test_need_pages import MEHR_1, draft_data
 from tests.papers import PDF
 from tests.reports.shown import shown
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 NEW = "/market/needs/mine/new/"
-
-
-@pytest.fixture(autouse=True)
-def cluster(db):
-    return build.cluster()
 
 
 @pytest.fixture

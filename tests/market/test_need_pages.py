@@ -20,14 +20,9 @@ from tests.persian import hostile
 from tests.persian.hostile import HOSTILE
 from tests.reports.shown import shown
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 LIST = "/market/needs/"
 MEHR_1 = dt.datetime(2026, 9, 23, 8, tzinfo=dt.UTC)  # 1405/07/01, 11:30 in Tehran
-
-
-@pytest.fixture(autouse=True)
-def cluster(db):
-    return build.cluster()
 
 
 @pytest.fixture

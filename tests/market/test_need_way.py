@@ -20,14 +20,9 @@ from tests.market import build_needs
 from tests.members import build_firms
 from tests.papers import PDF
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 State, Offer = Need.State, NeedAnswer.State
 HOUR = dt.timedelta(hours=1)
-
-
-@pytest.fixture(autouse=True)
-def cluster(db):
-    return build.cluster()
 
 
 def lines(row):

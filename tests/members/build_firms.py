@@ -4,6 +4,7 @@ import datetime as dt
 from collections import Counter
 from copy import copy
 
+from django.urls import reverse
 from django.utils import timezone
 
 from council.models import Cluster, Section
@@ -125,3 +126,7 @@ def firm_return(of=None, year=None, is_published=True, **fields):
     if is_published:
         publish_opening_snapshot(return_round(year), day=filed.year.end)
     return filed
+
+
+def account_url(firm, name="desk_firm", *args):
+    return reverse(f"members:{name}", args=[firm.tracking_code, *args])

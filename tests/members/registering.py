@@ -9,8 +9,8 @@ from accounts.drafts import find_draft
 from members.models import RegistrationDraft
 from members.registration.steps import BY_KEY, typed_in
 from members.services.drafts import mark_of
-from post.models import Message
 from tests.members import build_firms
+from tests.outbox import code_in, last_message
 
 EMAIL = "applicant@example.org"
 WHO = {
@@ -85,14 +85,6 @@ def fill_all(token, **changes):
         data = MultiValueDict({name: value if isinstance(value, list) else [value] for name, value in typed.items()})
         draft.payload[step] = typed_in(BY_KEY[step], data)
     draft.save(update_fields=["payload"])
-
-
-def last_message():
-    return Message.objects.order_by("-pk").first()
-
-
-def code_in(message):
-    return re.search(r"[0-9۰-۹]{6}", message.body)[0]
 
 
 def link_in(message):

@@ -22,6 +22,7 @@ from post.models import Message
 from post.services import send_later
 from tests import build
 from tests.members import build_firms
+from tests.members.build_firms import account_url
 
 pytestmark = pytest.mark.django_db
 REASON = "از شرکت رفته است"
@@ -43,10 +44,6 @@ def leaver(firm, owner):
     return build_firms.representative(firm, build.user("رضا", email="reza@example.org"), position="فروش")
 
 
-def desk(firm, name, *more):
-    return reverse(f"members:{name}", args=[firm.tracking_code, *more])
-
-
 def staff_page(row, act):
     return reverse("admin:members_representative", args=[row.pk, act])
 
@@ -63,8 +60,8 @@ def delivered(mailoutbox):
 
 def test_a_colleague_is_removed_with_a_reason_and_everybody_is_told_once(client, firm, owner, leaver, mailoutbox):
     client.force_login(owner.user)
-    address = desk(firm, "desk_people_remove", leaver.pk)
-    assert address in client.get(desk(firm, "desk_people")).text
+    address = account_url(firm, "desk_people_remove", leaver.pk)
+    assert address in client.get(account_url(firm, "desk_people")).text
     assert client.post(address, {"reason": " "}).status_code == 422
 
     page = client.post(address, {"reason": REASON}, follow=True)
@@ -80,17 +77,17 @@ def test_a_removed_colleague_can_neither_read_nor_end_the_membership(client, fir
     client.force_login(leaver.user)
     remove(leaver, owner.user)
 
-    page = client.post(desk(firm, "desk_leave"), {"name": firm.name, "reason": "نوشته من"})
+    page = client.post(account_url(firm, "desk_leave"), {"name": firm.name, "reason": "نوشته من"})
 
     assert (page.status_code, "دیگر نماینده" in page.text, "نوشته من" in page.text) == (404, True, True)
-    assert client.get(desk(firm, "desk_enquiries")).status_code == 404
+    assert client.get(account_url(firm, "desk_enquiries")).status_code == 404
     assert Firm.objects.get().state == Firm.State.ACTIVE
 
 
 def test_only_a_current_colleague_or_staff_removes_somebody(client, firm, owner, leaver, firm_b, facilitator):
     for person, address, status in (
-        (firm_b, desk(firm, "desk_people_remove", leaver.pk), 404),
-        (leaver.user, desk(firm, "desk_people_remove", leaver.pk), 404),
+        (firm_b, account_url(firm, "desk_people_remove", leaver.pk), 404),
+        (leaver.user, account_url(firm, "desk_people_remove", leaver.pk), 404),
         (facilitator, staff_page(leaver, "remove"), 403),
     ):
         client.force_login(person)
@@ -167,7 +164,7 @@ def test_staff_do_not_undo_their_own_removal(client, firm, owner, staff):
 
 def test_erasing_who_removed_a_colleague_leaves_their_name_in_no_message(client, firm, owner, leaver, administrator):
     client.force_login(owner.user)
-    client.post(desk(firm, "desk_people_remove", leaver.pk), {"reason": REASON})
+    client.post(account_url(firm, "desk_people_remove", leaver.pk), {"reason": REASON})
 
     pseudonymise_user(user=owner.user, by=administrator)
 
@@ -233,8 +230,8 @@ def choice(*rows, **ticked):
 
 def test_a_firm_chooses_who_gets_which_messages(client, firm, owner, leaver):
     client.force_login(owner.user)
-    address = desk(firm, "desk_notifications")
-    assert address in client.get(desk(firm, "desk_firm")).text
+    address = account_url(firm, "desk_notifications")
+    assert address in client.get(account_url(firm, "desk_firm")).text
     assert client.post(address, choice(owner, leaver, enquiries=[])).status_code == 422
     newcomer = build_firms.representative(firm, build.user(email="new@example.org"))
 

@@ -8,14 +8,11 @@ from members.models import Firm, FirmDocument, FirmReview
 from members.panels import desk_panels
 from tests import build
 from tests.members import build_firms
+from tests.members.build_firms import account_url
 from tests.members.build_review import application, document
 from tests.papers import PDF
 
 pytestmark = pytest.mark.django_db
-
-
-def desk(firm, name="desk_firm", *args):
-    return reverse(f"members:{name}", args=[firm.tracking_code, *args])
 
 
 @pytest.fixture
@@ -33,7 +30,7 @@ def test_a_firm_s_people_have_one_home_page_for_all_their_firms(client, firm, fi
     response = client.get(reverse("members:desk"), follow=True)
 
     assert response.redirect_chain == [(reverse("accounts:home"), 302)]
-    assert [f'href="{desk(one)}"' in response.text for one in (firm, other)] == [True, True]
+    assert [f'href="{account_url(one)}"' in response.text for one in (firm, other)] == [True, True]
 
 
 def test_who_acts_for_no_firm_or_no_longer_sees_none(client, firm, firm_a):
@@ -41,14 +38,14 @@ def test_who_acts_for_no_firm_or_no_longer_sees_none(client, firm, firm_a):
     client.force_login(firm_a)
 
     assert "You do not represent a firm" in client.get("/en/members/desk/").text
-    assert client.get(desk(firm)).status_code == 404
+    assert client.get(account_url(firm)).status_code == 404
 
 
 def test_the_page_of_the_account_leads_to_the_desk_of_who_acts_for_a_firm(client, firm, firm_a, firm_b):
     found = {}
     for person in (firm_a, firm_b):
         client.force_login(person)
-        found[person] = f'href="{desk(firm)}"' in client.get(reverse("accounts:home")).content.decode()
+        found[person] = f'href="{account_url(firm)}"' in client.get(reverse("accounts:home")).content.decode()
 
     assert found == {firm_a: True, firm_b: False}
 
@@ -64,8 +61,8 @@ def test_firm_b_finds_nothing_of_firm_a(client, firm, firm_b, name):
     client.force_login(firm_b)
     before = Firm.objects.filter(pk=firm.pk).values().get()
 
-    answers = [client.post(desk(firm, name), {"name": firm.name, "message": "م", "about": "دیگر"})]
-    answers += [client.get(desk(firm, name))] if name in PAGES else []
+    answers = [client.post(account_url(firm, name), {"name": firm.name, "message": "م", "about": "دیگر"})]
+    answers += [client.get(account_url(firm, name))] if name in PAGES else []
 
     assert {answer.status_code for answer in answers} <= {404, 405}
     assert answers[-1].status_code == 404
@@ -83,7 +80,7 @@ def test_firm_b_reaches_no_row_of_firm_a_through_its_own_desk(client, firm, firm
     row = {"desk_document_take_back": paper, "desk_change_withdraw": change, "desk_invitation_withdraw": invitation}
     client.force_login(firm_b)
 
-    assert client.post(desk(own, name, row[name].pk)).status_code == 404
+    assert client.post(account_url(own, name, row[name].pk)).status_code == 404
     for one in (paper, change, invitation):
         one.refresh_from_db()
     assert (paper.removed_at, change.state, invitation.expires_at.year) == (None, "pending", 2099)
@@ -95,12 +92,12 @@ def test_what_is_asked_stands_on_the_desk_and_the_answer_goes_back_to_its_place(
     later = application(days=1)
     FirmReview.objects.create(firm=firm, round=1, act="asked", message="پروانه را بفرستید", note="راز", by=staff)
     client.force_login(firm_a)
-    page = client.get(desk(firm)).content.decode()
+    page = client.get(account_url(firm)).content.decode()
     assert "پروانه را بفرستید" in page
     assert "راز" not in page
 
     response = client.post(
-        desk(firm, "desk_answer"),
+        account_url(firm, "desk_answer"),
         {"message": "فرستادیم", "kind": "licence", "file": SimpleUploadedFile("پروانه.pdf", PDF)},
     )
 
@@ -115,10 +112,10 @@ def test_what_is_asked_stands_on_the_desk_and_the_answer_goes_back_to_its_place(
 def test_an_empty_answer_and_an_answer_that_nobody_asked_for_are_refused(client, firm_a):
     firm = application(user=firm_a, state=Firm.State.MORE_INFORMATION)
     client.force_login(firm_a)
-    assert client.post(desk(firm, "desk_answer"), {"message": "", "kind": "other"}).status_code == 422
+    assert client.post(account_url(firm, "desk_answer"), {"message": "", "kind": "other"}).status_code == 422
 
     Firm.objects.update(state="active", active_since="2024-04-01")
-    assert client.post(desk(firm, "desk_answer"), {"message": "متن", "kind": "other"}).status_code == 422
+    assert client.post(account_url(firm, "desk_answer"), {"message": "متن", "kind": "other"}).status_code == 422
     firm.refresh_from_db()
     assert (firm.state, firm.reviews.count()) == ("active", 1)
 
@@ -128,9 +125,9 @@ def test_a_rejected_firm_reads_why_and_applies_again_at_the_end_of_the_queue(cli
     FirmReview.objects.create(firm=firm, round=1, act="rejected", message="بیرون از استان", by=staff)
     other = application(days=1)
     client.force_login(firm_a)
-    assert "بیرون از استان" in client.get(desk(firm)).content.decode()
+    assert "بیرون از استان" in client.get(account_url(firm)).content.decode()
 
-    client.post(desk(firm, "desk_apply_again"), {"message": "به اهواز آمدیم"})
+    client.post(account_url(firm, "desk_apply_again"), {"message": "به اهواز آمدیم"})
 
     firm.refresh_from_db()
     assert (firm.state, firm.round) == ("applied", 2)
@@ -141,7 +138,7 @@ def test_a_rejected_firm_reads_why_and_applies_again_at_the_end_of_the_queue(cli
 def test_only_a_rejected_firm_applies_again(client, firm, firm_a):
     client.force_login(firm_a)
 
-    assert client.post(desk(firm, "desk_apply_again"), {"message": ""}).status_code == 422
+    assert client.post(account_url(firm, "desk_apply_again"), {"message": ""}).status_code == 422
     firm.refresh_from_db()
     assert (firm.state, firm.round) == ("active", 1)
 
@@ -154,22 +151,22 @@ def test_a_room_above_adds_a_panel_and_sees_whose_desk_it_is(client, firm, firm_
     )
     client.force_login(firm_a)
 
-    client.get(desk(firm))
+    client.get(account_url(firm))
 
     assert seen == [(firm, firm_a)]
 
 
 def test_leaving_needs_the_typed_name_and_keeps_the_data(client, firm, firm_a):
     client.force_login(firm_a)
-    assert client.post(desk(firm, "desk_leave"), {"name": "دیگری", "reason": ""}).status_code == 422
+    assert client.post(account_url(firm, "desk_leave"), {"name": "دیگری", "reason": ""}).status_code == 422
     firm.refresh_from_db()
     assert firm.state == "active"
 
-    assert client.post(desk(firm, "desk_leave"), {"name": "كارون داده", "reason": "تعطیل شد"}).status_code == 302
+    assert client.post(account_url(firm, "desk_leave"), {"name": "كارون داده", "reason": "تعطیل شد"}).status_code == 302
     firm.refresh_from_db()
     assert (firm.state, hasattr(firm, "entry"), firm.reviews.get().message) == ("left", False, "تعطیل شد")
-    assert client.get(desk(firm)).status_code == 200
-    assert client.post(desk(firm, "desk_profile"), {"about": "دیگر"}).status_code == 409
+    assert client.get(account_url(firm)).status_code == 200
+    assert client.post(account_url(firm, "desk_profile"), {"about": "دیگر"}).status_code == 409
 
 
 @pytest.mark.parametrize("count", [1, 3])
@@ -180,7 +177,7 @@ def test_the_overview_costs_the_same_whatever_happened_before(
         FirmReview.objects.create(firm=firm, round=1, act="change_accepted", by=staff)
         build_firms.representative(firm, build.user())
     client.force_login(firm_a)
-    client.get(desk(firm))
+    client.get(account_url(firm))
 
     with django_assert_num_queries(16):
-        client.get(desk(firm))
+        client.get(account_url(firm))

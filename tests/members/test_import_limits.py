@@ -1,7 +1,6 @@
 """Hostile files are refused before anything is parsed: within two seconds, with little memory."""
 
 import io
-import resource
 import time
 import zipfile
 
@@ -12,6 +11,7 @@ from spreadsheets.reading.columns import Column, Columns
 from spreadsheets.reading.limits import MAX_BYTES, MAX_ROWS, refuse_hostile
 from spreadsheets.reading.table import read_table
 from tests.members.build_sheets import csv_bytes, firm_row, xlsx
+from tests.processes import MEGABYTE, peak_memory
 
 COLUMNS = Columns([Column("name", "نام بنگاه"), Column("city", "شهر")])
 SHEET = "xl/worksheets/sheet1.xml"
@@ -90,13 +90,13 @@ def not_a_zip():
 )  # fmt: skip
 def test_a_hostile_file_is_refused_at_once_with_little_memory(make, name):
     content = make()
-    before, start = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss, time.process_time()
+    before, start = peak_memory(), time.process_time()
 
     with pytest.raises(ValidationError):
         refuse_hostile(content, name)
 
     assert time.process_time() - start < 2
-    assert resource.getrusage(resource.RUSAGE_SELF).ru_maxrss - before < 100 * 1024  # kilobytes
+    assert peak_memory() - before < 100 * MEGABYTE
 
 
 def test_a_good_file_passes():

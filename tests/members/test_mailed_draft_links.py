@@ -7,16 +7,11 @@ from django.urls import reverse
 from accounts.drafts import draft_token
 from members.models import Firm
 from tests import build
-from tests.members import registering
-from tests.members.registering import EMAIL, address, last_message, link_in, send
+from tests.members.registering import EMAIL, address, link_in, send
 from tests.members.test_registration_links import find_draft, ready
+from tests.outbox import last_message
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def offered():
-    registering.prepare()
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("registration_choices")]
 
 
 def mailed_tokens(draft):

@@ -20,6 +20,8 @@ from post.models import Message
 from tests import build
 from tests.accounts.addresses import change_email, change_mobile, sign_in
 from tests.members import build_firms, registering
+from tests.members.build_firms import account_url
+from tests.outbox import code_in, last_message
 
 pytestmark = pytest.mark.django_db
 TYPED = "متنی که نوشته بودم"
@@ -43,16 +45,12 @@ def survey():
     return build_firms.return_round(due_on=today() + dt.timedelta(days=10))
 
 
-def desk(firm, name, *more):
-    return reverse(f"members:{name}", args=[firm.tracking_code, *more])
-
-
 def enquire(firm, contact="narges@example.org"):
     return write_to_firm(firm=firm, name="نرگس", contact=contact, text="قیمت ده رایانه؟")
 
 
 def reply(client, enquiry, text):
-    return client.post(desk(enquiry.firm, "desk_enquiries"), {"reply": enquiry.pk, "text": text})
+    return client.post(account_url(enquiry.firm, "desk_enquiries"), {"reply": enquiry.pk, "text": text})
 
 
 def test_a_reply_to_the_email_goes_to_the_writer_and_staff_read_none_of_it(client, firm, administrator, mailoutbox):
@@ -74,7 +72,7 @@ def test_a_shop_without_email_replies_from_its_page(client, mailoutbox):
     build.cluster()
     shop = build_firms.representative(user=build.user(email=None, mobile="09121234567"))
     enquiry = enquire(shop.firm)
-    assert desk(shop.firm, "desk_enquiries") in Message.objects.get(channel="sms").body
+    assert account_url(shop.firm, "desk_enquiries") in Message.objects.get(channel="sms").body
     client.force_login(shop.user)
 
     assert [reply(client, enquiry, text).status_code for text in ("", TYPED, TYPED)] == [422, 302, 302]
@@ -82,7 +80,7 @@ def test_a_shop_without_email_replies_from_its_page(client, mailoutbox):
     deliver_due()
     [answer] = [mail for mail in mailoutbox if TYPED in mail.body]
     assert (answer.to, answer.reply_to, "9121234567" in answer.body) == (["narges@example.org"], [], False)
-    assert TYPED in client.get(desk(shop.firm, "desk_enquiries")).text
+    assert TYPED in client.get(account_url(shop.firm, "desk_enquiries")).text
     assert not Enquiry.objects.waiting().exists()
 
 
@@ -103,7 +101,7 @@ def test_nobody_replies_to_another_firms_enquiry(client, firm, person):
     other = build_firms.representative()
     client.force_login(other.user)
 
-    page = client.post(desk(other.firm, "desk_enquiries"), {"reply": enquire(firm).pk, "text": TYPED})
+    page = client.post(account_url(other.firm, "desk_enquiries"), {"reply": enquire(firm).pk, "text": TYPED})
 
     assert (page.status_code, EnquiryReply.objects.exists()) == (404, False)
 
@@ -211,11 +209,11 @@ def test_every_form_of_a_firm_that_has_just_left_shows_what_was_typed(client, fi
     client.force_login(person)
 
     for address, field in (
-        (desk(firm, "desk_profile"), "about"),
-        (desk(firm, "desk_change"), "reason"),
-        (desk(firm, "desk_leave"), "reason"),
-        (desk(firm, "desk_answer"), "message"),
-        (desk(firm, "desk_people"), "contact"),
+        (account_url(firm, "desk_profile"), "about"),
+        (account_url(firm, "desk_change"), "reason"),
+        (account_url(firm, "desk_leave"), "reason"),
+        (account_url(firm, "desk_answer"), "message"),
+        (account_url(firm, "desk_people"), "contact"),
         (reverse("members:desk_join", args=[people.token_of(invitation)]), "position"),
         (reverse("members:firm_write", args=[firm.slug]), "text"),
     ):
@@ -228,8 +226,8 @@ def test_a_former_member_s_application_is_stored_and_a_second_one_shows_what_was
     leaving.leave_cluster(firm=firm, by=staff)
     client.force_login(person)
 
-    first = client.post(desk(firm, "desk_apply_again"), {"message": "درخواست بازگشت"})
-    second = client.post(desk(firm, "desk_apply_again"), {"message": TYPED})
+    first = client.post(account_url(firm, "desk_apply_again"), {"message": "درخواست بازگشت"})
+    second = client.post(account_url(firm, "desk_apply_again"), {"message": TYPED})
 
     assert (first.status_code, firm.reviews.latest("pk").message) == (302, "درخواست بازگشت")
     assert (second.status_code >= 400, TYPED in second.text) == (True, True)
@@ -238,7 +236,7 @@ def test_a_former_member_s_application_is_stored_and_a_second_one_shows_what_was
 def test_a_registration_step_posted_after_the_application_was_sent_shows_its_text(client):
     registering.prepare()
     token, _draft = registering.begin(client)
-    code = registering.code_in(registering.last_message())
+    code = code_in(last_message())
     registering.fill_all(token)
     registering.send(client, token, code=code)
 

@@ -10,17 +10,12 @@ from filing.models import StoredFile
 from members.models import Firm, FirmDocument
 from members.registration import throttle
 from members.registration import views as documents
-from tests.members import registering
-from tests.members.registering import address, begin, code_in, fill_all, last_message, send
+from tests.members.registering import address, begin, fill_all, send
+from tests.outbox import code_in, last_message
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("registration_choices")]
 PDF = b"%PDF-1.7\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF\n"
 SVG = b'<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>'
-
-
-@pytest.fixture(autouse=True)
-def offered():
-    registering.prepare()
 
 
 def upload(client, token, *files, content=PDF, kind="registration", go="add"):

@@ -17,13 +17,9 @@ from tests import build
 from tests.members import build_firms, registering
 from tests.members.registering import begin, fill_all
 from tests.members.test_registration_documents import PDF, upload
+from tests.outbox import last_message
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def offered():
-    registering.prepare()
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("registration_choices")]
 
 
 @pytest.fixture
@@ -113,7 +109,7 @@ def test_the_draft_of_an_answer_keeps_its_address_and_is_no_earlier_form(client,
     draft.refresh_from_db()
     assert draft.contact == registering.EMAIL
     begin(client)
-    assert registering.last_message().body.count("https://portal.example") == 1
+    assert last_message().body.count("https://portal.example") == 1
 
 
 def test_nobody_else_opens_an_application_again(asked, firm_b):

@@ -20,14 +20,10 @@ from members.registration import throttle
 from members.services.drafts import forget_drafts, send_code
 from post.models import Message
 from tests.members import registering
-from tests.members.registering import EMAIL, address, begin, code_in, fill, fill_all, last_message, link_in, send
+from tests.members.registering import EMAIL, address, begin, fill, fill_all, link_in, send
+from tests.outbox import code_in, last_message
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def offered():
-    registering.prepare()
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("registration_choices")]
 
 
 def find_draft(token):

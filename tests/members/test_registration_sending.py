@@ -14,7 +14,8 @@ from members.services.registration import claim_draft, slug_for
 from post.models import Message
 from tests import build
 from tests.members import build_firms, registering
-from tests.members.registering import EMAIL, address, begin, code_in, fill, fill_all, last_message, send
+from tests.members.registering import EMAIL, address, begin, fill, fill_all, send
+from tests.outbox import code_in, last_message
 
 pytestmark = pytest.mark.django_db
 

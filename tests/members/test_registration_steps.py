@@ -11,26 +11,12 @@ from members.models import Firm, FirmReview, RegistrationDraft
 from members.registration.steps import BY_KEY, TYPED
 from post.models import Message
 from tests.members import registering
-from tests.members.registering import (
-    EMAIL,
-    address,
-    begin,
-    code_in,
-    fill,
-    fill_all,
-    last_message,
-    link_in,
-    send,
-)
+from tests.members.registering import EMAIL, address, begin, fill, fill_all, link_in, send
+from tests.outbox import code_in, last_message
 from tests.persian import hostile
 from tests.persian.hostile import ONE_OF_EACH
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def offered():
-    registering.prepare()
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("registration_choices")]
 
 
 def errors(response):
@@ -340,7 +326,7 @@ def test_one_choice_lists_the_firm_with_everything_but_the_exceptions(client, ch
 def test_the_question_what_everybody_sees_has_to_be_answered_and_shows_the_page(client):
     registering.prepare()
     token, _draft = registering.begin(client)
-    code = registering.code_in(registering.last_message())
+    code = code_in(last_message())
     for step in ("who", "what", "place", "contacts"):
         registering.fill(client, token, step)
 

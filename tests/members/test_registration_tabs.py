@@ -13,12 +13,7 @@ from tests.members.registering import (
     seen,
 )
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def offered():
-    registering.prepare()
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("registration_choices")]
 
 
 def test_two_tabs_see_both_values_and_saving_again_decides(client):

@@ -9,8 +9,9 @@ from members.registration import throttle
 from members.services.registration import FIELDS
 from members.services.states import lock_firm, move_firm
 from tests.members import build_firms, registering
-from tests.members.registering import address, fill, last_message, send
+from tests.members.registering import address, fill, send
 from tests.members.test_registration_documents import upload
+from tests.outbox import last_message
 
 pytestmark = pytest.mark.django_db
 LETTER = "تصویر پروانه خوانا نیست."

@@ -12,6 +12,7 @@ from members.models import Enquiry, Firm, FirmReview
 from members.start import firm_parts, firms_on_start
 from persian.jalali import today
 from tests.members import build_firms
+from tests.members.build_firms import account_url
 
 pytestmark = pytest.mark.django_db
 HIDDEN = dict.fromkeys(("is_listed", *Firm.CONSENTS), False)
@@ -38,10 +39,6 @@ def enquiry(firm, name="مشتری", days=2):
     return Enquiry.objects.create(firm=firm, name=name, contact="a@example.org", text="سلام", written_at=written_at)
 
 
-def desk(firm, name, *more):
-    return reverse(f"members:{name}", args=[firm.tracking_code, *more])
-
-
 def test_what_a_firm_owes_is_asked_until_it_is_done(firm_a):
     firm = own(firm_a, active_since=build_firms.LONG_AGO, confirmed_until=today() + dt.timedelta(10))
     due = build_firms.return_round()
@@ -51,8 +48,8 @@ def test_what_a_firm_owes_is_asked_until_it_is_done(firm_a):
     found = asked(firm_a)
     confirm = found.pop("آنچه همگان می‌خوانند هنوز درست است؟")
     assert found == {
-        "اظهارنامه سال ۱۴۰۳": (due.due_on, desk(firm, "firm_return", 1403)),
-        "۲ پیام به بنگاه": (today() - dt.timedelta(5), desk(firm, "desk_enquiries")),
+        "اظهارنامه سال ۱۴۰۳": (due.due_on, account_url(firm, "firm_return", 1403)),
+        "۲ پیام به بنگاه": (today() - dt.timedelta(5), account_url(firm, "desk_enquiries")),
     }
     assert confirm[0] == firm.confirmed_until
 
@@ -70,7 +67,7 @@ def test_an_application_asks_only_when_the_firm_has_the_next_word(firm_a, staff,
     firm = own(firm_a, state=state)
     step = FirmReview.objects.create(firm=firm, round=1, act="asked", by=staff)
 
-    assert asked(firm_a) == ({title: (timezone.localdate(step.at), desk(firm, "desk_firm"))} if title else {})
+    assert asked(firm_a) == ({title: (timezone.localdate(step.at), account_url(firm, "desk_firm"))} if title else {})
     assert [type(part) for part in firm_parts(firm_a)].count(Panel) == 0  # nothing of it is public
 
 
@@ -96,7 +93,7 @@ def test_a_room_above_adds_to_all_firms_at_once(firm_a):
 
 
 def press(client, firm, consent, is_on):
-    answer = client.post(desk(firm, "desk_list"), {"consent": consent, "is_on": is_on})
+    answer = client.post(account_url(firm, "desk_list"), {"consent": consent, "is_on": is_on})
     firm.refresh_from_db()
     return answer
 
@@ -139,7 +136,7 @@ def test_a_message_is_marked_as_answered_by_its_firm_alone(client, firm_a):
     firm, other = own(firm_a), build_firms.firm()
     letter, foreign = enquiry(firm), enquiry(other)
     client.force_login(firm_a)
-    page = desk(firm, "desk_enquiries")
+    page = account_url(firm, "desk_enquiries")
 
     for wrong in (foreign.pk, "x", "", "9" * 30):
         assert client.post(page, {"answered": wrong}).status_code == 404

@@ -197,7 +197,7 @@ def in_place(pwrite):
 def test_a_disk_that_takes_nothing_at_all_is_no_reason_to_repeat(healthy, minutes, monkeypatch, tmp_path):
     """What was told is then kept in memory."""
     monkeypatch.setattr(shared_state, "IN_MEMORY", tmp_path)
-    monkeypatch.setattr(health_checks.settings, "MEDIA_ROOT", "/proc/uploads")
+    monkeypatch.setattr(health_checks.settings, "MEDIA_ROOT", "/dev/null/uploads")
 
     minutes(4, is_worker_alive=False)
     minutes(3, is_worker_alive=False)

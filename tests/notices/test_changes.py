@@ -26,6 +26,7 @@ from tests.accounts.links import confirm_by_code
 from tests.market import build_joint
 from tests.members import build_firms
 from tests.notices import build_notices
+from tests.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 
@@ -73,10 +74,6 @@ def correct(client, notice, **changes):
     return client.post(page("correct", notice), typed, follow=True)
 
 
-def flashes(response):
-    return [str(message) for message in response.context["messages"]]
-
-
 @pytest.fixture
 def sent(mailoutbox):
     """Runs the background jobs and returns the (address, subject) of each email that left since the last call."""
@@ -89,12 +86,6 @@ def sent(mailoutbox):
         return sorted((mail.to[0].removesuffix("@firm.example"), mail.subject) for mail in mailoutbox)
 
     return run
-
-
-@pytest.fixture
-def office(client, staff):
-    client.force_login(staff)
-    return client
 
 
 @pytest.fixture
@@ -128,15 +119,15 @@ def calendar_entries(kind):
     return {(str(one["UID"]), one["SEQUENCE"], one["DTSTART"].dt.date(), str(one["STATUS"])) for one in events}
 
 
-def test_a_moved_gathering_keeps_its_answers_and_everybody_invited_is_told_once(office, gathering, sent):
+def test_a_moved_gathering_keeps_its_answers_and_everybody_invited_is_told_once(staff_client, gathering, sent):
     a, _silent = member("a"), member("b")
     colleague(a, "a2")
     assert sent() == [("a", "Breakfast"), ("a2", "Breakfast"), ("b", "Breakfast")]
     Client().post(link(gathering, a), {"is_coming": "yes", "people": "2"})
 
-    response = correct(office, gathering, held_on=day(8), place="Hall 2")
-    assert flashes(response) == ["Saved.", "3 messages were queued."]
-    assert flashes(correct(office, gathering)) == ["Saved."]
+    response = correct(staff_client, gathering, held_on=day(8), place="Hall 2")
+    assert shown_messages(response) == ["Saved.", "3 messages were queued."]
+    assert shown_messages(correct(staff_client, gathering)) == ["Saved."]
 
     assert sent() == [(name, "New time or place: Breakfast") for name in ("a", "a2", "b")]
     assert list(gathering.replies.values_list("firm", "people")) == [(a.pk, 2)]
@@ -145,53 +136,53 @@ def test_a_moved_gathering_keeps_its_answers_and_everybody_invited_is_told_once(
     assert "Hall 2" in Message.objects.latest("pk").body
 
 
-def test_an_invitation_that_has_not_left_is_replaced_by_the_corrected_one(office, gathering, sent):
+def test_an_invitation_that_has_not_left_is_replaced_by_the_corrected_one(staff_client, gathering, sent):
     member("a")
     services.write_letters()
 
-    correct(office, gathering, title="Lunch")
+    correct(staff_client, gathering, title="Lunch")
 
     assert sent() == [("a", "Lunch")]
 
 
-def test_a_cancellation_reaches_firms_that_did_not_answer_and_stops_queued_invitations(office, gathering, sent):
+def test_a_cancellation_reaches_firms_that_did_not_answer_and_stops_queued_invitations(staff_client, gathering, sent):
     member("a")
     member("b")
     services.write_letters()
     Message.objects.filter(to="a@firm.example").update(state="sent", sent_at=timezone.now())
 
-    response = office.post(page("notice", gathering), {"why": "Dust storm"}, follow=True)
+    response = staff_client.post(page("notice", gathering), {"why": "Dust storm"}, follow=True)
 
-    assert "1 message was queued." in flashes(response)
+    assert "1 message was queued." in shown_messages(response)
     assert sent() == [("a", "Cancelled: Breakfast")]
     assert [entry[1:] for entry in calendar_entries("cancelled")] == [(1, day(5), "CANCELLED")]
 
 
 def test_a_cancellation_goes_out_in_batches_and_reaches_firms_invited_by_the_last_release(
-    office, gathering, sent, monkeypatch
+    staff_client, gathering, sent, monkeypatch
 ):
     for firm in map(member, "abc"):
         old = {"channel": "mail", "to": firm.person.email, "state": "sent", "sent_at": timezone.now()}
         Message.objects.create(key=f"notice-new/{gathering.pk}/{firm.pk}", **old)
     monkeypatch.setattr(services, "AT_A_TIME", 2)
 
-    response = office.post(page("notice", gathering), {"why": "Dust storm"}, follow=True)
+    response = staff_client.post(page("notice", gathering), {"why": "Dust storm"}, follow=True)
 
-    assert flashes(response)[1:] == [
+    assert shown_messages(response)[1:] == [
         "2 messages were queued.",
         "The remaining messages are being queued in the background.",
     ]
     assert sent() == [(name, "Cancelled: Breakfast") for name in "abc"]
 
 
-def test_a_firm_that_unsubscribed_hears_of_a_change_only_if_it_comes(office, gathering, sent):
+def test_a_firm_that_unsubscribed_hears_of_a_change_only_if_it_comes(staff_client, gathering, sent):
     a, b = member("a"), member("b")
     sent()
     Client().post(link(gathering, a), {"is_coming": "yes"})
     for firm in (a, b):
         Client().post(reverse("notices:stop", args=[stop_token(firm)]))
 
-    correct(office, gathering, text="Bring your catalogue.")
+    correct(staff_client, gathering, text="Bring your catalogue.")
 
     assert sent() == [("a", "Corrected: Breakfast")]
 
@@ -206,19 +197,19 @@ def test_a_queued_invitation_is_checked_just_before_it_is_sent(gathering, sent):
     assert sent() == [("stays", "Breakfast")]
 
 
-def test_a_gathering_is_reminded_of_again_after_it_moved_but_not_to_a_suspended_firm(office, staff, sent):
+def test_a_gathering_is_reminded_of_again_after_it_moved_but_not_to_a_suspended_firm(staff_client, staff, sent):
     gathering, a, b = build_notices.notice(staff, day=1, title="Breakfast"), member("a"), member("b")
     for firm in (a, b):
         services.answer_notice(notice=gathering, firm=firm, is_coming=True, people=2)
     sent()
     suspend(b)
     services.remind()
-    correct(office, gathering, held_on=day(4))
+    correct(staff_client, gathering, held_on=day(4))
     assert sent() == [("a", "New time or place: Breakfast")]
 
-    shown = office.get(page("notice", gathering)).context
+    shown = staff_client.get(page("notice", gathering)).context
     assert (shown["people"]["people"], [reply.firm for reply in shown["uncounted"]]) == (2, [b])
-    assert [row.firms for row in office.get(reverse("notices:list")).context["page"]] == [1]
+    assert [row.firms for row in staff_client.get(reverse("notices:list")).context["page"]] == [1]
 
 
 def test_a_queued_reminder_is_dropped_when_the_firm_no_longer_comes(staff, sent):
@@ -232,7 +223,7 @@ def test_a_queued_reminder_is_dropped_when_the_firm_no_longer_comes(staff, sent)
     assert sent() == [("a", "Tomorrow: Breakfast")]
 
 
-def test_a_wrong_correction_is_refused_with_the_text_kept(office, gathering, case):
+def test_a_wrong_correction_is_refused_with_the_text_kept(staff_client, gathering, case):
     for changes, field in [
         ({"held_on": day(-1)}, "held_on"),
         ({"held_on": None, "starts_at": None, "place": ""}, "held_on"),
@@ -240,7 +231,7 @@ def test_a_wrong_correction_is_refused_with_the_text_kept(office, gathering, cas
         ({"row_version": 7}, "text"),
     ]:
         with case(changes=changes):
-            response = correct(office, gathering, text="New words", **changes)
+            response = correct(staff_client, gathering, text="New words", **changes)
             assert (response.status_code, field in response.context["form"].errors) == (422, True)
             assert "New words</textarea>" in response.text
             assert Notice.objects.get().row_version == 0
@@ -252,31 +243,31 @@ def test_only_its_sender_corrects_a_notice(client, gathering):
     assert correct(client, gathering, title="Mine").status_code == 404
 
 
-def test_forms_of_a_cancelled_gathering_say_so_and_show_what_was_typed(office, gathering, staff):
+def test_forms_of_a_cancelled_gathering_say_so_and_show_what_was_typed(staff_client, gathering, staff):
     firm = member("a")
     services.cancel_notice(notice=gathering, why="Dust storm", by=staff)
 
     answer = Client().post(link(gathering, firm), {"is_coming": "yes", "names": "Typed words"})
-    correction = correct(office, gathering, text="Typed words")
-    cancellation = office.post(page("notice", gathering), {"why": "Typed words"})
+    correction = correct(staff_client, gathering, text="Typed words")
+    cancellation = staff_client.post(page("notice", gathering), {"why": "Typed words"})
 
     for response in (answer, correction, cancellation):
         assert (response.status_code, "Typed words" in response.text) == (409, True)
     assert "Dust storm" in answer.text
 
 
-def test_the_preview_counts_only_firms_that_can_be_reached_and_names_the_others(office):
+def test_the_preview_counts_only_firms_that_can_be_reached_and_names_the_others(staff_client):
     build.cluster()
     member("a")
     build_firms.firm(name="Imported firm")
     typed = {"sender": "office", "audience": "all", "title": "News", "text": "Text"}
     unreachable = "Cannot be reached by email or SMS: Imported firm."
 
-    preview = office.post("/en/notices/new/", typed)
-    done = office.post("/en/notices/new/", typed | {"send": "1"}, follow=True)
+    preview = staff_client.post("/en/notices/new/", typed)
+    done = staff_client.post("/en/notices/new/", typed | {"send": "1"}, follow=True)
 
     assert (preview.context["count"], unreachable in preview.text) == (1, True)
-    assert flashes(done) == ["Sending to 1 firm.", unreachable]
+    assert shown_messages(done) == ["Sending to 1 firm.", unreachable]
 
 
 def test_a_link_stops_working_when_its_holder_or_the_firm_has_left(gathering, call, firms, case):

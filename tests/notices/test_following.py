@@ -15,20 +15,14 @@ from persian.jalali import today
 from post.models import Message, SetAside
 from post.queue_stats import not_arrived
 from post.services import send_later
-from tests import build
 from tests.accounts.codes import code_sent_to
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.notices.build_follows import READER, an_hour_ago, follower, next_morning, written
 from tests.trainings import build_jobs, build_trainings
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 FORM = "/notices/follow/courses/"
-
-
-@pytest.fixture(autouse=True)
-def _cluster(db):
-    build.cluster()
 
 
 def course(**fields):

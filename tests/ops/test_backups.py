@@ -20,17 +20,11 @@ from ops.backups.retention import last_backup
 from tests import build
 from tests.filing.other_places import content, empty_place
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("backup_folder")]
 
 
 def store(text):
     return keep_made(ContentFile(text.encode()), name="a.txt", content_type="text/plain")
-
-
-@pytest.fixture(autouse=True)
-def folder(tmp_path, settings):
-    settings.BACKUP_ROOT = tmp_path / "backups"
-    return settings.BACKUP_ROOT
 
 
 @pytest.mark.engines
@@ -121,12 +115,12 @@ def test_lost_and_damaged_uploads_are_named_and_all_else_is_kept(media, capsys):
     assert capsys.readouterr().out.startswith(f"{last_backup().place}: ")
 
 
-def test_it_says_one_line_and_only_its_owner_may_read_it(folder, settings, tmp_path, capsys):
+def test_it_says_one_line_and_only_its_owner_may_read_it(backup_folder, settings, tmp_path, capsys):
     settings.BACKUP_COPY = str(tmp_path / "away")
     (tmp_path / "away").mkdir()
-    (folder / "unfinished-killed").mkdir(parents=True)  # of a process that was killed
+    (backup_folder / "unfinished-killed").mkdir(parents=True)  # of a process that was killed
     owner = os.geteuid() or 12345  # root writes for the user of the portal
-    os.chown(folder, owner, -1)
+    os.chown(backup_folder, owner, -1)
     before = os.umask(0)
     try:
         call_command("backup")
@@ -135,7 +129,7 @@ def test_it_says_one_line_and_only_its_owner_may_read_it(folder, settings, tmp_p
 
     newest = last_backup()
     assert capsys.readouterr().out.count("\n") == 1
-    assert sorted(path.name for path in folder.iterdir()) == [
+    assert sorted(path.name for path in backup_folder.iterdir()) == [
         ".lock",
         ".portal",
         ".result-backup_copy",
@@ -144,7 +138,7 @@ def test_it_says_one_line_and_only_its_owner_may_read_it(folder, settings, tmp_p
     copied = tmp_path / "away" / newest.place.name
     assert copied.read_bytes() == newest.place.read_bytes()
     assert {stat.S_IMODE(path.stat().st_mode) for path in (newest.place, copied)} == {0o600}
-    assert {path.stat().st_uid for path in folder.iterdir()} == {owner}
+    assert {path.stat().st_uid for path in backup_folder.iterdir()} == {owner}
 
 
 def test_a_second_place_that_is_away_is_named_and_the_first_copy_stays(settings, tmp_path):
@@ -172,28 +166,28 @@ def test_two_portals_never_share_a_second_place(settings, tmp_path):
     assert sorted(away.iterdir()) == stood
 
 
-def test_a_full_disk_is_named_and_leaves_nothing_half_done(folder, monkeypatch):
+def test_a_full_disk_is_named_and_leaves_nothing_half_done(backup_folder, monkeypatch):
     def full(_handle):
         raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
 
     monkeypatch.setattr(os, "fsync", full)
 
-    with pytest.raises(CommandError, match=rf"^No backup was made\. {folder}: No space left on device\.$"):
+    with pytest.raises(CommandError, match=rf"^No backup was made\. {backup_folder}: No space left on device\.$"):
         call_command("backup")
 
-    assert [path.name for path in folder.iterdir()] == [".lock"]
+    assert [path.name for path in backup_folder.iterdir()] == [".lock"]
 
 
-def test_the_one_just_made_stays_whatever_the_clock_said_before(folder, settings):
+def test_the_one_just_made_stays_whatever_the_clock_said_before(backup_folder, settings):
     settings.BACKUP_KEEP = [1, 0, 0]
-    folder.mkdir()
-    (folder / "portal-20990101T000000Z.tar").write_bytes(b"of a wrong clock")
+    backup_folder.mkdir()
+    (backup_folder / "portal-20990101T000000Z.tar").write_bytes(b"of a wrong clock")
 
     assert create.make_backup().backup.place.exists()
 
 
-def test_two_at_once_do_not_meet(folder):
-    with create.own_folder(folder), pytest.raises(CommandError, match="Another backup or restore is running"):
+def test_two_at_once_do_not_meet(backup_folder):
+    with create.own_folder(backup_folder), pytest.raises(CommandError, match="Another backup or restore is running"):
         call_command("backup")
 
 

@@ -22,15 +22,9 @@ from tests import build
 from tests.filing.other_places import content, empty_place
 from tests.ops.test_backups import store
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("backup_folder")]
 KEY = "a key that stands on paper"
 FACTS = {"version": "9.9", "time": "2026-12-23T16:00:00+00:00", "engine_version": "1", "migrations": [], "rows": {}}
-
-
-@pytest.fixture(autouse=True)
-def folder(tmp_path, settings):
-    settings.BACKUP_ROOT = tmp_path / "backups"
-    return settings.BACKUP_ROOT
 
 
 @pytest.fixture(autouse=True)

@@ -7,7 +7,6 @@ from types import SimpleNamespace
 import pytest
 from django.contrib.auth.hashers import check_password
 from django.db import connection
-from django.utils import translation
 
 from accounts.models import User
 from core import command_name
@@ -23,11 +22,7 @@ from tests.live import database_url
 from tests.post.mail_server import MailServer, silent_server
 from tests.post.provider import Provider
 
-
-@pytest.fixture(autouse=True)
-def in_english():
-    with translation.override("en"):
-        yield
+pytestmark = pytest.mark.usefixtures("english")
 
 
 @pytest.mark.parametrize(

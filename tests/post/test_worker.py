@@ -8,7 +8,6 @@ import subprocess
 import sys
 import threading
 import time
-from pathlib import Path
 
 import pytest
 from django.utils import timezone
@@ -23,6 +22,7 @@ from post.tasks import worker as working
 from tests import build
 from tests.live import ROOT, database_url
 from tests.post.mail_server import silent_server
+from tests.processes import children
 
 pytestmark = [pytest.mark.race, pytest.mark.engines, pytest.mark.django_db(transaction=True)]
 PATIENCE = 60  # seconds; processes start slowly where the machine is busy
@@ -72,10 +72,6 @@ def in_ten_minutes():
     return timezone.now() + dt.timedelta(minutes=10)
 
 
-def children(process):
-    return Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()
-
-
 def test_a_worker_that_dies_is_replaced_and_a_silent_mail_server_stops_neither_other_work_nor_the_end(worker):
     """One story, because a worker takes long to start."""
     send_later(channel="mail", to="a@example.org", subject="خبر", body="متن", key="letter")
@@ -84,11 +80,11 @@ def test_a_worker_that_dies_is_replaced_and_a_silent_mail_server_stops_neither_o
         until(lambda: Message.objects.filter(attempts=1).exists(), "the letter is on its way")
         until(SignOfLife.objects.exists, "a sign of life beside it")
 
-        [first] = children(process)
-        os.kill(int(first), signal.SIGKILL)
+        [first] = children(process.pid)
+        os.kill(first, signal.SIGKILL)
         SignOfLife.objects.all().delete()
         until(SignOfLife.objects.exists, "the next one works")
-        assert children(process) != [first]
+        assert children(process.pid) != [first]
 
         send_later(
             channel="sms", to="+989121234567", subject="", body="123456", key="code", secret_until=in_ten_minutes()

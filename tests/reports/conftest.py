@@ -8,6 +8,7 @@ from django.conf import settings
 
 from accounts.loading import load_accounts
 from reports.loading import load_cluster
+from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, folder
 from tests.reports.counted import rows
 
@@ -46,3 +47,8 @@ def small(small_sample, media):
     """The small sample with files that a test may remove."""
     shutil.copytree(small_sample.media, media)
     return small_sample
+
+
+@pytest.fixture
+def path(tmp_path):
+    return build_files.folder(tmp_path / "cluster", sample=SMALL_SAMPLE)

@@ -15,7 +15,7 @@ from tests.members import build_firms
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, refuse_each, replace
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts", "demo_mode")]
 CASE = """
 [[case]]
 code = "{code}"
@@ -33,11 +33,6 @@ able = 2
 """
 REJECTED = 'rejected_because = "سند ندارد."\nfile = "list.txt"\n'
 FILERS = ("tvto", "governorate", "labour-welfare", "scu-incubator", "industrial-towns")
-
-
-@pytest.fixture(autouse=True)
-def demo(settings):
-    settings.DEMO = True
 
 
 @pytest.fixture

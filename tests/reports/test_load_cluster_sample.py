@@ -11,8 +11,7 @@ from council.models import Cluster, Decision, Meeting, ProgramYear
 from persian.jalali import to_gregorian
 from reports.loading import load_cluster, remove_sample
 from tests.images import image
-from tests.reports import build_files
-from tests.reports.build_files import SMALL_SAMPLE, replace
+from tests.reports.build_files import replace
 from tests.reports.counted import rows
 
 pytestmark = pytest.mark.django_db
@@ -22,11 +21,6 @@ pytestmark = pytest.mark.django_db
 def demo(settings, monkeypatch):
     settings.DEMO = True
     monkeypatch.setenv("SAMPLE_PASSWORD", "a password from outside")
-
-
-@pytest.fixture
-def path(tmp_path):
-    return build_files.folder(tmp_path / "cluster", sample=SMALL_SAMPLE)
 
 
 def run(path, *arguments):

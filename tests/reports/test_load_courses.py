@@ -21,7 +21,7 @@ from tests.trainings import build_trainings as make
 from trainings import loading
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Learner, SessionAttendance
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts", "demo_mode")]
 FILE = "sample-courses.toml"
 COURSES = """
 sample = true
@@ -71,11 +71,6 @@ people = [
   {name = "کورش", email = "cyrus@learners.example"},
 ]
 """
-
-
-@pytest.fixture(autouse=True)
-def demo(settings):
-    settings.DEMO = True
 
 
 @pytest.fixture(scope="module", autouse=True)

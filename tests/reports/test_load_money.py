@@ -22,7 +22,7 @@ from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE
 from tests.reports.counted import rows
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 MONEY = """
 [[funding]]
 plan = 1
@@ -55,11 +55,6 @@ findings = "کارگاه برپا بود."
 file = "list.txt"
 public = true
 """
-
-
-@pytest.fixture(autouse=True)
-def demo(settings):
-    settings.DEMO = True
 
 
 def with_money(folder):

@@ -16,12 +16,7 @@ from tests.reports.build_files import refuse_each, replace
 from tests.reports.counted import rows, stored_bytes
 from tests.reports.test_load_money import with_money
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts")]
-
-
-@pytest.fixture(autouse=True)
-def demo(settings):
-    settings.DEMO = True
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts", "demo_mode")]
 
 
 @pytest.fixture

@@ -23,7 +23,7 @@ from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, refuse_each, replace
 from tests.reports.counted import rows
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts", "demo_mode")]
 NEEDS = """
 sample = true
 need_letters = ["karun"]
@@ -58,11 +58,6 @@ deadline_in = 12
 state = "open"
 answers = [{ firm = "dez", text = "مهروموم" }]
 """
-
-
-@pytest.fixture(autouse=True)
-def demo(settings):
-    settings.DEMO = True
 
 
 @pytest.fixture

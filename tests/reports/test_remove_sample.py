@@ -22,12 +22,7 @@ from reports.loading import SampleInUseError, load_cluster, remove_sample
 from tests import build
 from tests.reports.counted import rows, stored_bytes
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def demo(settings):
-    settings.DEMO = True
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 
 
 def test_only_the_facts_are_left(small, django_capture_on_commit_callbacks):

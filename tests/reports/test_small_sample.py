@@ -10,22 +10,10 @@ from actionplans.models import ActionPlan, Baseline, Evidence, IndicatorReading,
 from council.models import Attendance, Decision, Institution
 from filing.models import StateChange
 from persian.jalali import to_gregorian
-from tests.reports import build_files
-from tests.reports.build_files import SMALL_SAMPLE, replace
+from tests.reports.build_files import replace
 from tests.reports.test_load_cluster_sample import run
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("small_sample")]
-
-
-@pytest.fixture(autouse=True)
-def demo(settings):
-    settings.DEMO = True
-
-
-@pytest.fixture
-def path(tmp_path):
-    """The same files once more."""
-    return build_files.folder(tmp_path / "cluster", sample=SMALL_SAMPLE)
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("small_sample", "demo_mode")]
 
 
 def test_a_sample_decision_is_adopted_by_the_council_with_its_count():

@@ -1,25 +1,12 @@
 """Services of the portal by everyday words: the first ones come with the portal, staff edit them."""
 
-import copy
-
 import pytest
 
 from search.indexing import refresh_entries
 from search.models import PortalPage
 from search.pages import known_pages, refresh_pages
-from tests.search.build_search import world
 
 pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(scope="module")
-def built(shared):
-    return world()
-
-
-@pytest.fixture
-def rows(built):
-    return copy.deepcopy(built)
 
 
 def results(client, text, **more):

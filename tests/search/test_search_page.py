@@ -1,6 +1,5 @@
 """What the search finds, in which order, and what it never gives away."""
 
-import copy
 import re
 
 import pytest
@@ -15,20 +14,9 @@ from search.finding import find
 from search.indexing import refresh_entries
 from search.models import Kind, SearchEntry
 from tests import build
-from tests.search.build_search import world
 from tests.trainings import build_trainings
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines]
-
-
-@pytest.fixture(scope="module")
-def built(shared):
-    return world()
-
-
-@pytest.fixture
-def rows(built):
-    return copy.deepcopy(built)
 
 
 def groups(client, **query):

@@ -8,7 +8,6 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from django.utils import translation
 
 from actionplans.importing import columns as plan_columns
 from actionplans.importing import payments, readings
@@ -34,6 +33,7 @@ from tests.editions.build_document import document
 from trainings.importing import columns as people_columns
 from trainings.models import Enrolment
 
+pytestmark = pytest.mark.usefixtures("english")
 RELEASED = json.loads((Path(__file__).parent.parent / "data" / "export_english.json").read_text(encoding="utf-8"))
 CHOICES = (
     Activity.Profile,
@@ -44,12 +44,6 @@ CHOICES = (
     ProcurementCase.Supply,
     ProcurementCase.Winner,
 )
-
-
-@pytest.fixture(autouse=True)
-def english():
-    with translation.override("en"):
-        yield
 
 
 def first_row(response):

@@ -1,10 +1,8 @@
 """A stranger at the public form, with the test client."""
 
-import re
-
 from django.urls import reverse
 
-from post.models import Message
+from tests.outbox import code_in, last_message
 from trainings.models import Enrolment
 
 EMAIL = "learner@example.org"
@@ -22,14 +20,6 @@ def begin(client, course, contact=EMAIL, full_name="سارا کارون", **fiel
     return response.headers["Location"]
 
 
-def last_message():
-    return Message.objects.order_by("-pk").first()
-
-
-def code_in(message):
-    return re.search(r"[0-9۰-۹]{6}", message.body)[0]
-
-
 def confirm(client, page, code=None):
     return client.post(page, {"code": code or code_in(last_message()), "go": "confirm"})
 
@@ -40,3 +30,8 @@ def enrolled(client, course, contact=EMAIL, **fields):
     response = confirm(client, page)
     assert response.status_code == 302, response.text
     return Enrolment.objects.get(course=course, learner__email=contact)
+
+
+def states(course):
+    course.refresh_from_db()
+    return list(course.enrolments.order_by("number").values_list("state", flat=True)), course.taken

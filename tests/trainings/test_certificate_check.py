@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from django.core.cache import cache
 from django.core.management import call_command
 from django.db import connection
 
@@ -18,13 +17,8 @@ from trainings.models import Certificate
 from trainings.services.certificates import revoke_certificate
 from trainings.services.learners import erase_learner
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 FROZEN = "trainings_certificate_no_update"
-
-
-@pytest.fixture(autouse=True)
-def nobody_has_guessed():
-    cache.clear()
 
 
 def page(client, code, prefix="/en"):

@@ -12,6 +12,7 @@ from filing.models import StateChange
 from persian.jalali import format_day
 from tests import build
 from tests.members import build_firms
+from tests.responses import shown_messages
 from tests.trainings import build_trainings
 from trainings.models import Course, Enrolment, Learner, SessionAttendance
 
@@ -21,10 +22,6 @@ State = Enrolment.State
 
 def desk(course):
     return f"/admin/trainings/course/{course.pk}/desk/"
-
-
-def told(response):
-    return [str(message) for message in response.context["messages"]]
 
 
 def test_everybody_stands_in_their_group_in_the_order_of_their_numbers(client, facilitator):
@@ -67,8 +64,8 @@ def test_a_person_is_enrolled_and_the_next_one_waits(client, facilitator):
         desk(course), {"act": "enrol", "full_name": "علی رضایی", "contact": "ali@example.org"}, follow=True
     )
 
-    assert told(first) == ["زهرا احمدی جا دارد."]
-    assert told(second) == ["دوره پر است: علی رضایی در فهرست انتظار قرار گرفت."]
+    assert shown_messages(first) == ["زهرا احمدی جا دارد."]
+    assert shown_messages(second) == ["دوره پر است: علی رضایی در فهرست انتظار قرار گرفت."]
     facts = course.enrolments.values_list("learner__mobile", "learner__email", "state", "door", "enrolled_by")
     assert list(facts) == [
         ("+989123456789", None, State.CONFIRMED, "staff", facilitator.pk),
@@ -163,8 +160,8 @@ def test_a_known_address_keeps_its_name_and_the_desk_is_told(client, facilitator
         desk(course), {"act": "enrol", "full_name": "مریم موسوی", "contact": "z@example.org"}, follow=True
     )
 
-    assert len(told(response)) == 2
-    assert "زهرا احمدی" in told(response)[1]
+    assert len(shown_messages(response)) == 2
+    assert "زهرا احمدی" in shown_messages(response)[1]
 
 
 def test_a_withdrawal_offers_the_place_to_who_waits_first(client, facilitator):

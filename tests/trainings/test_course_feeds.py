@@ -4,10 +4,9 @@ import datetime as dt
 
 import pytest
 import time_machine
-from icalendar import Calendar
 
 from tests import build
-from tests.feeds import root_of
+from tests.feeds import events, root_of
 from tests.trainings import build_trainings
 from trainings.services.courses import cancel_course
 
@@ -26,12 +25,6 @@ def course():
             days=(7, 8),
             provider=build.institution("uni"),
         )
-
-
-def events(client, path):
-    response = client.get(path)
-    assert response.headers["Content-Type"] == "text/calendar; charset=utf-8"
-    return Calendar.from_ical(response.content).walk("VEVENT")
 
 
 def test_each_session_of_a_course_is_an_entry_with_its_own_name(client, course):

@@ -24,13 +24,8 @@ from trainings.services.courses import (
     start_courses,
 )
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 State = Course.State
-
-
-@pytest.fixture(autouse=True)
-def cluster():
-    return build.cluster()
 
 
 @pytest.fixture

@@ -14,21 +14,19 @@ from accounts.contact_codes import MOST_TRIES
 from persian.jalali import today
 from post.models import Message
 from tests import build
+from tests.outbox import code_in, last_message
 from tests.persian import hostile
 from tests.persian.hostile import ONE_OF_EACH
 from tests.reports.shown import shown
+from tests.responses import error_summary
 from tests.trainings import build_trainings
-from tests.trainings.enrolling import EMAIL, begin, code_in, confirm, enrolled, form_of, last_message
+from tests.trainings.enrolling import EMAIL, begin, confirm, enrolled, form_of
 from trainings import throttle
 from trainings.models import Course, Enrolment, EnrolmentRequest, Learner
 from trainings.services.requests import forget_requests
 
 pytestmark = pytest.mark.django_db
 State = Enrolment.State
-
-
-def errors(response):
-    return shown(response).one("div", id="errors").text
 
 
 def test_a_code_gives_the_place_and_leads_to_ones_own_courses(client):
@@ -134,7 +132,7 @@ def test_who_is_in_the_course_already_is_told_after_the_code_only(client):
         refused = confirm(client, page)
 
     assert refused.status_code == 422
-    assert "سارا کارون" in errors(refused)
+    assert "سارا کارون" in error_summary(refused)
     assert ("دوره‌های من", "/trainings/mine/") in shown(refused).one("main", id="main").links()
     assert Enrolment.objects.count() == 1
 
@@ -163,7 +161,7 @@ def test_five_wrong_guesses_void_the_code(client):
     answers = [confirm(client, page, wrong) for _guess in range(MOST_TRIES)]
 
     assert [answer.status_code for answer in answers] == [422] * 5
-    assert "کد درست نیست" in errors(answers[0])
+    assert "کد درست نیست" in error_summary(answers[0])
     assert confirm(client, page, code).status_code == 422
     assert Enrolment.objects.count() == 0
 
@@ -245,7 +243,9 @@ def test_a_right_code_beyond_the_rate_is_not_called_wrong(client, monkeypatch):
     response = confirm(client, page)
 
     assert response.status_code == 422
-    assert errors(response).endswith("کد پیام: تعداد تلاش‌ها بیش از اندازه بود. ۱۰ دقیقه دیگر دوباره امتحان کنید.")
+    assert error_summary(response).endswith(
+        "کد پیام: تعداد تلاش‌ها بیش از اندازه بود. ۱۰ دقیقه دیگر دوباره امتحان کنید."
+    )
     asked = EnrolmentRequest.objects.get()
     assert (asked.code_tries, asked.confirmed_at) == (1, None)
 

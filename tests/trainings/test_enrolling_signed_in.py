@@ -6,16 +6,13 @@ from post.models import Message
 from tests import build
 from tests.members import build_firms
 from tests.reports.shown import shown
+from tests.responses import error_summary
 from tests.trainings import build_trainings
 from tests.trainings.enrolling import EMAIL, begin, enrolled, form_of
 from trainings.models import Enrolment, EnrolmentRequest
 
 pytestmark = pytest.mark.django_db
 State = Enrolment.State
-
-
-def errors(response):
-    return shown(response).one("div", id="errors").text
 
 
 def test_a_confirmed_address_of_the_account_needs_no_code(client):
@@ -78,7 +75,7 @@ def test_who_acts_for_an_active_firm_may_come_for_it(client):
     assert Enrolment.objects.get().firm == firm
     over = client.post(form_of(course), {"full_name": "مریم", "contact": "other@example.org", "firm": firm.pk})
     assert over.status_code == 422
-    assert "کارون داده" in errors(over)
+    assert "کارون داده" in error_summary(over)
     assert 'value="مریم"' in over.text
 
 

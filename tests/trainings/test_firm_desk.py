@@ -10,6 +10,7 @@ from members.models import Firm
 from post.models import Message
 from tests import build
 from tests.members import build_firms
+from tests.responses import shown_messages
 from tests.trainings import build_trainings as make
 from trainings.models import Course, Enrolment, Learner
 
@@ -46,10 +47,6 @@ def people(course):
     return [(row.learner.full_name, row.learner.address, row.state, row.door, row.firm_id) for row in rows]
 
 
-def said(response):
-    return [str(message) for message in response.context["messages"]]
-
-
 def test_several_people_are_enrolled_at_once_and_the_last_waits(client, firm, firm_a):
     course = make.course(seats=2)
 
@@ -63,7 +60,7 @@ def test_several_people_are_enrolled_at_once_and_the_last_waits(client, firm, fi
         ("سارا کریمی", "", "confirmed", "firm", firm.pk),
         ("رضا", "", "waiting", "firm", firm.pk),
     ]
-    assert said(response) == ["علی رضایی: جا دارد.", "سارا کریمی: جا دارد.", "رضا: در فهرست انتظار."]
+    assert shown_messages(response) == ["علی رضایی: جا دارد.", "سارا کریمی: جا دارد.", "رضا: در فهرست انتظار."]
     assert {row.enrolled_by for row in course.enrolments.all()} == {firm_a}
     assert list(Message.objects.values_list("to", flat=True)) == [firm_a.email] * 3
 
@@ -93,7 +90,7 @@ def test_the_same_page_sent_twice_enrols_nobody_twice(client, firm):
     again = client.post(path(firm, course), data, follow=True)
 
     assert [row[:1] + row[2:3] for row in people(course)] == [("علی", "withdrawn"), ("سارا", "confirmed")]
-    assert said(again)[-2:] == ["علی: پس‌گرفته.", "سارا: جا دارد."]
+    assert shown_messages(again)[-2:] == ["علی: پس‌گرفته.", "سارا: جا دارد."]
 
 
 def test_without_the_page_s_key_each_post_counts(client, firm):
@@ -120,7 +117,7 @@ def test_nothing_typed_is_said(client, firm):
 
     page = client.post(path(firm, course), posted(None))
 
-    assert (page.status_code, said(page)) == (422, ["نام دست‌کم یک نفر را بنویسید."])
+    assert (page.status_code, shown_messages(page)) == (422, ["نام دست‌کم یک نفر را بنویسید."])
 
 
 def test_an_address_without_a_name_asks_for_the_name(client, firm):
@@ -147,7 +144,7 @@ def test_an_offer_is_taken_up_and_a_place_given_back_for_the_firm_s_own_people(c
     assert client.post(path(firm, course, "withdraw", theirs.number)).status_code == 404
     accepted = client.post(path(firm, course, "accept", mine.number), follow=True)
     assert [row[2] for row in people(course)] == ["confirmed", "confirmed", "waiting"]
-    assert said(accepted) == ["کارآموز آزمایشی جا را گرفت."]
+    assert shown_messages(accepted) == ["کارآموز آزمایشی جا را گرفت."]
     client.post(path(firm, course, "withdraw", mine.number))
 
     assert [row[2] for row in people(course)] == ["withdrawn", "confirmed", "offered"]
@@ -173,7 +170,7 @@ def test_a_lapsed_offer_is_shown_as_it_is_and_refused_in_words(client, firm):
     assert (shown.state, shown.may_accept, shown.may_withdraw) == ("lapsed", False, False)
     refused = client.post(path(firm, course, "accept", mine.number), follow=True)
 
-    assert said(refused) == ["مهلت این پیشنهاد گذشته است. می‌توانید دوباره ثبت‌نام کنید."]
+    assert shown_messages(refused) == ["مهلت این پیشنهاد گذشته است. می‌توانید دوباره ثبت‌نام کنید."]
 
 
 @pytest.mark.parametrize("state", [Firm.State.APPLIED, Firm.State.SUSPENDED, Firm.State.LEFT])

@@ -16,9 +16,10 @@ from persian.jalali import today
 from post.delivery import deliver_due
 from post.models import Message
 from tests import build
+from tests.outbox import code_in, last_message
 from tests.papers import PDF
 from tests.trainings import build_jobs
-from tests.trainings.enrolling import code_in, confirm, last_message
+from tests.trainings.enrolling import confirm
 from trainings.models import Application, Vacancy
 from trainings.services.applications import KEPT_FOR, forget_applications
 

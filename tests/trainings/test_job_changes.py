@@ -6,22 +6,18 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from members.models import Firm, Representative
+from members.models import Representative
 from persian.jalali import format_day, today
 from post.delivery import deliver_due
 from post.models import Message
 from tests import build
+from tests.market.people import set_state
 from tests.members import build_firms
 from tests.trainings import build_jobs
 from trainings.services import vacancies
 from trainings.services.applications import send_application
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def cluster(db):
-    build.cluster()
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 
 
 @pytest.fixture
@@ -46,10 +42,6 @@ def boss():
 @pytest.fixture
 def firm(boss):
     return build_jobs.offering_firm(boss)
-
-
-def set_state(firm, state):
-    Firm.objects.filter(pk=firm.pk).update(state=state)
 
 
 @pytest.fixture

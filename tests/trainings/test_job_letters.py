@@ -8,7 +8,6 @@ from django.urls import reverse
 
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.members import build_firms
 from tests.trainings import build_jobs, certifying
 from trainings.links import learner_token
@@ -16,12 +15,7 @@ from trainings.models import Learner, Vacancy
 from trainings.services import vacancies
 from trainings.services.vacancies import ask_outcomes, write_letters
 
-pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture(autouse=True)
-def _cluster(db):
-    build.cluster()
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 
 
 @pytest.fixture

@@ -11,6 +11,7 @@ from django.utils import timezone
 from post.models import Message
 from tests import build
 from tests.trainings import build_trainings as make
+from tests.trainings.enrolling import states
 from trainings.links import learner_token
 from trainings.models import Enrolment
 from trainings.services.places import EnrolmentRefused, accept_offer, enrol, settle_courses, withdraw
@@ -31,11 +32,6 @@ def full(waiting, days, **fields):
     build.cluster()
     course = make.course(seats=1, days=days, **fields)
     return course, [enrol(course=course, learner=make.learner(), door="public") for _person in range(waiting + 1)]
-
-
-def states(course):
-    course.refresh_from_db()
-    return list(course.enrolments.order_by("number").values_list("state", flat=True)), course.taken
 
 
 def asked(course):

@@ -12,14 +12,16 @@ from django.urls import reverse
 from django.utils import timezone
 from icalendar import Calendar
 
-from members.models import Firm, Representative
+from members.models import Representative
 from persian.numbers import rial
 from post.delivery import deliver_due
 from post.models import Message
 from tests import build
 from tests.accounts.addresses import change_email, change_mobile, sign_in
 from tests.accounts.links import confirm_by_code
+from tests.market.people import set_state
 from tests.members import build_firms
+from tests.outbox import last_message
 from tests.trainings import build_jobs, enrolling
 from tests.trainings import build_trainings as make
 from tests.trainings.certifying import ended_course, taught
@@ -34,13 +36,8 @@ from trainings.services.enrolling import enrol_person
 from trainings.services.places import enrol, withdraw
 from trainings.services.requests import invite_colleague
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 OLD, NEW = "old@example.org", "new@example.org"
-
-
-@pytest.fixture(autouse=True)
-def cluster(db):
-    build.cluster()
 
 
 @pytest.fixture
@@ -97,10 +94,6 @@ def move():
 def old_learner_token(learner):
     mark = signing.Signer(salt="trainings.learner").signature(learner.address)[:8]
     return signing.TimestampSigner(salt="trainings.learner", sep=".").sign(f"{learner.pk}-{mark}")
-
-
-def set_state(firm, state):
-    Firm.objects.filter(pk=firm.pk).update(state=state)
 
 
 # Links and addresses -----------------------------------------------------------
@@ -320,5 +313,5 @@ def test_the_sms_and_the_confirmation_page_of_a_paid_course_name_the_fee(client)
     code_page = enrolling.begin(client, course, "09121110000")
     enrolling.confirm(client, code_page)
 
-    assert rial(5_000_000) in enrolling.last_message().body
+    assert rial(5_000_000) in last_message().body
     assert [words in client.get(code_page).text for words in (rial(5_000_000), "در محل")] == [True, True]

@@ -12,26 +12,16 @@ from post.models import Message
 from tests import build
 from tests.members import build_firms
 from tests.trainings import build_trainings as make
+from tests.trainings.enrolling import states
 from trainings.models import Course, Enrolment
 from trainings.services.places import EnrolmentRefused, change_seats, enrol, promote, settle_courses, withdraw
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 State, Door = Enrolment.State, Enrolment.Door
-
-
-@pytest.fixture(autouse=True)
-def cluster():
-    return build.cluster()
 
 
 def put(course, door=Door.PUBLIC, learner=None, **fields):
     return enrol(course=course, learner=learner or make.learner(), door=door, **fields)
-
-
-def states(course):
-    """The states along the queue, and the places taken."""
-    course.refresh_from_db()
-    return list(course.enrolments.order_by("number").values_list("state", flat=True)), course.taken
 
 
 def refusal(course, door=Door.PUBLIC, **fields):

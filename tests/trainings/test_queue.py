@@ -11,17 +11,13 @@ from post.models import Message
 from tests import build
 from tests.members import build_firms
 from tests.trainings import build_trainings as make
+from tests.trainings.enrolling import states
 from trainings.models import Course, Enrolment
 from trainings.services.courses import cancel_course, start_course
 from trainings.services.places import EnrolmentRefused, accept_offer, enrol, promote, settle_courses, withdraw
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 State, Door = Enrolment.State, Enrolment.Door
-
-
-@pytest.fixture(autouse=True)
-def cluster():
-    return build.cluster()
 
 
 def full(waiting=3, **fields):
@@ -29,11 +25,6 @@ def full(waiting=3, **fields):
     course = make.course(seats=1, **fields)
     people = [make.learner() for _person in range(waiting + 1)]
     return course, [enrol(course=course, learner=person, door=Door.PUBLIC) for person in people]
-
-
-def states(course):
-    course.refresh_from_db()
-    return list(course.enrolments.order_by("number").values_list("state", flat=True)), course.taken
 
 
 def told(enrolment):

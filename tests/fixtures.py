@@ -1,0 +1,60 @@
+"""Small fixtures that tests of several apps use."""
+
+import pytest
+from django.core.cache import cache
+from django.utils import translation
+
+from tests import build, clock
+from tests.editions import build_editions
+
+
+@pytest.fixture
+def empty_cache(db):
+    """Resets the rate limits, which count in the cache."""
+    cache.clear()
+
+
+@pytest.fixture
+def demo_mode(settings):
+    settings.DEMO = True
+
+
+@pytest.fixture
+def english():
+    with translation.override("en"):
+        yield
+
+
+@pytest.fixture
+def desk(client, facilitator):
+    """The test client, signed in as the facilitator."""
+    client.force_login(facilitator)
+    return client
+
+
+@pytest.fixture
+def staff_client(client, staff):
+    client.force_login(staff)
+    return client
+
+
+@pytest.fixture
+def supervisor_client(client, supervisor):
+    client.force_login(supervisor)
+    return client
+
+
+@pytest.fixture
+def cheap_files(monkeypatch):
+    monkeypatch.setattr("editions.services.freezing.made_files", build_editions.cheap_files)
+
+
+@pytest.fixture
+def cluster(db):
+    return build.cluster()
+
+
+@pytest.fixture
+def real_clock():
+    with clock.real_time():
+        yield
