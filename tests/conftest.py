@@ -26,6 +26,7 @@ from accounts import roles
 from persian import holidays
 from tests import build, clock, first_rows, fixtures, prepared_databases, serials, widths
 from tests.live import LivePortal
+from tests.scheduling import SampleTogether
 from tests.settings import SCRATCH
 
 # The guard of the branch needs no luck: the same generated cases every time. HYPOTHESIS_PROFILE=default searches anew.
@@ -68,6 +69,10 @@ def pytest_collection_modifyitems(config, items):
     selected = [item for item in items if not item.get_closest_marker(other_engine)]
     slow_files = {item.path for item in selected if any(map(item.get_closest_marker, ("browser", "long")))}
     items[:] = sorted(selected, key=lambda item: (item.path not in slow_files, item.path))
+
+
+def pytest_xdist_make_scheduler(config, log):
+    return SampleTogether(config, log)
 
 
 def pytest_collection_finish():

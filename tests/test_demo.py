@@ -16,8 +16,11 @@ from wsgiref.simple_server import make_server
 
 import pytest
 import time_machine
+from django.core.exceptions import ValidationError
 
 from accounts.demo_sign_in import DEMO_CREATED
+from core.db.validation import validate
+from council.models import Section
 from filing.services import record_change
 from post.models import Message
 from tests.processes import is_alive
@@ -200,6 +203,15 @@ def test_an_interrupted_collection_of_static_files_is_repeated(demo, settings, t
     demo.collect_static()
 
     assert calls == ["collectstatic"] * 3
+
+
+def test_only_an_empty_database_trusts_the_sample(db, demo, monkeypatch):
+    Section.objects.create(order=1, name="Software")
+    monkeypatch.setattr(demo, "call_command", lambda *_words, **_options: validate(Section(order=1, name="Hardware")))
+
+    demo.load_sample(demo.SAMPLE, is_new=True)
+    with pytest.raises(ValidationError):
+        demo.load_sample(demo.SAMPLE, is_new=False)
 
 
 def test_a_sample_that_was_loaded_today_is_current(demo, cluster):

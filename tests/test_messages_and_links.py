@@ -2,6 +2,7 @@
 
 import ast
 from collections import Counter
+from functools import cache
 from importlib import import_module
 
 import pytest
@@ -27,10 +28,16 @@ WRITERS = {"letter", "message", "send_later", "send_letter"}
 PEOPLE_OF_A_FIRM = {"representatives", "representations", "Representative", "contact_email", "contact_mobile"}
 
 
+@cache
+def nodes(tree):
+    return list(ast.walk(tree))
+
+
+@cache
 def imported(tree):
     """``django.core.signing`` for ``from django.core import signing``, by the name it has in the file."""
     found = {}
-    for node in ast.walk(tree):
+    for node in nodes(tree):
         if isinstance(node, ast.Import | ast.ImportFrom):
             prefix = f"{node.module}." if isinstance(node, ast.ImportFrom) else ""
             found |= {alias.asname or alias.name: prefix + alias.name for alias in node.names}
@@ -41,13 +48,16 @@ def signing_in(tree):
     return [name for name in imported(tree).values() if name.startswith("django.core.signing")]
 
 
+@cache
+def calls(tree):
+    """(full name of what is called, call)."""
+    found = [(ast.unparse(node.func).partition("."), node) for node in nodes(tree) if isinstance(node, ast.Call)]
+    return [(imported(tree).get(first, first) + dot + rest, call) for (first, dot, rest), call in found]
+
+
 def writing_calls(tree):
-    names, writers = imported(tree), {f"post.services.{name}" for name in WRITERS}
-    for node in ast.walk(tree):
-        if isinstance(node, ast.Call):
-            first, dot, rest = ast.unparse(node.func).partition(".")
-            if names.get(first, first) + dot + rest in writers:
-                yield node
+    writers = {f"post.services.{name}" for name in WRITERS}
+    return [call for name, call in calls(tree) if name in writers]
 
 
 def calls_without_kind(tree):
@@ -58,13 +68,11 @@ def own_recipients(tree):
     """Lines of a file that writes messages which look up a firm's people or its contact."""
     if not any(writing_calls(tree)):
         return []
-    hints = {
-        id(part) for node in ast.walk(tree) if (hint := getattr(node, "annotation", None)) for part in ast.walk(hint)
-    }
+    hints = {id(part) for node in nodes(tree) if (hint := getattr(node, "annotation", None)) for part in ast.walk(hint)}
     return sorted(
         {
             node.lineno
-            for node in ast.walk(tree)
+            for node in nodes(tree)
             for name in (getattr(node, part, None) for part in ("attr", "id", "arg"))
             if name and id(node) not in hints and PEOPLE_OF_A_FIRM & set(name.split("__"))
         }
@@ -73,13 +81,15 @@ def own_recipients(tree):
 
 def code_as_free_text(tree):
     """Without ``code=`` an SMS does not use the provider's template, and misses people who block advertising."""
-    keywords = {node.arg for node in ast.walk(tree) if isinstance(node, ast.keyword)}
+    keywords = {node.arg for node in nodes(tree) if isinstance(node, ast.keyword)}
     return "accounts.contact_codes.written_code" in imported(tree).values() and "code" not in keywords
 
 
 @pytest.fixture(scope="module")
 def trees():
-    return {path.relative_to(ROOT).as_posix(): ast.parse(path.read_text(encoding="utf-8")) for path in rooms_files()}
+    yield {path.relative_to(ROOT).as_posix(): ast.parse(path.read_text(encoding="utf-8")) for path in rooms_files()}
+    for cached in (nodes, imported, calls):
+        cached.cache_clear()
 
 
 def broken(trees, rule):
@@ -111,13 +121,7 @@ def test_every_one_time_code_is_sent_by_the_approved_template(trees):
 
 def declarations(trees, name):
     """(file, call) wherever the product calls this class or function."""
-    for path, tree in trees.items():
-        names = imported(tree)
-        for node in ast.walk(tree):
-            if isinstance(node, ast.Call):
-                first, dot, rest = ast.unparse(node.func).partition(".")
-                if names.get(first, first) + dot + rest == name:
-                    yield path, node
+    return [(path, call) for path, tree in trees.items() for called, call in calls(tree) if called == name]
 
 
 def declared(trees, cls):

@@ -9,7 +9,6 @@ import pytest
 from django.apps import apps
 from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.db import transaction
 from django.test import Client
 from django.urls import reverse
 
@@ -23,6 +22,7 @@ from persian.digits import to_latin
 from search.pages import refresh_pages
 from tests import build
 from tests.addresses import address, admin_model, named_addresses
+from tests.crawling import Visitor
 from tests.handover.test_export import exported
 from tests.papers import PDF
 from tests.world import make_world
@@ -128,18 +128,30 @@ def paths_for(world, user):
     yield from (reverse("filing:file", args=[pk]) for pk in StoredFile.objects.values_list("pk", flat=True))
 
 
-def found_by(user, world, markers):
-    """Each marker that this person can read, with a page that shows it."""
-    client, found = Client(), {}
-    if user:
-        client.force_login(user)
-    for path in paths_for(world, user):
-        with transaction.atomic():
-            response = client.get(path)
-            text = text_in(b"".join(response.streaming_content) if response.streaming else response.content)
-            transaction.set_rollback(True)
-        found |= {marker: path for marker in markers if marker in text}
-    return found
+def pages_of(user, world, shared):
+    """{path: (text, whether the portal looked at who asks)}. The ``shared`` pages are not requested again."""
+    pages = dict(shared)
+    with pytest.MonkeyPatch.context() as patch:
+        visitor = Visitor(Client(), user, patch)
+        for path in paths_for(world, user):
+            if path not in pages:
+                answer = visitor.ask("get", path)
+                assert not answer.fault, path
+                pages[path] = text_in(answer.content), answer.looked_who
+    return pages
+
+
+@pytest.fixture(scope="module")
+def found_by(world):
+    """``found_by(user, markers)``: each marker that this person can read, with a page that shows it."""
+    public = pages_of(None, world, {})
+    shared = {path: (text, is_personal) for path, (text, is_personal) in public.items() if not is_personal}
+
+    def find(user, markers):
+        pages = pages_of(user, world, shared) if user else public
+        return {marker: path for path, (text, _is_personal) in pages.items() for marker in markers if marker in text}
+
+    return find
 
 
 def markers_of(promises):
@@ -151,24 +163,24 @@ FOR_THE_FIRM = {CV, *markers_of(NOT_FOR_STAFF)}
 FOR_MEMBERS = markers_of(promise for promise in NOT_PUBLIC if promise.model == "market.Need")
 
 
-def test_nothing_private_reaches_the_public(world):
-    assert found_by(None, world, FOR_STAFF | FOR_THE_FIRM) == {}
+def test_nothing_private_reaches_the_public(found_by):
+    assert found_by(None, FOR_STAFF | FOR_THE_FIRM) == {}
 
 
-def test_nothing_private_reaches_another_firm(world, shared_cast):
-    assert found_by(shared_cast["firm_b"], world, (FOR_STAFF | FOR_THE_FIRM) - FOR_MEMBERS) == {}
+def test_nothing_private_reaches_another_firm(found_by, shared_cast):
+    assert found_by(shared_cast["firm_b"], (FOR_STAFF | FOR_THE_FIRM) - FOR_MEMBERS) == {}
 
 
-def test_somebody_with_every_permission_reads_what_is_for_staff_and_no_enquiry_or_application(world):
+def test_somebody_with_every_permission_reads_what_is_for_staff_and_no_enquiry_or_application(found_by):
     """This also shows that the search finds each value where it is."""
-    found = found_by(build.user(is_staff=True, is_superuser=True), world, FOR_STAFF | FOR_THE_FIRM)
+    found = found_by(build.user(is_staff=True, is_superuser=True), FOR_STAFF | FOR_THE_FIRM)
 
     assert {marker: path for marker, path in found.items() if marker in FOR_THE_FIRM} == {}
     assert set(found) == FOR_STAFF
 
 
-def test_the_firm_reads_its_enquiries_and_applications_and_no_note_of_staff(world, shared_cast):
-    assert set(found_by(shared_cast["firm_a"], world, FOR_THE_FIRM | NOTES_OF_STAFF)) == FOR_THE_FIRM
+def test_the_firm_reads_its_enquiries_and_applications_and_no_note_of_staff(found_by, shared_cast):
+    assert set(found_by(shared_cast["firm_a"], FOR_THE_FIRM | NOTES_OF_STAFF)) == FOR_THE_FIRM
 
 
 def test_the_export_of_everything_holds_no_enquiry_application_or_private_message(world, shared_cast):

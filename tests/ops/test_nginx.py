@@ -199,6 +199,7 @@ def paths_in_log(visit, root):
     return re.findall(r'"GET (\S+)"', (root / "var/log/nginx/cluster-portal.log").read_text())
 
 
+@pytest.mark.usefixtures("real_clock")
 def test_the_watcher_reads_how_long_the_certificate_lasts(portal, visit, settings):
     ends = certificate_end(int(settings.SITE_URL.rpartition(":")[2]), HOST)
 

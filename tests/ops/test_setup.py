@@ -39,6 +39,7 @@ def answers_for_database():
     return ["۲", place, values["PORT"] or "5432", values["NAME"], values["USER"], values["PASSWORD"]]
 
 
+@pytest.mark.long
 @pytest.mark.engines
 @pytest.mark.django_db(transaction=True)
 def test_all_questions_lead_to_a_portal_that_serves(tmp_path):

@@ -33,13 +33,20 @@ def manage(folder, *words):
     return done.returncode, done.stdout + done.stderr
 
 
+def test_a_database_that_was_not_upgraded_is_refused(tmp_path, empty_database):
+    stored.restore_sqlite(stored.RELEASES / "2b71e74e", "used", tmp_path).rename(tmp_path / "db.sqlite3")
+    (tmp_path / ".env").write_text("DEBUG=1\n")
+    url = database_url().replace(connection.settings_dict["NAME"], empty_database)
+
+    assert "upgrade` first" in manage(tmp_path, "move_to_postgresql", url)[1]
+
+
 def test_a_stored_release_moves_and_passes_every_check(tmp_path, empty_database):
-    release = stored.RELEASES / "2b71e74e"
+    release = stored.RELEASES / "3ce93a35"
     stored.restore_sqlite(release, "used", tmp_path).rename(tmp_path / "db.sqlite3")
     stored.unpack(release / "used-media.tar.gz", tmp_path)
     (tmp_path / ".env").write_text("DEBUG=1\nSITE_URL=https://new-name.example\n")
     url = database_url().replace(connection.settings_dict["NAME"], empty_database)
-    assert "upgrade` first" in manage(tmp_path, "move_to_postgresql", url)[1]
     status, output = manage(tmp_path, "upgrade", "--stopped")
     assert status == 0, output
 

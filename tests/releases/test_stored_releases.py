@@ -17,14 +17,13 @@ from tests.releases import stored
 from tests.walking import Walk
 
 pytestmark = [pytest.mark.engines, pytest.mark.long]
-STORED = {
-    "sqlite": [("5741afa", "used"), ("2b71e74e", "used"), ("2b71e74e", "sample")],
-    "postgresql": [("5741afa", "sample"), ("2b71e74e", "sample")],
-}
+COMMITS = ["5741afa", "2b71e74e", "3ce93a35"]
+STORED = {"sqlite": "used", "postgresql": "sample"}
+WITHOUT_TREASURER = {"5741afa", "2b71e74e"}
 FAILS_AT = {
     "5741afa": "accounts.0008_earlier_addresses",
     "2b71e74e": "filing.0008_acknowledged_findings",
-}  # in the first attempt
+}  # in the first attempt; for each release whose upgrade shows the maintenance page, in the order of COMMITS
 # What an upgrade writes: the list of migrations, the names of models and permissions, what the search compares.
 OF_UPGRADING = {
     "django_migrations", "django_content_type", "auth_permission", "auth_group_permissions", "search_searchentry",
@@ -49,11 +48,11 @@ DESKS = {
 }
 
 
-@pytest.fixture(scope="module", params=STORED[connection.vendor], ids="-".join)
+@pytest.fixture(scope="module", params=COMMITS)
 def release(request, django_db_setup, django_db_blocker, tmp_path_factory):
     """The stored database, upgraded, for the tests of this file."""
-    folder, (commit, name) = tmp_path_factory.mktemp("release"), request.param
-    with django_db_blocker.unblock(), stored.opened(commit, name, folder, fails_at=FAILS_AT[commit]) as found:
+    folder, commit, name = tmp_path_factory.mktemp("release"), request.param, STORED[connection.vendor]
+    with django_db_blocker.unblock(), stored.opened(commit, name, folder, fails_at=FAILS_AT.get(commit)) as found:
         yield found
 
 
@@ -92,6 +91,7 @@ def compiled(cursor, questions):
     return found
 
 
+@pytest.mark.parametrize("release", FAILS_AT, indirect=True)
 def test_an_upgrade_that_fails_leaves_everything_as_it_was(release):
     what, how_it_stands, _what_to_do = release.failure.splitlines()
     assert what.startswith("Tables: ")
@@ -111,9 +111,9 @@ def test_it_opens_whole(release):
     added = {"rows": len(written), "id": sum(entry.pk for entry in written)}
     for column, value in added.items():
         now["filing_statechange"][column] -= value
-    added_role = Group.objects.get(name=roles.TREASURER)
-    now["auth_group"]["rows"] -= 1
-    now["auth_group"]["id"] -= added_role.pk
+    if release.commit in WITHOUT_TREASURER:
+        now["auth_group"]["rows"] -= 1
+        now["auth_group"]["id"] -= Group.objects.get(name=roles.TREASURER).pk
     lost = {
         f"{table}.{column}": (value, now.get(table, {}).get(column))
         for table, sums in release.stood.items()

@@ -1,4 +1,4 @@
-"""The sample year takes long to load: once for all files of this folder, which one process runs (``taking_over``)."""
+"""The sample year takes long to load: once for all files of this folder, which one process runs (``scheduling.py``)."""
 
 import pytest
 from django.conf import settings
