@@ -42,7 +42,7 @@ fi
 systemctl daemon-reload
 
 # If web and worker are running, this restarts them with the new units.
-say "Migrating and checking the data (the first time takes a few minutes)"
+say "Migrating and checking the data"
 as_user .venv/bin/python manage.py upgrade
 static=$(sed -n 's|^ *alias \(.*\)/;$|\1|p' /etc/nginx/conf.d/cluster-portal.conf)
 runuser -u www-data -- test -r "$static/proxy/503.html" ||
