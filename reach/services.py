@@ -9,6 +9,7 @@ from django.db.models import F
 from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan
+from core.db.validation import validate
 from filing.services import record_change
 from members.models import Firm, JointAction
 from notices.models import Notice, NoticeReply
@@ -21,7 +22,7 @@ from reach.models import JointActionPlan, Visit
 @transaction.atomic
 def save_visit(*, visit: Visit, by: Any) -> Visit:
     """Record a new visit or a correction. Raises ValidationError."""
-    visit.full_clean()
+    validate(visit)
     is_new = visit.pk is None
     visit.is_sample = visit.firm.is_sample
     visit.save()

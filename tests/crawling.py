@@ -49,6 +49,7 @@ class Answer:
     letter: str
     content: bytes = b""
     is_html: bool = False
+    is_streamed: bool = False
     has_policy: bool = False  # Content-Security-Policy
     gives_all_a_cookie: bool = False  # caches may keep it, and it sets one
     has_form: bool = False  # of the desk, for one row
@@ -90,6 +91,7 @@ class Visitor:
             letter=letter_of(response),
             content=content,
             is_html=is_html,
+            is_streamed=response.streaming,
             has_policy="Content-Security-Policy" in response.headers,
             gives_all_a_cookie="public" in response.headers.get("Cache-Control", "") and bool(response.cookies),
             has_form="adminform" in (getattr(response, "context_data", None) or {}),

@@ -58,3 +58,12 @@ def cluster(db):
 def real_clock():
     with clock.real_time():
         yield
+
+
+@pytest.fixture(scope="module")
+def shared_media(tmp_path_factory):
+    """One uploads folder for a whole file. A file whose tests read from it overrides ``media`` with it."""
+    with pytest.MonkeyPatch.context() as patch:
+        folder = tmp_path_factory.mktemp("media")
+        patch.setattr("django.conf.settings.MEDIA_ROOT", folder)
+        yield folder

@@ -14,7 +14,6 @@ from pathlib import Path
 
 import pytest
 from django.apps import apps
-from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
 from django.utils import translation
 
@@ -63,11 +62,9 @@ def read_table():
 
 
 @pytest.fixture(scope="module", autouse=True)
-def media(tmp_path_factory):
+def media(shared_media):
     """One folder for all roles, because they share the world."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(settings, "MEDIA_ROOT", tmp_path_factory.mktemp("media"))
-        yield
+    return shared_media
 
 
 @pytest.fixture(scope="module")

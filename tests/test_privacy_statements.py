@@ -7,7 +7,6 @@ from dataclasses import dataclass
 
 import pytest
 from django.apps import apps
-from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
@@ -77,10 +76,8 @@ def value_for(column, marker, row):
 
 
 @pytest.fixture(scope="module", autouse=True)
-def media(tmp_path_factory):
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(settings, "MEDIA_ROOT", tmp_path_factory.mktemp("media"))
-        yield
+def media(shared_media):
+    return shared_media
 
 
 @pytest.fixture(scope="module")
@@ -129,7 +126,7 @@ def paths_for(world, user):
 
 
 def pages_of(user, world, shared):
-    """{path: (text, whether the portal looked at who asks)}. The ``shared`` pages are not requested again."""
+    """{path: (text, whether it can depend on who asks)}. The ``shared`` pages are not requested again."""
     pages = dict(shared)
     with pytest.MonkeyPatch.context() as patch:
         visitor = Visitor(Client(), user, patch)
@@ -137,7 +134,7 @@ def pages_of(user, world, shared):
             if path not in pages:
                 answer = visitor.ask("get", path)
                 assert not answer.fault, path
-                pages[path] = text_in(answer.content), answer.looked_who
+                pages[path] = text_in(answer.content), answer.looked_who or answer.is_streamed
     return pages
 
 

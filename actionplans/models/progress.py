@@ -13,6 +13,7 @@ from actionplans.models.month import MonthLock
 from actionplans.models.plan import Activity
 from actionplans.models.visit import SupervisionVisit
 from core.db.constraints import always
+from core.db.validation import is_trusted
 from council.models import ProgramYear
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
@@ -180,7 +181,7 @@ class ProgressEntry(Recorded):
 
     def clean(self):
         """Progress may fall, because facts do, but never without a reason. Looks at both neighbours in time."""
-        if self.activity_id is None:
+        if self.activity_id is None or is_trusted():  # these checks are a tenth of the demo's first start
             return
         super().clean()
         if self.as_of is not None and not self.activity.is_in_force(self.as_of):

@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 
 from actionplans import arithmetic, figures
 from actionplans.shares import FULL, equal, of_whole, sum_of
+from core.db.validation import validate
 from persian.jalali import format_day
 from persian.numbers import largest_remainder, number
 
@@ -17,7 +18,7 @@ def check_activity_weights(plan, activities):
     if not activities:
         raise ValidationError(_("%(plan)s has no activities. Add them first.") % {"plan": plan})
     for activity in activities:
-        activity.full_clean(exclude=["plan"])
+        validate(activity, exclude=["plan"])
     total = sum((activity.weight for activity in activities), Decimal(0))
     if total != FULL:
         raise ValidationError(

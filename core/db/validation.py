@@ -22,9 +22,16 @@ def trusted_data() -> Iterator[None]:
         _is_trusted.reset(token)
 
 
+def is_trusted() -> bool:
+    return _is_trusted.get()
+
+
 def validate(row: Model, *, exclude: Collection[str] = ()) -> None:
-    """``full_clean()``, for rows that the samples create in large numbers."""
-    if _is_trusted.get():
+    """``full_clean()``, for rows that the samples create in large numbers.
+
+    ``clean()`` always runs, because some models fill in values there.
+    """
+    if is_trusted():
         relations = [field.name for field in row._meta.fields if field.is_relation]
         row.full_clean(exclude=[*exclude, *relations], validate_unique=False, validate_constraints=False)
     else:

@@ -1,4 +1,4 @@
-"""``trusted_data()`` skips only the checks that the database repeats, and only inside its block."""
+"""Inside ``trusted_data()``, and only there, ``validate()`` skips the checks that the database repeats."""
 
 import pytest
 from django.core.exceptions import ValidationError

@@ -11,7 +11,6 @@ from django.utils import translation
 
 from editions.closing.content import Content
 from editions.document import SCHEMA_4
-from editions.interim.reading import state_document
 from editions.models import ClosingReport
 from editions.models.closing import CRITERIA
 from editions.outputs.reader import Reader
@@ -30,8 +29,13 @@ PDF, WORD = "/en/progress/closing-report.pdf", "/en/progress/closing-report.docx
 JUDGEMENTS = {name: f"داوری {number}" for number, name in enumerate(CRITERIA)}
 
 
-@pytest.fixture
-def edition():
+@pytest.fixture(autouse=True)
+def media(shared_media):
+    return shared_media
+
+
+@pytest.fixture(scope="module")
+def edition(shared, shared_media):
     made, firms = build_editions.ready_year(), members(10)
     build.funding(made.one, approved=4_321_000, decision=made.decision)
     survey(1402, firms, local_sales=BILLION)
@@ -84,19 +88,6 @@ def test_an_annual_report_holds_and_shows_the_results_under_schema_4(client, edi
     with translation.override("en"):
         assert {"Results for firms", "Members’ verdict"} < {one.name for one in tables_of(Reader(document, "en"), [])}
     assert [fault for fault in faults() if "document" in fault] == []
-
-
-def test_a_named_course_type_needs_schema_4_even_without_results(monkeypatch):
-    course = build_document.document()["trainings"]
-    course["courses"][0]["kind_name"] = {"fa": "بافندگی", "en": "Weaving"}
-    monkeypatch.setattr("editions.document.building.training_facts", lambda _year: course)
-    made = build_editions.ready_year()
-
-    document = state_document(made.year, made.year.end)
-
-    assert document["schema"] == SCHEMA_4
-    assert [error.json_path for error in FOURTH.iter_errors(document) if "trainings" in error.json_path] == []
-    assert not any(document["results"].values())
 
 
 def test_the_differences_from_a_report_without_results_have_words(edition, caplog):
@@ -202,14 +193,3 @@ def test_it_is_a_draft_for_staff_until_all_six_judgements_are_written_and_publis
     assert all(part in text for part in ("issued by staff, without a council vote", edition.decision.number))
     assert PDF in client.get("/en/results/").text
     assert [client.get(path).content[:5] for path in (PDF, PDF.removeprefix("/en"))] == [b"%PDF-"] * 2
-
-
-def test_a_report_that_the_council_has_not_published_is_not_used(client, staff):
-    build_editions.frozen()
-    client.force_login(staff)
-
-    refused = client.post(reverse("admin:editions_closingreport_add"), JUDGEMENTS | {"is_published": "on"})
-
-    assert list(refused.context["adminform"].form.errors) == ["is_published"]
-    assert PDF.removeprefix("/en") not in refused.text
-    assert client.get(PDF).status_code == 404

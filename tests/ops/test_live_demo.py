@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from accounts.demo_sign_in import demo_record
 from actionplans.models import ActionPlan, Payment, ProgressEntry, Verification
+from core.db.validation import trusted_data
 from council.models import Cluster, Meeting, ProgramYear
 from editions.models import YearEdition
 from filing.models import StateChange
@@ -17,6 +18,7 @@ from reports.loading import remove_sample
 from tests import build
 from tests.conftest import taken_back
 from tests.reports.build_files import SMALL_SAMPLE, folder
+from tests.reports.counted import rows
 from tests.reports.test_load_cluster_sample import run
 
 pytestmark = pytest.mark.django_db
@@ -107,14 +109,16 @@ def test_records_carry_the_day_on_which_things_happened(path):
     ]
 
 
-def test_the_same_day_gives_the_same_figures(path):
+def test_the_same_day_gives_the_same_figures_also_when_the_sample_is_trusted(path):
     def figures(hour):
         with taken_back(), on(1404, 3, 1, hour=hour):
             run(path, "--live")
             entries = ProgressEntry.objects.order_by("pk").values_list("as_of", "percent")
-            return [*entries, *Payment.objects.order_by("pk").values_list("paid_on", "amount")]
+            return [rows(), *entries, *Payment.objects.order_by("pk").values_list("paid_on", "amount")]
 
-    assert figures(1) == figures(22)
+    validated = figures(1)
+    with trusted_data():
+        assert figures(22) == validated
 
 
 def test_removing_the_sample_gives_the_programme_its_reported_length_back(path):
