@@ -10,7 +10,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 PYTHON := .venv/bin/python
 PYTEST := $(PYTHON) -m pytest
-export WORKERS ?= logical
+export WORKERS ?= $(shell cores=$$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN); echo $$((cores < 8 ? cores : 8)))
 MINUTES ?= 10
 # A production-like environment for the deployment check; none of these values is used anywhere else.
 PRODUCTION := ENV_FILE=/dev/null DEBUG=0 DEMO=0 TESTING=0 ALLOWED_HOSTS=portal.example SITE_URL=https://portal.example \
@@ -107,7 +107,7 @@ deploy-check: .venv/.installed ## test the production configuration on this mach
 LOST := $(shell test -x $(PYTHON) || echo lost-python)
 .PHONY: $(LOST)
 
-# Python compiles the modules that are used; pip would spend half of its time compiling all of them.
+# Python compiles the modules that are used; pip would spend much of its time compiling all of them.
 .venv/.installed: requirements.txt $(LOST)
 	@PIP_COMPILE=0 deploy/install.sh requirements.txt
 	@touch $@

@@ -5,10 +5,7 @@ Everything that is started stands in a process group of its own and is told to a
 process ends, in whatever way, the pipe closes and the guard ends the groups: nothing outlives the demo.
 """
 
-import hashlib
 import http.client
-import io
-import json
 import multiprocessing
 import os
 import secrets
@@ -17,36 +14,23 @@ import socket
 import subprocess
 import sys
 import time
-import tomllib
-from contextlib import closing, contextmanager, nullcontext, redirect_stdout
+from contextlib import closing
 from pathlib import Path
-
-import django
-from django.conf import settings
-from django.contrib.staticfiles.finders import get_finders
-from django.core.management import CommandError, call_command
-from django.db import connection
-from django.utils import timezone
 
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))  # this file is called by its path
 
-from core.db.validation import trusted_data  # noqa: E402  (found by the line above)
 from core.env_file import read_text, values_in  # noqa: E402  (found by the line above)
 from core.paths import IS_INSTALLED, data_folder, settings_path  # noqa: E402  (found by the line above)
-from core.progress import progress_dots  # noqa: E402  (found by the line above)
 
 FOLDER, ENV_FILE = data_folder(), settings_path()
-STATE = FOLDER / ".run"
-MESSAGES = STATE / "sample-messages.txt"
+MESSAGES = FOLDER / ".run" / "sample-messages.txt"
 SAMPLE = ROOT / "samples" / "khuzestan" / "reported.toml"
 SAMPLES = {"khuzestan": SAMPLE, "handicraft": ROOT / "samples" / "handicraft" / "cluster.toml"}
 ON_ANOTHER_PORT = "cluster-portal demo --port 8001" if IS_INSTALLED else "PORT=8001 make run"
-IN_ANOTHER_FOLDER = "add --folder NEW_FOLDER." if IS_INSTALLED else "move the database away, and start again."
 ACCOUNTS = ["facilitator", "supervisor", "council", "staff", "admin", "firm", "buyer"]
 END_WITHIN = 12
 THREADS = 8
-DOT_EVERY = 2  # seconds
 GUARD = f"""
 import os, signal, sys, time
 groups = [int(line) for line in sys.stdin]
@@ -160,18 +144,6 @@ def chosen_sample():
     return SAMPLES.get(name)
 
 
-def sample_to_load():
-    """A database keeps the sample that it was started with."""
-    from council.models import Cluster  # noqa: PLC0415  (it needs Django's apps)
-
-    names = {tomllib.loads(path.read_text(encoding="utf-8"))["cluster"]["name"]: path for path in SAMPLES.values()}
-    cluster, chosen = Cluster.objects.first(), chosen_sample()
-    loaded = cluster and names.get(cluster.name)
-    if loaded and chosen and loaded != chosen:
-        sys.exit(f"This database holds the other sample. To open this one: {IN_ANOTHER_FOLDER}")
-    return chosen or loaded or SAMPLE
-
-
 def remembered_secrets():
     """The key and the sample password: from the environment, else from ``.env``, where missing ones are written."""
     before = read_text(ENV_FILE)
@@ -197,6 +169,7 @@ def serve():
     os.environ.setdefault("WEB_THREADS", str(THREADS))
     os.environ.setdefault("DATABASE_POOL", str(THREADS))
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_portal.settings")
+    import django  # noqa: PLC0415  (only this step needs Django)
     from gunicorn.app.wsgiapp import run  # noqa: PLC0415  (only this step needs gunicorn)
 
     django.setup()
@@ -213,93 +186,9 @@ def serve():
 
 
 def prepare():
-    """Bring database, roles, sample and static files up to date. Only an empty database gets the live demo."""
-    from reports.loading import is_empty  # noqa: PLC0415  (it needs Django's apps)
+    from ops.demo import startup  # noqa: PLC0415  (it needs Django's apps)
 
-    # On another core, and forked before this process connects to the database.
-    static = multiprocessing.get_context("fork").Process(target=collect_static, daemon=True)
-    static.start()
-    try:
-        with progress("1/4 Preparing the database"):
-            call_command("check", stdout=io.StringIO())
-            call_command("prepare_database", verbosity=0)
-            call_command("apply_roles", verbosity=0)
-        is_new, sample = is_empty(), sample_to_load()
-        with progress("2/4 Loading the sample up to today" if is_new else "2/4 Checking the sample"):
-            load_sample(sample, is_new=is_new)
-    except CommandError as error:
-        sys.exit(str(error))
-    with progress("3/4 Running the scheduled jobs"):
-        send_due_messages()
-    with progress("4/4 Collecting static files"):
-        static.join()
-        if static.exitcode:
-            sys.exit(1)
-    if not is_new and not was_loaded_today():
-        print(existing_database_note(), flush=True)
-
-
-def load_sample(sample: Path, *, is_new: bool) -> None:
-    """The tests validate our samples in full. In a database with data they may clash, which needs clear errors."""
-    with trusted_data() if is_new else nullcontext():
-        call_command("load_cluster", str(sample), sample=True, live=is_new, verbosity=0)
-
-
-def was_loaded_today() -> bool:
-    from accounts.demo_sign_in import demo_record  # noqa: PLC0415  (it needs Django's apps)
-
-    record = demo_record()
-    return record is not None and timezone.localdate(record.at) == timezone.localdate()
-
-
-@contextmanager
-def progress(title):
-    """Print the title, a dot every few seconds while the block runs, and how long it took."""
-    began = time.monotonic()
-    print(f"  {title} ", end="", flush=True)
-    ending = " failed"
-    try:
-        with progress_dots(sys.stdout, DOT_EVERY):
-            yield
-        ending = f" {time.monotonic() - began:.0f} s"
-    finally:
-        print(ending, flush=True)
-
-
-def send_due_messages():
-    """The sample's invitations and reminders go to a file, so that the terminal shows only what a visitor causes."""
-    from post.delivery import deliver_due  # noqa: PLC0415  (it needs Django's apps)
-
-    STATE.mkdir(exist_ok=True)
-    MESSAGES.touch(mode=0o600)
-    with MESSAGES.open("a", encoding="utf-8") as file, redirect_stdout(file):
-        call_command("worker", once=True)
-        while deliver_due():
-            pass
-
-
-def existing_database_note():
-    name = connection.settings_dict["NAME"]
-    fresh = f"move {name} away" if connection.vendor == "sqlite" else "set DATABASE_URL to an empty database"
-    return (
-        "\n  The database already has data, so the sample was not continued up to today.\n"
-        f"  For a fresh demo: stop it, {fresh}, and start again."
-    )
-
-
-def collect_static():
-    """Compressing takes seconds, so it is done only when a file changed."""
-    files = [Path(storage.path(name)) for finder in get_finders() for name, storage in finder.list([])]
-    state = sorted((str(path), path.stat().st_size, path.stat().st_mtime_ns) for path in files)
-    now = hashlib.sha256(json.dumps(state).encode()).hexdigest()
-    stamp = STATE / f"static-{hashlib.sha256(str(settings.STATIC_ROOT).encode()).hexdigest()[:12]}"
-    manifest = Path(settings.STATIC_ROOT) / "staticfiles.json"
-    if manifest.exists() and stamp.exists() and stamp.read_text() == now:
-        return
-    stamp.unlink(missing_ok=True)  # an interrupted run must not pass for a finished one
-    call_command("collectstatic", interactive=False, clear=True, verbosity=0)
-    STATE.mkdir(exist_ok=True)
-    stamp.write_text(now)
+    startup.prepare(samples=list(SAMPLES.values()), chosen=chosen_sample(), messages=MESSAGES)
 
 
 def wait_until_served(port, server):

@@ -5,7 +5,7 @@ set -eu
 cd "$(dirname "$0")/.."
 requirements=$1
 new_enough='import sys; sys.exit(sys.version_info < (3, 11))'
-unfinished=.venv.unfinished
+unfinished=.venv/.unfinished
 
 case $(uname -sm 2>/dev/null) in
     MINGW* | MSYS* | CYGWIN*)
@@ -33,7 +33,7 @@ for wanted in "import ensurepip; $new_enough" "$new_enough"; do
 done
 
 if command -v uv >/dev/null 2>&1; then
-    is_usable || { : >$unfinished; uv venv --quiet --clear --python "${python:-3.11}" .venv; }
+    is_usable || { uv venv --quiet --clear --python "${python:-3.11}" .venv; : >$unfinished; }
     echo "Installing $requirements into .venv with uv ..."
     uv pip install --quiet --python .venv/bin/python --require-hashes -r "$requirements"
     exec rm -f $unfinished
@@ -44,8 +44,7 @@ if [ -z "$python" ]; then
     exit 1
 fi
 if ! is_usable || ! .venv/bin/python -m pip --version >/dev/null 2>&1; then
-    : >$unfinished
-    if ! "$python" -m venv --clear .venv >/dev/null 2>&1; then
+    if ! { "$python" -m venv --clear --without-pip .venv && : >$unfinished && "$python" -m venv .venv; } >/dev/null 2>&1; then
         echo "$python cannot create a virtual environment. Install its venv module (on Debian: apt-get install python3-venv)." >&2
         exit 1
     fi

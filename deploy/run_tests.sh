@@ -23,7 +23,7 @@ run() {
     title=$1 markers=$2 started=$(date +%s) result=passed
     shift 2
     echo "== $title"
-    "$@" "$python" -m pytest -n "${WORKERS:-logical}" --durations=10 -m "$markers$excluded" ${PYTEST_PATHS:-} ||
+    "$@" "$python" -m pytest -n "${WORKERS:-2}" --durations=10 -m "$markers$excluded" ${PYTEST_PATHS:-} ||
         { result=FAILED; status=1; }
     seconds=$(($(date +%s) - started))
     report "$title: $result in $((seconds / 60)) min $((seconds % 60)) s"

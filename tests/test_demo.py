@@ -22,6 +22,7 @@ from accounts.demo_sign_in import DEMO_CREATED
 from core.db.validation import validate
 from council.models import Section
 from filing.services import record_change
+from ops.demo import startup
 from post.models import Message
 from tests.processes import is_alive
 
@@ -149,25 +150,24 @@ def free_port_nobody_serves():
         yield door.getsockname()[1]
 
 
-def test_a_step_of_the_start_says_how_it_ended(demo, capsys):
-    with demo.progress("First"):
+def test_a_step_of_the_start_says_how_it_ended(capsys):
+    with startup.progress("First"):
         pass
-    with pytest.raises(OSError, match="full"), demo.progress("Second"):
+    with pytest.raises(OSError, match="full"), startup.progress("Second"):
         raise OSError("The disk is full.")
 
     assert re.fullmatch(r"  First \.* \d+ s\n  Second \.* failed\n", capsys.readouterr().out)
 
 
 @pytest.mark.django_db
-def test_messages_that_are_due_at_the_start_go_to_a_file(demo, settings, tmp_path, monkeypatch, capsys):
+def test_messages_that_are_due_at_the_start_go_to_a_file(settings, tmp_path, capsys):
     settings.EMAIL_BACKEND = "django.core.mail.backends.console.EmailBackend"
-    monkeypatch.setattr(demo, "STATE", tmp_path)
-    monkeypatch.setattr(demo, "MESSAGES", tmp_path / "messages.txt")
+    file = tmp_path / "messages.txt"
     Message.objects.create(key="sample", channel=Message.Channel.MAIL, to="a@sample.example", subject="Reminder")
 
-    demo.send_due_messages()
+    startup.send_due_messages(file)
 
-    assert ("Subject: Reminder" in demo.MESSAGES.read_text(), capsys.readouterr().out) == (True, "")
+    assert ("Subject: Reminder" in file.read_text(), capsys.readouterr().out) == (True, "")
 
 
 @pytest.mark.parametrize(("status", "expected"), [(200, True), (503, False)])
@@ -178,12 +178,14 @@ def test_the_readiness_check_bypasses_a_proxy(demo, monkeypatch, status, expecte
 
     with free_port_nobody_serves() as proxy, make_server("127.0.0.1", 0, portal) as server:
         monkeypatch.setenv("http_proxy", f"http://127.0.0.1:{proxy}")
-        threading.Thread(target=server.handle_request, daemon=True).start()
+        serving = threading.Thread(target=server.handle_request, daemon=True)
+        serving.start()
 
         assert demo.is_ready(server.server_port) is expected
+        serving.join()
 
 
-def test_an_interrupted_collection_of_static_files_is_repeated(demo, settings, tmp_path, monkeypatch):
+def test_an_interrupted_collection_of_static_files_is_repeated(settings, tmp_path, monkeypatch):
     settings.STATIC_ROOT, manifest, calls = tmp_path, tmp_path / "staticfiles.json", []
 
     def collect(name, **_options):
@@ -192,35 +194,37 @@ def test_an_interrupted_collection_of_static_files_is_repeated(demo, settings, t
         if len(calls) == 2:
             raise KeyboardInterrupt
 
-    monkeypatch.setattr(demo, "STATE", tmp_path)
-    monkeypatch.setattr(demo, "call_command", collect)
-    demo.collect_static()
+    monkeypatch.setattr(startup, "STATE", tmp_path)
+    monkeypatch.setattr(startup, "call_command", collect)
+    startup.collect_static()
     manifest.unlink()
     with pytest.raises(KeyboardInterrupt):
-        demo.collect_static()
+        startup.collect_static()
 
-    demo.collect_static()
-    demo.collect_static()
+    startup.collect_static()
+    startup.collect_static()
 
     assert calls == ["collectstatic"] * 3
 
 
 def test_only_an_empty_database_trusts_the_sample(db, demo, monkeypatch):
     Section.objects.create(order=1, name="Software")
-    monkeypatch.setattr(demo, "call_command", lambda *_words, **_options: validate(Section(order=1, name="Hardware")))
+    monkeypatch.setattr(
+        startup, "call_command", lambda *_words, **_options: validate(Section(order=1, name="Hardware"))
+    )
 
-    demo.load_sample(demo.SAMPLE, is_new=True)
+    startup.load_sample(demo.SAMPLE, is_new=True)
     with pytest.raises(ValidationError):
-        demo.load_sample(demo.SAMPLE, is_new=False)
+        startup.load_sample(demo.SAMPLE, is_new=False)
 
 
-def test_a_sample_that_was_loaded_today_is_current(demo, cluster):
-    assert not demo.was_loaded_today()
+def test_a_sample_that_was_loaded_today_is_current(cluster):
+    assert not startup.was_loaded_today()
     record_change(cluster, by=None, old="", new=DEMO_CREATED)
 
-    assert demo.was_loaded_today()
+    assert startup.was_loaded_today()
     with time_machine.travel(dt.timedelta(days=1)):
-        assert not demo.was_loaded_today()
+        assert not startup.was_loaded_today()
 
 
 @pytest.mark.parametrize("module", ["manage", "deploy.demo", "cluster_portal.command", "cluster_portal.settings"])

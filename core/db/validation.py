@@ -13,7 +13,8 @@ _is_trusted = ContextVar("is_trusted", default=False)
 def trusted_data() -> Iterator[None]:
     """In this block ``validate()`` leaves constraints, uniqueness and foreign keys to the database.
 
-    A bad row then raises IntegrityError, which names no field, so never use it for a user's input.
+    Progress reports also skip their business rules. A bad row then raises IntegrityError or is stored as it is, so
+    never use this for a user's input.
     """
     token = _is_trusted.set(True)
     try:

@@ -4,6 +4,7 @@ import datetime as dt
 import io
 import json
 import subprocess
+import sys
 import zipfile
 from pathlib import Path
 
@@ -26,6 +27,7 @@ from post.tasks.clock import works
 from tests import build
 from tests.handover import build_handover as build_here
 
+SHA256SUM = ["shasum", "-a", "256"] if sys.platform == "darwin" else ["sha256sum"]
 pytestmark = pytest.mark.django_db
 SECRET = "this-must-never-leave-7f3a"
 
@@ -53,7 +55,7 @@ def test_every_table_and_file_is_in_it_and_the_checksums_hold(administrator, tmp
     assert (row["id"], row["name"]) == (institution.pk, "اداره کل «نمونه»")
     pack.extractall(tmp_path / "out")
     done = subprocess.run(
-        ["sha256sum", "-c", "--strict", "SHA256SUMS"], cwd=tmp_path / "out", capture_output=True, check=False
+        [*SHA256SUM, "-c", "--strict", "SHA256SUMS"], cwd=tmp_path / "out", capture_output=True, check=False
     )
     assert done.returncode == 0, done.stdout
     listed = {line.split("  ")[1] for line in pack.read("SHA256SUMS").decode().splitlines()}
@@ -69,7 +71,7 @@ def test_a_changed_byte_is_found_by_the_checksums(administrator, tmp_path):
     path = tmp_path / "out" / "data" / "council.institution.jsonl"
     path.write_bytes(path.read_bytes().replace(b"id", b"ID", 1))
 
-    done = subprocess.run(["sha256sum", "-c", "SHA256SUMS"], cwd=tmp_path / "out", capture_output=True, check=False)
+    done = subprocess.run([*SHA256SUM, "-c", "SHA256SUMS"], cwd=tmp_path / "out", capture_output=True, check=False)
 
     assert done.returncode != 0
     assert b"council.institution.jsonl: FAILED" in done.stdout

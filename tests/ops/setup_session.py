@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 from post.gateways import Kavenegar
+from tests import clock
 
 ROOT = Path(__file__).resolve().parents[2]
 ANSWER_WITHIN = 120  # seconds; a busy machine starts Django slowly
@@ -30,6 +31,7 @@ def environment(folder, **more):
         "STATIC_ROOT": str(folder / "static"),
         "BACKUP_ROOT": str(folder / "backups"),
         "DJANGO_SETTINGS_MODULE": "tests.live_settings",
+        clock.OFFSET: os.environ[clock.OFFSET],
     } | more
 
 
@@ -46,6 +48,15 @@ def piped(folder, *words, answers=(), **more):
     )
 
 
+# Makes standard input the controlling terminal, so that Ctrl-C arrives, and then becomes the command.
+AT_TERMINAL = """
+import os, signal, sys
+os.login_tty(0)
+signal.signal(signal.SIGINT, signal.SIG_DFL)
+os.execv(sys.argv[1], sys.argv[1:])
+"""
+
+
 class Terminal:
     """The command at a terminal of its own: ``read_to`` a question, then ``type``."""
 
@@ -53,7 +64,7 @@ class Terminal:
         self.ours, theirs = pty.openpty()
         self.shown = ""
         self.process = subprocess.Popen(
-            ["setsid", "--ctty", "env", "--default-signal=INT", sys.executable, "manage.py", "setup", *words],
+            [sys.executable, "-c", AT_TERMINAL, sys.executable, "manage.py", "setup", *words],
             cwd=ROOT,
             env=environment(folder, **more),
             stdin=theirs,

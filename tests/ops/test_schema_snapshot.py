@@ -71,7 +71,7 @@ def test_the_snapshot_and_migrate_equal_all_migrations_and_so_would_a_new_snapsh
     migrated = contents()
 
     assert {"index", "trigger", "rows"} <= {kind for kind, _name in migrated}
-    assert contents_from_snapshot() == migrated, "A migration in the snapshot has changed: run `make snapshot`."
+    assert contents_from_snapshot() == migrated, "A migration or its helper has changed: run `make snapshot`."
 
     dumped = dump_snapshot()
     use_snapshot(dumped)

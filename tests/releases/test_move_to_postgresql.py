@@ -10,6 +10,7 @@ from django.db import connection
 
 from core.env_file import values_in
 from ops.backups import postgresql
+from tests import clock
 from tests.live import database_url
 from tests.releases import stored
 
@@ -27,7 +28,8 @@ def empty_database():
 
 
 def manage(folder, *words):
-    environment = {"PATH": os.environ["PATH"], "PORTAL_FOLDER": str(folder)}
+    environment = {"PATH": os.environ["PATH"], "PORTAL_FOLDER": str(folder), clock.OFFSET: os.environ[clock.OFFSET]}
+    environment["DJANGO_SETTINGS_MODULE"] = "tests.live_settings"
     command = [sys.executable, settings.BASE_DIR / "manage.py", *words]
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
     return done.returncode, done.stdout + done.stderr
