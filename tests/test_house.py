@@ -134,7 +134,7 @@ def test_the_systems_own_python_goes_before_one_that_stands_earlier_on_the_path(
     """Where the system has one that is new enough and can make an environment."""
     (tmp_path / "deploy").mkdir()
     shutil.copy(ROOT / "deploy/install.sh", tmp_path / "deploy")
-    for name, does in {"python3.11": "", "uv": '[ "$1" != venv ] || echo "$5" >chosen'}.items():
+    for name, does in {"python3.11": "", "uv": '[ "$1" != venv ] || { mkdir .venv; echo "$5" >chosen; }'}.items():
         (tmp_path / name).write_text(f"#!/bin/sh\n{does}\n")
         (tmp_path / name).chmod(0o755)
     own = [
