@@ -24,7 +24,7 @@ from hypothesis import settings as hypothesis_settings
 
 from accounts import roles
 from persian import holidays
-from tests import build, clock, first_rows, fixtures, prepared_databases, serials, widths
+from tests import build, first_rows, fixtures, prepared_databases, serials, widths
 from tests.live import LivePortal
 from tests.scheduling import SampleTogether
 from tests.settings import SCRATCH
@@ -54,7 +54,6 @@ def pytest_addoption(parser):
 
 def pytest_configure(config):
     gc.set_threshold(50_000)  # with Python's default, collecting takes 6% of a run
-    clock.start()
     config.pluginmanager.register(serials)
     config.pluginmanager.register(fixtures)
 

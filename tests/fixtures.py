@@ -1,6 +1,9 @@
 """Small fixtures that tests of several apps use."""
 
+import time
+
 import pytest
+import time_machine
 from django.core.cache import cache
 from django.utils import translation
 
@@ -67,3 +70,10 @@ def shared_media(tmp_path_factory):
         folder = tmp_path_factory.mktemp("media")
         patch.setattr("django.conf.settings.MEDIA_ROOT", folder)
         yield folder
+
+
+@pytest.fixture
+def stopped_clock():
+    """For comparing two signed links, which hold their expiry to the second."""
+    with time_machine.travel(time.time(), tick=False):
+        yield

@@ -10,6 +10,11 @@ import shutil
 import tempfile
 from pathlib import Path
 
+from tests import clock
+
+if "PYTEST_VERSION" in os.environ:  # before the apps load, because some modules note the time at import
+    clock.start()
+
 SCRATCH = Path(tempfile.mkdtemp(prefix="portal-tests-"))
 atexit.register(shutil.rmtree, SCRATCH, ignore_errors=True)
 

@@ -76,6 +76,7 @@ def test_each_letter_has_the_link_and_the_header_that_stop_it(client, web):
     assert Learner.objects.get().wants_letters
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_the_question_stands_in_the_letter_of_the_certificate_and_on_the_page_of_own_courses(client):
     certificate = certifying.certificate()
     learner = certificate.enrolment.learner
