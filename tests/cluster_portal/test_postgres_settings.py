@@ -7,6 +7,7 @@ from django.utils import timezone
 
 @pytest.mark.postgresql
 @pytest.mark.django_db
+@pytest.mark.usefixtures("real_clock")
 def test_days_are_read_though_the_server_writes_them_otherwise():
     own = connection.ops.quote_name(connection.settings_dict["NAME"])
     another = connection.copy()
