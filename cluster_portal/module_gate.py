@@ -9,7 +9,7 @@ from django.shortcuts import render
 from django.utils.cache import add_never_cache_headers
 
 from cluster_portal.context import cluster_of
-from core import cluster_settings, modules
+from core import cluster_settings, governance, modules
 from core.cache.view_cache import pin_data_version
 
 SAFE_METHODS = ("GET", "HEAD")
@@ -22,7 +22,7 @@ class ModuleMiddleware:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        with cluster_settings.read_from(lambda: cluster_of(request)):
+        with cluster_settings.read_from(lambda: cluster_of(request)), governance.as_of():
             return self.get_response(request)
 
     def process_view(self, request: Any, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:

@@ -10,6 +10,7 @@ from council.loading.files import made, noon, rows_of
 from filing.services import record_change
 from handover.models import Assessment, AssessmentEvidence, Criterion, Duty, HandoverClosing, NetworkOfficer
 from handover.services.assessing import NOT_ASSESSED
+from handover.services.closing import copy_date_to_cluster
 from handover.services.criteria import SCHEMA as CRITERION
 from handover.services.criteria import TO_CONFIRM, terms_of
 from members.models import Network
@@ -139,5 +140,6 @@ def remove_sample():
     criteria.delete()
     Duty.objects.filter(is_sample=True).delete()
     HandoverClosing.objects.filter(decision__is_sample=True).delete()
+    copy_date_to_cluster()
     NetworkOfficer.objects.filter(Q(network__is_sample=True) | Q(user__is_sample=True)).delete()
     return file_ids

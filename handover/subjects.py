@@ -13,6 +13,7 @@ from council.redating import DateChange
 from council.subjects.values import in_both_languages
 from filing.corrections import write
 from handover.models import Criterion, HandoverClosing
+from handover.services.closing import copy_date_to_cluster
 from persian.jalali import format_day
 
 State = HandoverClosing.State
@@ -51,4 +52,5 @@ def follow_date(change: DateChange) -> Iterator[str]:
         write(closing, "closed_on", change.new, change.reason, change.by)
         closing.closed_on = change.new
         closing.save(update_fields=["closed_on"])
+        copy_date_to_cluster()
         yield _("The handover is complete as of %(day)s.") % {"day": format_day(change.new)}

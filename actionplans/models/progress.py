@@ -344,6 +344,13 @@ class EvidenceQuerySet(models.QuerySet):
             is_public=True,
         )
 
+    def photos(self):
+        """Public evidence that staff show as a photo, while its report stands verified. Adds ``verified_at``."""
+        about = Q(entry=OuterRef("entry")) | Q(reading=OuterRef("reading"))
+        newest = Verification.objects.filter(about).order_by("-pk")
+        rows = self.filter(is_public=True, thumbnail__isnull=False).alias(said=Subquery(newest.values("verdict")[:1]))
+        return rows.filter(said=Verification.Verdict.VERIFIED).annotate(verified_at=Subquery(newest.values("at")[:1]))
+
 
 class Evidence(models.Model):
     """A file that shows that something was done. Private unless released; its caption and hash are shown either way."""
@@ -353,6 +360,7 @@ class Evidence(models.Model):
     file = models.ForeignKey(StoredFile, on_delete=models.PROTECT, related_name="+", verbose_name=_("file"))
     caption = NormalisedCharField(_("caption"), max_length=200)
     is_public = models.BooleanField(_("public"), default=False)
+    thumbnail = optional_link(StoredFile, _("photo"), related_name="+", editable=False)  # set while shown as a photo
     added_by = user_link(_("added by"), editable=False)
     added_at = models.DateTimeField(_("added at"), default=timezone.now, editable=False)
 

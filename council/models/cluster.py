@@ -9,6 +9,7 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from core import cluster_settings
 from core.db.constraints import always, once
 from core.palette import validate_accent
 from persian.digits import localised
@@ -32,6 +33,8 @@ class Cluster(models.Model):
     reported_years = models.PositiveSmallIntegerField(_("programme years, as reported"), null=True, blank=True)
     reported_section_count = models.PositiveSmallIntegerField(_("sectors, as reported"), null=True, blank=True)
     handover_due_year = models.PositiveSmallIntegerField(_("handover year"), null=True, blank=True)
+    handed_over_on = models.DateField(_("handed over on"), null=True, blank=True, editable=False)  # the sign-off's date
+    governance_names = models.JSONField(null=True, blank=True, editable=False)  # {first day: names}: core.governance
     allows_producers = models.BooleanField(
         _("individual producers and freelancers can be members"),
         default=False,
@@ -111,6 +114,13 @@ class Cluster(models.Model):
             reached += f" ({_('Sample')})"
         return "\n".join(filter(None, [str(self), reached]))
 
+    def is_network_year(self, year: "ProgramYear") -> bool:
+        """Whether a year is the network's own: it begins after the sign-off, or lies beyond a finished programme."""
+        return self.handed_over_on is not None and (year.start > self.handed_over_on or year.ordinal > self.years)
+
+    def allows_year(self, ordinal: int) -> bool:
+        return self.handed_over_on is not None or ordinal <= self.years
+
     def drop_sample_office(self, *, kept: Collection[str] = ()) -> None:
         """Empty what the sample wrote about the secretariat; ``kept``: columns that somebody has just typed."""
         for name in self.OFFICE if self.has_sample_office else ():
@@ -166,6 +176,11 @@ class ProgramYearQuerySet(models.QuerySet):
     def visible_to(self, user):
         """Every programme year is public: a planned year says that it is planned."""
         return self
+
+    def of_programme(self):
+        """Without the network's own years; the counterpart of ``Cluster.is_network_year``."""
+        ended = Q(handed_over_on__lt=models.OuterRef("start")) | Q(years__lt=models.OuterRef("ordinal"))
+        return self.filter(~models.Exists(Cluster.objects.filter(ended, handed_over_on__isnull=False)))
 
     def current(self):
         """The year that the home page is about. One query."""
@@ -247,8 +262,8 @@ class ProgramYear(models.Model):
     def clean(self):
         if self.year and MIN_YEAR <= self.year <= MAX_YEAR:
             self.start, self.end = year_bounds(self.year)
-        cluster = Cluster.objects.only("years").first()
-        if cluster and self.ordinal and self.ordinal > cluster.years:
+        cluster = Cluster.objects.only("years", "handed_over_on").first()
+        if cluster and self.ordinal and not cluster.allows_year(self.ordinal):
             raise ValidationError(
                 {
                     "ordinal": _(
@@ -261,6 +276,12 @@ class ProgramYear(models.Model):
     @property
     def key(self):
         return str(self.year)
+
+    @property
+    def is_network_year(self) -> bool:
+        """No query in a request."""
+        cluster = cluster_settings.cluster()
+        return isinstance(cluster, Cluster) and cluster.is_network_year(self)
 
 
 class Source(models.Model):

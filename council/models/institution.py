@@ -10,6 +10,7 @@ from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 from simple_history.models import HistoricalRecords
 
+from core import governance
 from core.choice_lists import ChoiceList, ListField
 from core.db import periods
 from core.db.constraints import always, once
@@ -23,7 +24,7 @@ from persian.fields import (
     optional_link,
     user_link,
 )
-from persian.jalali import format_day
+from persian.jalali import format_day, today
 from persian.pairs import shown
 from persian.text import search_key
 
@@ -108,7 +109,17 @@ class Seat(models.Model):
         SUPERVISOR = "supervisor", _("technical supervisor")
         OBSERVER = "observer", _("observer")
 
+    NETWORK_ROLES = {Role.DEPUTY: _("vice-chair"), Role.SECRETARY: _("network secretary"), Role.ACTOR: _("member")}
+
     institution = optional_link(Institution, _("institution"), related_name="seats")
+    firm_name = NormalisedCharField(
+        _("firm"),
+        max_length=200,
+        blank=True,
+        db_default="",
+        help_text=_("For a member who sits for a firm. It is shown publicly beside their name."),
+    )
+    firm_name_en = NormalisedCharField(_("firm’s name in English"), max_length=200, blank=True, db_default="")
     person = NormalisedCharField(_("person"), max_length=120)
     person_en = NormalisedCharField(_("person’s name in English"), max_length=120, blank=True)
     user = user_link(_("user"), null=True, blank=True, related_name="seats")
@@ -155,6 +166,21 @@ class Seat(models.Model):
     def __str__(self):
         return f"{self.shown_person} ({self.get_role_display()})"
 
+    @classmethod
+    def role_label(cls, role: str) -> str:
+        """What a role is called under the active names of ``core.governance``."""
+        if role in cls.NETWORK_ROLES and governance.active().is_network:
+            return str(cls.NETWORK_ROLES[cls.Role(role)])
+        label = str(dict(cls.Role.choices).get(role, role))
+        return governance.renamed(label) if role == cls.Role.SUPERVISOR else label
+
+    def get_role_display(self):
+        """A seat that has ended keeps the title of its last day."""
+        if self.has_ended(today()) and governance.active() != governance.PROGRAMME:
+            with governance.as_of(self.valid_to):
+                return self.role_label(self.role)
+        return self.role_label(self.role)
+
     def is_in_force(self, day):
         """The same question as ``in_force`` of the queryset, for one seat that is at hand."""
         return periods.is_in_force(day, self.valid_from, self.valid_to)
@@ -168,6 +194,12 @@ class Seat(models.Model):
         return begins_in_time and not self.has_ended(first)
 
     shown_person = shown("person")
+    shown_firm = shown("firm_name")
+
+    @property
+    def affiliation(self) -> str:
+        """The firm that the member sits for, or else the institution."""
+        return str(self.shown_firm or self.institution or "")
 
     def clean(self):
         if self.alternate_for_id and self.alternate_for.alternate_for_id:

@@ -5,7 +5,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from actionplans.models.undecided import undecided
-from council.models import Decision
+from council.models import Cluster, Decision, ProgramYear
 from council.services import lock, raise_version
 from filing.services import record_change
 from handover.models import Criterion, Duty, HandoverClosing, RoleTransfer
@@ -79,19 +79,31 @@ def run_closing(decision, by):
     closing.snapshot = snapshot_of(criteria, duties, missing)
     closing.full_clean()
     closing.save(update_fields=["state", "closed_on", "snapshot"])
+    copy_date_to_cluster()
     record_change(closing, by=by, old=State.PROPOSED, new=State.CLOSED, why=closing.exception or decision.number)
 
 
 def undo_closing(decision, by, why):
-    """The hand-over is open again, unless a role has passed on since. Raises ValidationError."""
+    """Reopen the handover, unless a role has passed on or the network has opened a year. Raises ValidationError."""
     closing = HandoverClosing.objects.select_for_update().filter(decision=decision, state=State.CLOSED).first()
     if closing is None:
         return
     if RoleTransfer.objects.filter(at__gte=decision.recorded_at).exists():
         text = _("Roles have been transferred since the handover was signed off, so it cannot be reopened.")
         raise ValidationError(text, code="passed on")
+    cluster = Cluster.objects.select_for_update().first()
+    if cluster and ProgramYear.objects.filter(ordinal__gt=cluster.years).exists():
+        text = _("The network has opened a year of its own, so the handover cannot be reopened.")
+        raise ValidationError(text, code="network year")
     record_change(closing, by=by, old=State.CLOSED, new="withdrawn", why=why)
     closing.delete()  # the database refuses to update a closed row, and a revoked decision is never adopted again
+    copy_date_to_cluster()
+
+
+def copy_date_to_cluster():
+    """Lower apps read the date of the sign-off from the cluster's row. Call this whenever the sign-off changes."""
+    day = HandoverClosing.objects.filter(state=State.CLOSED).values_list("closed_on", flat=True).first()
+    Cluster.objects.update(handed_over_on=day)
 
 
 def standing_on(day):
