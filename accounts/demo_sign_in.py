@@ -10,10 +10,10 @@ from urllib.parse import urlsplit
 
 from django.http import HttpRequest
 from django.utils.functional import Promise
-from django.utils.translation import gettext_lazy as _
 
 from accounts.loading import address
 from accounts.models import User
+from core.governance import gettext_lazy as _
 from filing.models import StateChange
 
 DEMO_CREATED, DEMO_REMOVED = "demo created", "demo removed"

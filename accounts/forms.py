@@ -6,12 +6,12 @@ from django.contrib.auth.models import Group
 from django.core.exceptions import ValidationError
 from django.utils.text import capfirst
 from django.utils.translation import gettext
-from django.utils.translation import gettext_lazy as _
 
 from accounts import roles
 from accounts.letters import notify
 from accounts.models import User
 from accounts.sessions import end_sessions
+from core.governance import gettext_lazy as _
 from persian.forms import NormalisedCharField
 from persian.text import search_key
 

@@ -2,7 +2,10 @@
 
 from django.contrib.auth.models import Group, Permission
 from django.db import transaction
-from django.utils.translation import gettext_lazy as _
+from django.utils.functional import lazy
+
+from core import governance
+from core.governance import gettext_lazy as _
 
 FIRM_REPRESENTATIVE = "firm representative"
 COUNCIL_MEMBER = "council member"
@@ -12,10 +15,15 @@ STAFF = "industrial-towns staff"
 ADMINISTRATOR = "administrator"
 TREASURER = "dues treasurer"
 
+
+def _staff_word() -> str:
+    return str(_("network staff") if governance.active().is_network else _("industrial parks staff"))
+
+
 WORDS = {
     FACILITATOR: _("facilitator"),
     SUPERVISOR: _("technical supervisor"),
-    STAFF: _("industrial parks staff"),
+    STAFF: lazy(_staff_word, str)(),
     COUNCIL_MEMBER: _("council member"),
     ADMINISTRATOR: _("administrator"),
     TREASURER: _("treasurer"),

@@ -7,10 +7,10 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.urls import reverse
-from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan, Activity, Indicator
 from actionplans.services.baselines import WORDS
+from core.governance import gettext as _
 from filing.corrections import Correctable
 from filing.models import ValueCorrection
 

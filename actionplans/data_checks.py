@@ -7,13 +7,13 @@ from typing import Any
 from django.db.models import Exists, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.models import ActionPlan, Activity, Indicator, PlanProposal
 from actionplans.models.undecided import undecided
 from actionplans.next_indicators import next_start
 from actionplans.services.baselines import WORDS
+from core.governance import gettext as _
 from council.models import Decision, ProgramYear
 from filing.data_checks import DataCheck, Finding, register
 from filing.models import StateChange, ValueCorrection

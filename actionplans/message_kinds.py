@@ -7,6 +7,7 @@ from django.utils.translation import gettext_lazy as _
 from accounts import roles
 from actionplans.leading.awaited import awaiting_word
 from actionplans.models import LeadReport, institutions_of
+from core import governance
 from council.models import ProgramYear
 from persian.jalali import month_bounds, to_jalali, today
 from post import kinds
@@ -33,6 +34,7 @@ def visit_is_still_due(message: Any) -> bool:
     return bool(
         years.exclude(visits__pk__gt=message.facts["newest_visit"]).exists()
         and message.owner.groups.filter(name__in=REMINDED).exists()
+        and not governance.handed_over_on()
     )
 
 

@@ -6,12 +6,12 @@ from functools import partial
 from django.db.models import Count, Exists, OuterRef, Q
 from django.urls import reverse
 from django.utils.http import urlencode
-from django.utils.translation import gettext as _
 
 from accounts.waiting import Kind, WaitingItem
 from actionplans.figures import default_day
 from actionplans.models import Activity, Funding, IndicatorReading, LeadReport, ProgressEntry
 from actionplans.working_years import years_at_work
+from core.governance import gettext as _
 from council.models import ProgramYear
 from persian.digits import localised
 from persian.jalali import format_day, today

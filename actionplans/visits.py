@@ -1,6 +1,7 @@
 """When the supervisor's next visit is due: every two months while the year runs, by the rule of the source.
 
 The desk reminds of it, and the clock sends one mail for each two months that pass without a visit.
+The rule is the state programme's, so the reminders stop at the handover.
 """
 
 from urllib.parse import urljoin
@@ -11,12 +12,13 @@ from django.db.models import Max
 from django.urls import reverse
 from django.utils import translation
 from django.utils.http import urlencode
-from django.utils.translation import gettext as _
 
 from accounts.waiting import Kind, WaitingItem
 from actionplans.message_kinds import REMINDED, VISIT_DUE
 from actionplans.models import SupervisionVisit
 from actionplans.working_years import running_years
+from core import governance
+from core.governance import gettext as _
 from persian.digits import localised
 from persian.jalali import days_in_month, format_day, to_gregorian, to_jalali, today
 from post.services import send_later
@@ -70,7 +72,7 @@ def waiting_items(user):
     for each further year.
     """
     may_record = user.has_perm("actionplans.record_visit")
-    if not (may_record or user.has_perm("actionplans.record_progress")):
+    if not (may_record or user.has_perm("actionplans.record_progress")) or governance.handed_over_on():
         return []
     years = running_years()
     due = [year for year in reversed(years) if overdue_since(year)]
@@ -103,7 +105,7 @@ def remind_of_visits():
     """One mail to each supervisor and facilitator for each two months without a visit; safe to run every minute."""
     for year in running_years():
         due_on = overdue_since(year) if today() <= year.end else None
-        if due_on is not None:
+        if due_on is not None and not governance.handed_over_on():
             remind_of_visit(year, due_on)
 
 

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from django.urls import reverse
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
-from core import modules
+from core import governance, modules
+from core.governance import pgettext_lazy
 
 
 @dataclass(frozen=True)
@@ -59,7 +59,8 @@ FOOTER = (
 def links(entries: Iterable[Entry], current_year: int | None = None) -> list[Link]:
     """The entries in the active language. “Progress” opens the current year, or the list of years without one."""
     shown = [entry for entry in entries if modules.allows("urls", entry.url_name)]
-    return [Link(label_of(entry), url_of(entry, current_year), entry.area) for entry in shown]
+    with governance.as_of():  # today's names, also around a page about an earlier day
+        return [Link(label_of(entry), url_of(entry, current_year), entry.area) for entry in shown]
 
 
 def label_of(entry: Entry) -> str:

@@ -1,6 +1,7 @@
 from django.apps import AppConfig
-from django.utils.translation import gettext_lazy as _
 from django.utils.translation import gettext_noop
+
+from core.governance import gettext_lazy as _
 
 
 class CouncilConfig(AppConfig):

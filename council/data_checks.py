@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from django.contrib.auth import get_user_model
 from django.db.models import F
 from django.urls import reverse
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from accounts import roles
+from core.governance import gettext as _
+from core.governance import gettext_lazy
 from council import subjects
 from council.models import ActionItem, Ballot, Seat, SeatElection
 from council.services.elections import ends_set_by, former_dates

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from django.db.models import Exists, F, OuterRef
 from django.urls import reverse
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.governance import gettext as _
 from council.models import AgendaItem, Decision, Meeting
 from council.services.moving import left_behind
 from filing.data_checks import DataCheck, Finding

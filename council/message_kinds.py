@@ -6,9 +6,9 @@ items, so staff read none of them in the outbox.
 
 from typing import Any
 
-from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from core.governance import gettext_lazy as _
 from council.calling.guests import Guest, people_on
 from council.calling.links import newest_rows
 from council.models import ActionItem, BallotPaper, Invitation, Meeting, Seat

@@ -2,10 +2,10 @@
 
 from django.urls import reverse
 from django.utils.http import urlencode
-from django.utils.translation import gettext as _
 
 from accounts import roles
 from accounts.waiting import Kind, WaitingItem, desks_of
+from core.governance import gettext as _
 from council.desk.reading import seats_of
 from council.models import ActionItem, Decision, Meeting
 from council.papers import missing_papers, next_meeting

@@ -3,9 +3,9 @@
 from django.db.models import Count, Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from accounts.waiting import Kind, Queue, WaitingItem, items_of
+from core.governance import gettext_lazy
 from ideas.models import Idea, IdeaScore
 from ideas.services.scoring import FEWEST
 

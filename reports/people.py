@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from accounts import roles
+from core import governance
 
 
 class People:
@@ -17,15 +18,20 @@ class People:
 
     def who(self, user, moment):
         day = timezone.localdate(moment)
+        with governance.as_of(day):
+            return self.who_on(user, moment, day)
+
+    def who_on(self, user, moment, day):
         for seat in self.seats.get(user, []):
             if seat.is_in_force(day):
                 then = self.past_names and self.past_names.at(seat.pk, moment)
                 return self.label(seat, tuple(then or (seat.person, seat.person_en)))
-        return roles.WORDS.get(self.groups.get(user), _("portal account"))
+        return str(roles.WORDS.get(self.groups.get(user), _("portal account")))
 
     def label(self, seat, name):
         """Formatted once: a plan's page names the same few people beside every report."""
-        if (seat.pk, name) not in self.labels:
+        key = (seat.pk, name, governance.active())
+        if key not in self.labels:
             comma = pgettext("between the items of a list", ", ")
-            self.labels[seat.pk, name] = format_html("{}{}{}", self.words.name(*name), comma, seat.get_role_display())
-        return self.labels[seat.pk, name]
+            self.labels[key] = format_html("{}{}{}", self.words.name(*name), comma, seat.role_label(seat.role))
+        return self.labels[key]

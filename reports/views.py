@@ -10,6 +10,7 @@ from django.views.decorators.http import require_safe
 from actionplans import money
 from actionplans.figures import default_day
 from actionplans.money import day_of_money
+from core import governance
 from core.cache.caching import public_page
 from council.models import ProgramYear, Section
 from reports import pages, reading, sections
@@ -56,7 +57,8 @@ def of_a_day(view, *, counted=True):
             day = asked_day(programme_year, request.GET.get("as_of"))
         except DayRefusedError as refusal:
             return day_refused(request, programme_year, refusal)
-        return view(request, programme_year, years, day)
+        with governance.as_of(day or default_day(programme_year)):
+            return view(request, programme_year, years, day)
 
     return answer
 
@@ -144,7 +146,8 @@ def plan_detail(request, year, number):
     rows = read_plan(programme_year, number, user=request.user, day=day, everything=everything)
     if rows is None:
         raise Http404
-    return render(request, "reports/plan_detail.html", pages.plan_context(rows))
+    with governance.as_of(rows.day):
+        return render(request, "reports/plan_detail.html", pages.plan_context(rows))
 
 
 def find_year(request, number, *, counted=False):

@@ -10,7 +10,6 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.http import urlencode
-from django.utils.translation import gettext as _
 
 from actionplans import services
 from actionplans.forms import funding_label
@@ -19,6 +18,7 @@ from actionplans.models import ActionPlan, Activity, Funding, Indicator, Indicat
 from actionplans.visits import visits_url
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_told
+from core.governance import gettext as _
 from council.models import ProgramYear
 from persian.jalali import format_day, today
 from persian.numbers import rial

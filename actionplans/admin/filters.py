@@ -2,11 +2,11 @@
 
 from django.contrib import admin
 from django.db.models import Q
-from django.utils.translation import gettext_lazy as _
 
 from actionplans import queues
 from actionplans.models import Funding
 from actionplans.working_years import years_at_work
+from core.governance import gettext_lazy as _
 from council.models import ProgramYear
 from persian.digits import localised
 from persian.jalali import asked_year

@@ -7,7 +7,6 @@ from django.db.models import Sum
 from django.shortcuts import redirect
 from django.urls import path, reverse
 from django.utils.html import format_html
-from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from actionplans.admin.base import BallotLockMixin, FigureAdminMixin
@@ -18,6 +17,7 @@ from actionplans.importing.payments import blank_payments, payments_importer
 from actionplans.models import Funding, Payment
 from actionplans.models.undecided import is_undecided
 from core.admin.admin import column
+from core.governance import gettext_lazy as _
 from council.admin.base import ClosingAdmin, ReadableHistoryAdmin
 from filing.admin import ReadOnlyAdmin
 from filing.versions import VersionedAdmin

@@ -10,7 +10,6 @@ from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.http import urlencode
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_POST, require_safe
 
@@ -23,6 +22,7 @@ from actionplans.services.taking_back import has_progress
 from actionplans.standing import closed_words
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
+from core.governance import gettext as _
 from council.models import ProgramYear
 from council.proposal_links import asked_proposal, back_to_proposal
 from persian.jalali import today

@@ -7,7 +7,6 @@ from django.db.models.functions import Coalesce, NullIf
 from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import get_language
-from django.utils.translation import gettext_lazy as _
 
 from accounts.closed_forms import closed_form
 from actionplans.admin import closing, pages
@@ -20,6 +19,7 @@ from actionplans.importing import views as importing
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from actionplans.planning import views as planning
 from core.admin.admin import ListedAdmin, column
+from core.governance import gettext_lazy as _
 from core.templatetags.admin_ui import meter
 from persian.digits import localised, sent_number
 from persian.numbers import DASH

@@ -4,12 +4,12 @@ from decimal import Decimal
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.utils.translation import gettext_lazy as _
 
 from actionplans.desks.forms import PercentField
 from actionplans.editing.agenda import AgendaForm
 from actionplans.forms import FigureInput
 from actionplans.models import ActionPlan
+from core.governance import gettext_lazy as _
 from persian.digits import localised
 from persian.forms import JalaliDateField, NormalisedCharField
 from persian.numbers import number

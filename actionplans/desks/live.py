@@ -14,13 +14,14 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.http import urlencode
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext
+from django.utils.translation import gettext_lazy
 
 from actionplans.desks.progress import chosen_year, frame
 from actionplans.measures import breakdown_of, find, last_day, with_live
 from actionplans.models import Indicator, IndicatorReading
 from actionplans.services import take_reading
 from core.admin.pages import for_who_may
+from core.governance import ngettext
 from filing.services import claim_key
 from persian.forms import JalaliDateField
 from persian.jalali import format_day

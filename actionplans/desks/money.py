@@ -8,7 +8,6 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
 from django.db.models import Q
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from actionplans import services
@@ -19,6 +18,7 @@ from actionplans.models import Funding, Payment
 from actionplans.money import running_payments
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
+from core.governance import gettext as _
 from council import subjects
 from council.models import Decision
 from council.proposal_links import back_to_proposal

@@ -9,7 +9,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext
+from django.utils.translation import gettext_lazy
 
 from actionplans.desks.attachments import keep_files, kept_token
 from actionplans.desks.forms import DayForm, RowForm
@@ -19,6 +19,7 @@ from actionplans.models import Activity, ProgressEntry
 from actionplans.services import record_entry, take_over
 from actionplans.working_years import year_choices
 from core.admin.pages import for_who_may
+from core.governance import ngettext
 from council.models import ProgramYear
 from filing.services import claim_key
 from persian.jalali import asked_year, format_day, today

@@ -8,8 +8,6 @@ from typing import Any
 
 from django.db.models import Q
 from django.utils import timezone
-from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
 
 from actionplans.change_lines import Describer, Line
 from actionplans.detail.edits import edits_of
@@ -29,6 +27,8 @@ from actionplans.snapshots import (
     snapshot_of_baseline,
     values_of,
 )
+from core.governance import gettext as _
+from core.governance import ngettext
 from council.models import Decision
 from council.services.moving import MOVED
 from filing.models import StateChange, ValueCorrection

@@ -5,11 +5,11 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.utils.translation import gettext_lazy as _
 
 from actionplans.editing.workspace import first_day, last_day, open_meetings
 from actionplans.forms import editable_proposals
 from actionplans.models import ActionPlan
+from core.governance import gettext_lazy as _
 from council.models import Decision, MailRule, Meeting
 from council.services import add_meeting, add_proposal, lock, propose_by_mail
 from persian.digits import sent_number

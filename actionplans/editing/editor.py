@@ -7,7 +7,6 @@ from typing import Any
 
 from django.core import signing
 from django.http import QueryDict
-from django.utils.translation import gettext_lazy as _
 
 from actionplans.change_lines import label_of
 from actionplans.editing.forms import PlanForm, RowForm, columns_of, typed_total
@@ -26,6 +25,7 @@ from actionplans.snapshots import (
     keys_of,
     values_of,
 )
+from core.governance import gettext_lazy as _
 from persian.digits import sent_number
 
 MOST_NEW_ROWS = 50

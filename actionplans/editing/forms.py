@@ -7,7 +7,6 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.utils.translation import get_language
-from django.utils.translation import gettext_lazy as _
 
 from actionplans import measures
 from actionplans.change_lines import ROW_NAMES, Describer, label_of
@@ -30,6 +29,7 @@ from actionplans.snapshots import (
     plain,
     typed,
 )
+from core.governance import gettext_lazy as _
 from council.forms import WholeNumberField
 from council.models import ProgramYear
 from persian.digits import localised

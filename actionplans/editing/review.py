@@ -5,7 +5,6 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.utils.translation import gettext_lazy as _
 
 from actionplans.desks.forms import PercentField
 from actionplans.editing.agenda import AgendaForm
@@ -18,6 +17,7 @@ from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import undecided
 from actionplans.shares import FULL, sum_of
 from actionplans.snapshots import ACTIVITIES, PLAN, REMOVED, amended, id_of, keys_of
+from core.governance import gettext_lazy as _
 from council.models import ProgramYear
 from persian.forms import NormalisedCharField
 from persian.numbers import number, rounded_percent

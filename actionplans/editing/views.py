@@ -12,7 +12,6 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
 
 from accounts.closed_forms import closed_form
 from actionplans.change_lines import Describer, Line
@@ -26,6 +25,7 @@ from actionplans.models import ActionPlan, PlanProposal
 from actionplans.snapshots import PLAN, Change, Snapshot, diff
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in
+from core.governance import ngettext
 from council.models import Decision, ProgramYear
 from council.proposal_links import back_to_proposal
 from filing import idempotency

@@ -5,11 +5,11 @@ from typing import Any
 
 from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
-from django.utils.translation import gettext as _
 
 from accounts.waiting import Kind, WaitingItem
 from actionplans.models import ActionPlan
 from actionplans.planning.years import planning_url
+from core.governance import gettext as _
 from council.models import Cluster, ProgramYear
 from persian.digits import localised
 from persian.jalali import format_day, today
@@ -69,4 +69,4 @@ def is_on_its_way(last: ProgramYear, *, is_open: bool) -> bool:
     """Its plans are on the council's table, or there is no year to plan."""
     if is_open:
         return last.plans.exclude(pk__in=last.plans.proposable().values("pk")).exists()
-    return not Cluster.objects.filter(years__gt=last.ordinal).exists()
+    return not Cluster.objects.filter(Q(years__gt=last.ordinal) | Q(handed_over_on__isnull=False)).exists()

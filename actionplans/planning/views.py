@@ -7,7 +7,6 @@ from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
-from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.models import ActionPlan
@@ -20,6 +19,7 @@ from actionplans.services.opening import first_year_to_open, open_year
 from actionplans.services.weights import spread_weights
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
+from core.governance import gettext as _
 from council.models import Cluster, ProgramYear
 from council.proposal_links import asked_proposal
 from filing.versions import TRIES, RowChanged
@@ -49,7 +49,7 @@ def planning(request: HttpRequest) -> HttpResponse:
         next_year=last.year + 1 if last else cluster and first_year_to_open(cluster),
         year_switch=year_switch(request.user, None),
         cluster=cluster,
-        is_reached=bool(last and cluster and last.ordinal >= cluster.years),
+        is_reached=bool(last and cluster and not cluster.allows_year(last.ordinal + 1)),
         may_open=request.user.has_perm("council.add_programyear"),
         may_change=request.user.has_perm("council.change_cluster"),
     )

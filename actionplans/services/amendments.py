@@ -5,7 +5,6 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import translation
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.models import ActionPlan, PlanProposal
@@ -13,6 +12,7 @@ from actionplans.models.undecided import is_undecided
 from actionplans.services.funding import withdraw_funding
 from actionplans.services.proposals import save_proposal, withdraw_proposal
 from actionplans.snapshots import BUDGET, snapshot_of
+from core.governance import gettext as _
 from council import subjects
 from council.models import AgendaItem, Decision, Meeting
 from council.services import drop_item, lock, raise_version, settle_decision

@@ -6,13 +6,13 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import translation
-from django.utils.translation import gettext as _
 
 from actionplans import arithmetic, figures, leftovers
 from actionplans.models import ActionPlan, Activity
 from actionplans.services.leading import pass_over
 from actionplans.services.proposals import move_plan
 from actionplans.services.year_rows import held_plans, held_year, move_year
+from core.governance import gettext as _
 from council.models import ProgramYear
 from filing.services import record_change
 from persian import jalali

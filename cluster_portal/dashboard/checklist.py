@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from django.db.models import Exists, Q
 from django.http import HttpRequest
 from django.urls import reverse
-from django.utils.translation import gettext_lazy as _
 
 from accounts import roles
 from accounts.models import User
 from actionplans.models import ActionPlan
 from cluster_portal.menu.items import Page, Text, adding, view
+from core.governance import gettext_lazy as _
 from council.models import Cluster, CouncilRule, Seat, Section
 from members.models import Firm
 from persian.jalali import today, year_of

@@ -5,9 +5,9 @@ from django.contrib import admin
 from django.contrib.auth import get_user_model
 from django.urls import reverse
 from django.utils.html import format_html
-from django.utils.translation import gettext_lazy as _
 
 from core.admin.admin import choice_filter, jalali_year_filter
+from core.governance import gettext_lazy as _
 from council import services
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
 from council.admin.seat_access import missing_access

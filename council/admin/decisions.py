@@ -4,10 +4,10 @@ from django.contrib import admin
 from django.core.exceptions import PermissionDenied
 from django.urls import path
 from django.utils.html import format_html
-from django.utils.translation import gettext_lazy as _
 
 from core.admin.admin import choice_filter, column, jalali_year_filter
 from core.admin.autocomplete import NewestOrFound
+from core.governance import gettext_lazy as _
 from council.admin import ballots, pages, revoking
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from council.forms import DecisionForm, adopted_label, newest_adopted

@@ -5,10 +5,10 @@ import datetime as dt
 from django.contrib import admin, messages
 from django.core.exceptions import ValidationError
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from core.admin.pages import for_who_may
+from core.governance import gettext as _
 from council import services
 from council.calling.proposals import last_sent, review_of
 from council.electorate import quorum_of

@@ -4,11 +4,11 @@ from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_told
+from core.governance import gettext as _
 from council import services
 from council.admin.pages import find_meeting, frame
 from council.models import Decision, Meeting

@@ -4,8 +4,9 @@ from pathlib import Path
 from typing import Any
 
 from django.utils.translation import get_language
-from django.utils.translation import gettext as _
 
+from core import governance
+from core.governance import gettext as _
 from council.calling.agenda import proposed_texts, read_agenda
 from council.calling.changes import hours
 from council.calling.guests import Guest, people_on
@@ -35,7 +36,8 @@ def unreached(meeting: Meeting, rows: list[Invitation] | None = None) -> list[Gu
 
 def invitations_pdf(meeting: Meeting, guests: list[Guest]) -> bytes:
     """In the language that is active."""
-    return set_pdf(TEMPLATE, paper_data(meeting, guests), brand=brand_at())
+    with governance.as_of(meeting.held_on):
+        return set_pdf(TEMPLATE, paper_data(meeting, guests), brand=brand_at())
 
 
 def paper_data(meeting: Meeting, guests: list[Guest]) -> dict[str, Any]:
@@ -102,5 +104,5 @@ def guest_words(guest: Guest) -> dict[str, str]:
     return {
         "greeting": _("Dear %(person)s,") % {"person": seat.shown_person},
         "role": role,
-        "institution": str(seat.institution or ""),
+        "institution": seat.affiliation,
     }

@@ -9,12 +9,12 @@ from django.db.models import F
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
-from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
 from core.forms.errors import refusal_in, refusal_told
+from core.governance import gettext as _
 from council import services
 from council.ballot_messages import shown_subject
 from council.desk.forms import AnswerForm, CommentForm, ReportForm, VoteForm

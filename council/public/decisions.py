@@ -4,6 +4,7 @@ from django.core.paginator import Paginator
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
+from core import governance
 from core.cache.caching import public_page
 from council import names
 from council.exports import decisions_csv
@@ -59,6 +60,11 @@ def decision_detail(request, slug):
         "agenda_item__meeting__year", "source", "supersedes", "revocation"
     )
     decision = get_object_or_404(decisions, number=f"{year}/{meeting}-{number}")
+    with governance.as_of(decision.adopted_on):
+        return render_decision(request, decision)
+
+
+def render_decision(request, decision):
     electors = electors_of(decision)
     context = {
         "room": "council",
@@ -106,7 +112,7 @@ def electors_of(decision):
         elector
         | {
             "person": in_language(elector["person"], elector.get("person_en", "")),
-            "roles": [Seat.Role(role).label for role in elector["roles"]],
+            "roles": [Seat.role_label(role) for role in elector["roles"]],
             "vote": Vote.Choice(elector["vote"]).label if elector.get("vote") else "",
             "institutions": [called[key] for key in elector["institutions"] if key in called],
         }

@@ -9,10 +9,11 @@ from django.utils.feedgenerator import Atom1Feed
 from django.utils.functional import Promise
 from django.utils.html import escape
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, pgettext
+from django.utils.translation import pgettext
 from django.views.decorators.http import require_safe
 
 from core.cache.caching import public_page
+from core.governance import gettext_lazy
 from council.documents.addresses import absolute, host
 from council.models import Cluster, Decision
 from persian.direction import reference

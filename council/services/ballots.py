@@ -10,8 +10,8 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
-from django.utils.translation import gettext as _
 
+from core.governance import gettext as _
 from council import ballot_messages, effects, subjects
 from council.electorate import people_of
 from council.models import (

@@ -4,9 +4,9 @@ import hashlib
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils.translation import gettext as _
 
 from core.db.validation import validate
+from core.governance import gettext as _
 from council import effects, subjects
 from council.electorate import quorum_of
 from council.models import Decision, Meeting, Vote

@@ -5,9 +5,9 @@ import datetime as dt
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import ProtectedError
-from django.utils.translation import gettext as _
 
 from accounts.invitations import tell_appointed
+from core.governance import gettext as _
 from council.models import Attendance, Decision, Seat
 from council.services.locks import lock, raise_version
 from filing.corrections import CORRECTED

@@ -7,8 +7,8 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils.translation import gettext as _
 
+from core.governance import gettext as _
 from council import redating
 from council.electorate import Quorum, quorum_of
 from council.models import Attendance, Decision, Meeting, Seat

@@ -8,8 +8,8 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db.models import Exists, OuterRef, Q, QuerySet
-from django.utils.translation import gettext as _
 
+from core.governance import gettext as _
 from council import effects
 from council.models import AgendaItem, Decision
 from council.subjects.values import Item, Stored

@@ -3,10 +3,10 @@
 from django import forms
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext
-from django.utils.translation import gettext_lazy as _
 
 from actionplans.models import ActionPlan
 from core.forms.choices import ManyRowsField
+from core.governance import gettext_lazy as _
 from council.models import AgendaItem, Meeting, ProgramYear
 from ideas import services
 from ideas.models import Idea, IdeaProposal

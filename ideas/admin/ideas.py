@@ -9,7 +9,6 @@ from django.db.models.functions import Coalesce
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path, reverse
 from django.utils.html import format_html
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import waiting
@@ -17,6 +16,7 @@ from actionplans.forms import FigureInput, ModelFigureField, editable_proposals
 from core.admin.admin import WorkingDaysAdmin, column, isolated
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
+from core.governance import gettext as _
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
 from council.models import Decision
 from council.proposal_links import back_to_proposal

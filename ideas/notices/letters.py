@@ -1,8 +1,8 @@
 """What a submitter is told of how the idea stands, with the way to its page."""
 
 from django.utils import translation
-from django.utils.translation import gettext_lazy
 
+from core.governance import gettext_lazy
 from council.documents.addresses import absolute
 from council.models import Cluster
 from ideas.links import submitters, token_for

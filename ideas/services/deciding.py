@@ -3,9 +3,9 @@
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
-from django.utils.translation import gettext as _
 
 from actionplans.models.undecided import undecided
+from core.governance import gettext as _
 from council.models import AgendaItem, Decision
 from council.services import hold_meeting, lock, raise_version, require_open
 from filing.services import move_row, record_change

@@ -3,8 +3,8 @@
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
-from django.utils.translation import gettext as _
 
+from core.governance import gettext as _
 from ideas.models import Idea
 from ideas.notices.letters import tell_submitter
 from ideas.services.conflicts import refuse_conflict

@@ -3,9 +3,9 @@
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
-from django.utils.translation import gettext as _
 
 from actionplans.models import Verification
+from core.governance import gettext as _
 from council.models import Meeting
 from council.models.cluster import in_language
 from market.models import Finding

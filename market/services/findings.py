@@ -5,11 +5,11 @@ Whoever ties a plan holds the plan's row first and the finding's second, as the 
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils.translation import gettext as _
 
 from actionplans.models import ActionPlan, Evidence, IndicatorReading, ProgressEntry, Verification
 from core.db import numbering
 from core.db.periods import has_ended
+from core.governance import gettext as _
 from filing.services import move_row, record_change, require_step
 from market.findings.coverage import addressed_since
 from market.models import Finding, FindingPlan

@@ -3,10 +3,10 @@
 from typing import NamedTuple
 
 from django.db.models import Exists, F, OuterRef, Q, Subquery
-from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from actionplans.models import Evidence, Indicator, IndicatorReading, ProgressEntry, Verification
+from core.governance import gettext as _
 from market.models import Finding, FindingPlan
 
 MOST_OFFERED = 100

@@ -1,11 +1,11 @@
 """Plans in order of number, each with its lead and what is due next."""
 
 from django.utils.html import format_html
-from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.arithmetic import Status
 from actionplans.standing import word_of
+from core.governance import gettext as _
 from reports.pages.addresses import decision_url
 from reports.pages.plan_list import plan_row
 from reports.pages.words import geometry

@@ -1,9 +1,9 @@
 """The years side by side in words: one table, one small curve for each year, and what cannot be compared. No query."""
 
-from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from actionplans.arithmetic import Status
+from core.governance import gettext as _
 from persian.jalali import month_ends, today
 from persian.numbers import rial, rial_in_words
 from reports.pages.addresses import Addresses

@@ -2,10 +2,10 @@
 
 from django.urls import reverse
 from django.utils.html import format_html
-from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.standing import word_of
+from core.governance import gettext as _
 from reports.pages import charts
 from reports.pages.activities import activities, late
 from reports.pages.addresses import Addresses, as_of_form, decision_url, meeting_number, minutes_url, open_graph

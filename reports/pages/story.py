@@ -8,10 +8,10 @@ from collections import defaultdict
 
 from django.utils import timezone
 from django.utils.html import format_html
-from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.arithmetic import FULL
+from core.governance import gettext as _
 from reports.pages.addresses import decision_url, meeting_url, minutes_url
 from reports.pages.differences import baseline_changes, frozen_line
 from reports.pages.findings import finding_events

@@ -1,11 +1,11 @@
 """What the pages of a year share: its state, its headline, what was decided, the files to take along."""
 
 from django.urls import reverse
-from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from actionplans.arithmetic import Status
 from actionplans.figures import default_day
+from core.governance import gettext as _
 from reports.pages.addresses import decision_url, open_graph, source_url
 from reports.pages.firms import has_sums
 from reports.pages.plan_list import verdict

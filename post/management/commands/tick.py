@@ -2,7 +2,7 @@ import logging
 
 from django.core.management.base import BaseCommand
 
-from core import maintenance, modules
+from core import governance, maintenance, modules
 from post.models import SetAside
 from post.tasks.clock import jobs
 from post.tasks.failed_jobs import forget_solved, set_aside
@@ -25,7 +25,8 @@ class Command(BaseCommand):
             move()
             try:
                 if modules.allows("jobs", name):
-                    job()
+                    with governance.as_of():
+                        job()
             except Exception as error:
                 logger.exception("tick: %s failed", name)
                 failed[name] = error
