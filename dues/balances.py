@@ -1,16 +1,21 @@
 """What is owed and paid: for one charge or enrolment, and in total for a year."""
 
+from collections import defaultdict
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Q, Sum
+from django.db.models import BigIntegerField, Case, CharField, F, OuterRef, Q, Sum, When
+from django.db.models.functions import Cast, Coalesce, Greatest, Length, Power
 
-from dues.models import Charge, FeeSchedule, Payment, PublishedPayment
+from core import modules
+from dues.models import Charge, FeeSchedule, Payment, PublishedPayment, sum_of
 from members.batching import LEAST_CHANGED
-from persian.jalali import today
-from trainings.models import Enrolment
+from members.models import Firm
+from persian.jalali import today, year_of
+from trainings.models import Course, Enrolment
 
 OWES_COURSE_FEE = (Enrolment.State.CONFIRMED, *Enrolment.ENDED_WITH_RESULT)
+PUBLIC_DIGITS = 2
 Subject = Charge | Enrolment
 
 
@@ -27,7 +32,16 @@ class Account:
         return [payment for payment in self.payments if not payment.is_reversed]
 
     @property
+    def received(self) -> list[Payment]:
+        return [payment for payment in self.counting if not payment.is_waiver and not payment.is_refund]
+
+    @property
+    def refunded(self) -> int:
+        return -sum(payment.amount for payment in self.counting if payment.is_refund)
+
+    @property
     def paid(self) -> int:
+        """Net of refunds."""
         return sum(payment.amount for payment in self.counting if not payment.is_waiver)
 
     @property
@@ -43,9 +57,24 @@ class Account:
         return max(self.balance, 0)
 
     @property
+    def is_called_off(self) -> bool:
+        """The learner withdrew or got no place, or the course was cancelled."""
+        subject = self.subject
+        return isinstance(subject, Enrolment) and (subject.state in Enrolment.OVER or subject.course.is_cancelled)
+
+    @property
+    def payable(self) -> int:
+        """The most that can be recorded as received. A transfer may be noticed only after the learner withdrew."""
+        return max(self.balance + (self.subject.fee if self.is_called_off else 0), 0)
+
+    @property
+    def retained(self) -> int:
+        return min(self.subject.retained_fee, self.paid) if self.is_called_off else 0
+
+    @property
     def credit(self) -> int:
-        """Never more than was paid: a waiver that is no longer needed is not money."""
-        return min(max(-self.balance, 0), self.paid)
+        """The refund that is due. Never more than was paid: a waiver that is no longer needed is not money."""
+        return min(max(-self.balance, 0), self.paid) - self.retained
 
     @property
     def is_overdue(self) -> bool:
@@ -54,19 +83,21 @@ class Account:
 
 def fee_of(subject: Subject) -> int:
     if isinstance(subject, Charge):
-        return subject.schedule.fee_for(subject.size)
-    return subject.course.fee if subject.state in OWES_COURSE_FEE and not subject.course.is_cancelled else 0
+        return subject.schedule.fee_for(subject.size) if subject.amount is None else subject.amount
+    return subject.fee if subject.state in OWES_COURSE_FEE and not subject.course.is_cancelled else 0
 
 
 def accounts_of(subjects: list[Any]) -> list[Account]:
     """The accounts of charges, or of enrolments, in one query."""
     if not subjects:
         return []
-    are_charges = isinstance(subjects[0], Charge)
-    own = Q(charge__in=subjects) | Q(charge__merged_into__in=subjects) if are_charges else Q(enrolment__in=subjects)
-    payments: dict[int, list[Payment]] = {subject.pk: [] for subject in subjects}
-    for row in Payment.objects.filter(own).with_self_recorded().select_related("reversal", "charge", "recorded_by"):
-        payments[(row.charge.merged_into_id or row.charge_id) if are_charges else row.enrolment_id].append(row)
+    is_dues = isinstance(subjects[0], Charge)
+    link, successor = ("charge", "charge__merged_into") if is_dues else ("enrolment", "enrolment__replaced_by")
+    rows = Payment.objects.filter(Q(**{f"{link}__in": subjects}) | Q(**{f"{successor}__in": subjects}))
+    marked = rows.with_self_recorded().annotate(account=Coalesce(successor, link))
+    payments: dict[int, list[Payment]] = defaultdict(list)
+    for row in marked.select_related("reversal", "charge", "recorded_by"):
+        payments[row.account].append(row)
     return [Account(subject, fee_of(subject), payments[subject.pk]) for subject in subjects]
 
 
@@ -78,6 +109,52 @@ def accounts_of_firms(firms: list[Any]) -> list[Account]:
     """Newest year first. Two queries."""
     charges = Charge.objects.filter(firm__in=firms, merged_into=None).select_related("schedule__network", "firm")
     return accounts_of(list(charges))
+
+
+def course_accounts(enrolments: Any) -> list[Account]:
+    """The accounts of a queryset of enrolments, without those that have neither a fee nor an entry. Two queries."""
+    rows = list(enrolments.filter(replaced_by=None).select_related("course", "learner", "firm"))
+    return [account for account in accounts_of(rows) if account.fee or account.payments]
+
+
+def course_accounts_of_firms(firms: list[Any]) -> list[Account]:
+    """The course fees of the people whom these firms enrolled, newest course first."""
+    return course_accounts(Enrolment.objects.filter(firm__in=firms).order_by("-course__starts_on", "course", "number"))
+
+
+def overpaid_charges() -> Any:
+    """Those whose account has a ``credit``."""
+    return Charge.objects.with_balance().filter(balance__lt=0, paid__gt=0)
+
+
+def overpaid_enrolments() -> Any:
+    """Those whose account has a ``credit``."""
+    entries = Payment.objects.counting().exclude(enrolment=None)
+    replaced = Enrolment.objects.filter(Q(pk=OuterRef(OuterRef("pk"))) | Q(replaced_by=OuterRef(OuterRef("pk"))))
+    own = entries.filter(enrolment__in=replaced.values("pk"))
+    owes = Q(state__in=OWES_COURSE_FEE) & ~Q(course__state=Course.State.CANCELLED)
+    fee = Case(When(owes, then=Coalesce("agreed_fee", "course__fee")), default=0, output_field=BigIntegerField())
+    rows: Any = Enrolment.objects.filter(pk__in=entries.values(account=Coalesce("enrolment__replaced_by", "enrolment")))
+    rows = rows.alias(paid=sum_of(own.filter(is_waiver=False)), settled=sum_of(own))
+    return rows.filter(settled__gt=fee, paid__gt=F("retained_fee"))
+
+
+@dataclass(frozen=True)
+class JoiningFee:
+    """``months`` is 12 for the full fee."""
+
+    schedule: FeeSchedule
+    amount: int
+    months: int
+
+
+def joining_fees() -> dict[str, JoiningFee]:
+    """What a firm of each size would owe if it were approved today. Empty without dues or a fee for this year."""
+    schedule = FeeSchedule.objects.filter(year=year_of(today())).first() if modules.is_on("dues") else None
+    if schedule is None:
+        return {}
+    months = schedule.months_from(today())
+    return {size: JoiningFee(schedule, schedule.fee_for(size, months), months) for size in Firm.Size.values}
 
 
 @dataclass
@@ -110,7 +187,7 @@ def year_totals() -> list[YearTotals]:
 
 @dataclass(frozen=True)
 class PublicTotals:
-    """``received`` holds the published batches only, and is None while it would be about too few members."""
+    """``received`` is the rounded sum of the published batches, and None while it would be about too few members."""
 
     schedule: FeeSchedule
     members: int
@@ -118,9 +195,16 @@ class PublicTotals:
     received: int | None
 
 
+def rounded_sum() -> Any:
+    """The sum of ``amount`` as it is published: rounded half up to two significant digits."""
+    total = Cast(Sum("amount"), BigIntegerField())
+    step = Cast(Power(10, Greatest(Length(Cast(total, CharField())) - PUBLIC_DIGITS, 0)), BigIntegerField())
+    return (total + step / 2) / step * step
+
+
 def public_totals() -> list[PublicTotals]:
     """Newest year first. Three queries."""
-    published = dict(PublishedPayment.objects.values_list("payment__charge__schedule").annotate(Sum("amount")))
+    published = dict(PublishedPayment.objects.values_list("payment__charge__schedule").annotate(total=rounded_sum()))
     return [
         PublicTotals(
             year.schedule,

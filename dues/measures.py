@@ -9,8 +9,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.measures import Measure
+from dues.balances import rounded_sum
 from dues.models import Payment, PublishedPayment
 
+ACCOUNT = Coalesce("charge__merged_into", "charge")
 MEMBERS = Count(Coalesce("charge__merged_into__firm", "charge__firm"), distinct=True)
 
 
@@ -19,16 +21,22 @@ def as_one_group(rows: Any, count: Any) -> Any:
 
 
 def paying_members(first: Any, last: Any) -> Any:
-    """Members who had paid some of the dues of a year that overlaps the period. NULL where dues are not used."""
+    """Members who had paid some of the dues of a year that overlaps the period, and were not refunded in full.
+
+    NULL where dues are not used.
+    """
     overlaps = Q(charge__schedule__starts_on__lte=last, charge__schedule__ends_on__gte=first)
-    paid = Payment.objects.counting().filter(overlaps, is_waiver=False, paid_on__lte=last)
-    return as_one_group(paid, NullIf(MEMBERS, 0))
+    paid: Any = Payment.objects.received().filter(overlaps, paid_on__lte=last)
+    money: Any = Payment.objects.counting().filter(is_waiver=False, charge__isnull=False)
+    net = money.order_by().values(account=ACCOUNT).annotate(net=Sum("amount"))
+    refunded = net.filter(net__lte=0).values("account")
+    return as_one_group(paid.alias(account=ACCOUNT).exclude(account__in=refunded), NullIf(MEMBERS, 0))
 
 
 def income(first: Any, last: Any) -> Any:
-    """Rials received in the period, in whole published batches. NULL if there are none."""
+    """Rials received in the period, less refunds, in whole published batches and rounded. NULL if there are none."""
     published = PublishedPayment.objects.filter(counted_on__gte=first, counted_on__lte=last)
-    total = Case(When(GreaterThan(Sum("amount"), 0), then=Sum("amount")), output_field=BigIntegerField())
+    total = Case(When(GreaterThan(Sum("amount"), 0), then=rounded_sum()), output_field=BigIntegerField())
     return as_one_group(published, total)
 
 

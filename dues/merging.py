@@ -3,7 +3,7 @@
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from dues.models import Charge, Receipt
+from dues.models import MONTHS, Charge, Receipt
 from members.merging.rules import Merge, OnePer, register
 
 
@@ -21,6 +21,7 @@ def register_rules() -> None:
         "dues.Charge.firm",
         OnePer(
             fields=("schedule",),
+            rank=lambda charge: charge.months or MONTHS,  # the record that joined earlier owes more of the year
             settle=join_charges,
             subject=lambda charge, _other: _("Both were charged: %(dues)s") % {"dues": charge.schedule},
             outcome=gettext_lazy("The fee is charged once, and the payments of both records count towards it."),

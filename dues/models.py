@@ -20,13 +20,14 @@ from filing.models import StoredFile
 from members.models import Firm, Network, Representative
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField
-from persian.jalali import today, year_bounds, year_of
+from persian.jalali import to_jalali, today, year_bounds, year_of
 from persian.numbers import rial
 from persian.pairs import shown
 from trainings.models import Enrolment
 
 MOST_RIALS = 10**13
 YEARS_BACK = 5
+MONTHS = 12
 TIME_TO_PAY = dt.timedelta(days=30)  # for a member who is charged shortly before the due date, or after it
 USER = "accounts.User"
 
@@ -48,6 +49,10 @@ class FeeScheduleQuerySet(models.QuerySet["FeeSchedule"]):
 class FeeSchedule(models.Model):
     """The dues of one Jalali year, by size of member. It needs no programme year: the network outlives those."""
 
+    class Joining(models.TextChoices):
+        FULL = "full", _("the full fee")
+        MONTHS = "months", _("for the remaining months, including the month of joining")
+
     year = models.PositiveSmallIntegerField(_("year"), unique=True)
     starts_on = models.DateField(editable=False)
     ends_on = models.DateField(editable=False)
@@ -57,6 +62,13 @@ class FeeSchedule(models.Model):
     small = fee_field(_("fee for small members (rials)"))
     medium = fee_field(_("fee for medium members (rials)"))
     large = fee_field(_("fee for large members (rials)"))
+    newcomers_pay = models.CharField(
+        _("members who join during the year pay"),
+        max_length=6,
+        choices=Joining.choices,
+        default="full",
+        db_default="full",
+    )
     instructions = NormalisedTextField(_("how to pay"), max_length=500, blank=True)
     instructions_en = NormalisedTextField(_("how to pay, in English"), max_length=500, blank=True)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
@@ -85,8 +97,15 @@ class FeeSchedule(models.Model):
         """Each size's label with its fee."""
         return [(label, self.fee_for(size)) for size, label in Firm.Size.choices]
 
-    def fee_for(self, size: str) -> int:
-        return int(getattr(self, size))
+    def fee_for(self, size: str, months: int = MONTHS) -> int:
+        """Rounded down to a whole rial."""
+        return int(getattr(self, size)) * months // MONTHS
+
+    def months_from(self, joined_on: dt.date | None) -> int:
+        """For how many months a firm pays if it joins on that day."""
+        if self.newcomers_pay == self.Joining.MONTHS and joined_on and self.starts_on <= joined_on <= self.ends_on:
+            return MONTHS + 1 - int(to_jalali(joined_on)[1])
+        return MONTHS
 
     def clean(self) -> None:
         if self.year is None:
@@ -112,10 +131,11 @@ class ChargeQuerySet(models.QuerySet["Charge"]):
         return self if user.has_perm("dues.view_charge") else self.filter(firm__in=Firm.objects.of(user).values("pk"))
 
     def with_balance(self) -> Any:
-        """The charges that count, with ``fee``, ``paid``, ``waived``, ``balance`` and ``has_pending_receipt``."""
+        """The charges that count, with ``fee``, net ``paid``, ``waived``, ``balance`` and ``has_pending_receipt``."""
         payments = Payment.objects.counting().filter(Q(charge=OuterRef("pk")) | Q(charge__merged_into=OuterRef("pk")))
+        listed = Case(*(When(size=size, then=F(f"schedule__{size}")) for size in Firm.Size.values))
         return self.filter(merged_into=None).annotate(
-            fee=Case(*(When(size=size, then=F(f"schedule__{size}")) for size in Firm.Size.values)),
+            fee=Coalesce("amount", listed),
             paid=sum_of(payments.filter(is_waiver=False)),
             waived=sum_of(payments.filter(is_waiver=True)),
             balance=F("fee") - F("paid") - F("waived"),
@@ -129,8 +149,10 @@ class ChargeQuerySet(models.QuerySet["Charge"]):
 
 
 class Charge(models.Model):
-    """One member's dues for one year. The fee follows the schedule, for the size that the member had when charged.
+    """One member's dues for one year.
 
+    ``amount``: the fee as charged. It is empty only if the previous release wrote the row during an upgrade.
+    ``months``: how many twelfths of the yearly fee that is; empty if the treasurer typed the amount.
     ``merged_into``: when two records of a firm are merged, the payments of this charge count for that one.
     ``reminder_stage``: the latest of the three reminder dates for which a reminder was written.
     """
@@ -138,6 +160,8 @@ class Charge(models.Model):
     schedule = models.ForeignKey(FeeSchedule, models.PROTECT, related_name="charges", verbose_name=_("year"))
     firm = models.ForeignKey(Firm, models.PROTECT, related_name="+", verbose_name=_("member"))
     size = models.CharField(_("size"), max_length=6, choices=Firm.Size.choices)
+    amount = models.BigIntegerField(null=True, editable=False)
+    months = models.PositiveSmallIntegerField(null=True, default=MONTHS, db_default=MONTHS, editable=False)
     charged_on = models.DateField(_("charged on"))
     merged_into = models.ForeignKey("self", models.PROTECT, null=True, related_name="+", editable=False)
     reminder_stage = models.PositiveSmallIntegerField(default=0, editable=False)
@@ -164,14 +188,21 @@ class Charge(models.Model):
 
 class PaymentQuerySet(AppendOnlyQuerySet):
     def visible_to(self, user: Any) -> "PaymentQuerySet":
-        """A firm's people see the payments of its dues. Course fees also need the right to see who is enrolled."""
+        """Firms and learners see their own. Others' course fees also need the right to see who is enrolled."""
+        if not user.is_authenticated:
+            return self.none()
+        charges = Charge.objects.visible_to(user).values("pk")
+        own_courses = Q(enrolment__firm__in=Firm.objects.of(user).values("pk")) | Q(enrolment__learner__user=user)
         if not user.has_perm("dues.view_payment"):
-            own = Charge.objects.visible_to(user).values("pk")
-            return self.filter(Q(charge__in=own) | Q(charge__merged_into__in=own))
-        return self if user.has_perm("trainings.view_enrolment") else self.filter(enrolment=None)
+            return self.filter(Q(charge__in=charges) | Q(charge__merged_into__in=charges) | own_courses)
+        return self if user.has_perm("trainings.view_enrolment") else self.filter(Q(enrolment=None) | own_courses)
 
     def counting(self) -> "PaymentQuerySet":
         return self.filter(reversal=None)
+
+    def received(self) -> "PaymentQuerySet":
+        """Money that came in: no waivers, no refunds, nothing reversed."""
+        return self.counting().filter(is_waiver=False, amount__gt=0)
 
     def with_self_recorded(self) -> Any:
         """Add ``is_self_recorded``: whoever recorded it represented that member at the time."""
@@ -182,7 +213,10 @@ class PaymentQuerySet(AppendOnlyQuerySet):
 
 
 class Payment(models.Model):
-    """Money received, or an amount waived, for a member's dues or a course fee. A mistake is reversed, never edited."""
+    """Money received, refunded or waived, for a member's dues or a course fee. A mistake is reversed, never edited.
+
+    A refund is validated as typed and stored with a negative amount, so that every sum is net of refunds.
+    """
 
     charge = models.ForeignKey(Charge, models.PROTECT, null=True, blank=True, related_name="payments")
     enrolment = models.ForeignKey(Enrolment, models.PROTECT, null=True, blank=True, related_name="fee_payments")
@@ -201,7 +235,7 @@ class Payment(models.Model):
         verbose_name_plural = pgettext_lazy("dues", "payments")
         ordering = ["-paid_on", "-pk"]
         constraints = [
-            always(Q(amount__gte=1), "duespayment_amount_positive"),
+            always(Q(amount__gte=1) | Q(amount__lte=-1, is_waiver=False), "duespayment_amount_or_refund"),
             always(
                 Q(charge__isnull=False, enrolment=None) | Q(charge=None, enrolment__isnull=False),
                 "duespayment_for_one_thing",
@@ -219,7 +253,17 @@ class Payment(models.Model):
     @property
     def subject(self) -> Any:
         """The charge or the enrolment that it counts for."""
-        return (self.charge.merged_into or self.charge) if self.charge else self.enrolment
+        if self.enrolment:
+            return self.enrolment.replaced_by or self.enrolment
+        return self.charge and (self.charge.merged_into or self.charge)
+
+    @property
+    def is_refund(self) -> bool:
+        return self.amount < 0
+
+    @property
+    def unsigned_amount(self) -> int:
+        return abs(self.amount)
 
     @property
     def is_reversed(self) -> bool:
@@ -229,6 +273,8 @@ class Payment(models.Model):
     def status(self) -> Any:
         if self.is_reversed:
             return _("Reversed")
+        if self.is_refund:
+            return _("Refunded")
         return _("Waived") if self.is_waiver else _("Received")
 
 

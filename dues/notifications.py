@@ -52,11 +52,14 @@ def notify(charge: Charge, about: Any, kind: Any, sentence: Callable[[], str], s
 
 
 def payment_words(payment: Payment) -> dict[str, str]:
-    return {"amount": rial(payment.amount), "day": format_day(payment.paid_on), "number": localised(payment.pk)}
+    amount = rial(payment.unsigned_amount)
+    return {"amount": amount, "day": format_day(payment.paid_on), "number": localised(payment.pk)}
 
 
 def announce_payment(payment: Payment) -> None:
     def sentence() -> str:
+        if payment.is_refund:
+            return _("We refunded %(amount)s to you on %(day)s.") % payment_words(payment)
         if payment.is_waiver:
             return _("%(amount)s of your dues has been waived.") % payment_words(payment)
         return _("Receipt %(number)s: we received your payment of %(amount)s on %(day)s.") % payment_words(payment)

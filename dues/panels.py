@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy
 from accounts.start import Ask
 from accounts.waiting import Kind, WaitingItem
 from dues.balances import Account, accounts_of_firms
-from dues.models import Charge, Receipt
+from dues.models import Charge, Payment, Receipt
 from members.models import Firm
 from members.staff import registry
 from persian.numbers import rial, rial_in_words
@@ -51,13 +51,18 @@ def member_action(firm: Firm, user: Any) -> registry.Action | None:
     return charge and registry.Action(_("Record a dues payment"), reverse("admin:dues_charge_change", args=[charge]))
 
 
+def entry_title(payment: Payment) -> str:
+    if payment.is_refund:
+        return _("Dues refunded: %(amount)s")
+    return _("Dues waived: %(amount)s") if payment.is_waiver else _("Dues paid: %(amount)s")
+
+
 def member_timeline(firm: Firm, user: Any) -> list[registry.Entry]:
     return [
         registry.Entry(
             DUES,
             payment.paid_on,
-            (_("Dues waived: %(amount)s") if payment.is_waiver else _("Dues paid: %(amount)s"))
-            % {"amount": rial(payment.amount)},
+            entry_title(payment) % {"amount": rial(payment.unsigned_amount)},
             str(account.subject.schedule),
             reverse("admin:dues_charge_change", args=[account.subject.pk]),
         )

@@ -208,6 +208,7 @@ def enrol_people(place, row, course, loading):
             offered_until=timezone.now() + course.offer_time if "offered" in person else None,
             door=Enrolment.Door.FIRM if "firm" in person else Enrolment.Door.PUBLIC,
             enrolled_at=noon(course.opens_on),
+            agreed_fee=course.fee,
         )
         people.append(Person(at, person, enrolment))
     enrolments = Enrolment.objects.bulk_create(one.enrolment for one in people)

@@ -26,7 +26,8 @@ IN_ADVANCE = dt.timedelta(days=90)  # an earlier date is most likely a mistyped 
 def locked_account(subject: Subject) -> Account:
     """The account as it is now, locked until the transaction ends."""
     row: Any = type(subject).objects.select_for_update().order_by().get(pk=subject.pk)
-    return locked_account(row.merged_into) if isinstance(row, Charge) and row.merged_into else account_of(row)
+    successor = row.merged_into if isinstance(row, Charge) else row.replaced_by
+    return locked_account(successor) if successor else account_of(row)
 
 
 def same_reference(one: str, other: str) -> bool:
@@ -48,11 +49,11 @@ def check_payment(account: Account, *, amount: int, paid_on: dt.date, reference:
         errors["paid_on"] = _("The date is in the future. Record the payment after it has been made.")
     elif paid_on < (earliest := earliest_payment_day(account.subject)):
         errors["paid_on"] = _("Check the date. It cannot be before %(day)s.") % {"day": format_day(earliest)}
-    if account.balance <= 0:
+    if not account.payable:
         errors["amount"] = _("Nothing is owed.")
-    elif amount > account.balance:
-        errors["amount"] = _("This is more than the balance of %(balance)s.") % {"balance": rial(account.balance)}
-    if any(same_reference(reference, payment.reference) for payment in account.counting):
+    elif amount > account.payable:
+        errors["amount"] = _("This is more than the balance of %(balance)s.") % {"balance": rial(account.payable)}
+    if any(same_reference(reference, payment.reference) for payment in account.received):
         errors["reference"] = _("A payment with this bank reference is already recorded.")
     if errors:
         raise ValidationError(errors)
@@ -97,17 +98,29 @@ def may_waive(subject: Subject, user: Any) -> bool:
 @transaction.atomic
 def waive(*, subject: Subject, amount: int, reason: str, by: Any) -> Payment:
     """Reduce the balance without a payment."""
-    if not may_waive(locked_account(subject).subject, by):
+    account = locked_account(subject)
+    if not account.outstanding:
+        raise ValidationError({"amount": _("Nothing is owed.")})
+    if not may_waive(account.subject, by):
         raise ValidationError(_("You represent this member, so someone else must waive its dues."))
     return add_payment(subject, is_waiver=True, amount=amount, paid_on=today(), reason=required_reason(reason), by=by)
 
 
+def obstacle_to_reversing(account: Account, payments: list[Payment]) -> str:
+    """Why these entries of the account cannot be reversed together; empty if they can."""
+    if sum(payment.amount for payment in payments if not payment.is_waiver) > account.paid:
+        return _("Some of this money has been refunded. Reverse the refund first.")
+    return ""
+
+
 @transaction.atomic
 def reverse_payment(*, payment: Payment, reason: str, by: Any) -> Reversal:
-    """Take a payment or waiver out of the balance. Idempotent: a repeated call returns the first reversal."""
-    locked_account(payment.subject)
+    """Take an entry out of the balance. Idempotent: a repeated call returns the first reversal."""
+    account = locked_account(payment.subject)
     if earlier := Reversal.objects.filter(payment=payment).first():
         return earlier
+    if obstacle := obstacle_to_reversing(account, [payment]):
+        raise ValidationError(obstacle)
     reversal = Reversal(payment=payment, reason=required_reason(reason)[:500], by=by, at=clock.now())
     reversal.save(force_insert=True)
     record_change(payment, by=by, old="recorded", new="reversed")

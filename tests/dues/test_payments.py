@@ -180,6 +180,7 @@ def test_the_database_refuses_to_edit_a_payment(charge):
 def test_a_corrected_fee_or_size_changes_the_balance(treasurer, charge, firm):
     build_dues.pay(charge, 1_500_000)
     FeeSchedule.objects.update(small=3_000_000)
+    services.put_fees_in_force(schedule=FeeSchedule.objects.get(), by=None)
     assert balance(charge) == 1_500_000
 
     Firm.objects.filter(pk=firm.pk).update(size="micro")

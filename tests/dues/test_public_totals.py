@@ -119,7 +119,7 @@ def test_the_page_hides_a_sum_that_reversals_left_to_fewer_than_five_payers(clie
         undo(payment)
     services.publish_payments()
 
-    assert "1,111" not in client.get("/en/dues/").text
+    assert "1,100" not in client.get("/en/dues/").text
 
 
 def test_any_period_holds_whole_batches_in_the_order_of_the_payments(charges, go_to):

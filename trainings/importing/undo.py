@@ -34,7 +34,8 @@ class UndoEnrolments(Undo):
             yield _("The course status is “%(state)s”.") % {"state": self.course.get_state_display()}
         for row in self.rows(batch).filter(state__in=Enrolment.ENDED_WITH_RESULT).select_related("learner"):
             yield _("“%(row)s” already has a result for this course.") % {"row": row.learner}
-        yield from dependents(Enrolment, list(self.rows(batch).values_list("pk", flat=True)), own=[EnrolmentRequest])
+        ids = list(self.rows(batch).values_list("pk", flat=True))
+        yield from dependents(Enrolment, ids, own=[Enrolment, EnrolmentRequest])
 
     def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
         """From the end of the queue, so that nobody of the file is offered a place on the way."""

@@ -53,7 +53,12 @@ class EnrolmentQuerySet(models.QuerySet):
 
 
 class Enrolment(models.Model):
-    """Who is in which course, through which door they came, and what came of it."""
+    """Who is in which course, through which door they came, and what came of it.
+
+    ``agreed_fee``: the course's fee at enrolment. ``told_fee``: what it was when the learner was last written to.
+    ``retained_fee``: how much of what was paid is not refunded after a withdrawal or cancellation.
+    ``replaced_by``: the learner's latest enrolment in this course, for which the payments of this one count.
+    """
 
     class State(models.TextChoices):
         CONFIRMED = "confirmed", _("enrolled")
@@ -101,6 +106,10 @@ class Enrolment(models.Model):
     enrolled_by = user_link(null=True, blank=True, editable=False)
     enrolled_at = models.DateTimeField(_("enrolled at"), default=timezone.now, editable=False)
     ended_at = models.DateTimeField(_("ended at"), null=True, blank=True, editable=False)
+    agreed_fee = models.PositiveBigIntegerField(null=True, blank=True, editable=False)
+    told_fee = models.PositiveBigIntegerField(null=True, blank=True, editable=False)
+    retained_fee = models.PositiveBigIntegerField(default=0, db_default=0, editable=False)
+    replaced_by = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+", editable=False)
 
     objects = EnrolmentQuerySet.as_manager()
 
@@ -135,6 +144,11 @@ class Enrolment(models.Model):
     @property
     def key(self):
         return f"{self.course.slug}#{self.number}"
+
+    @property
+    def fee(self) -> int:
+        """A row that the previous release wrote during an upgrade has no fee of its own."""
+        return self.course.fee if self.agreed_fee is None else self.agreed_fee
 
     def state_at(self, now):
         """The state as it is at this moment: an offer whose time is over has lapsed, whatever the row still says."""

@@ -9,6 +9,7 @@ from django.utils import timezone
 from filing.services import record_changes
 from trainings.models import Course, Enrolment
 from trainings.notices.places import tell_many
+from trainings.services.fees import carry_payments_over
 from trainings.services.learners import learner_of
 from trainings.services.places import (
     EnrolmentRefused,
@@ -91,12 +92,14 @@ def write(course, people, *, door, by, now):
             door=door,
             enrolled_by=by,
             enrolled_at=now,
+            agreed_fee=course.fee,
         )
         for at, (learner, firm) in enumerate(people)
     ]
     facts = {"taken": F("taken") + placed, "last_number": F("last_number") + len(rows)}
     Course.objects.filter(pk=course.pk).update(**facts)
     rows = Enrolment.objects.bulk_create(rows)
+    carry_payments_over(course, rows)
     for state in (State.CONFIRMED, State.WAITING):
         record_changes([row for row in rows if row.state == state], by=by, old="", new=state)
     tell_many(rows)

@@ -24,6 +24,7 @@ from post.tasks.failed_jobs import do_each
 from trainings.models import Course, Enrolment
 from trainings.models.course import MOST_SEATS
 from trainings.notices.places import LEFT, OPEN, tell, tell_many
+from trainings.services.fees import carry_payments_over
 from trainings.services.offers import first_day, is_for_all, is_last_call, offer_ends
 
 State, Door = Enrolment.State, Enrolment.Door
@@ -63,8 +64,10 @@ def enrol(*, course, learner, door, by=None, firm=None):
         door=door,
         enrolled_by=by,
         enrolled_at=now,
+        agreed_fee=course.fee,
     )
     enrolment.save(force_insert=True)
+    carry_payments_over(course, [enrolment])
     record_change(enrolment, by=by, old="", new=enrolment.state)
     tell(enrolment, OPEN if enrolment.state == State.WAITING and is_for_all(course, now) else "")
     return enrolment

@@ -1,0 +1,30 @@
+"""The fee that each learner agreed to. The caller has locked the course."""
+
+from django.db.models import QuerySet
+
+from accounts.models import User
+from filing.services import record_change
+from trainings.models import Course, Enrolment
+
+
+def affected_by_fee(course: Course) -> QuerySet[Enrolment]:
+    return course.enrolments.exclude(state__in=Enrolment.OVER)
+
+
+def apply_new_fee(*, course: Course, former: int, to_everyone: bool, by: User | None) -> None:
+    """Call it when a course was saved with another fee. People who enrol from now on pay that in any case."""
+    course.enrolments.filter(agreed_fee=None).update(agreed_fee=former)
+    if to_everyone and affected_by_fee(course).update(agreed_fee=course.fee):
+        record_change(course, by=by, old="", new="fee recalculated")
+
+
+def carry_payments_over(course: Course, enrolments: list[Enrolment]) -> None:
+    """Whoever withdraws and enrols again does not pay twice. One payer's money never settles another's debt."""
+    if not course.fee:
+        return
+    latest = {(row.learner_id, row.firm_id): row for row in enrolments}
+    ended = course.enrolments.filter(state__in=Enrolment.OVER)
+    earlier = [row for row in ended if (row.learner_id, row.firm_id) in latest]
+    for row in earlier:
+        row.replaced_by = latest[row.learner_id, row.firm_id]
+    Enrolment.objects.bulk_update(earlier, ["replaced_by"])
