@@ -71,7 +71,7 @@ class MeetingPartForm(VersionedModelForm):
 class MeetingForm(MeetingPartForm):
     """What the editor of a meeting does not ask: when and where it is. Its day tells the year, and the next number."""
 
-    always_asks = True  # its rows of guests have no version of their own
+    always_asks = True
 
     class Meta:
         model = Meeting

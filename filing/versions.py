@@ -1,4 +1,4 @@
-"""Two people edit one row: the second saver sees both values, field by field, and decides. Nothing is merged or lost.
+"""Two people edit one row: changes to different fields are merged, and the second person settles the others.
 
 A versioned model has ``row_version``. Its edit form carries the version that was shown; the save raises it with one
 conditional ``UPDATE … WHERE row_version = …``, so no race slips between the check and the write on either engine.
@@ -22,6 +22,7 @@ from django.utils.translation import gettext_lazy
 
 from core.db.constraints import refuse_repeated
 from filing import idempotency
+from filing.form_merge import MergingForm, VersionInput, replace_data
 from persian.digits import localised
 from persian.jalali import format_day, format_moment
 from persian.numbers import number
@@ -38,6 +39,7 @@ class RowVersionField(forms.IntegerField):
     """The version that was shown. Rubbish counts as «not known»: the person then sees both values, never an error."""
 
     widget = forms.HiddenInput
+    bound_field_class = VersionInput
 
     def __init__(self, **kwargs):
         super().__init__(required=False, min_value=0, **kwargs)
@@ -52,10 +54,10 @@ class RowVersionField(forms.IntegerField):
         return False
 
 
-class VersionedFormMixin(forms.Form):
+class VersionedFormMixin(MergingForm):
     """For a ModelForm of a model with ``row_version``; put it before ``ModelForm``.
 
-    When the row has changed since it was shown, ``conflicts`` holds (label, theirs, yours) of every field that differs,
+    When the row has changed since it was shown, ``conflicts`` holds (label, theirs, yours) of every conflicting field,
     each such field has an error that shows both, and the form that is shown again carries the new version: saving once
     more is a decision made knowingly. ``save()`` claims the version; who saves the instance by hand after
     ``save(commit=False)`` calls ``claim_version()`` first, in one transaction with the write. Raises RowChanged.
@@ -93,7 +95,9 @@ class VersionedFormMixin(forms.Form):
         return self.instance.pk is not None and seen != self.current_version and bool(self.differing())
 
     def differing(self):
-        """The names of the fields that differ from the row; the box that deletes it is none of them."""
+        """The fields that both people changed. For a page without digests, all that differ from the row."""
+        if self.conflicting_fields is not None:
+            return self.conflicting_fields
         return [name for name in self.changed_data if name != DELETION_FIELD_NAME]
 
     def _show_both_values(self):
@@ -101,6 +105,8 @@ class VersionedFormMixin(forms.Form):
             bound = self[name]
             theirs = readable(bound.field, bound.initial)
             yours = readable(bound.field, self.cleaned_data.get(name, bound.data))
+            if self.conflicting_fields and self.cleaned_data.get(self.deletion_field):
+                yours = _("Delete")
             self.conflicts.append((bound.label, theirs, yours))
             self.add_error(
                 name, _("Saved value: %(theirs)s. Your value: %(yours)s.") % {"theirs": theirs, "yours": yours}
@@ -167,10 +173,22 @@ class VersionedModelForm(VersionedFormMixin, forms.ModelForm):
 class VersionedInlineFormSet(BaseInlineFormSet):
     """A row that somebody changed since it was shown is not deleted unseen. (Django checks no form that is deleted.)"""
 
+    def add_fields(self, form, index):
+        """A row that somebody else has deleted stays deleted."""
+        super().add_fields(form, index)
+        form.has_lost_edits = False
+        if form.is_bound and self.can_delete and index < self.initial_form_count() and form.instance.pk is None:
+            form.has_lost_edits = form[FIELD].was_edited() and not form[DELETION_FIELD_NAME].data
+            replace_data(form, {form.add_prefix(DELETION_FIELD_NAME): ["on"]})
+
     def clean(self):
         super().clean()
         refuse_repeated(self)
         for form in self.deleted_forms:
+            if form.has_lost_edits:
+                typed = [readable(one.field, one.data) for one in form.visible_fields() if one.name in form.base_fields]
+                text = _("Someone else has deleted a row that you changed. Add it again if you need it: %(values)s")
+                raise ValidationError(text % {"values": _(", ").join(typed)})
             if form.conflicts:
                 raise ValidationError(
                     _(

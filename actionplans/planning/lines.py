@@ -31,6 +31,7 @@ WEIGHT: dict[str, Any] = {"label": gettext_lazy("weight"), "widget": FigureInput
 class PlanLine(VersionedModelForm):
     use_required_attribute = False  # an empty line says nothing
     weight = PercentField(**WEIGHT)
+    deletion_field = "remove"
     remove = forms.BooleanField(label=gettext_lazy("Remove the plan"), required=False)
 
     class Meta:
@@ -49,6 +50,7 @@ class ActivityLine(VersionedModelForm):
     weight = PercentField(**WEIGHT)
     start = JalaliDateField(label=gettext_lazy("start"), required=False)
     finish = JalaliDateField(label=gettext_lazy("finish"), required=False)
+    deletion_field = "remove"
     remove = forms.BooleanField(label=gettext_lazy("remove"), required=False)
 
     class Meta:

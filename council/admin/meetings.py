@@ -16,14 +16,14 @@ from council.editor import lines, views
 from council.editor.drafts import stash_unsent
 from council.forms import AgendaItemForm, GuestForm, MeetingForm, item_label, newest_held
 from council.models import AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark
-from filing.versions import VersionedAdmin, readable
+from filing.versions import VersionedAdmin, VersionedInlineMixin
 from persian.digits import localised
 from persian.jalali import today
 
 WHEN_AND_WHERE = {"held_on", "starts_at", "ends_at", "place"}
 
 
-class GuestInline(TypedAdmin, admin.TabularInline):
+class GuestInline(VersionedInlineMixin, TypedAdmin, admin.TabularInline):
     """Everybody else is recorded in the editor."""
 
     model = Attendance
@@ -37,7 +37,7 @@ class GuestInline(TypedAdmin, admin.TabularInline):
         return super().get_queryset(request).filter(seat__isnull=True)
 
 
-class RemarkInline(TypedAdmin, admin.TabularInline):
+class RemarkInline(VersionedInlineMixin, TypedAdmin, admin.TabularInline):
     model = Remark
     extra = 0
     autocomplete_fields = ["institution", "seat"]
@@ -50,22 +50,14 @@ class MeetingList(DeclaredList):
 
 
 class RowsShownAdmin:
-    """A second saver sees both values of the rows below too; they have no version of their own."""
+    """Lists the conflicts of inline rows with those of the main form."""
 
     def render_change_form(self, request, context, *args, **kwargs):
-        form = context["adminform"].form
-        if getattr(form, "is_bound", False) and form.is_stale():
-            for inline in context["inline_admin_formsets"]:
-                form.conflicts += [pair for row in inline.formset.initial_forms for pair in both_values(row)]
+        for inline in context["inline_admin_formsets"]:
+            for row in inline.formset.initial_forms:
+                for label, *values in getattr(row, "conflicts", ()):
+                    context["adminform"].form.conflicts.append((f"{row.instance}: {label}", *values))
         return super().render_change_form(request, context, *args, **kwargs)
-
-
-def both_values(row):
-    """(label, theirs, yours) of what a row's form would change."""
-    for name in row.changed_data if row.is_bound else ():
-        bound = row[name]
-        yours = getattr(row, "cleaned_data", {}).get(name, bound.data)
-        yield f"{row.instance}: {bound.label}", readable(bound.field, bound.initial), readable(bound.field, yours)
 
 
 @admin.register(Meeting)
@@ -166,7 +158,7 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
 
 
 @admin.register(AgendaItem)
-class AgendaItemAdmin(ClosingAdmin, RowsShownAdmin, CouncilAdmin, VersionedAdmin, admin.ModelAdmin):
+class AgendaItemAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, admin.ModelAdmin):
     """One item with what the institutions said. Items are added in the meeting's editor."""
 
     form = AgendaItemForm

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from core.forms.layouts import Group, laid_out
 from council.models import Institution
 from filing.file_types import ACCEPTED
+from filing.form_merge import MergingForm
 from filing.models import StoredFile
 from filing.uploads import store_file
 from filing.versions import RowVersionField
@@ -143,9 +144,10 @@ class CaseForm(forms.Form):
         return facts | {"reasons": list(self.cleaned_data["reasons"]), "files": [self.file] if self.file else []}
 
 
-class CorrectionForm(CaseForm):
+class CorrectionForm(MergingForm, CaseForm):
     """The same with everything filled in. ``seen``: the version that the page showed."""
 
+    version_field = "seen"
     seen = RowVersionField()
 
     def __init__(self, *args, case, **kwargs):

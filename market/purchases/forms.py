@@ -11,6 +11,7 @@ from django.utils.translation import pgettext_lazy
 
 from core.forms.layouts import Drawn, Folded, Group, laid_out
 from council.models import Institution
+from filing.form_merge import MergingForm
 from filing.versions import RowVersionField
 from market.cases.forms import CaseForm
 from market.models import Need
@@ -93,9 +94,10 @@ class PurchaseForm(DeadlineForm, forms.ModelForm):
         return [self[name] for name in empty]
 
 
-class TenderCorrectionForm(PurchaseForm):
+class TenderCorrectionForm(MergingForm, PurchaseForm):
     """The tender as it is now. It validates on a blank instance, and ``correct_tender`` applies the difference."""
 
+    version_field = "seen"
     seen = RowVersionField()
     helper = laid_out(
         Group("setad_number", "title", "buyer_name", "city", "deadline", title=_("Purchase")),

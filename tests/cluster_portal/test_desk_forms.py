@@ -65,37 +65,73 @@ TEXTS = {
 
 
 @pytest.mark.parametrize("kind", ROWS)
-def test_the_second_of_two_people_is_told_what_the_first_changed(desk, kind):
+def test_changes_to_different_fields_are_merged(desk, kind):
     row = ROWS[kind]()
     address = reverse(f"admin:{row._meta.app_label}_{kind}_change", args=[row.pk])
     first, second = TEXTS[kind]
-    one, two = (form_with(desk.get(address), first) for _person in "ab")
+    opened = form_with(desk.get(address), first)
 
-    assert desk.post(address, one | {first: ["از نفر نخست"]}).status_code == 302
-    answer = desk.post(address, two | {second: ["از نفر دوم"]})
+    desk.post(address, opened | {first: ["Theirs"]})
+    desk.post(address, opened | {second: ["Mine"]})
 
     row.refresh_from_db()
-    assert (getattr(row, first), answer.status_code) == ("از نفر نخست", 200)
-    assert "از نفر نخست" in str(answer.context["adminform"].form.errors[first])
-    shown = form_with(answer, first)
-    assert shown[second] == ["از نفر دوم"]
-    assert desk.post(address, shown | {first: ["از نفر نخست"]}).status_code == 302
+    assert (getattr(row, first), getattr(row, second)) == ("Theirs", "Mine")
+
+
+def test_only_the_field_that_both_changed_is_a_conflict_and_saving_again_keeps_the_rest(desk):
+    row = ROWS["agreement"]()
+    address = reverse("admin:council_agreement_change", args=[row.pk])
+    opened, other = form_with(desk.get(address), "subject"), build.institution("two")
+    theirs = {"subject": ["Theirs"], "valid_from": ["1403/01/01"], "institution": [other.pk]}
+
+    desk.post(address, opened | theirs)
+    refused = desk.post(address, opened | {"subject": ["Mine"], "number": ["A"]})
+    desk.post(address, form_with(refused, "subject"))
+
+    assert [one[1:] for one in refused.context["adminform"].form.conflicts] == [("Theirs", "Mine")]
     row.refresh_from_db()
-    assert (getattr(row, first), getattr(row, second)) == ("از نفر نخست", "از نفر دوم")
+    assert (row.subject, row.number, str(row.valid_from), row.institution) == ("Mine", "A", "2024-03-20", other)
 
 
-def test_a_row_below_that_somebody_changed_is_not_wiped_either(desk):
+@pytest.fixture
+def network_page(desk, english):
     network = Network.objects.create(key="one", name="شبکه", kind="business", legal_form="consortium")
-    action = JointAction.objects.create(network=network, done_on=build.APPROVAL_DAY, title="میز خرید")
+    JointAction.objects.create(network=network, done_on=build.APPROVAL_DAY, title="Old")
     address = reverse("admin:members_network_change", args=[network.pk])
-    one, two = (form_with(desk.get(address), "name") for _person in "ab")
+    return address, form_with(desk.get(address), "name")
 
-    assert desk.post(address, one | {"actions-0-title": ["نمایشگاه"]}).status_code == 302
-    answer = desk.post(address, two | {"actions-0-result": ["سه قرارداد"]})
 
-    action.refresh_from_db()
-    assert (action.title, action.result, answer.status_code) == ("نمایشگاه", "", 200)
-    assert form_with(answer, "name")["actions-0-result"] == ["سه قرارداد"]
+def test_changes_to_an_inline_row_are_merged(desk, network_page):
+    address, opened = network_page
+
+    desk.post(address, opened | {"actions-0-title": ["Theirs"]})
+    desk.post(address, opened | {"actions-0-result": ["Mine"]})
+
+    assert list(JointAction.objects.values_list("title", "result")) == [("Theirs", "Mine")]
+
+
+def test_deleting_a_row_that_somebody_changed_asks_first(desk, network_page):
+    address, opened = network_page
+    desk.post(address, opened | {"actions-0-title": ["Theirs"]})
+
+    refused = desk.post(address, opened | {"actions-0-DELETE": ["on"]})
+
+    assert JointAction.objects.exists()
+    desk.post(address, form_with(refused, "name"))
+    assert not JointAction.objects.exists()
+
+
+def test_a_row_that_somebody_deleted_matters_only_if_it_was_edited(desk, network_page):
+    address, opened = network_page
+    JointAction.objects.all().delete()
+
+    assert desk.post(address, opened | {"name": ["Mine"]}).status_code == 302
+    refused = desk.post(address, opened | {"actions-0-result": ["Three contracts"]})
+
+    assert "has deleted a row that you changed" in refused.text
+    assert "Three contracts" in refused.text
+    assert desk.post(address, form_with(refused, "name")).status_code == 302
+    assert (Network.objects.get().name, JointAction.objects.count()) == ("Mine", 0)
 
 
 def test_a_form_sent_twice_adds_one_seat_and_leads_to_it(desk):

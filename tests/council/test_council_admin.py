@@ -22,6 +22,7 @@ from council.models import (
 from council.services import adopt_decision
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal, ready
+from tests.page_forms import form_with
 from tests.persian import hostile
 from tests.persian.hostile import ONE_OF_EACH
 
@@ -167,21 +168,19 @@ def test_a_search_with_arabic_letters_finds_the_persian_name(desk):
 def test_a_second_saver_sees_both_values_also_of_the_rows_below(desk):
     meeting = build.meeting(state="draft", place="سالن")
     guest = Attendance.objects.create(meeting=meeting, person="نام نخست")
-    first = meeting_data(meeting, [{"id": guest.pk, "meeting": meeting.pk, "person": "نام دوم"}], place="سالن")
-    second = meeting_data(meeting, [{"id": guest.pk, "meeting": meeting.pk, "person": "نام سوم"}], place="تالار")
+    opened = form_with(desk.get(change_url(meeting)), "place")
+    first = opened | {"attendances-0-person": "نام دوم"}
+    second = opened | {"attendances-0-person": "نام سوم", "place": "تالار"}
 
     assert desk.post(change_url(meeting), first).status_code == 302
     response = desk.post(change_url(meeting), second)
 
     assert response.status_code == 200
-    assert response.context["adminform"].form.conflicts == [
-        ("مکان", "سالن", "تالار"),
-        ("نام سوم: شخص", "نام دوم", "نام سوم"),
-    ]
+    assert response.context["adminform"].form.conflicts == [("نام سوم: شخص", "نام دوم", "نام سوم")]
     guest.refresh_from_db()
     assert guest.person == "نام دوم"
 
-    again = second | {"row_version": response.context["adminform"].form["row_version"].value()}
+    again = form_with(response, "place")
     assert desk.post(change_url(meeting), again).status_code == 302
     guest.refresh_from_db()
     assert guest.person == "نام سوم"

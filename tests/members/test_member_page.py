@@ -125,7 +125,7 @@ def test_an_open_form_does_not_bring_back_a_consent_that_was_withdrawn_meanwhile
     page = form.submit({"city": "یزد", "channel": "phone"})
 
     firm.refresh_from_db()
-    assert (page.status, firm.is_listed, firm.city) == (422, False, "اهواز")
+    assert (page.status, firm.is_listed, firm.city) == (200, False, "یزد")
 
 
 def test_only_staff_who_never_represented_the_firm_can_edit_it(office, staff, facilitator):

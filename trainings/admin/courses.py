@@ -17,7 +17,7 @@ from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin,
 from council.admin.meetings import RowsShownAdmin
 from council.forms import WholeNumberField, WholeNumberInput
 from filing.services import record_change
-from filing.versions import VersionedAdmin
+from filing.versions import VersionedAdmin, VersionedInlineMixin
 from persian.digits import localised
 from persian.forms import RialOrZeroField
 from persian.jalali import format_day
@@ -36,7 +36,7 @@ State = Course.State
 KEPT_BY_SERVICES = {"seats"}  # once it is announced
 
 
-class SessionInline(TypedAdmin, admin.TabularInline):
+class SessionInline(VersionedInlineMixin, TypedAdmin, admin.TabularInline):
     model = CourseSession
     formset = SessionFormSet
     extra = 0

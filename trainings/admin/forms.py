@@ -3,13 +3,12 @@
 from django import forms
 from django.core.exceptions import ValidationError
 from django.db.models import F, Q
-from django.forms.models import BaseInlineFormSet
 from django.utils.dates import WEEKDAYS
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from council.forms import WholeNumberField
-from filing.versions import FIELD, RowChanged, VersionedModelForm
+from filing.versions import FIELD, RowChanged, VersionedInlineFormSet, VersionedModelForm
 from members.matching import match_key
 from members.models import Firm
 from persian.digits import to_latin
@@ -24,7 +23,7 @@ WEEK = (5, 6, 0, 1, 2, 3, 4)  # as Python counts: the week here begins on Saturd
 
 
 class CourseForm(VersionedModelForm):
-    """A course with its sessions, which have no version of their own: whoever comes second is asked again."""
+    """A course with its sessions, whose changes raise its version too."""
 
     class Meta:
         model = Course
@@ -50,7 +49,7 @@ class CourseForm(VersionedModelForm):
         self.instance.starts_on = days
 
 
-class SessionFormSet(BaseInlineFormSet):
+class SessionFormSet(VersionedInlineFormSet):
     """The days of a course, checked together with its window."""
 
     def clean(self):
@@ -58,6 +57,8 @@ class SessionFormSet(BaseInlineFormSet):
         if any(self.errors):
             return
         days = [form.cleaned_data["day"] for form in self.kept_forms() if form.cleaned_data.get("day")]
+        shown = {form.instance.pk for form in self.initial_forms}
+        days += [session.day for session in self.get_queryset() if session.pk not in shown]  # added by somebody else
         course = self.instance
         if not days and course.pk and course.state != Course.State.DRAFT:
             raise ValidationError(
