@@ -1,5 +1,5 @@
 """The tables of frozen editions."""
 
-from editions.models.closing import ClosingReport
+from editions.models.closing import ClosingReport, ClosingVersion
 from editions.models.edition import EditionFile, EditionNote, TakenBackEdition, YearEdition
 from editions.models.job import EditionJob

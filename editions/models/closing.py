@@ -1,15 +1,19 @@
-"""The closing report's typed part. All of its figures come from the published annual reports."""
+"""The closing report: the text that staff edit, and its published versions."""
 
 from typing import Any
 
+from django.contrib.auth.models import AnonymousUser
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from accounts.models import User
 from core.db.constraints import always
 from editions.models.edition import YearEdition
-from persian.fields import NormalisedTextField
+from filing.append_only import AppendOnlyQuerySet
+from persian.digits import localised
+from persian.fields import NormalisedCharField, NormalisedTextField, user_link
 
 CRITERIA = ("relevance", "coherence", "effectiveness", "efficiency", "impact", "sustainability")
 LONGEST = 6000
@@ -44,6 +48,10 @@ class ClosingReport(models.Model):
     impact_en = english()
     sustainability = judgement(pgettext_lazy("evaluation", "sustainability"), _("What will last after it ends?"))
     sustainability_en = english()
+    signatory = NormalisedCharField(
+        _("signatory"), max_length=160, blank=True, db_default="", help_text=_("Optional. Name and position.")
+    )
+    signatory_en = NormalisedCharField(_("English version"), max_length=160, blank=True, db_default="")
     is_published = models.BooleanField(
         _("published"), default=False, help_text=_("Anyone can then download the report from the results page.")
     )
@@ -71,3 +79,33 @@ class ClosingReport(models.Model):
             problems["is_published"] = _("The closing report needs at least one published annual report.")
         if problems:
             raise ValidationError(problems)
+
+
+class ClosingVersionQuerySet(AppendOnlyQuerySet):
+    def visible_to(self, user: User | AnonymousUser) -> "ClosingVersionQuerySet":
+        return self.filter(models.Exists(ClosingReport.objects.visible_to(user)))
+
+
+class ClosingVersion(models.Model):
+    """What one publication fixed; ``editions.closing.document`` describes it. Append-only."""
+
+    number = models.PositiveSmallIntegerField(_("version"), unique=True, editable=False)
+    document = models.JSONField(_("document"), editable=False)
+    published_at = models.DateTimeField(_("published at"), editable=False)
+    published_by = user_link(_("by"), null=True, editable=False)
+    is_sample = models.BooleanField(_("sample"), default=False, editable=False)
+
+    objects = ClosingVersionQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = _("version of the closing report")
+        verbose_name_plural = _("versions of the closing report")
+        ordering = ["-number"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return _("Version %(number)s") % {"number": localised(self.number)}
+
+    @property
+    def key(self) -> str:
+        return str(self.number)
