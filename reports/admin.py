@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django import forms
 from django.contrib import admin
 from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as _
@@ -13,13 +14,36 @@ from filing.versions import VersionedAdmin
 from persian.digits import localised
 from persian.numbers import number
 from reports.models import PriceIndex
+from reports.price_checks import break_question, stored_levels
+from reports.prices import Prices
+
+
+class PriceIndexForm(forms.ModelForm):
+    """Asks about a value that is far from its neighbours. Saving the same value again confirms it."""
+
+    questioned = forms.CharField(required=False, widget=forms.HiddenInput)
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        data = self.cleaned_data
+        year, value = self.instance.year if self.instance.pk else data.get("year"), data.get("value")
+        if year is None or value is None or "value" not in self.changed_data:
+            return data
+        levels, entered = stored_levels() | {year.year: value}, f"{year.year}:{value:.2f}"
+        questions = [break_question(levels, *pair) for pair in Prices(levels).breaks() if year.year in pair]
+        if questions and data.get("questioned") != entered:
+            advice = _("Correct the value, or save again to confirm it. After a change of base, enter all years again.")
+            self.add_error("value", " ".join([*questions, str(advice)]))
+            self.data = dict(self.data.items()) | {"questioned": entered}
+        return data
 
 
 @admin.register(PriceIndex)
 class PriceIndexAdmin(FigureAdminMixin, VersionedAdmin):  # type: ignore[misc]  # the mixins are untyped
     list_display = ["shown_year", "shown_value", "source", "is_sample"]
     list_select_related = ["year"]
-    fields = ["year", "value", "source", "source_en"]
+    form = PriceIndexForm
+    fields = ["year", "value", "source", "source_en", "questioned"]
     fixed = ["year"]
     actions = None
 

@@ -9,10 +9,13 @@ class ReportsConfig(AppConfig):
     def ready(self):
         from actionplans import measures
         from council.panels import decision_filters, decision_panels, institution_panels, proposal_panels
+        from filing import data_checks
         from notices.following import subjects
         from reports import following, panels
         from reports.measures import MEASURES
+        from reports.price_checks import PRICE_BREAKS
 
+        data_checks.register(PRICE_BREAKS)
         decision_panels.register(10, panels.decision_plans)
         decision_panels.register(20, panels.decision_money)
         proposal_panels.register(10, panels.proposal_plans)

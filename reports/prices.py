@@ -4,16 +4,20 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
+from itertools import pairwise
 
 from council.models import ProgramYear
 from reports.models import PriceIndex
 
+USUAL_RATIOS = Fraction(95, 100), Fraction(2)  # of an index to that of the year before
+
 
 @dataclass(frozen=True)
 class Prices:
-    """``levels``: the price index by Jalali year. Amounts are converted to the prices of the latest of these years."""
+    """``levels``: the price index by Jalali year. Amounts are converted to the prices of the base year."""
 
     levels: dict[int, Decimal]
+    base_year: int | None = None  # by default the latest
 
     @classmethod
     def of(cls, years: Iterable[ProgramYear]) -> "Prices":
@@ -22,7 +26,7 @@ class Prices:
     @property
     def base(self) -> int | None:
         """None until two years have an index: one alone compares nothing."""
-        return max(self.levels) if len(self.levels) > 1 else None
+        return (self.base_year or max(self.levels)) if len(self.levels) > 1 else None
 
     def constant(self, amount: int | None, year: int) -> int | None:
         if amount is None or self.base is None or year not in self.levels:
@@ -32,6 +36,15 @@ class Prices:
     def rise(self, first: int, last: int) -> Fraction | None:
         """By how many percent prices rose between two years."""
         return change(self.levels.get(first), self.levels.get(last))
+
+    def breaks(self) -> list[tuple[int, int]]:
+        """Neighbouring years whose indices are so far apart that they may be on different bases."""
+        lowest, highest = USUAL_RATIOS
+        return [
+            (first, last)
+            for (first, old), (last, new) in pairwise(sorted(self.levels.items()))
+            if not lowest ** (last - first) <= Fraction(new) / Fraction(old) <= highest ** (last - first)
+        ]
 
     def in_real_terms(self, percent: Decimal | Fraction | None, first: int, last: int) -> Fraction | None:
         """A change at current prices, less the rise in prices over the same years."""
