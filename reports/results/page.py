@@ -1,6 +1,5 @@
 """The view of the results page."""
 
-from collections import defaultdict
 from collections.abc import Callable
 from typing import Any
 
@@ -16,9 +15,9 @@ from persian.numbers import number
 from reports.pages.price_note import price_note
 from reports.pages.words import Words
 from reports.results import record_cards, survey_cards
-from reports.results.figures import AMOUNTS, Results, read_results
+from reports.results.figures import Results, read_results
 from reports.results.verdict_card import verdict_card
-from reports.results.wording import Card, sentences, share
+from reports.results.wording import share
 
 MOST_DOTS, DOTS_IN_A_ROW, DOT_SPACING = 95, 19, 16
 _closing_report: list[Callable[[], bool]] = []
@@ -53,7 +52,7 @@ def results_page(request: HttpRequest) -> HttpResponse:
 
 
 def _survey_context(results: Results) -> dict[str, Any]:
-    cards = [survey_cards.jobs_card(results), *(survey_cards.money_card(results, name) for name in AMOUNTS)]
+    cards = survey_cards.all_cards(results)
     words = Words()
     indices = [row.index for row in results.years if row.index and row.year in results.prices.levels]
     context = {
@@ -66,24 +65,7 @@ def _survey_context(results: Results) -> dict[str, Any]:
             for index in indices
         ],
     }
-    return context | ({"lead": lead} if (lead := _summary(cards, words)) else {})
-
-
-def _summary(cards: list[Card], words: Words) -> str:
-    """A sentence for each period that the cards speak of."""
-    on_jobs = {1: _("member firms added jobs"), 0: _("employment held steady"), -1: _("member firms lost jobs")}
-    on_money = {
-        1: _("%(what)s grew faster than prices"),
-        0: _("%(what)s kept pace with prices"),
-        -1: _("%(what)s fell in real terms"),
-    }
-    clauses = defaultdict(list)
-    for card in cards:
-        for trend in filter(None, (card.trend, card.longer)):
-            name, sign = survey_cards.NAMES.get(card.key), trend.sign
-            clauses[trend.period].append(on_money[sign] % {"what": name} if name else on_jobs[sign])
-    text = _("%(period)s, %(findings)s.")
-    return sentences(*(text % {"period": period, "findings": words.listed(found)} for period, found in clauses.items()))
+    return context | ({"lead": lead} if (lead := survey_cards.summary(cards, words)) else {})
 
 
 def _response(results: Results) -> dict[str, Any]:

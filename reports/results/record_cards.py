@@ -6,7 +6,7 @@ from typing import Any
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
-from core.charts.trends import ROOMY, Period, column_chart
+from core.charts.trends import ROOMY, Period, Series
 from market.cases.public import name_of, newest
 from market.cases.sums import WINNERS
 from market.models import ProcurementCase
@@ -16,7 +16,7 @@ from persian.jalali import year_name
 from persian.numbers import number, percent, with_percent_sign
 from reports.prices import change
 from reports.results.figures import Results, YearResults
-from reports.results.wording import Card, moved, share
+from reports.results.wording import Card, Chart, moved, share
 
 MOST_TOWNS = 12
 
@@ -33,7 +33,7 @@ def reach_card(results: Results) -> Card | None:
         heading = _("The cluster reached %(share)s of its members in %(year)s") % facts
     periods = [_period(one, _("of %(count)s") % {"count": number(one.members)} if one in rows else "") for one in shown]
     wholes = [one.members if one in rows else None for one in shown]
-    chart = column_chart(_("Firms"), periods, [one.reached for one in shown], wholes=wholes)
+    chart = Chart(_("Firms"), periods, Series([one.reached for one in shown]), has_columns=True, wholes=wholes)
     note = _("A firm counts once a year if it had a visit, or joined a gathering, course, joint action or bid.")
     return Card("reach", _("Firms reached"), heading, note, chart, is_sample=row.is_sample)
 
@@ -51,7 +51,9 @@ def training_card(results: Results) -> Card | None:
         heading = _("%(count)s people were trained in %(year)s") % facts
     else:
         heading = _("The number of people trained %(moved)s in %(year)s") % (facts | {"moved": moved(growth)})
-    chart = column_chart(_("People trained"), [_period(one) for one in shown], [one.trained for one in shown])
+    chart = Chart(
+        _("People trained"), [_period(one) for one in shown], Series([one.trained for one in shown]), has_columns=True
+    )
     note = _("Each person counts once a year, however many courses they took.")
     return Card("trained", _("People trained"), heading, note, chart, is_sample=row.is_sample)
 

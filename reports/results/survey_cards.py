@@ -4,6 +4,7 @@ A heading states the change in the same firms where that is public. Otherwise it
 many firms, and money only in real terms; failing that it states the latest level.
 """
 
+from collections import defaultdict
 from decimal import Decimal
 from fractions import Fraction
 
@@ -12,18 +13,40 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from core.charts.bars import Number
-from core.charts.trends import Period, Series, line_chart
+from core.charts.trends import Period, Series
 from persian.jalali import year_name
 from persian.numbers import number, rial_in_words
 from reports.pages.money import unit_for
+from reports.pages.words import Words
 from reports.prices import change
-from reports.results.figures import Results, Survey
-from reports.results.wording import Card, Trend, direction, firms, moved, sentences, share
+from reports.results.figures import AMOUNTS, Results, Survey
+from reports.results.wording import Card, Chart, Trend, direction, firms, moved, sentences, share
 
 Surveyed = list[tuple[int, Survey]]
 SIMILAR = Fraction(4, 5)  # totals are compared if the smaller group of respondents is at least this share of the larger
 NAMES = {"local_sales": gettext_lazy("local sales"), "exports": gettext_lazy("exports")}
 TOPICS = {"local_sales": gettext_lazy("Sales in the province"), "exports": gettext_lazy("Exports")}
+
+
+def all_cards(results: Results) -> list[Card]:
+    return [jobs_card(results), *(money_card(results, name) for name in AMOUNTS)] if results.surveyed else []
+
+
+def summary(cards: list[Card], words: Words) -> str:
+    """A sentence for each period that the cards speak of."""
+    on_jobs = {1: _("member firms added jobs"), 0: _("employment held steady"), -1: _("member firms lost jobs")}
+    on_money = {
+        1: _("%(what)s grew faster than prices"),
+        0: _("%(what)s kept pace with prices"),
+        -1: _("%(what)s fell in real terms"),
+    }
+    clauses = defaultdict(list)
+    for card in cards:
+        for trend in filter(None, (card.trend, card.longer)):
+            name, sign = NAMES.get(card.key), trend.sign
+            clauses[trend.period].append(on_money[sign] % {"what": name} if name else on_jobs[sign])
+    text = _("%(period)s, %(findings)s.")
+    return sentences(*(text % {"period": period, "findings": words.listed(found)} for period, found in clauses.items()))
 
 
 def jobs_card(results: Results) -> Card:
@@ -48,7 +71,7 @@ def jobs_card(results: Results) -> Card:
     women = _("Women hold %(share)s of the jobs.") % {"share": share(total.women, total.staff)} if total.staff else ""
     years, periods = _axis(rows)
     staff = Series([years[at].total.staff if at in years else None for at in _span(rows)])
-    chart = line_chart(_("People employed"), periods, staff) if len(rows) > 1 else ""
+    chart = Chart(_("People employed"), periods, staff) if len(rows) > 1 else None
     note = sentences(overall, women)
     return Card("jobs", _("Employment"), heading, note, chart, trend, bool(total.samples), _longer(trend, of_totals))
 
@@ -73,7 +96,7 @@ def money_card(results: Results, name: str) -> Card:
         return Card(name, topic, heading, _("A total needs amounts from at least five firms."), is_sample=is_sample)
     totals = _totals(results, rows, name)
     heading, note, trend = _same_firms(results, rows, name) or totals or _level(rows, name)
-    chart = _money_chart(results, name) if len(rows) > 1 else ""
+    chart = _money_chart(results, name) if len(rows) > 1 else None
     return Card(name, topic, capfirst(heading), note, chart, trend, is_sample, _longer(trend, totals and totals[2]))
 
 
@@ -139,7 +162,7 @@ def _comparable(rows: Surveyed) -> tuple[tuple[int, Survey], tuple[int, Survey]]
     return None
 
 
-def _money_chart(results: Results, name: str) -> str:
+def _money_chart(results: Results, name: str) -> Chart:
     (years, periods), span = _axis(results.surveyed), _span(results.surveyed)
     current = [years[year].amount(name) if year in years else None for year in span]
     constant = [results.prices.constant(amount, year) for year, amount in zip(span, current, strict=True)]
@@ -153,9 +176,9 @@ def _money_chart(results: Results, name: str) -> str:
 
     if not any(constant):
         title = _("%(unit)s, current prices") % {"unit": unit_name}
-        return line_chart(capfirst(title), periods, series(current, ""), label=label)
+        return Chart(capfirst(title), periods, series(current, ""), label=label)
     lines = series(constant, _("Constant prices")), series(current, _("Current prices"))
-    return line_chart(capfirst(unit_name), periods, *lines, label=label)
+    return Chart(capfirst(unit_name), periods, *lines, label=label)
 
 
 def _span(rows: Surveyed) -> range:

@@ -2,11 +2,13 @@
 
 from dataclasses import dataclass
 from fractions import Fraction
+from functools import cached_property
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from core.charts.bars import Number
+from core.charts.trends import Label, Period, Series, Values, column_chart, line_chart, whole_number
 from persian.jalali import year_name
 from persian.numbers import number, rounded_percent, with_percent_sign
 
@@ -27,6 +29,24 @@ class Trend:
 
 
 @dataclass(frozen=True)
+class Chart:
+    """A card's chart as data, which the page and the printed reports each render."""
+
+    title: str
+    periods: list[Period]
+    main: Series
+    context: Series | None = None
+    label: Label = whole_number
+    has_columns: bool = False
+    wholes: Values = ()
+
+    def svg(self) -> str:
+        if self.has_columns:
+            return column_chart(self.title, self.periods, self.main.values, wholes=self.wholes)
+        return line_chart(self.title, self.periods, self.main, self.context, label=self.label)
+
+
+@dataclass(frozen=True)
 class Card:
     """A chart under its finding.
 
@@ -37,10 +57,14 @@ class Card:
     topic: str
     heading: str
     note: str = ""
-    chart: str = ""
+    plot: Chart | None = None
     trend: Trend | None = None
     is_sample: bool = False
     longer: Trend | None = None
+
+    @cached_property
+    def chart(self) -> str:
+        return self.plot.svg() if self.plot else ""
 
 
 def whole_percent(value: Number) -> str:
