@@ -68,6 +68,10 @@ class Sums:
     local_sales: int = 0
     samples: int = 0
 
+    def money(self):
+        """The amounts of a published total. One stays at zero until five firms have reported it: that is None here."""
+        return {"exports": self.exports or None, "local_sales": self.local_sales or None}
+
     def add(self, amounts):
         for name, amount in zip(MEASURES, amounts, strict=True):
             setattr(self, name, getattr(self, name) + amount)

@@ -4,9 +4,11 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
 from typing import TypeVar
 
+from members.suppression import LEAST_TOTAL
+
 Change = TypeVar("Change")
 
-LEAST_CHANGED = 5
+LEAST_CHANGED = LEAST_TOTAL
 
 
 def releasable(

@@ -2,22 +2,19 @@
 
 The totals move when a batch of changes enters in which five firms move every figure that moves. A row of the tables
 follows when five of its own firms have changed since it was last published, and only if no combination of everything
-ever published for that year would then be about one firm. Until then it keeps its earlier figures.
+ever published would then be about one firm (``members.disclosure``). Until then it keeps its earlier figures.
 
-Amounts of money move separately. Most firms export nothing and others know it, so a zero hides nobody: it does not
-count as a change, and a firm's amount waits while its other answers enter.
+Money is published in total only, and moves separately. Most firms export nothing and others know it, so a zero hides
+nobody: it does not count as a change, and a firm's amount waits while its other answers enter.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import pairwise
-from typing import Any
 
 from members.aggregates import GROWING, MEASURES, Sums, Tables, moved, places_of, tables
 from members.batching import LEAST_CHANGED, releasable
 from members.models import ReturnRound
-from members.suppression import LEAST_FIRMS, narrowest, reduced
 
 PEOPLE = [MEASURES.index(name) for name in ("firms", *GROWING)]  # positions in ``amounts``
 MONEY = [MEASURES.index(name) for name in ("exports", "local_sales")]
@@ -46,8 +43,9 @@ class Snapshot:
 
     ``rows`` holds the table rows that are shown and ``moves`` the numbers of the snapshots in which each was published.
     Both are None in an opening snapshot (an upgrade, loaded data), whose tables follow from ``sums`` alone.
-    ``money_moves``: the same for each amount of money, by its name.
+    ``money_moves``: the same for the amounts of money, by name, that annual reports before schema 5 gave for rows.
     ``growth_basis``: the numbers of this year's and the previous year's snapshot that ``growth`` was worked out from.
+    ``growth_moves``: every basis that was published; None until ``growth`` has had its disclosure check.
     """
 
     number: int = 0
@@ -58,6 +56,7 @@ class Snapshot:
     money_moves: dict[str, Moves] = field(default_factory=dict)
     growth: list[int] = field(default_factory=list)
     growth_basis: list[int] = field(default_factory=lambda: [0, 0])
+    growth_moves: list[list[int]] | None = None
 
     def total(self) -> Sums | None:
         total: Sums | None = tables(self.sums, ()).total
@@ -70,6 +69,9 @@ class Snapshot:
             found.sections = {key: shown.get(f"section/{key}") for key in found.sections}
             found.sizes = {key: shown.get(f"size/{key}") for key in found.sizes}
         return found
+
+
+IsSafe = Callable[[Snapshot], bool]
 
 
 def snapshot_of(return_round: ReturnRound) -> Snapshot:
@@ -120,9 +122,12 @@ def with_explicit_rows(snapshot: Snapshot, section_ids: tuple[int, ...]) -> Snap
     return replace(snapshot, rows=rows, moves=moves, money_moves={MEASURES[place]: moves for place in MONEY})
 
 
-def with_rows_moved(snapshot: Snapshot, versions: list[Version], section_ids: tuple[int, ...]) -> Snapshot:
+def with_rows_moved(
+    snapshot: Snapshot, versions: list[Version], section_ids: tuple[int, ...], is_safe: IsSafe
+) -> Snapshot:
     """Bring up to date every row of the tables that can follow the totals safely."""
-    rows, moves, now = dict(snapshot.rows or {}), dict(snapshot.moves or {}), snapshot.number
+    rows = {name: amounts[: len(PEOPLE)] for name, amounts in (snapshot.rows or {}).items()}
+    moves, now = dict(snapshot.moves or {}), snapshot.number
     places = {cell: row_names(cell, section_ids) for cell in {version.cell for version in versions}}
     wanted = _rows_that_may_be_shown(snapshot.sums, section_ids)
 
@@ -137,38 +142,22 @@ def with_rows_moved(snapshot: Snapshot, versions: list[Version], section_ids: tu
         name for name in wanted if wanted[name] != rows.get(name) and (name not in moves or has_enough_changes(name))
     ]
     due.sort(key=lambda name: -wanted[name][0])
-    all_are_safe = not due or not _reveals_a_firm(versions, places, plus(due), now)
+    all_are_safe = not due or is_safe(replace(snapshot, moves=plus(due)))
     for name in due:
-        if all_are_safe or not _reveals_a_firm(versions, places, plus([name]), now):
-            rows[name], moves = list(_taking(wanted[name], MONEY, rows.get(name, NOTHING))), plus([name])
+        if all_are_safe or is_safe(replace(snapshot, moves=plus([name]))):
+            rows[name], moves = wanted[name], plus([name])
     filled = {name for cell in snapshot.sums for name in places[cell]}
     rows = {name: amounts for name, amounts in rows.items() if amounts[0] or name not in filled}  # no outdated zeros
-    snapshot = replace(snapshot, rows=rows, moves=moves)
-    for place in MONEY:
-        moving = {name: wanted[name] for name in due if name in rows and moves[name][-1] == now}
-        snapshot = _with_money_moved(snapshot, moving, place, [one for one in versions if one.amounts[place]], places)
-    return snapshot
-
-
-def _with_money_moved(
-    snapshot: Snapshot, wanted: dict[str, list[int]], place: int, reported: list[Version], places: dict[str, set[str]]
-) -> Snapshot:
-    """Bring one amount of money up to date in the ``wanted`` rows. ``reported``: the answers that have one."""
-    rows, moves, now = dict(snapshot.rows or {}), snapshot.money_moves.get(MEASURES[place], {}), snapshot.number
-    for name, amounts in wanted.items():
-        inside = [version for version in reported if name in places[version.cell]]
-        if name in moves and not _five_changed(*(_answers(inside, at, [place]) for at in (moves[name][-1], now))):
-            continue
-        after = moves | {name: [*moves.get(name, []), now]}
-        if amounts[place] == rows[name][place] or not _reveals_a_firm(reported, places, after, now, [place]):
-            rows[name], moves = list(_taking(rows[name], [place], amounts)), after
-    return replace(snapshot, rows=rows, money_moves=snapshot.money_moves | {MEASURES[place]: moves})
+    return replace(snapshot, rows=rows, moves=moves)
 
 
 def with_growth_moved(
-    snapshot: Snapshot, versions: list[Version], before: Snapshot, earlier: list[Version]
+    snapshot: Snapshot, versions: list[Version], before: Snapshot, earlier: list[Version], is_safe: IsSafe
 ) -> Snapshot:
-    """Bring the growth of the firms that answered in both years up to date, if five of them have changed."""
+    """Bring the growth of the firms that answered in both years up to date, if five of them have changed.
+
+    If the new figure is not safe, the old one is withdrawn too: it would pass for the whole year's.
+    """
 
     def differences(own_number: int, earlier_number: int) -> dict[int, tuple[int, ...]]:
         later, former = _answers(versions, own_number), _answers(earlier, earlier_number)
@@ -179,11 +168,13 @@ def with_growth_moved(
     old, new = differences(*snapshot.growth_basis), differences(*basis)
     if old == new or not _five_changed(old, new):
         return snapshot
-    return replace(snapshot, growth=[sum(column) for column in zip(*new.values(), strict=True)], growth_basis=basis)
+    growth = [sum(column) for column in zip(*new.values(), strict=True)]
+    updated = replace(snapshot, growth=growth, growth_basis=basis, growth_moves=[*(snapshot.growth_moves or ()), basis])
+    return updated if is_safe(updated) else replace(snapshot, growth=[])
 
 
-def _answers(versions: list[Version], number: int, figures: Sequence[int] = PEOPLE) -> dict[int, tuple[int, ...]]:
-    return {one.firm: tuple(one.amounts[place] for place in figures) for one in versions if one.counts_in(number)}
+def _answers(versions: list[Version], number: int) -> dict[int, tuple[int, ...]]:
+    return {one.firm: tuple(one.amounts[place] for place in PEOPLE) for one in versions if one.counts_in(number)}
 
 
 def _five_changed(old: dict[int, tuple[int, ...]], new: dict[int, tuple[int, ...]]) -> bool:
@@ -204,55 +195,6 @@ def _rows_that_may_be_shown(sums: dict[str, list[int]], section_ids: tuple[int, 
     """The rows that are not suppressed when these sums are looked at alone."""
     found = tables(sums, section_ids)
     cells = [("section", *item) for item in found.sections.items()] + [("size", *item) for item in found.sizes.items()]
-    return {f"{table}/{key}": [getattr(row, name) for name in MEASURES] for table, key, row in cells if row is not None}
-
-
-def _reveals_a_firm(
-    versions: list[Version], places: dict[str, set[str]], moves: Moves, now: int, figures: Sequence[int] = PEOPLE[1:]
-) -> bool:
-    """Whether the totals and rows of all snapshots, added or subtracted in any way, isolate a firm's figure.
-
-    Each step from one publication of a row to the next is an equation whose unknowns are the firms' answers.
-    """
-    steps = [
-        (name, old, new)
-        for name, numbers in (moves | {TOTAL: list(range(1, now + 1))}).items()
-        for old, new in pairwise([0, *numbers])
-    ]
-    columns: dict[tuple[str, int, int | None], list[int]] = {}
-    for version in versions:
-        if (key := (version.cell, version.first, version.until)) not in columns:
-            inside = places[version.cell]
-            columns[key] = [
-                (name in inside) * (version.counts_in(new) - version.counts_in(old)) for name, old, new in steps
-            ]
-    systems = {_unknowns(versions, columns, place) for place in figures}
-    return any(isolates_a_firm(list(system)) for system in systems)
-
-
-def _unknowns(versions: list[Version], columns: dict[Any, list[int]], place: int) -> frozenset[Any]:
-    """The distinct columns for one figure, each with its firms. A correction that leaves it alone adds no unknown."""
-    by_answer = defaultdict(list)
-    for version in versions:
-        by_answer[version.firm, version.amounts[place]].append(columns[version.cell, version.first, version.until])
-    firms = defaultdict(set)
-    for (firm, _answer), parts in by_answer.items():
-        firms[tuple(map(sum, zip(*parts, strict=True)))].add(firm)
-    return frozenset((column, frozenset(found)) for column, found in firms.items())
-
-
-def isolates_a_firm(unknowns: list[tuple[tuple[int, ...], frozenset[int]]]) -> bool:
-    """``unknowns``: for each, its coefficients in the published figures and the firms that it is about."""
-    basis = reduced(zip(*(column for column, _firms in unknowns), strict=True))
-    for positions in narrowest(basis):
-        if len({firm for position in positions for firm in unknowns[position][1]}) < LEAST_FIRMS:
-            return True
-    alone = defaultdict(set)  # a firm that corrected its answers has several unknowns
-    for position, (_column, firms) in enumerate(unknowns):
-        if len(firms) == 1:
-            alone[firms].add(position)
-    for own in (positions for positions in alone.values() if len(positions) > 2):
-        others = [[value for at, value in enumerate(row) if at not in own] for pivot, row in basis if pivot in own]
-        if len(reduced(others)) < len(others):
-            return True
-    return False
+    return {
+        f"{table}/{key}": [getattr(row, MEASURES[at]) for at in PEOPLE] for table, key, row in cells if row is not None
+    }

@@ -12,7 +12,7 @@ from functools import lru_cache
 from itertools import combinations
 
 LEAST_FIRMS = 3  # a cell under three firms is hidden
-LEAST_TOTAL = 5  # a total under five firms is not shown, nor anything below it
+LEAST_TOTAL = 5  # every public total, and every change in one, needs this many firms, people or cases
 
 
 @lru_cache(maxsize=256)
@@ -96,7 +96,7 @@ def remainder(basis, row):
 def minus(row, other, times):
     if not times:
         return row
-    return [value - times * less for value, less in zip(row, other, strict=True)]
+    return [value - times * less if less else value for value, less in zip(row, other, strict=True)]
 
 
 def follows(basis, row):

@@ -119,7 +119,7 @@ def firm_lines(year, found):
     if found is None or found.total is None:
         return
     words, total = Words(), found.total
-    yield [_("Total"), "", *people(total), total.exports, total.local_sales]
+    yield [_("Total"), "", *people(total), *(value or pgettext("figure", "hidden") for value in total.money().values())]
     for key, sums in found.sizes.items():
         yield [_("By size"), export_label(Firm.Size(key).label), *people(sums), "", ""]
     rows = round_of(year).sections

@@ -11,9 +11,10 @@ from dataclasses import dataclass, field
 
 from django.db.models import Count, Q
 
+from members.suppression import LEAST_TOTAL
 from trainings.models import CourseFeedback
 
-LEAST = 5
+LEAST = LEAST_TOTAL
 Kind = CourseFeedback.Kind
 GRADES = (1, 2, 3, 4, 5)
 CHOICES: dict[str, dict[str, tuple]] = {

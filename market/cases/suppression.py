@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 from members.suppression import LEAST_FIRMS, LEAST_TOTAL
 
-LEAST_ADDED = 5  # a publication that would add fewer cases is not made
+LEAST_ADDED = LEAST_TOTAL  # a publication that would add fewer cases is not made
 
 
 @dataclass(frozen=True)

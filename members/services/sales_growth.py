@@ -1,14 +1,14 @@
 """Publishing the change in the same firms' sales, once for each pair of closed surveys."""
 
-from dataclasses import replace
 from decimal import Decimal
 
 from django.db import transaction
 
 from members.aggregates import MEASURES
+from members.disclosure import Published
 from members.models import FirmReturn, ReturnRound
-from members.sales_growth import Amounts, safe_change
-from members.snapshots import MONEY, Version, section_order, snapshot_of, with_explicit_rows
+from members.sales_growth import safe_change
+from members.snapshots import MONEY, Version
 
 
 def publish_sales_growth() -> None:
@@ -24,25 +24,20 @@ def _decide() -> None:
     surveys = {survey.year.year: survey for survey in rows.order_by("year__year")}
     due = [year for year, survey in surveys.items() if survey.sales_growth is None and year - 1 in surveys]
     growth = {year: dict(survey.sales_growth or {}) for year, survey in surveys.items()}
+    published = {year: Published.of(survey) for year, survey in surveys.items()}
     for place in MONEY:
         name = MEASURES[place]
-        amounts = {year: _amounts(survey, place) for year, survey in surveys.items()}
+        final = {year: _final(survey, published[year].versions, place) for year, survey in surveys.items()}
         for year in due:
             known = {at: Decimal(found[name]) for at, found in growth.items() if name in found and at - 1 in surveys}
-            if (change := safe_change(year, amounts, known)) is not None:
+            if (change := safe_change(year, place, published, final, known)) is not None:
                 growth[year][name] = str(change)
     for year in due:
         surveys[year].sales_growth = growth[year]
         surveys[year].save(update_fields=["sales_growth"])
 
 
-def _amounts(survey: ReturnRound, place: int) -> Amounts:
-    name, section_ids = MEASURES[place], section_order(survey)
-    snapshot = with_explicit_rows(snapshot_of(survey), section_ids)
-    rows = survey.published_returns.values_list("firm_id", "cell", "amounts", "first", "until")
-    versions = [replace(Version(*row), amounts=(row[2][place],)) for row in rows]
-    filed = dict(FirmReturn.objects.counted().filter(year=survey.year_id).values_list("firm_id", name))
-    final = {
-        one.firm: one.amounts[0] for one in versions if one.until is None and filed.get(one.firm) == one.amounts[0]
-    }
-    return Amounts(versions, snapshot.number, snapshot.money_moves.get(name, {}), section_ids, final)
+def _final(survey: ReturnRound, versions: list[Version], place: int) -> dict[int, int]:
+    filed = dict(FirmReturn.objects.counted().filter(year=survey.year_id).values_list("firm_id", MEASURES[place]))
+    counted = {one.firm: one.amounts[place] for one in versions if one.until is None}
+    return {firm: amount for firm, amount in counted.items() if filed.get(firm) == amount}

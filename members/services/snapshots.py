@@ -9,6 +9,7 @@ from django.db import transaction
 
 from filing.services import claim_key, record_change
 from members.aggregates import measured
+from members.disclosure import Published, reveals_people
 from members.models import FirmReturn, PublishedReturn, ReturnRound
 from members.services.sales_growth import publish_sales_growth
 from members.services.verdict import count_verdict
@@ -35,19 +36,25 @@ def publish_snapshot(return_round: ReturnRound) -> bool:
 
     The tables wait for the survey's last day: rows that were published early could only follow in steps of five.
     """
-    survey = ReturnRound.objects.select_for_update(of=("self",)).select_related("year").get(pk=return_round.pk)
+    rounds, year = _checked_rounds(), return_round.year.year
+    survey = rounds[year]
     last = with_explicit_rows(snapshot_of(survey), section_order(survey))
     number = last.number + 1
     batch = next_batch(_current_versions(survey), _filed_versions(survey, number))
     if not batch and not last.number:
         return False
     _store(survey, batch)
-    versions = _versions(survey)
-    snapshot = replace(last, number=number, sums=sums_of(versions, number))
+    surveys = {at: Published.of(row) for at, row in rounds.items()}
+    own = surveys[year]
+
+    def is_safe(candidate: Snapshot) -> bool:
+        return not reveals_people(surveys | {year: replace(own, snapshot=candidate)}, year)
+
+    snapshot = replace(last, number=number, sums=sums_of(own.versions, number))
     if _tables_are_due(survey) or last.moves:
-        snapshot = with_rows_moved(snapshot, versions, section_order(survey))
-    if previous := _previous(survey):
-        snapshot = with_growth_moved(snapshot, versions, snapshot_of(previous), _versions(previous))
+        snapshot = with_rows_moved(snapshot, own.versions, own.section_ids, is_safe)
+    if previous := surveys.get(year - 1):
+        snapshot = with_growth_moved(snapshot, own.versions, previous.snapshot, previous.versions, is_safe)
     if not batch and (snapshot.rows, snapshot.growth) == (last.rows, last.growth):
         return False
     survey.published = asdict(replace(snapshot, day=today().isoformat()) if batch else snapshot)
@@ -68,6 +75,8 @@ def publish_due_snapshots() -> None:
             if claim_key(key=f"survey/{digest}", action="survey snapshot")[1]:
                 publish_snapshot(survey)
 
+    if any(map(_is_unchecked, surveys)):
+        _checked_rounds()
     due = [survey for survey in surveys if survey.sums and snapshot_of(survey).day != today().isoformat()]
     do_each("survey snapshots", due, publish)
     running = [survey for survey in surveys if survey.is_open]
@@ -95,6 +104,26 @@ def publish_opening_snapshot(return_round: ReturnRound, *, day: dt.date) -> None
         _store(return_round, _filed_versions(return_round, 1))
         return_round.published = asdict(opening)
     return_round.save(update_fields=["published", "sales_growth"])
+    return_round.published = _checked_rounds()[return_round.year.year].published
+
+
+@transaction.atomic
+def _checked_rounds() -> dict[int, ReturnRound]:
+    """Lock all surveys, by year. Growth from loaded data or an earlier release is withdrawn if it isolates a firm."""
+    rows = ReturnRound.objects.select_for_update(of=("self",)).select_related("year").order_by("year__year")
+    rounds = {row.year.year: row for row in rows}
+    for year, survey in rounds.items():
+        if _is_unchecked(survey):
+            survey.published["growth_moves"] = [snapshot_of(survey).growth_basis]
+            if reveals_people({at: Published.of(row) for at, row in rounds.items()}, year):
+                survey.published |= {"growth": [], "growth_moves": []}
+            survey.save(update_fields=["published"])
+    return rounds
+
+
+def _is_unchecked(survey: ReturnRound) -> bool:
+    snapshot = snapshot_of(survey)
+    return bool(snapshot.growth) and snapshot.growth_moves is None
 
 
 def count_unpublished(return_round: ReturnRound) -> int:
@@ -112,13 +141,8 @@ def _previous(survey: ReturnRound) -> ReturnRound | None:
     return found
 
 
-def _versions(survey: ReturnRound) -> list[Version]:
-    rows = survey.published_returns.values_list("firm_id", "cell", "amounts", "first", "until")
-    return [Version(firm, cell, tuple(amounts), first, until) for firm, cell, amounts, first, until in rows]
-
-
 def _current_versions(survey: ReturnRound) -> dict[int, Version]:
-    return {version.firm: version for version in _versions(survey) if version.until is None}
+    return {version.firm: version for version in Published.of(survey).versions if version.until is None}
 
 
 def _filed_versions(survey: ReturnRound, number: int) -> list[Version]:

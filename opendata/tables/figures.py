@@ -149,7 +149,7 @@ def returns_of(year):
     found = tables_of(year)
     if found is None or found.total is None:
         return
-    total = {name: getattr(found.total, name) for name in MONEY}
+    total = found.total.money()
     frame = {"year": year.year, "is_sample": found.has_sample, "page": page_of("reports:year_firms", year.year)}
     yield frame | cell(year, "total", "", found.total) | total
     for size, sums in found.sizes.items():

@@ -79,21 +79,22 @@ def year_before(year, years):
 
 def headline(total, before, growth, words):
     """The sums at a glance; beside them, where the year before is shown, what the same firms have more."""
-    money = {name: getattr(total, name) for name in ("exports", "local_sales")}
     grown = changes(total, before, growth, words) if before else {}
     shares = {name: share(getattr(total, name), total.staff, words) for name in ("women", "graduates")}
     return {
         "filed": firms_words(total.firms, words),
         **{name: words.figure(getattr(total, name)) for name in PEOPLE},
-        **{name: {"words": rial_in_words(amount), "exact": exact_amount(amount)} for name, amount in money.items()},
+        **{name: reported_amount(amount) for name, amount in total.money().items()},
         "changes": grown,
         "notes": grown | {name: "; ".join(filter(None, (part, grown.get(name)))) for name, part in shares.items()},
     }
 
 
-def exact_amount(amount):
-    """A sum of money stays at zero until five firms have reported an amount."""
-    return rial(amount) if amount else _("Fewer than five firms reported an amount")
+def reported_amount(amount):
+    """A survey's sum of money, rounded and exact, or why it is withheld."""
+    if not amount:
+        return {"words": pgettext("figure", "hidden"), "exact": _("Fewer than five firms reported an amount")}
+    return {"words": rial_in_words(amount), "exact": rial(amount)}
 
 
 def changes(total, before, growth, words):

@@ -52,11 +52,17 @@ def test_newcomers_without_sales_hide_nobody():
     assert growth() == {}
 
 
-def test_a_table_row_cannot_be_used_to_single_out_a_newcomer():
+def test_a_row_of_an_older_annual_report_cannot_be_used_to_single_out_a_newcomer():
     same, small = firms(6), firms(5)
     survey(1402, dict.fromkeys(same, 1000), staff=60)
     survey(1403, dict.fromkeys(small, 500), closed=False, staff=20)
     survey(1403, dict.fromkeys(same + firms(1), 1100), staff=60)
+    assert growth() == {"local_sales": "10.0"}
+    row = ReturnRound.objects.get(year__year=1403)
+    row.published["money_moves"], row.sales_growth = {"local_sales": row.published["moves"]}, None
+    row.save()
+
+    clock.jobs()["survey snapshots"]()
 
     assert growth() == {}
 

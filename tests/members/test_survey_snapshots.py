@@ -2,6 +2,7 @@
 
 import csv
 import datetime as dt
+import json
 from importlib import import_module
 from io import StringIO
 
@@ -126,41 +127,35 @@ def test_exports_wait_for_five_exporters_while_their_people_count_at_once(client
     answer(10, 10, 10, 10)
     answer(10, exports=777)
     next_day()
-    assert total() == ["5", "50", "5", "5", "0", "0"]
+    assert total() == ["5", "50", "5", "5", "hidden", "hidden"]
+    public = client.get("/en/progress/1403/firms/").context["firms"]["total"]["exports"]["words"]
+    assert (public, '"exports": 0' in json.dumps(client.get("/api/v1/firm-returns").json())) == ("hidden", False)
     assert "Fewer than five firms reported an amount" in client.get("/en/progress/1403/firms/").text
 
     answer(10, 10, 10, 10, exports=1000)
     answer(10)
     next_day()
-    assert total() == ["10", "100", "10", "10", "4777", "0"]
+    assert total() == ["10", "100", "10", "10", "4777", "hidden"]
 
     answer(10, 10, 10, 10)
     answer(10, exports=55)
     next_day()
-    assert total() == ["15", "150", "15", "15", "4777", "0"]
+    assert total() == ["15", "150", "15", "15", "4777", "hidden"]
 
 
-@pytest.mark.parametrize(("micro_exporters", "expected"), [(1, [0, 0]), (3, [300, 5000])])
-def test_no_row_of_the_annual_report_gives_away_the_only_exporter_of_a_size(next_day, micro_exporters, expected):
-    answer(*[5] * micro_exporters, exports=100)
-    answer(5, 5)
+def test_the_annual_report_stores_money_in_total_only_and_never_a_withheld_zero(next_day):
+    answer(5, 5, 5, exports=100)
     answer(20, 20, 20, 20, 20, exports=1000)
 
     next_day()
 
-    micro, small = (row["sums"] for row in firm_facts(type(build.year()).objects.get(year=1403))["sizes"][:2])
-    assert ([micro["exports"], small["exports"]], small["staff"]) == (expected, 100)
-
-
-def test_the_exports_of_a_row_wait_for_five_of_its_own_exporters(next_day):
-    for _batch in range(2):
-        answer(5, 5, 5, exports=100)
-        answer(5, 5)
-        answer(20, 20, 20, 20, 20, exports=1000)
-        next_day()
-
-    micro, small = (row["sums"] for row in firm_facts(type(build.year()).objects.get(year=1403))["sizes"][:2])
-    assert (micro["firms"], micro["exports"], small["exports"]) == (10, 300, 10000)
+    found = firm_facts(type(build.year()).objects.get(year=1403))
+    rows = [found["total"], *(row["sums"] for row in found["sizes"][:2])]
+    assert [(row["staff"], row["exports"], row["local_sales"]) for row in rows] == [
+        (115, 5300, None),
+        (15, None, None),
+        (100, None, None),
+    ]
 
 
 def test_a_row_waits_for_five_of_its_own_firms(client, next_day):
@@ -221,18 +216,72 @@ def test_the_tables_wait_for_the_last_day_or_the_closing(client, staff, next_day
     assert table(client)[:3] == [("6", "75"), ("3", "15"), ("3", "60")]
 
 
-def test_growth_waits_for_five_firms_that_answered_in_both_years(next_day):
+@pytest.mark.parametrize(("second", "last"), [(3, [13, 26, 0, 0]), (1, [])])
+def test_growth_waits_for_five_of_the_same_firms_and_goes_if_the_batches_would_isolate_one(next_day, second, last):
     before = build.year(1402, state="closed")
-    firms = answer(*[10] * 11, year=before)
+    firms = answer(*[10] * 13, year=before)
     growth = []
-    for returning, newcomers in ((firms[:5], 0), (firms[5:6], 4), (firms[6:], 0)):
+    for returning, newcomers in ((firms[:5], 0), (firms[5 : 5 + second], 4), (firms[5 + second :], 0)):
         for firm in returning:
             build_firms.firm_return(firm, is_published=False, staff=12, women=1, graduates=1)
         answer(*[30] * newcomers)
         next_day()
         growth.append(snapshot_of(ReturnRound.objects.get(year__year=1403)).growth)
 
-    assert growth == [[5, 10, 0, 0], [5, 10, 0, 0], [11, 22, 0, 0]]
+    assert growth == [[5, 10, 0, 0], [5, 10, 0, 0], last]
+
+
+def answer_two_years(small_newcomers):
+    """Six small firms answer in both years. Three micro newcomers fill a row of their own."""
+    for firm in answer(*[20] * 6, year=build.year(1402, state="closed")):
+        build_firms.firm_return(firm, is_published=False, staff=22, women=1, graduates=1)
+    answer(5, 5, 5, *[41] * small_newcomers)
+
+
+def published(year=1403):
+    return snapshot_of(ReturnRound.objects.get(year__year=year))
+
+
+@pytest.mark.parametrize(("small_newcomers", "growth"), [(1, []), (3, [6, 12, 0, 0])])
+def test_growth_is_withheld_if_the_totals_and_a_row_would_leave_one_newcomer(next_day, small_newcomers, growth):
+    answer_two_years(small_newcomers)
+
+    next_day()
+
+    assert (published().growth, published().rows["size/micro"]) == (growth, [3, 15, 3, 3])
+
+
+def test_rows_are_withheld_if_the_growth_was_published_first(client, staff, next_day):
+    survey = build_firms.return_round(due_on=today() + dt.timedelta(days=30))
+    answer_two_years(1)
+    next_day()
+
+    close_round(return_round=survey, by=staff)
+
+    assert (published().growth, table(client)[1:3]) == ([6, 12, 0, 0], [("hidden", "hidden")] * 2)
+
+
+def test_last_years_rows_are_checked_against_this_years_growth(staff, next_day):
+    before = build.year(1402, state="closed")
+    survey = build_firms.return_round(before, due_on=today() + dt.timedelta(days=30))
+    for firm in answer(5, 5, 5, 41, *[20] * 6, year=before)[4:]:
+        build_firms.firm_return(firm, is_published=False, staff=22, women=1, graduates=1)
+    next_day()
+
+    close_round(return_round=survey, by=staff)
+
+    assert (published().growth, "size/micro" in published(1402).rows) == ([6, 12, 0, 0], False)
+
+
+@pytest.mark.parametrize(("small_newcomers", "growth"), [(1, []), (3, [6, 12, 0, 0])])
+def test_growth_from_an_earlier_release_stays_only_if_it_is_safe(next_day, small_newcomers, growth):
+    answer_two_years(small_newcomers)
+    import_module("members.migrations.0027_first_survey_snapshots").publish_what_was_public(apps, None)
+    assert published().growth
+
+    next_day()
+
+    assert published().growth == growth
 
 
 @pytest.mark.engines
