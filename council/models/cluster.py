@@ -72,6 +72,26 @@ class Cluster(models.Model):
     accent = models.CharField(
         _("accent colour"), max_length=7, blank=True, default="", db_default="", validators=[validate_accent]
     )
+    minutes_opening = NormalisedCharField(
+        _("opening line of minutes"),
+        max_length=80,
+        blank=True,
+        db_default="",
+        help_text=_("Optional, such as “In the name of God”. Finalised minutes do not change."),
+    )
+    minutes_opening_en = NormalisedCharField(_("opening line in English"), max_length=80, blank=True, db_default="")
+    signatory = NormalisedCharField(
+        _("signatory of certificates"),
+        max_length=60,
+        blank=True,
+        db_default="",
+        help_text=_("Optional. The name is printed on certificates issued from now on."),
+    )
+    signatory_en = NormalisedCharField(_("signatory in English"), max_length=60, blank=True, db_default="")
+    signatory_title = NormalisedCharField(_("signatory’s position"), max_length=80, blank=True, db_default="")
+    signatory_title_en = NormalisedCharField(
+        _("signatory’s position in English"), max_length=80, blank=True, db_default=""
+    )
     lists = models.JSONField(null=True, blank=True, editable=False)  # the edited ones of core.choice_lists
     modules = models.JSONField(null=True, blank=True, editable=False)  # {key: is on}; null until the cluster has chosen
     is_only = models.BooleanField(default=True, editable=False)
