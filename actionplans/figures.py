@@ -24,6 +24,7 @@ from actionplans.arithmetic import (
 from actionplans.facts_kept import KEPT
 from actionplans.facts_read import put_together, read_baselines, read_entries, scope
 from actionplans.models import ActionPlan, Baseline
+from core.cache.view_cache import shared_between_pages
 from council.models import ProgramYear
 from persian import jalali
 
@@ -116,6 +117,7 @@ def progress_of_years(years, *, user) -> list[YearProgress]:
     ]
 
 
+@shared_between_pages
 def plans_of_year(user, year):
     return list(read_plans(user).filter(year=year))
 

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from actionplans.figures import default_day
 from actionplans.models import Funding, Payment
 from actionplans.services.reductions import reductions_of
+from core.cache.view_cache import shared_between_pages
 from persian.jalali import today
 
 YEAR_COLUMNS = [  # the sum of the payments groups by every column that is read
@@ -119,6 +120,7 @@ def year_money(year, *, user, day):
     return lines_of(fundings_of(user, year.pk, until), user, until)
 
 
+@shared_between_pages
 def fundings_of(user, year, day):
     fundings = Funding.objects.filter(plan__year=year).order_by("plan__number", "pk").select_related("plan")
     return list(seen_fundings(fundings, user, day).only(*YEAR_COLUMNS))

@@ -14,6 +14,7 @@ class ClusterPortalConfig(AppConfig):
         from cluster_portal import data_review
         from core import modules
         from core.admin import list_filters
+        from core.cache.data_version import prune_changes
         from filing import data_checks
         from filing.audit import labels
         from filing.services import seal_changes
@@ -21,6 +22,7 @@ class ClusterPortalConfig(AppConfig):
 
         clock.register(gettext_noop("seal the book of changes"), seal_changes)
         clock.register(gettext_noop("check stored records"), data_checks.scan_if_due)
+        clock.register(gettext_noop("clean up the page cache"), prune_changes)
         labels.REASONS.update({f"module {key}": module.title for key, module in modules.registered().items()})
         list_filters.register()
         waiting.register(94, data_review.waiting_items)

@@ -16,6 +16,7 @@ from django.utils.translation import get_language, override
 from actionplans.models import ActionPlan
 from cluster_portal import navigation
 from core import modules
+from core.cache.view_cache import cached_rows, pin_data_version
 from core.db.failover import is_reading_only
 from core.version import portal_version
 from council.models import Cluster, Meeting, ProgramYear, Seat, Section
@@ -133,7 +134,8 @@ def cluster_of(request):
     if frozen := getattr(request, "frozen_cluster", None):
         return frozen
     if not hasattr(request, "cached_cluster"):
-        request.cached_cluster = next(iter(clusters().all()), None)
+        rows = cached_rows(pin_data_version(request), "cluster", lambda: list(clusters().all()))
+        request.cached_cluster = next(iter(rows), None)
     return request.cached_cluster
 
 
@@ -144,7 +146,7 @@ def clusters():
     current = ProgramYear.objects.in_turn().values("year")[:1]
     rows = Cluster.objects.select_related("host_institution")
     rows = rows.annotate(has_sample=reduce(or_, samples), current_year=Subquery(current))
-    return rows.order_by("pk")[:1]
+    return rows.order_by()
 
 
 def portal(request):

@@ -10,7 +10,6 @@ from django.utils.cache import add_never_cache_headers
 
 from cluster_portal.context import cluster_of
 from core import cluster_settings, governance, modules
-from core.cache.view_cache import pin_data_version
 
 SAFE_METHODS = ("GET", "HEAD")
 
@@ -28,7 +27,6 @@ class ModuleMiddleware:
     def process_view(self, request: Any, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:
         name = request.resolver_match.view_name
         for module in modules.owners("urls", name):
-            pin_data_version(request)
             stays_open = module.always_open + (module.published if request.method in SAFE_METHODS else ())
             if not modules.matches(name, stays_open) and not modules.is_on(module.key):
                 return switched_off(request, module)

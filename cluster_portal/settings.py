@@ -162,6 +162,7 @@ if DATABASES["default"]["ENGINE"] == "django.db.backends.sqlite3":
     }
     DATABASES["default"] |= {"ENGINE": "core.db.sqlite3", "CONN_MAX_AGE": None, "CONN_HEALTH_CHECKS": True}
 else:
+    DATABASES["default"]["ENGINE"] = "core.db.postgresql"
     # One pool per process: reconnecting at each request halves the throughput. The address's own options stay.
     DATABASES["default"].setdefault("OPTIONS", {})["pool"] = {
         "min_size": 1,
@@ -197,8 +198,8 @@ CACHES = {
     "views": {  # core/cache/view_cache.py
         "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
         "LOCATION": "views",
-        "TIMEOUT": 60,
-        "OPTIONS": {"MAX_ENTRIES": 100, "CULL_FREQUENCY": 10},
+        "TIMEOUT": 60 * 60,
+        "OPTIONS": {"MAX_ENTRIES": 150, "CULL_FREQUENCY": 10},
     },
 }
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"

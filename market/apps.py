@@ -7,8 +7,11 @@ class MarketConfig(AppConfig):
     verbose_name = _("Market")
 
     def ready(self):
+        from core.cache import deadlines
         from market import merging, registration
+        from market.models import Need
 
+        deadlines.register(Need.objects.filter(state=Need.State.OPEN), "deadline")
         registration.register_findings()
         registration.register_cases()
         registration.register_requests()

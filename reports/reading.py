@@ -11,6 +11,7 @@ from actionplans.arithmetic import Status
 from actionplans.figures import YearProgress, default_day, year_progress
 from actionplans.models import Activity, ProgressEntry
 from actionplans.money import Line, day_of_money, year_money
+from core.cache.view_cache import shared_between_pages
 from core.db.pagination import how_many
 from council.models import Decision, ProgramYear
 from members.models import Firm
@@ -67,10 +68,12 @@ def read_years(user, *, counted=False):
     return add_people(years_with_counts(user)) if counted else years_with_returns(user)
 
 
+@shared_between_pages
 def years_with_returns(user):
     return list(ProgramYear.objects.visible_to(user).select_related("return_round", "price_index").order_by("year"))
 
 
+@shared_between_pages
 def years_with_counts(user):
     return list(counted_years().visible_to(user).select_related("return_round", "price_index").order_by("year"))
 
@@ -141,6 +144,7 @@ def read_decisions(year, user):
     return newest_decisions(user, year.pk)
 
 
+@shared_between_pages
 def newest_decisions(user, year):
     """The same by the year's key.
 

@@ -10,6 +10,7 @@ class TrainingsConfig(AppConfig):
     def ready(self):
         from accounts import address_changes, personal_data, waiting
         from accounts.start import on_start
+        from core.cache import deadlines
         from council.panels import institution_panels
         from filing import access, hidden_rows
         from filing.audit import labels
@@ -22,12 +23,14 @@ class TrainingsConfig(AppConfig):
         from trainings.asking.panels import feedback_panel
         from trainings.firm_desk.views import firm_panel
         from trainings.jobs import panels as jobs_panels
+        from trainings.models import Enrolment
         from trainings.public.views import course_panels, institution_courses
         from trainings.schedule import register_jobs
         from trainings.services import applications, bundles, learners
         from trainings.services.addresses import follow_address
 
         register_jobs()
+        deadlines.register(Enrolment.objects.filter(state=Enrolment.State.OFFERED), "offered_until")
         labels.name_by("trainings.course", "slug", also=["trainings.enrolment"])
         access.register("bundles of certificates", bundles.bundles_visible_to)
         address_changes.register("learners", follow_address)

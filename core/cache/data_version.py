@@ -1,57 +1,27 @@
-"""The data version: a cache key part that changes with every committed write, by any process.
+"""The data version: a cache key part that changes with every write of content, by any of the portal's processes."""
 
-The database itself provides it, so no model has to invalidate anything.
-"""
+from django.db import connection, transaction
 
-import threading
-from typing import Any
-from uuid import uuid4
-
-from django.db import DEFAULT_DB_ALIAS, connection, connections
-
+from core.db.change_tracking import random_number
 from core.db.failover import is_reading_only
+from core.models import ContentChange
 
-
-class SqliteObserver:
-    """A connection that never writes, shared by the threads of a process. Its first request opens it.
-
-    ``PRAGMA data_version`` counts only the commits of other connections, and only values from one connection compare.
-    """
-
-    def __init__(self) -> None:
-        self.lock = threading.Lock()
-        self.connection: Any = None
-        self.name = ""
-
-    def version(self) -> str:
-        with self.lock:
-            if self.connection is None or not self.connection.is_usable():
-                self.close()
-                self.connection, self.name = connections.create_connection(DEFAULT_DB_ALIAS), uuid4().hex
-                self.connection.inc_thread_sharing()
-            with self.connection.cursor() as cursor:
-                cursor.execute("PRAGMA data_version")
-                return f"{self.name}:{cursor.fetchone()[0]}"
-
-    def close(self) -> None:
-        if self.connection is not None:
-            self.connection.close()
-        self.connection = None
-
-
-SQLITE = SqliteObserver()
+MAX_CHANGES = 1000
 
 
 def data_version() -> str | None:
-    """Equal values mean equal data. None where that cannot be known, and nothing may be cached.
+    """Equal values mean equal content. None while the database is read-only, which pages say in a banner.
 
-    That is inside a transaction, whose own writes may be rolled back, and on a PostgreSQL standby, whose snapshot
-    does not list the transactions in progress.
+    Unlike the highest ID, a sum of random numbers notices a late commit, and does not repeat after a restore.
     """
-    if connection.in_atomic_block:
-        return None
-    if connection.vendor == "sqlite":
-        return SQLITE.version()
     with connection.cursor() as cursor:
-        cursor.execute("SELECT pg_current_snapshot()::text")
-        return None if is_reading_only() else cursor.fetchone()[0]
+        cursor.execute("SELECT COUNT(*), SUM(number) FROM core_contentchange")
+        return None if is_reading_only() else str(cursor.fetchone())
+
+
+def prune_changes() -> None:
+    """Keep the table short. The one new row starts a version that no process has seen."""
+    if ContentChange.objects.count() > MAX_CHANGES:
+        with transaction.atomic():
+            ContentChange.objects.all().delete()
+            ContentChange.objects.create(number=random_number())

@@ -1,4 +1,4 @@
-"""The view cache: rendered public pages, shared by readers with the same permissions until the data changes.
+"""The view cache: rendered public pages, shared by readers with the same permissions until their content can change.
 
 It serves signed-in visitors too, whom the page cache and nginx pass by. A response is stored only if rendering it used
 nothing personal: no attribute of the user but permissions, no session, no CSRF token and no flash message.
@@ -6,12 +6,15 @@ nothing personal: no attribute of the user but permissions, no session, no CSRF 
 
 import hashlib
 from collections.abc import Callable
+from contextvars import ContextVar
+from functools import wraps
 from operator import attrgetter
-from typing import Any
+from typing import Any, TypeVar
 
 from django.conf import settings
 from django.contrib.messages import get_messages
 from django.core.cache import caches
+from django.db import connection
 from django.http import HttpResponse
 from django.template.response import SimpleTemplateResponse
 from django.utils import timezone
@@ -19,11 +22,15 @@ from django.utils.functional import SimpleLazyObject
 from django.utils.translation import get_language
 
 from core.cache.data_version import data_version
+from core.cache.deadlines import next_deadline
+from core.db.change_tracking import WORKER_TABLES
 
 CACHE_ALIAS = "views"
 MAX_RESPONSE_BYTES = 512 * 1024
 ROLE_FLAGS = ("is_authenticated", "is_anonymous", "is_active", "is_staff", "is_superuser")
 PERMISSION_METHODS = ("has_perm", "has_perms", "has_module_perms", "get_all_permissions")
+T = TypeVar("T")
+_rendering: ContextVar[str | None] = ContextVar("version of the page being rendered", default=None)
 
 
 class Reader(SimpleLazyObject):
@@ -48,52 +55,103 @@ def cached_response(request: Any, render: Callable[[], Any]) -> Any:
         return render()
     response = caches[CACHE_ALIAS].get(key)
     if response is None:
-        response, is_personal = observed(request, render)
-        if not is_personal and is_storable(response):
+        response, is_unshareable = observed(request, render)
+        if not is_unshareable and is_storable(response):
             caches[CACHE_ALIAS].set(key, response)
     return response
 
 
-def pin_data_version(request: Any) -> str | None:
-    """The data version when this request first asked; None if its response cannot be cached.
+def cached_rows(version: str | None, name: object, read: Callable[[], list[T]]) -> list[T]:
+    """What ``read()`` returns, once for each pinned version. Every caller gets its own copy."""
+    if version is None:
+        return read()
+    key = digest(version, name)
+    rows: list[T] | None = caches[CACHE_ALIAS].get(key)
+    if rows is None:
+        rows = read()
+        caches[CACHE_ALIAS].set(key, rows)
+    return rows
 
-    Middleware calls it before reading a row that the view will reuse. Otherwise a write between the two would store
+
+def shared_between_pages(read: Callable[..., list[T]]) -> Callable[..., list[T]]:
+    """Let anonymous public pages share the rows of ``read(user, *args)``, whose arguments are numbers and dates.
+
+    A transaction bypasses the cache, because all of its reads must be of one moment.
+    """
+
+    @wraps(read)
+    def shared(user: Any, *args: Any) -> list[T]:
+        version = _rendering.get()
+        if version is None or user.is_authenticated or connection.in_atomic_block:
+            return read(user, *args)
+        return cached_rows(version, (read.__module__, read.__name__, args), lambda: read(user, *args))
+
+    return shared
+
+
+def current_version() -> str | None:
+    """The data version, and the moment at which it expires."""
+    version, now = data_version(), timezone.now()
+    if version is None:
+        return None
+    since, until = caches[CACHE_ALIAS].get(digest(version), (now, now))
+    if not since <= now < until:
+        until = next_deadline(now)
+        caches[CACHE_ALIAS].set(digest(version), (now, until))
+    return f"{version} {until.timestamp()}"
+
+
+def pin_data_version(request: Any) -> str | None:
+    """The current version when this request first asked; None if its response cannot be cached.
+
+    Call it before reading a row that the view will reuse. Otherwise a write between the two would store
     a page made from the old row under the new version.
     """
     if not hasattr(request, "data_version"):
         is_cacheable = settings.CACHE_PAGES and request.method in ("GET", "HEAD") and hasattr(request, "session")
-        request.data_version = data_version() if is_cacheable else None
+        request.data_version = current_version() if is_cacheable else None
     version: str | None = request.data_version
     return version
 
 
 def cache_key(request: Any) -> str | None:
-    """None if the request must bypass the cache. The minute stands for the day, and for deadlines within it."""
+    """None if the request must bypass the cache."""
     version = None if get_messages(request) else pin_data_version(request)
     if version is None:
         return None
-    user, minute = request.user, timezone.now().replace(second=0, microsecond=0)
+    user = request.user
     audience = [getattr(user, flag) for flag in ROLE_FLAGS], sorted(user.get_all_permissions())
-    parts = version, minute, get_language(), audience, request.scheme, request.get_host(), request.get_full_path()
+    return digest(version, get_language(), audience, request.scheme, request.get_host(), request.get_full_path())
+
+
+def digest(*parts: object) -> str:
     return hashlib.sha256(repr(parts).encode()).hexdigest()
 
 
 def observed(request: Any, render: Callable[[], Any]) -> tuple[Any, bool]:
-    """The response, and whether rendering it used anything personal."""
+    """The response, and whether rendering it used anything personal, or a table that the data version ignores."""
     user, session, identified = request.user, request.session, []
+    untracked: list[str] = []
 
     def identify() -> Any:
         identified.append(user)
         return user
 
+    def watch(execute: Callable[..., Any], sql: str, *arguments: Any) -> Any:
+        untracked.extend(table for table in WORKER_TABLES if table in sql)
+        return execute(sql, *arguments)
+
+    token = _rendering.set(request.data_version)
     was_accessed, session.accessed = session.accessed, False
     if user.is_authenticated:
         request.user = Reader(user, identify)
     try:
-        response = render()
+        with connection.execute_wrapper(watch):
+            response = render()
         has_token = request.META.get("CSRF_COOKIE_NEEDS_UPDATE")
-        return response, bool(identified or session.accessed or has_token or get_messages(request))
+        return response, bool(identified or untracked or session.accessed or has_token or get_messages(request))
     finally:
+        _rendering.reset(token)
         request.user, session.accessed = user, was_accessed or session.accessed
 
 

@@ -19,7 +19,7 @@ from persian.jalali import format_day
 from post import kinds
 
 # Counters of guesses, keys of forms, short addresses: worth nothing to whoever takes over, and near to secrets.
-LEFT_OUT = {"accounts.CacheRow", "filing.IdempotencyKey", "post.ShortLink"}
+LEFT_OUT = {"accounts.CacheRow", "core.ContentChange", "filing.IdempotencyKey", "post.ShortLink"}
 # A column with a name like these is a secret until somebody looked at it; it is left out of any table.
 SECRET_NAMES = ("password", "secret", "token", "code_hash", "session_key", "otp", "private_key")
 # What no name tells: links in letters open a firm's or a learner's door.

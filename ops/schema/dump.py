@@ -11,7 +11,7 @@ from ops.backups import postgresql
 from ops.schema.snapshot import NOW
 
 HEADER = "-- Generated from the migrations by `make snapshot`. Do not edit.\n"
-FILLED_BY_MIGRATE = ("auth_permission", "django_content_type")  # from the models, after the last migration
+FILLED_BY_MIGRATE = ("auth_permission", "django_content_type", "core_contentchange")  # after the last migration
 TIMESTAMP = re.compile(r"'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)?(?:[+-][\d:]+)?'")
 # Comments, psql commands and session settings, which differ between versions; and sequences that were never used.
 PG_DUMP_NOISE = re.compile(r"^(?:--.*|\\.*|SET .*;|SELECT pg_catalog\.set_config.*|SELECT .*, 1, false\);|)\n", re.M)

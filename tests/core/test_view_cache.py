@@ -8,19 +8,27 @@ import time_machine
 from django.contrib import messages
 from django.contrib.auth.models import Permission
 from django.core.cache import caches
+from django.core.management import call_command
 from django.db import connection, transaction
 from django.http import HttpResponse
 from django.middleware.csrf import get_token
 from django.template import RequestContext, Template
 from django.test import Client
+from django.test.utils import CaptureQueriesContext
 from django.urls import path, reverse
+from django.utils import timezone
 
 from accounts.models import User
 from core.cache.caching import public_page
-from core.cache.data_version import SQLITE, data_version
+from core.cache.view_cache import shared_between_pages
 from council.models import Cluster
+from post.delivery import deliver_due
+from post.models import Message
+from post.services import send_later
 from tests import build
+from tests.market import build_needs
 from tests.reports.build_year import small_year
+from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.django_db(transaction=True)
 YEAR = "/progress/1403/"
@@ -44,6 +52,7 @@ VIEWS = {
     "session": lambda request: HttpResponse(request.session.get("basket", "")),
     "token": lambda request: HttpResponse(get_token(request)),
     "message": lambda request: HttpResponse(messages.info(request, "Saved.")),
+    "outbox": lambda request: HttpResponse(Message.objects.count()),
     "cookie": with_cookie,
     "vary": lambda request: HttpResponse(headers={"Vary": "User-Agent"}),
     "no-store": lambda request: HttpResponse(headers={"Cache-Control": "no-store"}),
@@ -57,19 +66,31 @@ def page(request, name):
     return VIEWS[name](request)
 
 
-urlpatterns = [path("<name>/", page)]
+@shared_between_pages
+def own_address(user):
+    RENDERED.append("rows")
+    return [getattr(user, "email", "nobody")]
+
+
+def rows_page(request):
+    return HttpResponse(own_address(request.user))
+
+
+urlpatterns = [
+    path("rows/", public_page(rows_page)),
+    path("atomic/", public_page(transaction.atomic(rows_page))),
+    path("<name>/", page),
+]
 own_views = pytest.mark.urls(__name__)
-expects_hits = pytest.mark.sqlite  # on PostgreSQL the writes of parallel tests change the data version too
 
 
 @pytest.fixture(autouse=True)
 def clock(settings):
     settings.CACHE_PAGES = True
     RENDERED.clear()
-    with time_machine.travel(dt.datetime.now(dt.UTC), tick=False) as clock:
+    with time_machine.travel(timezone.localtime().replace(minute=0, second=0).astimezone(dt.UTC), tick=False) as clock:
         yield clock
     caches["views"].clear()
-    SQLITE.close()
 
 
 def reader(name, *permissions):
@@ -79,7 +100,6 @@ def reader(name, *permissions):
     return client
 
 
-@expects_hits
 def test_the_second_signed_in_reader_gets_the_page_without_rendering_it():
     small_year()
     first, second = reader("first"), reader("second")
@@ -142,7 +162,6 @@ def test_language_and_parameters_are_part_of_the_key(client):
 
 
 @own_views
-@expects_hits
 def test_readers_share_a_page_only_with_their_like(client):
     readers = [reader("a", "view_decision"), reader("b"), client, reader("c", "view_decision"), reader("d"), Client()]
 
@@ -178,7 +197,7 @@ def test_a_reader_with_a_pending_message_and_a_post_bypass_the_cache(client):
 
 
 @own_views
-def test_a_page_is_rendered_again_in_the_next_minute(client, clock):
+def test_a_page_is_rendered_again_after_midnight(client, clock):
     clock.move_to(dt.datetime(2030, 1, 1, 20, 29, 59, tzinfo=dt.UTC))  # a second before midnight in Tehran
     client.get("/shared/")
     clock.shift(1)
@@ -188,19 +207,60 @@ def test_a_page_is_rendered_again_in_the_next_minute(client, clock):
 
 
 @pytest.mark.engines
-def test_the_data_version_changes_with_a_commit_on_another_connection():
-    def write():
-        User.objects.create(email="other@example.org")
-        connection.close()
+def test_a_page_outlives_the_workers_rounds_until_the_full_hour(client, clock):
+    small_year()
+    call_command("tick")
+    client.get(YEAR)
 
-    before = data_version()
-    writer = Thread(target=write)
-    writer.start()
-    writer.join()
+    clock.shift(dt.timedelta(minutes=59))
+    send_later(key="news", channel="mail", to="a@example.org", subject="News", body="Text")
+    call_command("tick")
+    deliver_due()
+    caches["default"].set("attempts", 1)
+    Client().session.save()
+    with CaptureQueriesContext(connection) as queries:
+        assert (client.get(YEAR).templates, len(queries)) == ([], 1)
 
-    assert data_version() not in (before, None)
+    clock.shift(dt.timedelta(minutes=1))
+    assert client.get(YEAR).templates
 
 
-def test_there_is_no_data_version_inside_a_transaction():
-    with transaction.atomic():
-        assert data_version() is None
+@pytest.mark.engines
+def test_deadlines_show_as_they_pass_without_the_scheduler(client, clock):
+    need = build_needs.need(ends_in=dt.timedelta(minutes=10), title="Routers")
+    course, lapses = build_trainings.course(seats=1), timezone.now() + dt.timedelta(minutes=20)
+    build_trainings.enrolment(course, state="offered", offered_until=lapses)
+
+    def shown_at(moment):
+        clock.move_to(moment)
+        return "Routers" in client.get("/en/market/").text, "1 place left" in client.get("/en/trainings/").text
+
+    moments = [moment - dt.timedelta(seconds=before) for moment in (need.deadline, lapses) for before in (1, 0)]
+    assert list(map(shown_at, moments)) == [(True, False), (False, False), (False, False), (False, True)]
+    assert shown_at(moments[0]) == (True, False), "The clock was set back"
+
+
+def test_pages_share_a_years_rows_and_stay_the_same(client, settings):
+    small_year()
+    client.get("/")
+
+    with CaptureQueriesContext(connection) as queries:
+        shared = client.get(YEAR).text
+        assert not [one for one in queries if "actionplans_payment" in one["sql"] or "council_cluster" in one["sql"]]
+
+    settings.CACHE_PAGES = False
+    assert client.get(YEAR).text == shared
+
+
+@own_views
+def test_rows_are_shared_neither_with_signed_in_readers_nor_with_a_transaction(client):
+    member = reader("a")
+
+    assert [one.get(f"/rows/?{n}").text for n, one in enumerate([client, member, client])] == [
+        "nobody",
+        "a@example.org",
+        "nobody",
+    ]
+    assert len(RENDERED) == 2
+    client.get("/atomic/")
+    assert len(RENDERED) == 3

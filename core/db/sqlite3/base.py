@@ -5,8 +5,10 @@ from typing import Any
 
 from django.db.backends.sqlite3 import base
 
+from core.db.change_tracking import TrackedDatabase
 
-class DatabaseWrapper(base.DatabaseWrapper):
+
+class DatabaseWrapper(TrackedDatabase, base.DatabaseWrapper):
     """Notices at the next request that another file lies in the place of the one that is open."""
 
     opened: tuple[int, int] | None = None
