@@ -53,8 +53,6 @@ class ScoreForm(AssessForm):
 
     def __init__(self, *args: Any, criterion: Criterion, **kwargs: Any) -> None:
         super().__init__(*args, prefix=f"c{criterion.pk}", auto_id="%s", use_required_attribute=False, **kwargs)
-        del self.fields["as_of"]
-        self.fields["note"].widget.attrs["rows"] = 2
         self.about = str(criterion)
 
     def is_filled(self, uploads: list[Any]) -> bool:

@@ -1,21 +1,17 @@
 """Criteria by hand, the default list, what the council confirmed, and one criterion with its scores."""
 
-import uuid
-
 from django import forms
 from django.contrib import admin, messages
 from django.contrib.auth.decorators import permission_required
-from django.core.exceptions import ValidationError
-from django.db import models, transaction
+from django.db import models
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
-from django.views.decorators.http import require_POST
+from django.views.decorators.http import require_POST, require_safe
 
 from actionplans import measures
 from actionplans.admin.base import FigureAdminMixin
-from actionplans.desks.attachments import keep_files, kept_token
 from core.admin.admin import column
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
@@ -23,11 +19,11 @@ from council import subjects
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from council.forms import WholeNumberField, WholeNumberInput
 from filing.admin import ReadOnlyAdmin
-from filing.services import claim_key, record_change
+from filing.services import record_change
 from filing.versions import VersionedAdmin
 from handover import services
 from handover.admin.assessing import STALE, assess_list
-from handover.admin.forms import AssessForm, ConfirmForm, WhyForm
+from handover.admin.forms import ConfirmForm, WhyForm
 from handover.models import Assessment, AssessmentEvidence, Criterion
 from handover.models.criterion import CLOSES_HANDOVER
 from handover.public.reading import mark_visible, read_assessments
@@ -81,42 +77,15 @@ def stale_criteria(day):
     return Criterion.objects.with_newest(day).filter(newest)
 
 
-@for_who_may("handover.assess_criterion")
+@permission_required("handover.assess_criterion", raise_exception=True)
+@require_safe
 def assess_one(request, pk):
-    """One criterion with its history; POST adds a score. The same post twice adds one."""
+    """One criterion's scores so far. New ones are given on the page of all criteria."""
     criterion = get_object_or_404(Criterion.objects.with_newest(today()).with_counts(today()), pk=pk)
-    if request.method == "POST":
-        form = AssessForm(request.POST)
-        keep_files(form, request.FILES.getlist("evidence"), by=request.user)
-        if form.is_valid() and write(request, criterion, form):
-            return redirect("admin:handover_assess_list")
-    else:
-        form = AssessForm(initial={"as_of": today()})
     history = list(read_assessments(today()).filter(criterion=criterion).select_related("by"))
     mark_visible(history, request.user)
-    kept = [(kept_token(file), file) for file in form.kept]
-    context = frame(request, title=_("Assess the handover"), criterion=criterion, form=form, history=history,
-                    kept=kept, key=uuid.uuid4().hex)  # fmt: skip
-    return render(request, "admin/handover/assess.html", context, status=REFUSED if form.errors else 200)
-
-
-def write(request, criterion, form):
-    """Whether it was written, now or by the same post before; the form says why it was not."""
-    data = form.cleaned_data
-    fingerprint = form.fingerprint(key=request.POST.get("key", ""), criterion=criterion, by=request.user)
-    evidence = [(file, data["caption"]) for file in form.kept]
-    try:
-        with transaction.atomic():
-            _row, is_first = claim_key(key=fingerprint, action="assess", user=request.user)
-            if is_first:
-                facts = {name: data[name] for name in ("as_of", "score", "note")}
-                services.assess(criterion=criterion, by=request.user, evidence=evidence, **facts)
-    except ValidationError as refusal:
-        form.take(refusal)
-        return False
-    text = _("Score recorded and published: %(criterion)s.") if is_first else _("This score has already been recorded.")
-    messages.success(request, text % {"criterion": criterion} if is_first else text)
-    return True
+    context = frame(request, title=_("Assess the handover"), criterion=criterion, history=history)
+    return render(request, "admin/handover/assess.html", context)
 
 
 @admin.register(Assessment)

@@ -5,14 +5,14 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from accounts.models import User
-from actionplans.desks.forms import Refusable, one_of_a_kind
+from actionplans.desks.forms import Refusable
 from core.admin.autocomplete import NewestOrFound
 from core.forms.choices import ManyRowsField
 from council.forms import adopted_label, newest_adopted
 from council.models import Decision
 from handover.models import Criterion, NetworkOfficer
 from handover.services.duties import require_networks_own
-from persian.forms import JalaliDateField, NormalisedCharField
+from persian.forms import NormalisedCharField
 from persian.jalali import today
 from persian.text import plain
 
@@ -55,9 +55,8 @@ class ManyFiles(forms.FileInput):
 class AssessForm(Refusable):
     """A score with its reason. ``kept`` and ``refused_files``: see ``actionplans.desks.attachments``."""
 
-    as_of = JalaliDateField(label=_("as of"))
     score = ScoreField(label=_("score"))
-    note = NormalisedCharField(label=_("reason for this score"), max_length=2000, widget=forms.Textarea({"rows": 3}))
+    note = NormalisedCharField(label=_("reason for this score"), max_length=2000, widget=forms.Textarea({"rows": 2}))
     caption = NormalisedCharField(
         label=_("what the files show"), max_length=200, required=False, help_text=_("Visible to everyone.")
     )
@@ -76,12 +75,6 @@ class AssessForm(Refusable):
         for problem in self.refused_files:
             self.add_error("evidence", problem)
         return super().clean()
-
-    def fingerprint(self, *, key, criterion, by):
-        """What makes this post one of a kind: only the same post again repeats it."""
-        facts = [str(self.cleaned_data[name]) for name in ("as_of", "score", "note")]
-        files = sorted(file.sha256 for file in self.kept)
-        return one_of_a_kind("assess", by.pk, key, criterion.pk, *facts, *files)
 
 
 class WhyForm(forms.Form):

@@ -21,9 +21,10 @@ from tests.responses import queued_messages
 pytestmark = pytest.mark.django_db
 
 
-def score(client, criterion, **data):
-    given = {"score": "3", "as_of": "۱۴۰۳/۰۶/۳۱", "note": "دو شبکه فعال", "key": "k"}
-    return client.post(reverse("admin:handover_assess", args=[criterion.pk]), given | data)
+def score(client, criterion, key="k", **data):
+    given = {f"c{criterion.pk}-{name}": value for name, value in ({"score": "3", "note": "دو شبکه"} | data).items()}
+    page = {"act": "confirm", "as_of": "۱۴۰۳/۰۶/۳۱", "key": key}
+    return client.post(reverse("admin:handover_assess_list"), page | given)
 
 
 def test_the_supervisor_gives_a_score_in_persian_digits_with_a_file(client, supervisor):
@@ -55,8 +56,6 @@ def test_the_same_post_twice_writes_one_score_and_another_page_a_second(client, 
         ({"score": "5"}, "score"),
         ({"score": ""}, "score"),
         ({"score": "²"}, "score"),
-        ({"as_of": "۱۴۹۹/۰۱/۰۱"}, "as_of"),
-        ({"as_of": "دیروز"}, "as_of"),
         ({"note": " \u200f "}, "note"),
     ],
 )
@@ -66,10 +65,9 @@ def test_what_is_wrong_is_told_at_its_box_and_nothing_is_lost(client, supervisor
 
     response = score(client, row, evidence=SimpleUploadedFile("سند.pdf", PDF), **wrong)
 
-    assert (response.status_code, list(response.context["form"].errors)) == (422, [field])
+    assert (response.status_code, list(response.context["refused"][0].errors)) == (422, [field])
     assert Assessment.objects.count() == 0
-    assert len(response.context["kept"]) == 1
-    [(token, _file)] = response.context["kept"]
+    [(token, _file)] = response.context["rows"][0].kept
     assert score(client, row, kept=token).status_code == 302
     assert AssessmentEvidence.objects.count() == 1
 
@@ -79,7 +77,7 @@ def test_a_refused_file_is_named_and_the_score_waits(client, supervisor):
 
     response = score(client, build_here.criterion(), evidence=SimpleUploadedFile("x.svg", b"<svg/>"))
 
-    assert (response.status_code, list(response.context["form"].errors)) == (422, ["evidence"])
+    assert (response.status_code, list(response.context["refused"][0].errors)) == (422, ["evidence"])
 
 
 @pytest.mark.parametrize("role", ["facilitator", "staff", "administrator", "council_member"])
