@@ -1,7 +1,7 @@
 """Import aliases: an old module path gives a proxy that forwards to the new module."""
 
 import warnings
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec
@@ -9,9 +9,22 @@ from pkgutil import resolve_name
 from types import ModuleType
 from typing import Any
 
-from compat.moved import MODULES, NAMES
+from compat.moved import ATTRIBUTES, MODULES, NAMES
 
 OLD_MODULES = MODULES.keys() | {name.rpartition(".")[0] for name in NAMES}
+
+
+def moved_names(module: str) -> Callable[[str], Any]:
+    """A module's ``__getattr__``, for its entries in ``ATTRIBUTES``."""
+
+    def find(name: str) -> Any:
+        new = ATTRIBUTES.get(f"{module}.{name}")
+        if new is None:
+            raise AttributeError(f"module {module!r} has no attribute {name!r}")
+        warnings.warn(f"{module}.{name} has moved to {new}.", DeprecationWarning, stacklevel=2)
+        return resolve_name(new)
+
+    return find
 
 
 class AliasModule(ModuleType):

@@ -146,18 +146,35 @@ MODULES = {
 # Single names that went elsewhere than the rest of their module.
 NAMES = {
     "accounts.passkeys_later.load_passkeys_later": "compat.retired.do_nothing",
+    "actionplans.loading.times.moment": "council.loading.files.moment",
     "cluster_portal.address_lists.list_addresses": "compat.retired.do_nothing",
     "cluster_portal.call_stack.call_with_room": "operator.call",  # in copies of manage.py and wsgi.py
     "cluster_portal.kept_answers.KeptAnswers": "core.cache.page_cache.PageCache",
     "cluster_portal.packed_texts.pack_texts": "compat.retired.do_nothing",
     "cluster_portal.web_worker.KeptSyncWorker": "gunicorn.workers.sync.SyncWorker",  # in copies of gunicorn.conf.py
+    "council.caching.FRESH_FOR": "compat.retired.FRESH_FOR",
     "filing.importing.records.Records": "spreadsheets.importing.released.Records",
     "filing.importing.records.importer_of": "spreadsheets.importing.released.importer_of",
     "filing.tables.texts.BYTE_ORDER_MARKS": "persian.encodings.BYTE_ORDER_MARKS",
     "filing.tables.texts.decoded": "persian.encodings.decoded",
     "filing.tables.texts.encoding_of": "persian.encodings.encoding_of",
+    "members.desk.access.own_firm": "members.desk.views.own_firm",
+    "members.desk.reading.branches": "members.desk.views.branches",
+    "members.exchange.limits.refuse_hostile": "spreadsheets.reading.limits.refuse_hostile",
+    "members.exchange.resources.cell_text": "spreadsheets.reading.cells.cell_text",
     "opendata.ninja_alone.load_ninja": "compat.retired.do_nothing",
     "persian.history.History": "simple_history.models.HistoricalRecords",
     "persian.questions.prepared": "compat.retired.prepared",
     "persian.written_rules.WrittenRule": "django.db.models.CheckConstraint",
+    "trainings.public.panels.course_panels": "trainings.public.views.course_panels",
+}
+
+# Names that left a module which still exists. That module ends with ``__getattr__ = moved_names(__name__)``.
+ATTRIBUTES = {
+    "filing.loading.remove_bytes": "filing.content.remove_bytes",
+    "filing.services.hear": "filing.audit.dry_run.hear",
+    "market.notices.needs.Reader": "market.notices.released.Reader",
+    "market.notices.needs.reader_of": "market.notices.released.reader_of",
+    "market.notices.needs.with_people": "market.notices.released.with_people",
+    "members.directory.searching.holds": "search.words.holds",
 }

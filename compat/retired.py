@@ -4,6 +4,8 @@ from collections.abc import Callable, Iterable
 from functools import wraps
 from typing import Any
 
+FRESH_FOR = 60  # seconds; the portal now uses the setting PAGE_CACHE_SECONDS
+
 
 def do_nothing() -> None:
     """Replaces the functions that patched a library to save memory."""

@@ -1,5 +1,6 @@
 """The public services of this app. They are implemented in ``filing.audit``."""
 
+from compat.aliases import moved_names
 from filing.audit.services import (
     BOOK_LOCK,
     claim_key,
@@ -29,3 +30,6 @@ __all__ = [
     "seal_changes",
     "seal_root",
 ]
+
+
+__getattr__ = moved_names(__name__)

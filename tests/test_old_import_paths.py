@@ -13,9 +13,12 @@ from gunicorn.workers.gthread import ThreadWorker
 from gunicorn.workers.sync import SyncWorker
 
 from compat.aliases import OLD_MODULES
-from compat.moved import MODULES, NAMES
+from compat.moved import ATTRIBUTES, MODULES, NAMES
 from core.db import timeouts
+from market.notices import released
+from members.models import Firm
 from persian import amounts
+from tests.members import build_firms
 from tests.test_architecture import code_of, python_files
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -37,7 +40,7 @@ def test_every_moved_module_gives_the_same_objects_with_a_warning():
     assert compared > len(MODULES)
 
 
-@pytest.mark.parametrize(("old", "new"), NAMES.items())
+@pytest.mark.parametrize(("old", "new"), (NAMES | ATTRIBUTES).items())
 def test_a_name_that_left_its_module_is_found(old, new):
     (old_module, _, old_name), (new_module, _, new_name) = old.rpartition("."), new.rpartition(".")
 
@@ -116,3 +119,11 @@ def test_our_own_code_imports_only_the_new_paths():
 
 def test_head_factor_is_still_where_it_was_released():
     assert [amounts.head_factor(head) for head in ("بودجه (میلیون تومان)", "Amount")] == [10**7, 1]
+
+
+def test_the_recipient_helpers_of_an_earlier_release_work_together(db):
+    build_firms.firm(contact_person="Contact", contact_email="office@firm.example", language="en")
+
+    [firm] = released.with_people(Firm.objects.all())
+
+    assert (firm.people, released.reader_of(firm)) == ([], released.Reader("Contact", "office@firm.example", "en"))

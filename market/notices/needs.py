@@ -6,6 +6,7 @@ None of them contains a bid, and only the winner learns who won.
 from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
+from compat.aliases import moved_names
 from council.documents.addresses import absolute
 from market import message_kinds as kinds
 from market.needs.links import start_token, stop_token
@@ -145,3 +146,6 @@ def tell_buyer(need, count):
             for to in as_recipients(buyer_people(need))
         ]
     )
+
+
+__getattr__ = moved_names(__name__)

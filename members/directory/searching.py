@@ -14,6 +14,7 @@ from operator import itemgetter
 from django.db.models import Q, TextField
 from django.db.models.functions import Cast
 
+from compat.aliases import moved_names
 from members.models import DirectoryCell, DirectoryEntry
 from members.services.counts import EVERYTHING
 from persian.text import sort_key
@@ -257,3 +258,6 @@ def search_many(asked):
             rows += found
             ranked |= {row.pk: rank for row in found}
     return paged(rows, asked, Found([], None, None, is_capped=True, ranks=ranked))
+
+
+__getattr__ = moved_names(__name__)

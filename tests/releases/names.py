@@ -65,3 +65,11 @@ def missing(name, parts):
     takes = inspect.signature(value).parameters
     takes_any = any(one.kind is one.VAR_KEYWORD for one in takes.values())
     return [] if takes_any else sorted(set(parts) - set(takes))
+
+
+def exists(name):
+    try:
+        pkgutil.resolve_name(name)
+    except (ImportError, AttributeError):
+        return False
+    return True
