@@ -4,6 +4,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.waiting import Desk, Kind, WaitingItem
+from core import governance
 from handover.admin.criteria import stale_criteria
 from handover.admin.duties import overdue_duties, returned_duties
 from handover.models import Duty, NetworkOfficer
@@ -15,9 +16,9 @@ from persian.jalali import today
 def waiting_items(user):
     """The supervisor's criteria, the giver's duties, the receiver's. A query each, none for whom none is meant."""
     items = []
-    if user.has_perm(ASSESS):
+    if user.has_perm(ASSESS) and not governance.handed_over_on():
         items.append(criteria_item())
-    if user.has_perm(TRANSFER):
+    if user.has_perm(TRANSFER) and not governance.handed_over_on():
         items += duty_items()
     return items + receiver_items(user)
 

@@ -1,10 +1,10 @@
 """Reading the rows of a plan's page: its story, its reports with every verdict, its evidence, who stands behind."""
 
 from collections import defaultdict
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from django.contrib.auth import get_user_model
-from django.db.models import F, FilteredRelation, OuterRef, Q, Subquery
+from django.db.models import Exists, F, FilteredRelation, OuterRef, Q, Subquery
 
 from accounts import roles
 from actionplans.figures import PlanProgress, plan_progress
@@ -25,6 +25,7 @@ from council.models import AgendaItem, Institution, Seat, Section, Statement
 from filing.corrections import Shown, corrections_of
 from ideas.models import Idea
 from market.models import Finding
+from reports.plan_years import OtherYears, read_other_years
 
 REPORTS_SHOWN = 100
 MOST_KEYS = 5000  # in one statement
@@ -58,6 +59,7 @@ class PlanRows:
     money: tuple
     ideas: list[Idea]
     past_names: object = None
+    other_years: OtherYears = field(default_factory=OtherYears)
 
     @property
     def plan(self):
@@ -73,7 +75,7 @@ class PlanRows:
 
 
 def read_plan(year, number, *, user, day=None, everything=False):
-    """The rows of a plan's page, None when there is no such plan for this user. At most 26 queries.
+    """The rows of a plan's page, None when there is no such plan for this user. At most 34 queries.
 
     At most ``REPORTS_SHOWN`` newest reports and those that count on the day are read, unless ``everything`` is asked.
     """
@@ -90,6 +92,7 @@ def read_plan(year, number, *, user, day=None, everything=False):
     seats, evidence = read_seats(people), read_evidence(shown)
     visits = SupervisionVisit.objects.visible_to(user).filter(pk__in=plan.visits.values("pk")).select_related("file")
     agenda, statements = read_origin(plan)
+    is_continued = plan.copied_from_id or plan.has_copies
     return PlanRows(
         progress=progress,
         siblings=read_siblings(year, user),
@@ -109,6 +112,7 @@ def read_plan(year, number, *, user, day=None, everything=False):
         open_files=among(Evidence.objects.visible_to(user), [row.pk for rows in evidence.values() for row in rows]),
         seats=seats,
         past_names=names.of_seats([seat.pk for rows in seats.values() for seat in rows]),
+        other_years=read_other_years(plan, day_of_money(year, progress.day)) if is_continued else OtherYears(),
         groups=read_groups(people),
         agenda=agenda,
         statements=statements,
@@ -143,6 +147,7 @@ def find_plan(year, number, user):
     plan = (
         ActionPlan.objects.visible_to(user)
         .filter(year=year, number=number)
+        .annotate(has_copies=Exists(ActionPlan.objects.filter(copied_from=OuterRef("pk"))))
         .select_related("lead", "approved_by__agenda_item__meeting", "approved_by__source", "stopped_by")
         .first()
     )

@@ -13,11 +13,13 @@ from actionplans.money import day_of_money
 from core import governance
 from core.cache.caching import public_page
 from council.models import ProgramYear, Section
+from handover.successor import run_by
 from reports import pages, reading, sections
 from reports.comparing import read_comparison
 from reports.days import DayRefusedError, asked_day
 from reports.exports import firms_csv_response, money_csv_response, year_csv_response
 from reports.home_reading import read_home
+from reports.photos import plan_photos, year_photos
 from reports.plan_reading import read_plan
 from trainings.models import Course
 
@@ -27,7 +29,8 @@ COURSES_ON_A_PAGE = 50
 @require_safe
 @public_page
 def home(request):
-    return render(request, "reports/home.html", pages.home_context(read_home(user=request.user)))
+    context = pages.home_context(read_home(user=request.user)) | {"run_by": run_by()}
+    return render(request, "reports/home.html", context)
 
 
 @require_safe
@@ -69,7 +72,8 @@ of_a_day_without_counts = partial(of_a_day, counted=False)
 @of_a_day
 def year_detail(request, year, years, day):
     rows = reading.read_year_page(year, years, user=request.user, day=day)
-    return render(request, "reports/year_detail.html", pages.year_context(rows))
+    context = pages.year_context(rows) | {"photos": year_photos(rows), "run_by": run_by(rows.day)}
+    return render(request, "reports/year_detail.html", context)
 
 
 @of_a_day_without_counts
@@ -147,7 +151,7 @@ def plan_detail(request, year, number):
     if rows is None:
         raise Http404
     with governance.as_of(rows.day):
-        return render(request, "reports/plan_detail.html", pages.plan_context(rows))
+        return render(request, "reports/plan_detail.html", pages.plan_context(rows) | {"photos": plan_photos(rows)})
 
 
 def find_year(request, number, *, counted=False):

@@ -8,11 +8,13 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from core import governance
 from core.cache.caching import public_page
 from core.charts.plot import Plot
 from council.models import Statement
 from handover.models import Assessment, AssessmentEvidence, Criterion, Duty, HandoverClosing
 from handover.standing import lacks_of, missing_of, readiness_of, share_of
+from handover.successor import run_by
 from persian.jalali import format_day, to_jalali, today
 from persian.numbers import number, percent, with_percent_sign
 
@@ -178,7 +180,9 @@ DUTIES_ON_A_PAGE = 50
 @public_page
 def scorecard(request):
     """How ready the cluster is, what is missing, which duties passed on. Six queries and the frame's one."""
-    day = today()
+    day = governance.handed_over_on() or today()
     card = read_scorecard(user=request.user, day=day)
     page = Paginator(card.duties, DUTIES_ON_A_PAGE).get_page(request.GET.get("page"))
-    return render(request, "handover/scorecard.html", {"room": "handover", "card": card, "page": page, "day": day})
+    context = {"room": "handover", "card": card, "page": page, "day": day, "run_by": run_by()}
+    with governance.as_of(day):
+        return render(request, "handover/scorecard.html", context)

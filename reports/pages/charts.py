@@ -1,6 +1,6 @@
 """Geometry of the calendar of plans and activities, in percent, so that one drawing fits every width."""
 
-from persian.jalali import to_jalali
+from persian.jalali import month_ends, to_jalali
 from reports.pages.words import geometry
 
 DIAMOND = 2  # percent that keep a milestone on the first or last day inside its cell
@@ -36,11 +36,13 @@ class Axis:
 
 
 def gantt_months(day, words):
-    """The head of a calendar; the month of the page's day is marked. Latin names are too long to stand in full."""
-    now = to_jalali(day)[1]
-    names = [words.month(number) for number in range(1, 13)]
-    long, short = (3, 3) if words.is_english else (None, 2)
-    return [{"long": name[:long], "short": name[:short], "now": number == now} for number, name in enumerate(names, 1)]
+    """The head of a calendar, labelled like the line charts. The month of the page's day is marked."""
+    year, now, _day = to_jalali(day)
+    names = [words.month_end(end) for end in month_ends(year)]
+    return [
+        {"long": name, "short": name.replace(" ", "\n") if words.is_english else name[:2], "now": number == now}
+        for number, name in enumerate(names, 1)
+    ]
 
 
 def plan_bars(axis, figures, day):

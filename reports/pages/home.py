@@ -1,6 +1,7 @@
 """The home page and the list of years."""
 
 from django.urls import reverse
+from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from reports.pages import home_blocks
@@ -70,7 +71,7 @@ def year_cards(years, current, words):
             "year": words.year_name(year.year),
             "jalali": words.digits(year.year),
             "url": Addresses(year, None).path,
-            "ordinal": words.nth_year(year.ordinal),
+            "ordinal": _("The network’s year") if year.is_network_year else words.nth_year(year.ordinal),
             "state": sentence(year_state(year)),
             "now": current is not None and year.pk == current.pk,
             "reported": reported(year, words),

@@ -4,11 +4,11 @@ from collections import defaultdict
 
 from django.utils.translation import gettext as _
 
-from actionplans.models import Indicator
 from core.charts.bars import meter
 from reports.pages.evidence import evidence_of
 from reports.pages.records import RETURNED, recorded, state_of, verified_figure, view
 from reports.pages.units import unit_for
+from reports.plan_years import Result
 
 
 def indicator_rows(rows, people, words):
@@ -40,11 +40,11 @@ def indicator_row(indicator, target, readings, rows, people, words):
     verified = next((found for reading in upto if (found := verified_value(reading, rows)) is not None), None)
     reported = newest.value if newest else None
     scale = max(value for value in (target, verified, reported, 0) if value is not None)
-    is_lower_better = indicator.direction == Indicator.Direction.DOWN
+    result = Result(indicator, verified, target)
     return {
         "bar": meter(verified, scale=scale, pending=reported, target=target, thick=True),
-        "has_value": verified is not None,
-        "is_met": verified is not None and (verified <= target if is_lower_better else verified >= target),
+        "result": result,
+        "is_met": result.is_met,
         "number": words.digits(indicator.number),
         "name": words.name(indicator.title, indicator.title_en),
         "level": indicator.get_level_display(),

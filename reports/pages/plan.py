@@ -16,6 +16,7 @@ from reports.pages.indicators import indicator_rows
 from reports.pages.money import plan_money
 from reports.pages.parting import parted_curve
 from reports.pages.plan_list import verdict
+from reports.pages.plan_years import across_years
 from reports.pages.records import entry_rows
 from reports.pages.status import is_final, status_word
 from reports.pages.story import story
@@ -47,7 +48,7 @@ def plan_context(rows):
         "corrections": rows.corrections,
         "story": story(rows, words),
         "findings": finding_rows(rows, words),
-        "indicators": indicator_rows(rows, people, words),
+        **across_years(rows, indicator_rows(rows, people, words), words),
         "visits": visit_rows(rows, words),
         "money": plan_money(rows, words),
         "ideas": [{"pk": idea.pk, "title": words.persian(idea.title)} for idea in rows.ideas],

@@ -4,13 +4,15 @@ from decimal import Decimal
 
 from django.urls import reverse
 
+from core import governance
 from handover.models import Criterion
 from handover.standing import readiness_of
 
 
 def year_remedied(year, words):
     """The block of the yearly page; None while no plan remedies a gap and nothing of the hand-over is assessed."""
-    standing = readiness_at(year)
+    signed_off = governance.handed_over_on()
+    standing = None if signed_off and signed_off <= year.end else readiness_at(year)
     if not year.gaps and standing is None:
         return None
     return {

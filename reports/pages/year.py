@@ -44,6 +44,7 @@ def head(rows, words):
         "title": _("Progress in %(year)s") % {"year": words.year_name(year.year)},
         "subtitle": subtitle(rows, words),
         "ordinal": words.figure(year.ordinal),
+        "is_network_year": year.is_network_year,
         "source": source,
         "decisions": [{"url": decision_url(number), "number": words.code(number)} for number in sorted(numbers)],
         "lead": summary(rows, words) if figures.has_roll_up and figures.plans else "",
@@ -54,7 +55,10 @@ def subtitle(rows, words):
     """«Iranian year 1403. Ended, not yet closed.» Persian readers know the year, and learn its place instead."""
     year = rows.year
     first = _("Iranian year %(year)s.") % {"year": year.year}
-    if not words.is_english:
+    if year.is_network_year:
+        own = _("One of the network’s own years.")
+        first = f"{first} {own}" if words.is_english else own
+    elif not words.is_english:
         first = _("%(nth_year)s of the programme.") % {"nth_year": words.nth_year(year.ordinal)}
     if rows.day != default_day(year):
         return f"{first} " + _("Figures as of %(day)s.") % {"day": words.day(rows.day)}

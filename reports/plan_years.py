@@ -1,0 +1,120 @@
+"""Reads the other years of a plan: those it was copied from and those copied from it."""
+
+import datetime as dt
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from django.db.models import Sum
+
+from actionplans import arithmetic
+from actionplans.facts_read import put_together, read_baselines, read_entries
+from actionplans.models import ActionPlan, BaselineTarget, Indicator, Payment, Verification
+from persian.jalali import today
+from persian.text import search_key
+
+
+@dataclass(frozen=True)
+class Result:
+    """An indicator's last verified value in its year, and the target in force."""
+
+    indicator: Indicator
+    value: Decimal | None
+    target: Decimal
+
+    @property
+    def is_met(self) -> bool:
+        if self.value is None:
+            return False
+        is_lower_better = self.indicator.direction == Indicator.Direction.DOWN
+        return self.value <= self.target if is_lower_better else self.value >= self.target
+
+
+@dataclass
+class PlanYear:
+    """``figures`` is None only for the draft whose own page is shown."""
+
+    plan: ActionPlan
+    day: dt.date
+    figures: arithmetic.PlanFigures | None
+    paid: int = 0
+    results: list[Result] = field(default_factory=list)
+
+
+@dataclass
+class OtherYears:
+    """``indicators`` includes those of hidden drafts, through which a series may pass."""
+
+    years: list[PlanYear] = field(default_factory=list)
+    indicators: dict[int, Indicator] = field(default_factory=dict)
+
+    def series(self, indicator: Indicator) -> tuple[set[int], bool]:
+        """The ids of the indicators on one chart, and whether a change of unit cuts off others."""
+        links = [(row.pk, row.copied_from_id) for row in self.indicators.values()]
+        unit = search_key(indicator.unit)
+        same = {pk for pk, row in self.indicators.items() if search_key(row.unit) == unit} | {indicator.pk}
+        found = lineage(indicator.pk, [(pk, source) for pk, source in links if {pk, source} <= same])
+        is_replacement = any(self.indicators.get(pk, indicator).replaces_id for pk in found)
+        return found, is_replacement or found != lineage(indicator.pk, links)
+
+
+def lineage(start: int, links: Iterable[tuple[int, int | None]]) -> set[int]:
+    """``start`` with its predecessors and successors. ``links``: (id, predecessor); of two successors the last wins."""
+    before = {pk: source for pk, source in links if source}
+    after = {source: pk for pk, source in before.items()}
+    found = {start}
+    for steps in (before, after):
+        pk = steps.get(start)
+        while pk and pk not in found:
+            found.add(pk)
+            pk = steps.get(pk)
+    return found
+
+
+def read_other_years(plan: ActionPlan, until: dt.date) -> OtherYears:
+    """The approved ones as they stood on ``until``, the same for every reader. At most eight queries."""
+    copies = ActionPlan.objects.exclude(copied_from=None).order_by("-year__year", "-number")
+    ids = lineage(plan.pk, copies.values_list("pk", "copied_from"))
+    others = ActionPlan.objects.approved().filter(pk__in=ids - {plan.pk}).select_related("year")
+    years = with_figures(list(others if until >= today() else others.filter(year__start__lte=until)), until)
+    if not years:
+        return OtherYears()
+    indicators = Indicator.objects.filter(plan__in=ids).order_by("-number").in_bulk()
+    add_results(years, indicators.values(), until)
+    payments = Payment.objects.filter(funding__plan__in=list(years), reversal=None, paid_on__lte=until)
+    for pk, paid in payments.order_by().values_list("funding__plan").annotate(Sum("amount")):
+        years[pk].paid = int(paid)
+    return OtherYears(list(years.values()), indicators)
+
+
+def with_figures(plans: list[ActionPlan], until: dt.date) -> dict[int, PlanYear]:
+    baselines = read_baselines({"baseline__plan__in": plans})
+    entries = read_entries({"activity__plan__in": plans}, until)
+    years = {}
+    for plan in plans:
+        day = max(plan.year.start, min(until, plan.year.end))
+        facts = put_together(plan.year, [plan], baselines, entries)
+        if figures := arithmetic.plan_figures(facts.plans[0], day, facts.approved_on):
+            years[plan.pk] = PlanYear(plan, day, figures)
+    return years
+
+
+def add_results(years: dict[int, PlanYear], indicators: Iterable[Indicator], until: dt.date) -> None:
+    targets: defaultdict[int, dict[int, Decimal]] = defaultdict(dict)
+    approved = BaselineTarget.objects.filter(baseline__plan__in=list(years)).order_by()
+    for pk, version, target in approved.values_list("indicator", "baseline__version", "target"):
+        targets[pk][version] = target
+    values = verified_values(list(years), until)
+    for indicator in indicators:
+        year = years.get(indicator.plan_id)
+        if year and year.figures and (version := year.figures.baseline.version) in targets[indicator.pk]:
+            year.results.append(Result(indicator, values.get(indicator.pk), targets[indicator.pk][version]))
+
+
+def verified_values(plans: list[int], until: dt.date) -> dict[int, Decimal]:
+    """By indicator, the figure of its newest reading that stands verified. A verdict that returns one has no value."""
+    verdicts = Verification.objects.filter(reading__indicator__plan__in=plans, reading__as_of__lte=until)
+    rows = verdicts.order_by("reading__as_of", "reading_id", "pk").values_list("reading", "reading__indicator", "value")
+    newest = {reading: (indicator, value) for reading, indicator, value in rows}
+    return {indicator: value for indicator, value in newest.values() if value is not None}
