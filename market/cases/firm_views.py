@@ -19,12 +19,12 @@ from accounts.waiting import Desk
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_told
 from council.models import Institution, InstitutionAgent
+from filing.idempotency import claim, content_digest
 from filing.uploads import store_file
 from market.cases import reading
 from market.cases.forms import CaseForm, CorrectionForm, PaperForm
 from market.closed import closed_page
 from market.models import ProcurementCase
-from market.once import claim_page, result_of, set_result
 from market.services.case_corrections import correct_case, require_unseen
 from market.services.cases import add_evidence, file_case
 from members.desk.views import own_firm
@@ -68,23 +68,21 @@ def file_once(request, form, filer):
 
     Raises ValidationError for the same page with other words; the form then has a new key, for who means a second case.
     """
-    key = [request.user.pk, *(row.pk for row in filer.values()), form.cleaned_data["key"] or new_key()]
-    page, is_first, is_same = claim_page(
-        action="file case", by=request.user, key=key, data=request.POST, files=request.FILES
-    )
-    if is_first:
+    key = [*(row.pk for row in filer.values()), form.cleaned_data["key"] or new_key()]
+    page = claim("file case", *key, user=request.user, content=content_digest(request.POST, request.FILES))
+    if page.is_first:
         case = file_case(by=request.user, **filer, **form.facts())
-        set_result(page, case.code)
+        page.save_result(case.code)
         return case, True
-    if not is_same:
+    if not page.is_same:
         form.data = form.data.copy()
         form.data["key"] = new_key()
         text = _(
             "This form was already submitted with different details and saved as case %(code)s. To correct that case, "
             "open it. Submitting again will create a second case."
         )
-        raise ValidationError(text % {"code": result_of(page)}, code="sent_before")
-    return ProcurementCase.objects.get(code=result_of(page)), False
+        raise ValidationError(text % {"code": page.result}, code="sent_before")
+    return ProcurementCase.objects.get(code=page.result), False
 
 
 def take(form, refusal):

@@ -16,12 +16,12 @@ from accounts.closed_forms import closed_form
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from council.models import Cluster, Institution
+from filing.idempotency import claim_post
 from market.models import Need
 from market.models.need import POST
 from market.needs.explaining import is_too_often
 from market.needs.mine.views import buyers_of, filer_of, for_buyers, own_need, refused_page, show
 from market.needs.reporting import report_announcement, report_change
-from market.once import claim_page, result_of, set_result
 from market.purchases.forms import PurchaseForm, TenderCorrectionForm, WonForm, filled
 from market.purchases.importing import ABOUT, blank_purchases, purchases_importer
 from market.services.purchases import ENDED, conclude_purchase, correct_tender, tell_purchase
@@ -69,15 +69,11 @@ def who_tells(request: Any) -> int | None:
 @transaction.atomic
 def tell_once(request: HttpRequest, form: PurchaseForm) -> Need:
     """The same page sent again leads to the purchase that it told of. Raises ValidationError."""
-    key = ["purchase", request.user.pk, request.POST.get("key") or uuid.uuid4().hex]
-    page, is_first, is_same = claim_page(
-        action="tell purchase", by=request.user, key=key, data=request.POST, files=request.FILES
-    )
-    if not is_first and is_same:
-        return Need.objects.get(number=result_of(page))
+    page = claim_post(request, "tell purchase")
+    if not page.is_first:
+        return Need.objects.get(number=page.result)
     need = tell_purchase(need=form.instance, capabilities=form.cleaned_data["capabilities"], by=request.user)
-    if is_first:
-        set_result(page, need.key)
+    page.save_result(need.key)
     return need
 
 

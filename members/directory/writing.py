@@ -24,7 +24,7 @@ from core.admin.pages import read_or_write
 from core.forms.errors import refusal_in
 from core.forms.layouts import Group, laid_out
 from council.models.cluster import in_language
-from filing.services import claim_key
+from filing.idempotency import claim, form_key
 from members.desk.views import own_firm
 from members.models import DirectoryEntry, Enquiry, Firm
 from members.services.enquiries import may_reply, note_answered, reply_to_enquiry, ways_to, write_to_firm
@@ -94,9 +94,7 @@ def writing_page(request: HttpRequest, firm: Firm, *, name: str, trail: Sequence
 @transaction.atomic
 def pass_on_once(request: HttpRequest, firm: Firm, facts: dict[str, Any]) -> None:
     """The same page sent again passes nothing on. Raises ValidationError."""
-    key = f"{firm.pk}/{request.POST.get('key') or uuid.uuid4().hex}"
-    _row, is_first = claim_key(key=key[:64], action="write to firm", user=None)
-    if is_first:
+    if claim("write to firm", firm.pk, form_key(request), user=None).is_first:
         write_to_firm(firm=firm, **facts)
 
 

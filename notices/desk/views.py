@@ -23,7 +23,7 @@ from accounts.closed_forms import closed_form
 from accounts.waiting import Desk
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
-from market.once import claim_page, result_of, set_result
+from filing.idempotency import claim_post
 from notices import services
 from notices.audience import counted_replies, number_coming
 from notices.desk.forms import CancelForm, DoorForm, NoticeForm
@@ -87,15 +87,11 @@ def notice_new(request: Any) -> HttpResponse:
 @transaction.atomic
 def send_once(request: Any, send: Callable[..., Notice]) -> Notice:
     """The same page sent again leads to the notice that it sent. ``send(by=…)`` may raise ValidationError."""
-    key = ["notice", request.user.pk, request.POST.get("key") or uuid.uuid4().hex]
-    page, is_first, is_same = claim_page(
-        action="send notice", by=request.user, key=key, data=request.POST, files=request.FILES
-    )
-    if not is_first and is_same:
-        return Notice.objects.get(pk=result_of(page))
+    page = claim_post(request, "send notice")
+    if not page.is_first:
+        return Notice.objects.get(pk=page.result)
     notice = send(by=request.user)
-    if is_first:
-        set_result(page, notice.key)
+    page.save_result(notice.key)
     return notice
 
 

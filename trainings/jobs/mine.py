@@ -25,7 +25,7 @@ from accounts.closed_forms import closed_form
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from council.models import Institution, InstitutionAgent
-from filing.services import claim_key
+from filing.idempotency import claim, form_key
 from filing.versions import TRIES, RowChanged
 from members.models import Firm
 from persian.jalali import today
@@ -140,13 +140,11 @@ def job_new(request: HttpRequest) -> HttpResponse:
 @transaction.atomic
 def post_once(request: HttpRequest, form: VacancyForm) -> tuple[Vacancy, bool]:
     """(the vacancy, whether it is new): the same page makes one."""
-    key = f"{request.user.pk}/{request.POST.get('key') or uuid.uuid4().hex}"
-    claimed, is_first = claim_key(key=key[:64], action="post job", user=request.user)
-    if not is_first:
+    claimed = claim("post job", form_key(request), user=request.user)
+    if not claimed.is_first:
         return Vacancy.objects.get(number=claimed.result), False
     vacancy = services.post_vacancy(vacancy=form.instance, by=request.user)
-    claimed.result = vacancy.key
-    claimed.save(update_fields=["result"])
+    claimed.save_result(vacancy.key)
     return vacancy, True
 
 

@@ -22,7 +22,7 @@ from accounts.links import link_view
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from filing.file_types import ACCEPTED
-from filing.services import claim_key
+from filing.idempotency import claim_post
 from market.closed import closed_page
 from market.models import AnswerPartner, Need, NeedAnswer
 from market.needs.explaining import QuestionForm, is_too_often, said_of
@@ -30,7 +30,6 @@ from market.needs.firm.partners import asked_in, may_join, partners_of, readable
 from market.needs.links import SUBSCRIBE, find_firm
 from market.needs.matching import matching_needs
 from market.needs.people import buyer_contact
-from market.once import content_digest
 from market.services import answers as services
 from market.services.explaining import ask_question
 from market.uploads import as_upload, retain_bid_file, retained_file
@@ -222,12 +221,9 @@ def file_once(request, firm, need, form):
 
     Of an answer that changed meanwhile the form shown again carries the new version: sending once more is knowingly.
     """
-    parts = [request.user.pk, firm.pk, need.pk, request.POST.get("key") or uuid.uuid4().hex]
-    fingerprint = content_digest(request.POST, request.FILES, *parts)
     try:
         with transaction.atomic():
-            _row, is_first = claim_key(key=fingerprint, action="answer need", user=request.user)
-            if is_first:
+            if claim_post(request, "answer need").is_first:
                 services.file_answer(need=need, firm=firm, by=request.user, **form.cleaned_data)
             else:
                 services.require_seen(own_answer(need, firm), (form.cleaned_data["seen"] or 0) + 1)

@@ -21,6 +21,7 @@ from accounts.closed_forms import closed_form
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from council.models import Institution, InstitutionAgent
+from filing.idempotency import claim, content_digest
 from filing.versions import TRIES, RowChanged
 from market.cases.firm_views import take
 from market.cases.forms import CaseForm
@@ -31,7 +32,6 @@ from market.needs.explaining import ReplyForm, is_too_often, replies, said_of
 from market.needs.mine import reading
 from market.needs.mine.forms import AddendumForm, NeedForm, OutcomeForm, WhyForm
 from market.needs.reporting import report_announcement, report_change
-from market.once import claim_page, result_of, set_result
 from market.purchases.forms import WonForm
 from market.services import needs as services
 from market.services.explaining import answer_question
@@ -81,15 +81,13 @@ NO_DRAFT = gettext_lazy(
 @transaction.atomic
 def add_draft(form, *, key, by):
     """(the need of a checked form of a new one, whether it holds what was sent): the same page makes one need."""
-    page, is_first, is_same = claim_page(
-        action="draft need", by=by, key=["need", by.pk, key], data=form.data, files=form.files
-    )
-    if not is_first:
-        return Need.objects.get(number=result_of(page)), is_same
+    page = claim("draft need", key, user=by, content=content_digest(form.data, form.files))
+    if not page.is_first:
+        return Need.objects.get(number=page.result), page.is_same
     form.put_file()
     need = draft_need(need=form.instance, capabilities=form.cleaned_data["capabilities"], by=by)
     need.sections.set(form.cleaned_data.get("sections", []))
-    set_result(page, need.key)
+    page.save_result(need.key)
     return need, True
 
 
