@@ -3,8 +3,6 @@
 import datetime as dt
 from decimal import Decimal
 
-from django.db.models import OuterRef, Subquery
-
 from actionplans import measures
 from actionplans.models import ActionPlan, Indicator, Verification
 
@@ -21,9 +19,10 @@ def next_start(indicator: Indicator) -> Start:
     """Zero for a yearly count; otherwise the supervisor's last figure, or the old start if nothing was verified."""
     if counts_per_year(indicator):
         return Decimal(0), indicator.plan.year.end
-    figure = Verification.objects.filter(reading=OuterRef("pk")).order_by("-pk").values("value")[:1]
-    verified = indicator.readings.verified().annotate(figure=Subquery(figure)).order_by("-as_of", "-pk")
-    return verified.values_list("figure", "as_of").first() or (indicator.baseline_value, indicator.baseline_on)
+    # Read the column itself: SQLite returns the decimal of a subquery with up to 15 digits, which no field accepts.
+    verdicts = Verification.objects.filter(reading__in=indicator.readings.verified().values("pk"))
+    newest = verdicts.order_by("-reading__as_of", "-reading_id", "-pk").values_list("value", "reading__as_of").first()
+    return newest or (indicator.baseline_value, indicator.baseline_on)
 
 
 def following_copies(indicator: Indicator) -> list[Indicator]:

@@ -41,6 +41,15 @@ class FundingQuerySet(models.QuerySet):
         holding = Decision.objects.filter(undecided("") | Q(state=Decision.State.ADOPTED), pk=OuterRef("decision"))
         return self.filter(~Exists(holding), approved__isnull=True)
 
+    def pending(self):
+        """Not approved, and neither rejected nor withdrawn."""
+        ended = [Decision.State.REJECTED, Decision.State.WITHDRAWN]
+        return self.filter(approved__isnull=True).exclude(decision__state__in=ended)
+
+    def unproposed(self):
+        """Lines of plans in progress that are on no proposal."""
+        return self.filter(decision=None, plan__state__in=[ActionPlan.State.APPROVED, ActionPlan.State.RUNNING])
+
     def unpaid(self):
         """What was approved and is not wholly paid, save for what nobody will pay any more."""
         return self.approved().filter(ended_on__isnull=True).with_paid().filter(paid__lt=F("approved"))
@@ -88,7 +97,7 @@ class Funding(models.Model):
                 _("The amount must be a whole number of rials greater than zero."),
             ),
             always(
-                Q(approved__isnull=True) | Q(approved__gte=1, decision__isnull=False),
+                Q(approved__isnull=True) | Q(approved__gte=0, decision__isnull=False),
                 "funding_approved_has_decision",
                 _("An amount can be approved only by an adopted decision."),
             ),

@@ -18,7 +18,11 @@ class IndicatorQuerySet(models.QuerySet["Indicator"]):
 
 
 class Indicator(models.Model):
-    """What a plan moves, measured: from a baseline value towards a target."""
+    """What a plan moves, measured: from a baseline value towards a target.
+
+    An amendment that changes what it measures retires it with its readings (``is_removed``), and adds one that
+    ``replaces`` it.
+    """
 
     class Level(models.TextChoices):
         OUTPUT = "output", _("output")
@@ -46,10 +50,13 @@ class Indicator(models.Model):
     copied_from = optional_link(
         "self", _("copied from"), related_name="copies", on_delete=models.SET_NULL, editable=False
     )
+    replaces = optional_link(
+        "self", _("replaces the indicator"), related_name="successors", on_delete=models.SET_NULL, editable=False
+    )
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = IndicatorQuerySet.as_manager()
-    history = HistoricalRecords(excluded_fields=["copied_from", "is_removed"])
+    history = HistoricalRecords(excluded_fields=["copied_from", "is_removed", "replaces"])
 
     class Meta:
         verbose_name = _("indicator")

@@ -1,11 +1,12 @@
 """Whole plans at once, as drafts of a year: out of a spreadsheet, or taken along from another year."""
 
 from collections import defaultdict, deque
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any
 
-from django.core.exceptions import ValidationError
+from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.db import transaction
 from django.db.models import Max, ProtectedError
 from django.utils.translation import gettext as _
@@ -51,7 +52,8 @@ def write_draft(year: ProgramYear, draft: Draft, by: Any) -> ActionPlan:
     plan.year = year
     if plan.number is None or ActionPlan.history.filter(year_id=year.pk, number=plan.number).exists():
         plan.number = next_number(year)
-    validate(plan)
+    with named_errors(plan, plan):
+        validate(plan)
     plan.save(force_insert=True)
     plan.sections.set(draft.sections)
     plan.partners.set(draft.partners)
@@ -70,8 +72,26 @@ def write_parts(plan: ActionPlan, draft: Draft, by: Any) -> None:
             row.plan = plan
             if number is not None:
                 row.number = number + place
-            row.full_clean(exclude=["plan"], validate_unique=False)
+            with named_errors(plan, row):
+                row.full_clean(exclude=["plan"], validate_unique=False)
         bulk_create_with_history(rows, model, default_user=by, default_date=clock.now())
+
+
+@contextmanager
+def named_errors(plan: ActionPlan, row: ActionPlan | Activity | Indicator | Funding) -> Iterator[None]:
+    """Say which plan, row and field a validation error is about, because no form shows it beside its field."""
+    try:
+        yield
+    except ValidationError as refusal:
+        place = [plan] if row is plan else [plan, row.institution if isinstance(row, Funding) else row]
+        labels = {column.name: [column.verbose_name] for column in row._meta.fields}
+        errors = getattr(refusal, "message_dict", {NON_FIELD_ERRORS: refusal.messages})
+        messages = [
+            f"{' › '.join(map(str, [*place, *labels.get(name, [])]))}: {text}"
+            for name, texts in errors.items()
+            for text in texts
+        ]
+        raise ValidationError(messages) from refusal
 
 
 def replace_draft(plan: ActionPlan, draft: Draft, by: Any) -> ActionPlan:

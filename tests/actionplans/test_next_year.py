@@ -127,3 +127,22 @@ def test_replacing_a_draft_keeps_two_rows_of_one_title(year, facilitator):
     write_drafts(year=year, drafts=[Draft(ActionPlan(title="تازه"), indicators=rows, there=draft)], by=facilitator)
 
     assert list(draft.indicators.values_list("target", flat=True)) == [1, 2]
+
+
+@pytest.mark.engines
+def test_a_verified_value_with_decimals_is_copied(admin, old, year, facilitator, supervisor):
+    reading = services.record_reading(
+        indicator=build.indicator(old), as_of=AUTUMN, value=Decimal("3.6"), by=facilitator
+    )
+    services.verify_reading(reading=reading, by=supervisor, value=reading.value)
+
+    copy(admin)
+
+    assert starts(year) == [Decimal("3.6")]
+
+
+def test_a_refused_copy_names_the_plan_and_the_field(admin, old, year):
+    build.indicator(old, title_en="Jobs")
+    Indicator.objects.update(unit="")
+
+    assert f"{old} › 1. Jobs › unit: This field cannot be blank." in copy(admin).text
