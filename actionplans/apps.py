@@ -29,7 +29,12 @@ class ActionplansConfig(AppConfig):
         effects.register("plans", run_plan_proposals, kinds=kinds.plan_kinds(), undo=undo_plans)
         effects.register("accept_fundings", accept_fundings, kinds=[kinds.ACCEPT_FUNDING], undo=undo_fundings)
         subjects.register(
-            "plans", describe=linked.describe_plans, move=linked.move_plans, hold=linked.hold_plans, order=10
+            "plans",
+            describe=linked.describe_plans,
+            move=linked.move_plans,
+            hold=linked.hold_plans,
+            order=10,
+            was_linked=linked.was_linked,
         )
         subjects.register(
             "accept_fundings",
@@ -50,6 +55,7 @@ class ActionplansConfig(AppConfig):
         waiting.register(20, waiting_items)
         waiting.register(22, planning.waiting_items)
         waiting.register(22, planning.next_steps)
+        waiting.register(22, planning.unproposed_budgets)
         waiting.register(25, visits.waiting_items)
         waiting.register_own_pages(30, reading.own_pages)
         clock.register(gettext_noop("reports of lead institutions"), letters.ask_for_reports)

@@ -52,7 +52,10 @@ ROW_NAMES = {  # stored, added, removed
 
 @dataclass(frozen=True)
 class Line:
-    """``before`` and ``after`` are HTML; ``old`` and ``new`` are the same values as plain text."""
+    """``before`` and ``after`` are HTML; ``old`` and ``new`` are the same values as plain text.
+
+    ``details``: what ``new`` leaves out of an added row.
+    """
 
     label: str
     where: str
@@ -61,6 +64,7 @@ class Line:
     old: str
     new: str
     note: str = ""
+    details: str = ""
 
 
 def label_of(kind: str, name: str) -> str:
@@ -110,7 +114,7 @@ class Describer:
         column = MODELS[change.kind]._meta.get_field(change.field)
         is_prose = isinstance(column, models.CharField | models.TextField) and not column.choices
         before, after = marked_words(old, new) if is_prose else (marked("del", old), marked("ins", new))
-        note = shift(change) if change.field in ("start", "finish") else ""
+        note = shift(change) if change.field in ("start", "finish") else amount_note(change)
         return Line(label_of(change.kind, change.field), self.where(change), before, after, old, new, note)
 
     def row_line(self, change: Change) -> Line:
@@ -119,7 +123,8 @@ class Describer:
         details = format_html_join("", "<small><bdi>{}</bdi></small>", ((fact,) for fact in facts if fact))
         summary, nothing = f"{title} ({facts[0]})", format_html("{}", DASH)
         if change.before is None:
-            return Line(str(added), "", nothing, marked("ins", title) + details, DASH, summary)
+            more = _("; ").join(filter(None, facts[1:]))
+            return Line(str(added), "", nothing, marked("ins", title) + details, DASH, summary, details=more)
         return Line(str(removed), "", marked("del", title) + details, nothing, summary, DASH)
 
     def title(self, change: Change) -> str:
@@ -131,7 +136,8 @@ class Describer:
         if change.kind == PLAN:
             return ""
         if change.kind == BUDGET:
-            return f"{_('Budget')}: {self.title(change)}"
+            purpose = "" if change.field.startswith("subject") else text_of(change.row, "subject")
+            return " · ".join(filter(None, [f"{_('Budget')}: {self.title(change)}", purpose]))
         stored, added, _removed = ROW_NAMES[change.kind]
         row_number = id_of(change.key)
         name = str(stored % {"number": localised(row_number)} if row_number else added)
@@ -141,13 +147,24 @@ class Describer:
         def fact(name: str) -> str:
             return f"{label_of(kind, name)}: {self.value(kind, name, row[name])}"
 
+        def unusual(*names: str) -> list[str]:
+            return [fact(name) for name in names if row[name] != MODELS[kind]._meta.get_field(name).get_default()]
+
         if kind == BUDGET:
             return [f"{rial(row['pledged'])} · {self.value(kind, 'kind', row['kind'])}", text_of(row, "subject")]
         if kind == INDICATORS:
-            return [f"{fact('target')} {text_of(row, 'unit')}", fact("baseline_value")]
+            return [
+                f"{fact('target')} {text_of(row, 'unit')}",
+                fact("baseline_value"),
+                *unusual("baseline_on", "level", "direction"),
+            ]
         days = " – ".join(dict.fromkeys(self.value(kind, name, row[name]) for name in ("start", "finish")))
         done_when = text_of(row, "done_when")
-        return [f"{days} · {fact('weight')}", done_when and f"{label_of(kind, 'done_when')}: {done_when}"]
+        return [
+            f"{days} · {fact('weight')}",
+            done_when and f"{label_of(kind, 'done_when')}: {done_when}",
+            *unusual("profile"),
+        ]
 
 
 def shift(change: Change) -> str:
@@ -157,6 +174,13 @@ def shift(change: Change) -> str:
     if days > 0:
         return ngettext("%(count)s day later", "%(count)s days later", days) % {"count": number(days)}
     return ngettext("%(count)s day earlier", "%(count)s days earlier", -days) % {"count": number(-days)}
+
+
+def amount_note(change: Change) -> str:
+    if change.field != "pledged":
+        return ""
+    text = _("%(amount)s more") if change.after > change.before else _("%(amount)s less")
+    return text % {"amount": number(abs(change.after - change.before))}
 
 
 def marked(tag: str, text: str) -> SafeString:

@@ -78,6 +78,11 @@ class YearProgress:
     def later(self) -> LaterKnown:
         return arithmetic.later_known(self.facts, self.day)
 
+    @property
+    def approved_count(self) -> int:
+        """The number of plans for every reader: without the drafts that staff also see."""
+        return sum(not row.plan.is_draft for row in self.plans)
+
     def count(self, *statuses) -> int:
         """How many plans in force have one of these statuses."""
         return sum(plan.status in statuses for plan in self.figures.plans)

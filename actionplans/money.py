@@ -1,14 +1,16 @@
 """Sums of money, in whole rials, read in a fixed number of queries: of a plan, of a year, of an institution.
 
-The public sees what a decision approved; who may view funding also sees what is only pledged. A sum of a day takes the
-decisions adopted and the payments made up to that day, as they are known today: what was reversed since counts nowhere.
+Every reader gets the same lines: those in force on the day. A sum of a day takes the decisions adopted and the payments
+made up to that day, as they are known today: what was reversed since counts nowhere.
 """
 
 from dataclasses import dataclass
 
+from django.db.models import Sum
+
 from actionplans.figures import default_day
 from actionplans.models import Funding, Payment
-from actionplans.services.reductions import reductions_of
+from actionplans.services.reductions import amount_on, reductions_of
 from core.cache.view_cache import shared_between_pages
 from persian.jalali import today
 
@@ -20,7 +22,10 @@ YEAR_COLUMNS = [  # the sum of the payments groups by every column that is read
 
 @dataclass(frozen=True)
 class Sums:
-    """Rials of several commitments; ``cash`` and ``in_kind`` are parts of ``paid``."""
+    """Rials of several commitments; ``cash`` and ``in_kind`` are parts of ``paid``.
+
+    ``approved`` is the budget. ``pledged`` adds up the original pledges, whatever was cut since.
+    """
 
     pledged: int = 0
     approved: int = 0
@@ -44,7 +49,7 @@ class Sums:
 
 @dataclass(frozen=True)
 class Line:
-    """One commitment on one day: ``approved`` and ``paid`` are 0 before their time.
+    """One budget line on one day.
 
     ``lowered_by``: the decisions that had lowered the approved amount by that day.
     """
@@ -62,38 +67,41 @@ def day_of_money(year, day):
 
 
 def funding_lines(fundings, *, user, day):
-    """The lines of the commitments that this user sees on a day, in the order of the rows. One query.
-
-    A commitment that was approved later is only a pledge on that day, which the public does not see.
-    """
+    """The budget lines in force on a day, in the order of the rows. One query."""
     return lines_of(seen_fundings(fundings, user, day), user, day)
 
 
 def seen_fundings(fundings, user, day):
-    return fundings.visible_to(user).with_paid(upto=day).select_related("institution", "decision")
+    return (
+        fundings.visible_to(user)
+        .approved()
+        .filter(decision__adopted_on__lte=day)
+        .with_paid(upto=day)
+        .select_related("institution", "decision")
+    )
 
 
 def lines_of(rows, user, day):
-    sees_pledges = user.has_perm("actionplans.view_funding")
     reductions = reductions_of(rows)
-    lines = [line_on(row, day, reductions.get(row.pk, ())) for row in rows]
-    return [line for line in lines if line and (line.approved or sees_pledges)]
+    return [line_on(row, day, reductions.get(row.pk, ())) for row in rows]
 
 
 def line_on(funding, day, reductions=()):
-    """The commitment as it stood on a day; None when it was not even pledged then."""
-    is_approved = funding.approved is not None and funding.decision.adopted_on <= day
-    if not is_approved and funding.pledged_on is not None and funding.pledged_on > day:
-        return None
-    adopted = [one for one in reductions if one.decision.adopted_on <= day]
-    amounts = [one.before for one in reductions[:1]] + [one.after for one in adopted]
     return Line(
         funding=funding,
         pledged=funding.pledged,
-        approved=min(amounts, default=funding.approved) if is_approved else 0,
-        paid=funding.paid if is_approved else 0,
-        lowered_by=tuple(one.decision for one in adopted),
+        approved=amount_on(funding.approved, reductions, day),
+        paid=funding.paid,
+        lowered_by=tuple(one.decision for one in reductions if one.decision.adopted_on <= day),
     )
+
+
+def pending_money(year, *, user, day, plan=None):
+    """Rials that await approval now. 0 without a query for the public, and on the page of an earlier day."""
+    if day != default_day(year) or year.state == year.State.CLOSED or not user.has_perm("actionplans.view_funding"):
+        return 0
+    rows = plan.fundings if plan else Funding.objects.filter(plan__year=year)
+    return rows.pending().aggregate(total=Sum("pledged"))["total"] or 0
 
 
 def running_payments(payments):

@@ -22,6 +22,8 @@ Snapshot = dict[str, Row]
 PLAN, ACTIVITIES, INDICATORS, BUDGET = "plan", "activities", "indicators", "budget"
 REMOVED = "removed"
 REDUCTIONS = "reductions"  # the part of a payload that lowers approved budget lines
+REWORDED = "reworded"  # in a payload: new titles of indicators describe the same measurements
+MEANING = ("unit", "unit_en", "title", "title_en")  # the fields that say what an indicator measures
 NOT_RECORDED = {"recorded": False}  # a value that an older baseline does not hold
 MODELS: dict[str, Any] = {PLAN: ActionPlan, ACTIVITIES: Activity, INDICATORS: Indicator, BUDGET: Funding}
 MANY_TO_MANY = ("sections", "partners")
@@ -176,6 +178,13 @@ def proposed_changes(before: Snapshot, payload: Row) -> list[Change]:
     ]
     lines = [Change(f"{BUDGET}:{row.get('id', 'new')}", "", None, row, row) for row in payload.get(BUDGET, [])]
     return diff(before, amended(before, payload)) + lowered + lines
+
+
+def redefined(before: Snapshot, payload: Row) -> set[int]:
+    """The numbers of the indicators that measure something else afterwards. Adding a translation is no such change."""
+    names = ("unit", "unit_en") if payload.get(REWORDED) else MEANING
+    changes = [one for one in diff(before, amended(before, payload)) if one.kind == INDICATORS and one.field in names]
+    return {number for one in changes if one.before and one.after and (number := id_of(one.key))}
 
 
 def payload_of(before: Snapshot, changes: list[Change]) -> Row:

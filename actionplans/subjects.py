@@ -2,21 +2,19 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from copy import copy
-from dataclasses import replace
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.dateparse import parse_date
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.models import ActionPlan, Activity, Baseline, Funding, Indicator, PlanProposal
 from actionplans.models.undecided import still_held
+from actionplans.proposal_changes import differences
 from actionplans.services.baselines import WORDS
 from actionplans.services.funding import held_all, tie
-from actionplans.snapshots import INDICATORS, REDUCTIONS, attributes
 from council import subjects
-from council.models import Decision, Institution, ProgramYear
+from council.models import Decision, ProgramYear
 from council.subjects import Fact, Item
 from council.subjects.values import in_both_languages
 from persian.digits import localised
@@ -39,27 +37,26 @@ def held_plans(decision: Decision) -> QuerySet[PlanProposal]:
 
 
 def describe_plans(decision: Decision) -> Iterator[Item]:
-    """Each plan with everything that adopting the proposal would freeze or change. At most six queries."""
+    """Each plan with everything that adopting the proposal would freeze or change."""
     rows = held_plans(decision).select_related("plan__year", "plan__lead").order_by("plan__year__year", "plan__number")
     proposals = list(rows.prefetch_related("plan__sections", "plan__partners", "plan__indicators"))
     if not proposals:
         return
     if decision.state == Decision.State.ADOPTED:
         rewind_to_baselines([proposal.plan for proposal in proposals], decision)
-    activities = activities_by_plan([proposal.plan_id for proposal in proposals])
+    activities = activities_by_plan([proposal.plan_id for proposal in proposals if proposal.act == Act.APPROVE])
     for proposal in proposals:
-        plan = proposal.plan
+        plan, parts, changes = proposal.plan, [], None
         if proposal.act == Act.APPROVE:
             facts = plan_facts(plan)
-            parts = [activity_item(row, {}) for row in activities[plan.pk]]
+            parts = [activity_item(row) for row in activities[plan.pk]]
             parts += [indicator_item(row) for row in plan.indicators.all() if not row.is_removed]
         else:
-            facts = amended_facts(plan, proposal)
-            parts = amended_activities(activities[plan.pk], proposal.payload.get("activities"))
-            parts += amended_indicators(plan, proposal.payload)
+            facts = [*stop_facts(proposal), subjects.text("reason", _("reason"), proposal.reason)]
+            changes = differences(proposal, decision)
         number = subjects.choice("number", _("number"), plan.key, plan_number(plan), in_minutes=True)
         title = (plan.title, plan.title_en)
-        yield Item(f"{proposal.act}/{plan.pk}", ACTIONS[proposal.act], title, [number, *facts], parts)
+        yield Item(f"{proposal.act}/{plan.pk}", ACTIONS[proposal.act], title, [number, *facts], parts, changes)
 
 
 def rewind_to_baselines(plans: Sequence[ActionPlan], decision: Decision) -> None:
@@ -103,104 +100,22 @@ def named(key: str, label: Any, rows: Sequence[Any], *, in_minutes: bool = False
     return subjects.choice(key, label, ",".join(str(row.pk) for row in related), names, in_minutes=in_minutes)
 
 
-def amended_facts(plan: ActionPlan, proposal: PlanProposal) -> list[Fact]:
-    """The new values of an amendment or a stop. The minutes list them all."""
-    new = proposal.payload
-    facts = [subjects.percent("weight", _("new weight"), new.get("weight"), in_minutes=True)]
-    for name, label in (("title", _("new title")), ("objective", _("new objective"))):
-        if name in new or f"{name}_en" in new:
-            texts = [new.get(column, getattr(plan, column)) for column in (name, f"{name}_en")]
-            fact = subjects.text(name, label, *texts, in_minutes=True)
-            facts.append(fact if any(texts) else subjects.choice(name, label, "none", "—", in_minutes=True))
-    if "lead" in new:
-        leads = list(Institution.objects.filter(pk=new["lead"]))
-        label = _("new lead institution")
-        no_lead = subjects.choice("lead", label, "none", "—", in_minutes=True)
-        facts.append(named("lead", label, leads, in_minutes=True) if leads else no_lead)
-    if "indicators" in new:
-        count = len(new["indicators"])
-        facts.append(subjects.number("indicators", _("indicators after the change"), count, in_minutes=True))
-    for row in plan.indicators.all():
-        words = in_both_languages(_("new target of “%(indicator)s”"))
-        of_target = (words["fa"] % {"indicator": row.title}, words["en"] % {"indicator": row.title_en or row.title})
-        target = new.get("targets", {}).get(str(row.number))
-        facts.append(subjects.number(f"target/{row.number}", of_target, target, in_minutes=True))
-    if "activities" in new:
-        facts.append(
-            subjects.number("activities", _("activities after the change"), len(new["activities"]), in_minutes=True)
-        )
-    if "stopped_on" in new:
-        facts.append(subjects.day("stopped_on", _("stop date"), parse_date(new["stopped_on"]), in_minutes=True))
+def stop_facts(proposal: PlanProposal) -> Iterator[Fact]:
+    if day := proposal.payload.get("stopped_on"):
+        yield subjects.day("stopped_on", _("stop date"), parse_date(day), in_minutes=True)
     elif proposal.act == Act.STOP:
-        facts.append(
-            subjects.choice("stopped_on", _("stop date"), "adoption", _("the date of the decision"), in_minutes=True)
-        )
-    return [*facts, *reduction_facts(new.get(REDUCTIONS, [])), subjects.text("reason", _("reason"), proposal.reason)]
+        yield subjects.choice("stopped_on", _("stop date"), "adoption", _("the date of the decision"), in_minutes=True)
 
 
-def reduction_facts(rows: list[dict[str, Any]]) -> Iterator[Fact]:
-    """The former and the new amount of each budget line that is lowered."""
-    institutions = Institution.objects.in_bulk([row["institution"] for row in rows])
-    labels = {"before": _("amount approved earlier (%(institution)s)"), "after": _("lowered amount (%(institution)s)")}
-    for row in rows:
-        funder = institutions.get(row["institution"], Institution())
-        names = {"fa": funder.name, "en": funder.name_en or funder.name}
-        for name, label in labels.items():
-            words = in_both_languages(label)
-            persian, english = (words[language] % {"institution": names[language]} for language in ("fa", "en"))
-            yield subjects.money(f"budget/{row['id']}/{name}", (persian, english), row[name], in_minutes=True)
-
-
-def amended_indicators(plan: ActionPlan, payload: dict[str, Any]) -> list[Item]:
-    """The indicators that an amendment adds, removes, or changes in more than their target."""
-    if INDICATORS not in payload:
-        return []
-    known, items = {row.number: row for row in plan.indicators.all() if not row.is_removed}, []
-    for place, values in enumerate(payload[INDICATORS]):
-        row = copy(known.pop(values["number"])) if values.get("number") in known else Indicator()
-        row.target = payload.get("targets", {}).get(str(row.number), row.target)
-        changes = attributes(INDICATORS, values)
-        for name, value in changes.items():
-            setattr(row, name, value)
-        if row.pk is None:
-            items.append(replace(indicator_item(row), key=f"new-indicator/{place}", action=_("New indicator")))
-        elif changes:
-            items.append(replace(indicator_item(row), action=_("Changed indicator")))
-    removed = _("Removed indicator")
-    return items + [Item(f"removed/{row.pk}", removed, (row.title, row.title_en)) for row in known.values()]
-
-
-def amended_activities(current: Sequence[Activity], payload: list[dict[str, Any]] | None) -> list[Item]:
-    """The plan's activities as they would be after the amendment, and those that it drops."""
-    if payload is None:
-        return []
-    known, items = {row.number: row for row in current}, []
-    for place, values in enumerate(payload):
-        row = known.pop(values["number"]) if values.get("number") in known else Activity()
-        items.append(activity_item(row, values, place))
-    return items + [
-        Item(f"dropped/{row.pk}", _("Removed activity"), (row.title, row.title_en)) for row in known.values()
-    ]
-
-
-def activity_item(row: Activity, changes: dict[str, Any], place: int = 0) -> Item:
-    def value(name: str) -> Any:
-        return changes.get(name, getattr(row, name))
-
-    def day(name: str) -> Any:
-        return parse_date(str(changes[name])) if name in changes else getattr(row, name)
-
+def activity_item(row: Activity) -> Item:
     facts = [
-        subjects.percent("weight", _("weight"), value("weight")),
-        subjects.day("start", _("start"), day("start")),
-        subjects.day("finish", _("finish"), day("finish")),
-        subjects.choice("profile", _("profile"), value("profile"), Activity.Profile(value("profile")).label),
-        subjects.text("done_when", _("done when"), value("done_when"), value("done_when_en")),
+        subjects.percent("weight", _("weight"), row.weight),
+        subjects.day("start", _("start"), row.start),
+        subjects.day("finish", _("finish"), row.finish),
+        subjects.choice("profile", _("profile"), row.profile, Activity.Profile(row.profile).label),
+        subjects.text("done_when", _("done when"), row.done_when, row.done_when_en),
     ]
-    if row.pk is None:
-        return Item(f"new/{place}", _("New activity"), (value("title"), value("title_en")), facts)
-    action = _("Changed activity") if changes.keys() - {"number"} else _("Activity")
-    return Item(f"activity/{row.pk}", action, (value("title"), value("title_en")), facts)
+    return Item(f"activity/{row.pk}", _("Activity"), (row.title, row.title_en), facts)
 
 
 def indicator_item(row: Indicator) -> Item:
@@ -228,7 +143,8 @@ def move_plans(old: Decision, new: Decision, by: Any) -> None:
 
 def describe_fundings(decision: Decision) -> Iterator[Item]:
     """Each pledge with its amount, its source and its plan. One query."""
-    rows = decision.fundings.select_related("plan__year", "institution")
+    amended = held_plans(decision).filter(plan=OuterRef("plan")).exclude(act=Act.APPROVE)
+    rows = decision.fundings.annotate(is_in_amendment=Exists(amended)).select_related("plan__year", "institution")
     for row in rows.order_by("plan__year__year", "plan__number", "pk"):
         plan, (persian, english) = row.plan, plan_number(row.plan)
         of_plan = (f"{persian} {plan.title}", f"{english} {plan.title_en or plan.title}")
@@ -241,7 +157,7 @@ def describe_fundings(decision: Decision) -> Iterator[Item]:
         ]
         kind = in_both_languages(CONTRIBUTIONS[row.kind])
         title = (row.subject or kind["fa"], row.subject_en or row.subject or kind["en"])
-        yield Item(f"pledge/{row.pk}", _("Approve pledge"), title, facts)
+        yield Item(f"pledge/{row.pk}", _("Approve pledge"), title, facts, is_hidden=row.is_in_amendment)
 
 
 def hold_fundings(decision: Decision) -> None:
@@ -252,3 +168,7 @@ def hold_fundings(decision: Decision) -> None:
 def move_fundings(old: Decision, new: Decision, by: Any) -> None:
     for funding in held_all(decision=old, approved__isnull=True):
         tie(funding, new)
+
+
+def was_linked(decisions: list[int]) -> bool:
+    return any(rows.filter(decision_id__in=decisions).exists() for rows in (PlanProposal.history, Funding.history))

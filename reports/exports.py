@@ -81,8 +81,7 @@ def money_csv_response(year, lines, day):
 
 
 def money_row(line, day, words):
-    """Nothing stands where no decision approved anything on the day."""
-    funding, is_approved = line.funding, bool(line.approved)
+    funding = line.funding
     return [
         funding.plan.number,
         words.plain(funding.plan.title, funding.plan.title_en),
@@ -90,9 +89,9 @@ def money_row(line, day, words):
         export_label(funding.get_kind_display()),
         words.plain(funding.subject, funding.subject_en),
         line.pledged,
-        line.approved if is_approved else "",
-        line.paid if is_approved else "",
-        funding.decision.number if is_approved else "",
+        line.approved,
+        line.paid,
+        funding.decision.number,
         day.isoformat() if words.is_english else format_day(day, "iso"),
     ]
 

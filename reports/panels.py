@@ -2,17 +2,17 @@
 
 from django.db.models import Q
 from django.urls import reverse
-from django.utils.dateparse import parse_date
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.models import ActionPlan, Baseline, PlanProposal
 from actionplans.money import institution_money as money_of
+from actionplans.proposal_changes import differences
+from council import subjects
 from council.models import Decision
 from council.panels import DecisionFilter
 from persian.jalali import today
 from persian.numbers import rial
-from reports.changes import adopted_changes, further_changes, proposed_changes
 from reports.pages.money import institution_money as money_by_year
 from reports.pages.status import awaits_closing, year_state
 from reports.pages.words import Words
@@ -35,10 +35,7 @@ def decision_plans(decision, user):
         return None
     words = Words()
     groups = [(act, [plan_line(plan, words) for one, plan in pairs if one == act]) for act in ACTS]
-    changes = adopted_changes(decision, user, words)
-    for proposal in proposals:
-        if proposal.plan_id not in changes:  # an amendment of the budget alone makes no baseline
-            changes[proposal.plan_id] = further_changes(proposal, with_indicators=False)
+    changes = {row.plan_id: adopted_changes(row, decision, words) for row in proposals}
     for _act, lines in groups:
         for line in lines:
             line["changes"] = changes.get(line["key"], [])
@@ -49,29 +46,25 @@ def decision_plans(decision, user):
     return {"template": "reports/decision_plans.html", "context": context}
 
 
+def adopted_changes(proposal, decision, words):
+    """The rows that were frozen with the decision. Those of an older decision are rebuilt."""
+    if proposal.act == PlanProposal.Act.APPROVE:
+        return []
+    for item in (decision.snapshot or {}).get("approved", []):
+        if "changes" in item and item["facts"][0]["value"]["en"] == proposal.plan.key:
+            return subjects.display([item])[0].changes
+    return [row.english if words.is_english else row.persian for row in differences(proposal, decision)]
+
+
 def proposal_plans(decision, user):
-    """What a proposal would do to plans, line by line, for those who read drafts. Four queries at the most."""
+    """Links to the plans of a proposal, for those who read drafts. One query."""
     words = Words()
-    found = proposed_changes(decision, user, words)
+    found = decision.plan_proposals.filter(plan__in=ActionPlan.objects.visible_to(user)).select_related("plan__year")
     if not found:
         return None
-    groups = [(act, [(proposal, lines) for proposal, lines in found if proposal.act == act]) for act in ACTS]
-    context = {
-        "groups": [
-            {"act": act.value, "plans": [proposal_line(*pair, words) for pair in pairs]}
-            for act, pairs in groups
-            if pairs
-        ]
-    }
+    groups = [(act, [plan_line(row.plan, words) for row in found if row.act == act]) for act in ACTS]
+    context = {"groups": [{"act": act.value, "plans": plans} for act, plans in groups if plans]}
     return {"template": "reports/proposal_plans.html", "context": context}
-
-
-def proposal_line(proposal, changes, words):
-    stopped_on = proposal.payload.get("stopped_on")
-    return plan_line(proposal.plan, words) | {
-        "changes": changes,
-        "stops_on": words.day(parse_date(stopped_on)) if stopped_on else "",
-    }
 
 
 def plan_choices(user):

@@ -182,9 +182,9 @@ def budget(plan: ActionPlan, user: Any) -> dict[str, Any]:
     rows = Funding.objects.visible_to(user).filter(plan=plan).with_paid().select_related("institution")
     lines = list(rows.order_by("pk"))
     for line in lines:
-        line.amount = line.approved or line.pledged
+        line.amount = line.pledged if line.is_open else line.approved
         line.outstanding = line.amount - line.paid if line.approved and not line.ended_on else 0
-    counted = [line for line in lines if line.approved or plan.is_draft]
+    counted = [line for line in lines if not line.is_open or plan.is_draft]
     totals = {name: sum(getattr(line, name) for line in counted) for name in ("amount", "paid", "outstanding")}
     unit = next((unit for unit in (BILLION, MILLION) if totals["amount"] >= unit), 1)
     return totals | {

@@ -33,7 +33,7 @@ from core.governance import gettext_lazy as _
 from council.forms import WholeNumberField
 from council.models import ProgramYear
 from persian.digits import localised
-from persian.forms import JalaliDateField, RialField
+from persian.forms import JalaliDateField, RialField, RialOrZeroField
 
 COLUMNS = {
     ACTIVITIES: {"title": "w-l", "start": "w-date", "finish": "w-date", "weight": "w-s"},
@@ -106,6 +106,8 @@ class RowForm(forms.Form):
         for name in editable_fields(kind, mode, row):
             self.fields[name] = form_field(kind, name)
             self.initial[name] = typed(kind, name, row[name])
+        if "pledged" in self.fields and row.get(STATUS) == APPROVED:
+            self.fields["pledged"] = RialOrZeroField(label=self.fields["pledged"].label)
         if "measure" in self.fields:
             measure: Any = self.fields["measure"]
             measure.choices = measures.offered(row["measure"])

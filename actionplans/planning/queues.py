@@ -3,11 +3,12 @@
 import datetime as dt
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Count, Exists, OuterRef, Q
 from django.urls import reverse
 
+from accounts.models import User
 from accounts.waiting import Kind, WaitingItem
-from actionplans.models import ActionPlan
+from actionplans.models import ActionPlan, Funding
 from actionplans.planning.years import planning_url
 from core.governance import gettext as _
 from council.models import Cluster, ProgramYear
@@ -40,6 +41,22 @@ def next_step(year: ProgramYear) -> WaitingItem:
         hint,
         kind=Kind.LATE if year.start <= today() else Kind.REST,
     )
+
+
+def unproposed_budgets(user: User) -> list[WaitingItem]:
+    """Budget lines of approved plans that nobody has put to the council, by year. One query."""
+    if not user.has_perms(["actionplans.propose_plan", "actionplans.propose_funding"]):
+        return []
+    years = Funding.objects.unproposed().order_by("plan__year__year").values_list("plan__year__year")
+    return [
+        WaitingItem(
+            count,
+            _("Propose the budget of approved plans for %(year)s") % {"year": localised(year)},
+            reverse("admin:actionplans_propose", args=[year], query={"budget": 1}),
+            _("Nothing can be paid from these budget lines until the council approves them."),
+        )
+        for year, count in years.annotate(Count("pk"))
+    ]
 
 
 def waiting_items(user: Any) -> list[WaitingItem]:

@@ -3,8 +3,9 @@
 ``Funding.approved`` is the amount in force. The earlier amounts are in the payloads of the adopted amendments.
 """
 
+import datetime as dt
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -40,6 +41,12 @@ def reductions_of(fundings: Iterable[Funding]) -> dict[int, list[Reduction]]:
         for row in proposal.payload[REDUCTIONS]:
             found[row["id"]].append(Reduction(proposal.decision, row["before"], row["after"]))
     return dict(found)
+
+
+def amount_on(approved: int, reductions: Sequence[Reduction], day: dt.date) -> int:
+    """The amount of an approved line that is in force on a day. ``approved``: its amount after all ``reductions``."""
+    lowered = [one.after for one in reductions if one.decision.adopted_on <= day]
+    return min(lowered, default=reductions[0].before if reductions else approved)
 
 
 def check_reduction(funding: Funding | None, row: Row) -> None:

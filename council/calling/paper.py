@@ -86,7 +86,7 @@ def annex_of(meeting: Meeting) -> list[dict[str, Any]]:
             "title": f"{localised(item.order)}. {item.shown_title}",
             "text": proposal.text,
             "items": [
-                {"heading": one.heading, "lines": [*map(str, one.facts), *map(str, one.parts)]}
+                {"heading": one.heading, "lines": [str(line) for line in (*one.facts, *one.changes, *one.parts)]}
                 for one in proposal.subject
             ],
         }

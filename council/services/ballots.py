@@ -82,6 +82,7 @@ def send_ballot(*, decision: Decision, last_day: dt.date, by: Any) -> Ballot:
     if meeting.year.end < day:
         meeting = move_to_this_year(decision.agenda_item)
     require_in_year(last_day, meeting)
+    subjects.require_links(decision)
     ballot = Ballot(decision=decision, rule=rule, sent_on=day, last_day=last_day, sent_by=by)
     ballot.subject = subjects.snapshot(decision)
     ballot.full_clean(exclude=["sent_by"])
@@ -238,6 +239,7 @@ def close_ballot(*, decision: Decision, by: Any, seen_changes: str | None = None
     if passes(decision, ballot.rule, counts):
         if ballot.subject is not None:
             subjects.require_unchanged(decision, ballot.subject)
+        subjects.require_links(decision)
         is_complete = len(answered) == len(papers)
         day = max(timezone.localdate(paper.answered_at) for paper in answered) if is_complete else today()
         freeze(decision, meeting, by=by, day=min(day, ballot.last_day))

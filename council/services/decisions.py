@@ -35,6 +35,7 @@ def adopt_decision(*, decision, by, why="", votes=None, shown=None):
     require_proposed(decision)
     if shown is not None:
         require_as_shown(decision, shown)
+    subjects.require_links(decision)
     write_votes(decision, votes)
     if meeting.is_between:
         raise ValidationError(

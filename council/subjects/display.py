@@ -2,14 +2,14 @@
 
 import datetime as dt
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
 from council.models import Decision
-from council.subjects.registry import Snapshot, hold, snapshot
-from council.subjects.values import Stored
+from council.subjects.registry import Snapshot, compared_rows, hold, snapshot
+from council.subjects.values import ShownDifference, Stored
 from persian.jalali import format_day
 from persian.numbers import DASH, number, rial
 from persian.pairs import in_language
@@ -32,15 +32,20 @@ class ShownItem:
     title: str
     facts: list[ShownFact]
     parts: list["ShownItem"]
+    changes: list[ShownDifference] = field(default_factory=list)
 
     @property
     def heading(self) -> str:
         return f"{self.action}: {self.title}"
 
-    def __str__(self) -> str:
-        """The item and its facts on one line, without its parts."""
+    @property
+    def summary(self) -> str:
+        """The item and its facts on one line, without its parts and changes."""
         facts = _("; ").join(map(str, self.facts))
         return f"{self.heading} ({facts})" if facts else self.heading
+
+    def __str__(self) -> str:
+        return _("; ").join([self.summary, *map(str, self.changes)])
 
 
 @dataclass(frozen=True)
@@ -84,23 +89,27 @@ def shown_value(fact: Stored | None) -> str:
 
 def display(items: Snapshot | None) -> list[ShownItem]:
     """A snapshot in the active language, for ``council/subject.html`` and ``council/email/subject.txt``."""
-    return [
-        ShownItem(
-            translated(item["action"]),
-            translated(item["title"]),
-            [ShownFact(translated(fact["label"]), shown_value(fact)) for fact in item["facts"]],
-            display(item.get("parts")),
-        )
-        for item in items or []
-    ]
+    return [shown_item(item) for item in items or [] if not item.get("is_hidden")]
+
+
+def shown_item(item: Stored) -> ShownItem:
+    return ShownItem(
+        translated(item["action"]),
+        translated(item["title"]),
+        [ShownFact(translated(fact["label"]), shown_value(fact)) for fact in item["facts"]],
+        display(item.get("parts")),
+        [ShownDifference(**row[in_language("fa", "en")]) for row in item.get("changes", [])],
+    )
 
 
 def changes(old: Snapshot, new: Snapshot, within: str = "") -> list[Change]:
     """What differs between two snapshots. Empty exactly when their fingerprints are equal."""
     before, after = ({item["key"]: item for item in items} for items in (old, new))
-    found = [Change("removed", within + display([before[key]])[0].heading) for key in before if key not in after]
+    found = [Change("removed", within + shown_item(before[key]).heading) for key in before if key not in after]
     for key, item in after.items():
-        name = within + display([item])[0].heading
+        name = within + shown_item(item).heading
+        if key in before and "changes" in item and "changes" not in before[key]:
+            continue  # release 0.3.0 stored an amendment in another form
         if key in before:
             found += [
                 *changed_values(name, before[key], item),
@@ -114,7 +123,7 @@ def changes(old: Snapshot, new: Snapshot, within: str = "") -> list[Change]:
 def changed_values(name: str, old: Stored, new: Stored) -> Iterator[Change]:
     if old["title"] != new["title"]:
         yield Change("changed", name, _("title"), *differing_texts(old["title"], new["title"]))
-    before, after = ({fact["key"]: fact for fact in item["facts"]} for item in (old, new))
+    before, after = ({fact["key"]: fact for fact in compared_rows(item)} for item in (old, new))
     for key, fact in (before | after).items():
         was, now = before.get(key), after.get(key)
         if was and now and was["value"] == now["value"]:

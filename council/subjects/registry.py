@@ -11,13 +11,15 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from core.governance import gettext as _
 from council import effects
-from council.models import AgendaItem, Decision
-from council.subjects.values import Item, Stored
+from council.models import AgendaItem, Ballot, Decision, Invitation
+from council.subjects.values import LANGUAGES, Item, ShownDifference, Stored
+from persian.numbers import DASH
 
 Snapshot = list[Stored]
 Describe = Callable[[Decision], Iterable[Item]]
 Move = Callable[[Decision, Decision, Any], None]
 MoveItem = Callable[[AgendaItem, AgendaItem, Any], None]
+WasLinked = Callable[[list[int]], bool]
 
 
 @dataclass(frozen=True)
@@ -27,6 +29,7 @@ class Subject:
     move_item: MoveItem | None
     hold: Callable[[Decision], object] | None
     order: int
+    was_linked: WasLinked | None = None
 
 
 _subjects: dict[str, Subject] = {}
@@ -40,6 +43,7 @@ def register(
     move_item: MoveItem | None = None,
     hold: Callable[[Decision], object] | None = None,
     order: int = 50,
+    was_linked: WasLinked | None = None,
 ) -> None:
     """Register the subject of the effect ``name``. Called in ``AppConfig.ready()``.
 
@@ -47,8 +51,9 @@ def register(
     ``move(old, new, by)`` links them to the proposal that continues it, and ``move_item(old, new, by)`` does so for
     what is linked to its agenda item. An effect that has no linked items of its own passes None. ``hold(decision)``
     locks the rows that ``describe`` reads, so that no edit gets in between comparing them and adopting.
+    ``was_linked(keys)`` says whether any of these proposals ever had such an item.
     """
-    _subjects[name] = Subject(describe, move, move_item, hold, order)
+    _subjects[name] = Subject(describe, move, move_item, hold, order, was_linked)
 
 
 def registered() -> dict[str, Subject]:
@@ -80,6 +85,33 @@ def has_links() -> Q:
     return condition
 
 
+def has_lost_links(decision: Decision) -> bool:
+    """Whether the proposal has no linked items, although it or a proposal that it continues had some."""
+    if Decision.objects.filter(has_links(), pk=decision.pk).exists():
+        return False
+    keys, thread = [decision.pk], decision.agenda_item.thread
+    meetings = Q(meeting=decision.agenda_item.meeting_id)
+    if thread:
+        earlier = Decision.objects.filter(agenda_item__thread=thread, pk__lt=decision.pk, text=decision.text)
+        keys += earlier.exclude(agenda_item=decision.agenda_item_id).values_list("pk", flat=True)
+        meetings = Q(meeting__agenda__thread=thread)
+    sent = Invitation.objects.filter(meetings, proposals__isnull=False).values_list("proposals", flat=True)
+    return (
+        any(subject.was_linked(keys) for subject in _subjects.values() if subject.was_linked)
+        or any(records.get(str(key), {}).get("subject") for records in sent if records for key in keys)
+        or any(Ballot.objects.filter(decision__in=keys[1:]).values_list("subject", flat=True))
+    )
+
+
+def require_links(decision: Decision) -> None:
+    if has_lost_links(decision):
+        text = _(
+            "This proposal has lost its linked items, so adopting it would change nothing. Link them again, or "
+            "withdraw the proposal."
+        )
+        raise ValidationError(text, code="links lost")
+
+
 def for_minutes(items: Snapshot) -> Snapshot:
     """What the public minutes say of a snapshot: no parts, no database keys, and only the facts meant for them."""
     return [
@@ -87,8 +119,14 @@ def for_minutes(items: Snapshot) -> Snapshot:
             "action": item["action"],
             "title": item["title"],
             "facts": [fact_for_minutes(fact) for fact in item["facts"] if fact.get("in_minutes")],
+            **(
+                {"changes": [{"fa": row["fa"], "en": row["en"]} for row in item["changes"]]}
+                if "changes" in item
+                else {}
+            ),
         }
         for item in items
+        if not item.get("is_hidden")
     ]
 
 
@@ -108,10 +146,26 @@ def fact_for_minutes(fact: Stored) -> Stored:
     return {name: fact[name] for name in ("label", "type", "value")}
 
 
+def compared_rows(item: Stored) -> list[Stored]:
+    """An item's facts, and its changes in the form of facts."""
+    rows = list(item["facts"])
+    for row in item.get("changes", []):
+        if row["key"]:
+            texts = {language: ShownDifference(**row[language]) for language in LANGUAGES}
+            label = {language: text.name for language, text in texts.items()}
+            wording = {language: text.before if text.after == DASH else text.after for language, text in texts.items()}
+            rows.append(row | {"type": "choice", "label": label, "wording": wording})
+    return rows
+
+
 def comparable(items: Snapshot) -> dict[str, Any]:
     """A snapshot without its labels and its order."""
     return {
-        item["key"]: [item["title"], {fact["key"]: fact["value"] for fact in item["facts"]}, comparable(item["parts"])]
+        item["key"]: [
+            item["title"],
+            {row["key"]: row["value"] for row in compared_rows(item)},
+            comparable(item["parts"]),
+        ]
         for item in items
     }
 

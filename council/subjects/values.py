@@ -2,13 +2,15 @@
 
 import datetime as dt
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from decimal import Decimal
 from typing import Any
 
 from django.utils import translation
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
+
+from persian.numbers import DASH
 
 LANGUAGES = ("fa", "en")
 
@@ -49,11 +51,47 @@ class Fact:
 
 
 @dataclass(frozen=True)
+class ShownDifference:
+    """One row of a before-and-after table, as plain text in one language."""
+
+    what: str
+    where: str
+    before: str
+    after: str
+    note: str = ""
+
+    @property
+    def name(self) -> str:
+        return " · ".join(filter(None, [self.where, self.what]))
+
+    def __str__(self) -> str:
+        if self.before == DASH:
+            line = f"{self.name}: {self.after}"
+        else:
+            line = _("{name}: from {old} to {new}").format(name=self.name, old=self.before, new=self.after)
+        return f"{line} ({self.note})" if self.note else line
+
+
+@dataclass(frozen=True)
+class Difference:
+    """One change that adoption makes. Only ``key`` and ``value`` are compared, and nothing if the key is empty."""
+
+    key: str
+    value: Any
+    persian: ShownDifference
+    english: ShownDifference
+
+    def stored(self) -> Stored:
+        return {"key": self.key, "value": self.value, "fa": asdict(self.persian), "en": asdict(self.english)}
+
+
+@dataclass(frozen=True)
 class Item:
     """One thing that a proposal acts on: ``action`` says what adoption does, ``title`` to what.
 
     ``key`` is unique within its subject and stays the same when the proposal moves. ``parts`` are the item's own rows,
-    such as a plan's activities; they have no parts themselves, and the minutes leave them out.
+    such as a plan's activities; they have no parts themselves, and the minutes leave them out. ``changes`` is the
+    before-and-after table of an item that alters something. An item that is a row of such a table ``is_hidden``.
     """
 
     key: str
@@ -61,6 +99,8 @@ class Item:
     title: tuple[str, str]
     facts: Sequence[Fact] = field(default_factory=tuple)
     parts: Sequence["Item"] = field(default_factory=tuple)
+    changes: Sequence[Difference] | None = None
+    is_hidden: bool = False
 
     def stored(self, prefix: str = "") -> Stored:
         return {
@@ -69,6 +109,8 @@ class Item:
             "title": in_both_languages(self.title),
             "facts": [fact.stored() for fact in self.facts if fact.value is not None],
             "parts": [part.stored() for part in self.parts],
+            **({} if self.changes is None else {"changes": [row.stored() for row in self.changes]}),
+            **({"is_hidden": True} if self.is_hidden else {}),
         }
 
 

@@ -41,22 +41,6 @@ def baseline_changes(before, now, words):
     return lines + target_changes(old_targets, new_targets, words)
 
 
-def word_changes(old, new, words):
-    """One line for the title and one for the objective of a plan that a decision changes; both by column."""
-    patterns = {
-        "title": _("Plan title: changed from “{old}” to “{new}”"),
-        "objective": _("Plan objective: changed from “{old}” to “{new}”"),
-    }
-    lines = []
-    for name, pattern in patterns.items():
-        columns = [f"{name}_en", name] if words.is_english else [name]
-        changed = next((one for one in columns if one in new and old[one] != new[one]), None)
-        if changed:
-            texts = [text if changed != name else words.persian(text) for text in (old[changed], new[changed])]
-            lines.append(format_html(pattern, old=texts[0] or "—", new=texts[1] or "—"))
-    return lines
-
-
 def named(pattern, row, words):
     return format_html(pattern, name=words.name(row.title, row.title_en), weight=words.figure(row.weight))
 

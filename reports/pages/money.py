@@ -1,4 +1,4 @@
-"""Money in words: what was pledged, approved and paid, by institution, by plan, and payment by payment. No query here.
+"""Money in words: what was approved and paid, by institution, by plan, and payment by payment. No query here.
 
 Tables carry whole rials; headlines say millions and billions, with the exact amount beside them.
 """
@@ -33,13 +33,13 @@ def year_money(rows, addresses, words):
     total = Sums.of(lines)
     by_institution = grouped(lines, lambda line: line.funding.institution)
     by_plan = grouped(lines, lambda line: line.funding.plan)
-    widest = max(Sums.of(group).pledged for _institution, group in by_institution)
+    widest = max(Sums.of(group).approved for _institution, group in by_institution)
     anchor = f"#money-{rows.year.year}" if rows.money_is_of_today else ""
     return {
         "day": words.day(rows.money_day),
         "is_of_today": rows.money_is_of_today,
         "headline": headline(total, words),
-        "bar": bar(total, total.pledged, thick=True),
+        "bar": bar(total, total.approved, thick=True),
         "institutions": [
             amounts(Sums.of(group), words)
             | {
@@ -47,7 +47,7 @@ def year_money(rows, addresses, words):
                 "url": institution_url(institution, anchor),
                 "bar": bar(Sums.of(group), widest),
             }
-            for institution, group in sorted(by_institution, key=lambda pair: -Sums.of(pair[1]).pledged)
+            for institution, group in sorted(by_institution, key=lambda pair: -Sums.of(pair[1]).approved)
         ],
         "plans": [
             amounts(Sums.of(group), words)
@@ -83,7 +83,6 @@ def headline(total, words):
     """The sums at a glance, each with its exact amount; how much of what was approved is paid, and in which kind."""
     kinds = [(Funding.Kind.CASH, total.paid_cash), (Funding.Kind.IN_KIND, total.paid_in_kind)]
     return {
-        "pledged": at_a_glance(total.pledged),
         "approved": at_a_glance(total.approved),
         "paid": at_a_glance(total.paid),
         "share": share(total, words),
@@ -101,18 +100,13 @@ def share(sums, words):
 
 
 def amounts(sums, words):
-    """The sums for a table of rials; a dash where no decision approved anything."""
-    return {
-        "pledged": words.figure(sums.pledged),
-        "approved": words.figure(sums.approved or None),
-        "paid": words.figure(sums.paid if sums.approved else None),
-        "share": share(sums, words),
-    }
+    """The sums for a table of rials."""
+    return {"approved": words.figure(sums.approved), "paid": words.figure(sums.paid), "share": share(sums, words)}
 
 
 def bar(sums, widest, *, thick=False):
-    """Three parts from zero, on the scale of the widest: pledged, approved of it, paid of that."""
-    return meter(sums.paid, scale=widest, pending=sums.approved, track=sums.pledged, thick=thick)
+    """What is approved and what is paid of it, on the scale of the widest."""
+    return meter(sums.paid, scale=widest, pending=sums.approved, track=sums.approved, thick=thick)
 
 
 def unit_for(amount):
@@ -128,15 +122,15 @@ def in_unit(amount, unit, words):
     return words.figure(exact.quantize(CENT, ROUND_HALF_UP) or exact)
 
 
-def paid_of_pledged(total, words):
+def paid_of_budget(total, words):
     """The headline of ``reports/money_answer.html``."""
     unit, name = unit_for(total.paid)
-    paid = with_percent_sign(words.percent(HUNDRED * total.paid / total.pledged if total.pledged else None))
+    paid = with_percent_sign(share(total, words))
     return {
         "paid": in_unit(total.paid, unit, words),
         "unit": _("%(unit)s paid") % {"unit": name},
-        "of": _("%(share)s of the %(amount)s pledged") % {"share": paid, "amount": rial_in_words(total.pledged)},
-        "bar": meter(total.paid, scale=total.pledged, thick=True),
+        "of": _("%(share)s of the %(amount)s approved") % {"share": paid, "amount": rial_in_words(total.approved)},
+        "bar": meter(total.paid, scale=total.approved, thick=True),
     }
 
 
@@ -146,7 +140,7 @@ def plan_money(rows, words):
     if not lines:
         return None
     total = Sums.of(lines)
-    return paid_of_pledged(total, words) | {
+    return paid_of_budget(total, words) | {
         "day": words.day(rows.money_day),
         "rows": [commitment(line, words) for line in lines],
         "total": amounts(total, words),
@@ -155,16 +149,17 @@ def plan_money(rows, words):
 
 
 def commitment(line, words):
-    """One commitment as a row; its decision is named once it counts."""
+    """One commitment as a row."""
     funding = line.funding
-    decision = funding.decision if line.approved else None
+    decision = funding.decision
     return amounts(Sums.of([line]), words) | {
         "institution": words.name(funding.institution.name, funding.institution.name_en),
         "institution_url": institution_url(funding.institution, "#money"),
+        "pledged": words.figure(line.pledged),
         "kind": funding.get_kind_display(),
         "subject": words.name(funding.subject, funding.subject_en) if funding.subject else "",
-        "decision": words.code(decision.number) if decision else "",
-        "decision_url": decision_url(decision.number) if decision else "",
+        "decision": words.code(decision.number),
+        "decision_url": decision_url(decision.number),
         "lowered_by": [(words.code(one.number), decision_url(one.number)) for one in line.lowered_by],
     }
 

@@ -16,7 +16,7 @@ from reports.pages import sums
 from reports.pages.addresses import Addresses, as_of_form
 from reports.pages.badge import year_embedding
 from reports.pages.firms import year_firms
-from reports.pages.money import in_unit, institution_url, paid_of_pledged, unit_for
+from reports.pages.money import in_unit, institution_url, paid_of_budget, unit_for
 from reports.pages.plan_list import plan_row
 from reports.pages.remedied import year_remedied
 from reports.pages.status import is_final, status_word
@@ -50,7 +50,7 @@ def year_context(rows: YearRows) -> Block:
         "tally": tally(rows, words),
         "plans": plans[:FIRST],
         "other_plans": plans[FIRST:],
-        "plans_title": plans_title(len(progress.plans), words),
+        "plans_title": plans_title(progress.approved_count, words),
         "others": show_others % {"count": words.count(others)},
         "total": words.percents(progress.figures)["verified"] if "hero" in frame else "",
         "plans_url": addresses.plans(),
@@ -117,17 +117,17 @@ def linked_chart(rows: YearRows, addresses: Addresses, words: Words) -> Block:
 
 
 def money_at_a_glance(rows: YearRows, addresses: Addresses, words: Words) -> Block | None:
-    """What was paid of what was pledged, and by whom; None when nothing was pledged."""
+    """What was paid of the budget, and by whom; None without a budget."""
     if not rows.money:
         return None
     groups = [(giver, Sums.of(lines)) for giver, lines in grouped(rows.money, lambda line: line.funding.institution)]
     anchor = f"#money-{rows.year.year}" if rows.money_is_of_today else ""
-    widest = max(given.pledged for _giver, given in groups)
+    widest = max(given.approved for _giver, given in groups)
     unit, name = unit_for(widest)
     title = ngettext("Show %(count)s funder", "Show the %(count)s funders", len(groups))
-    caption = _("Paid and pledged up to %(day)s, in %(unit)s")
+    caption = _("Paid and approved up to %(day)s, in %(unit)s")
     return {
-        **paid_of_pledged(Sums.of(rows.money), words),
+        **paid_of_budget(Sums.of(rows.money), words),
         "sample": any(line.funding.plan.is_sample for line in rows.money),
         "url": addresses.money(),
         "title": title % {"count": words.count(len(groups))},
@@ -137,10 +137,10 @@ def money_at_a_glance(rows: YearRows, addresses: Addresses, words: Words) -> Blo
                 "name": words.name(giver.name, giver.name_en),
                 "url": institution_url(giver, anchor),
                 "paid": in_unit(given.paid, unit, words),
-                "pledged": in_unit(given.pledged, unit, words),
-                "bar": meter(given.paid, scale=widest, track=given.pledged),
+                "approved": in_unit(given.approved, unit, words),
+                "bar": meter(given.paid, scale=widest, track=given.approved),
             }
-            for giver, given in sorted(groups, key=lambda pair: (-pair[1].paid, -pair[1].pledged))
+            for giver, given in sorted(groups, key=lambda pair: (-pair[1].paid, -pair[1].approved))
         ],
     }
 

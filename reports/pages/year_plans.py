@@ -35,7 +35,7 @@ def year_plans_context(rows: YearRows, section: SectionPlans | None = None) -> d
         "asked": as_of_form(rows.year, rows.day, words),
         "known": known_note(progress, words),
         "cards": plan_cards(progress, addresses, words),
-        "plans_title": plans_title(len(progress.plans), words),
+        "plans_title": plans_title(progress.approved_count, words),
         "gantt": gantt(in_force, rows, words),
         "slipped": slipped(shown, addresses, words),
         "section": section,
