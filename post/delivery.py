@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from post import health, kinds
 from post.channels import SENDERS, NoAnswer, is_enough, message_key, one_mail_line
-from post.failures import Fault, fault_of, is_dead_address, is_of_channel
+from post.failures import Fault, fault_of, is_dead_address
 from post.gateways.responses import NeedsStaff, own_sentence
 from post.models import Message
 from post.sms_help import ask_for_help, help_came
@@ -98,7 +98,7 @@ def deliver(message, resting):
         kept = SENDERS[message.channel](message)
     except Exception as error:  # noqa: BLE001  (a mail library may raise anything; the row keeps it)
         logger.warning("message %s not sent: %s", message.pk, type(error).__name__)
-        if is_of_channel(error):
+        if pauses_channel(message, error):
             resting[message.channel] = timezone.now() + REST
         after_failure(message, error)
         if isinstance(error, NoAnswer):  # a slow gateway must not send the same again and again
@@ -106,6 +106,12 @@ def deliver(message, resting):
         return 0
     note_sent(message, kept)
     return 1
+
+
+def pauses_channel(message, error):
+    """A retry that is refused for an unclear reason says nothing new, so it never holds up other messages."""
+    fault = fault_of(error)
+    return (health.blame(message, fault) if message.attempts == 1 else fault) == Fault.CHANNEL
 
 
 def note_sent(message, kept=None):
@@ -133,7 +139,7 @@ def after_failure(message, error):
 
     No message is given up while its channel is down or staff have something to fix.
     """
-    fault = fault_of(error)
+    fault = health.blame(message, fault_of(error))
     was_working = health.note_failure(message, fault)
     fields = {"last_error": type(error).__name__, "is_in_transit": isinstance(error, NoAnswer)}
     if not message.secret_until or own_sentence(str(error)):  # a gateway may repeat the text that it refused

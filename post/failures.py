@@ -19,6 +19,8 @@ UNKNOWN_USER = re.compile(
     r"|(mailbox|account) (is |has been )?disabled",
     re.IGNORECASE,
 )
+GREYLISTED = re.compile(r"gr[ae]y-?list", re.IGNORECASE)
+SESSION_CODES = {421, 530}  # the server is closing; it wants TLS or a password
 CONNECTION_ERRORS = (smtplib.SMTPException, TimeoutError, ConnectionError, socket.gaierror, ssl.SSLError)
 
 
@@ -26,6 +28,7 @@ class Fault(enum.Enum):
     ADDRESS = "nobody receives at this address"
     CONTENT = "this message will never be accepted"
     TEMPORARY = "this message may pass later, and others pass now"
+    UNCLEAR = "the recipient was refused, and only other recipients can show whose fault that is"
     SETUP = "messages of this sort pass once staff have fixed something"
     CHANNEL = "the next message would fail too"
 
@@ -52,12 +55,14 @@ def fault_of(error: Exception) -> Fault:
 def fault_of_recipient(code: int, text: str) -> Fault:
     """Of a reply to RCPT TO. Postfix also reports there that it refuses the sender, the client or relaying."""
     status, words = status_in(text), ADDRESS.sub("", text)
-    if status in OF_THE_SENDER or ABOUT_US.search(words):
+    if GREYLISTED.search(words):
+        return Fault.TEMPORARY
+    if code in SESSION_CODES or status in OF_THE_SENDER or ABOUT_US.search(words):
         return Fault.CHANNEL
     is_unknown = status in ("", "0.0", "5.0") and bool(UNKNOWN_USER.search(words))
     if status.startswith("1.") or status == DISABLED or is_unknown:
         return Fault.ADDRESS if code in PERMANENT else Fault.TEMPORARY
-    return Fault.TEMPORARY if status in OF_THE_MAILBOX else Fault.CHANNEL
+    return Fault.TEMPORARY if status in OF_THE_MAILBOX else Fault.UNCLEAR
 
 
 def is_dead_address(report: str) -> bool:

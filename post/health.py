@@ -5,22 +5,46 @@ from dataclasses import dataclass
 
 from django.db.models import F
 from django.utils import timezone
+from django.utils.crypto import salted_hmac
 
 from post.failures import Fault
 from post.models import ChannelState, Message
 
 MOST_FAULTS = 3  # attempts in a row that failed by the channel's fault
-MOST_FAILURES = 5  # messages in a row that failed for whatever reason
+MOST_FAILURES = 5  # messages in a row that failed for whatever reason; emails to one address count once
+MOST_RECIPIENTS = 3  # different ones that failed since the last success
+ALERT_LASTS = dt.timedelta(days=1)  # after the last failure
+
+
+def blame(message: Message, fault: Fault) -> Fault:
+    """An unclear refusal is the channel's fault once several different recipients have failed and none succeeded."""
+    if fault != Fault.UNCLEAR:
+        return fault
+    state = ChannelState.objects.filter(channel=message.channel).first() or ChannelState()
+    return Fault.CHANNEL if len(failed_recipients(state, message)) >= MOST_RECIPIENTS else fault
+
+
+def failed_recipients(state: ChannelState, message: Message) -> list[str]:
+    """Only first attempts count: on a quiet site, the retries of a few mistyped addresses are all the traffic."""
+    known: list[str] = state.recipients or []
+    recipient = salted_hmac("post.health", message.to.lower()).hexdigest()[:12]
+    is_new = message.channel == Message.Channel.MAIL and message.attempts == 1 and recipient not in known
+    return [*known, recipient][-MOST_FAILURES:] if is_new else known
 
 
 def note_failure(message: Message, fault: Fault) -> bool:
     """Returns whether the channel was working until this attempt."""
     state, _is_new = ChannelState.objects.get_or_create(channel=message.channel)
-    ChannelState.objects.filter(pk=state.pk).update(
-        faults=F("faults") + int(fault == Fault.CHANNEL),
-        failures=F("failures") + int(message.attempts == 1),
-        failing_since=state.failing_since or timezone.now(),
-    )
+    recipients = failed_recipients(state, message)
+    is_further = message.attempts == 1 and recipients != state.recipients
+    if is_further or fault in (Fault.CHANNEL, Fault.SETUP):
+        ChannelState.objects.filter(pk=state.pk).update(
+            faults=F("faults") + int(fault == Fault.CHANNEL),
+            failures=F("failures") + int(is_further),
+            failing_since=state.failing_since or timezone.now(),
+            last_failed_at=timezone.now(),
+            recipients=recipients or None,
+        )
     return state.faults == 0
 
 
@@ -44,10 +68,12 @@ class Health:
 
 
 def health_of(channel: str) -> Health:
-    """Two queries."""
-    state = ChannelState.objects.filter(channel=channel).first() or ChannelState()
+    """Failures are reported until a message succeeds, or nothing has failed for a day. Two queries."""
+    recently = timezone.now() - ALERT_LASTS
+    state = ChannelState.objects.filter(channel=channel, last_failed_at__gt=recently).first() or ChannelState()
     accepted = Message.objects.filter(channel=channel, sent_at__isnull=False).order_by("-sent_at")
     latest = list(accepted.values_list("state", "sent_at")[:MOST_FAILURES])
     all_bounced = len(latest) == MOST_FAILURES and all(one == Message.State.FAILED for one, _at in latest)
+    all_bounced = all_bounced and (latest[0][1] or recently) > recently
     since = state.failing_since or (latest[-1][1] if all_bounced else None)
     return Health(state.faults >= MOST_FAULTS, state.failures >= MOST_FAILURES or all_bounced, since)

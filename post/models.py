@@ -182,6 +182,8 @@ class ChannelState(models.Model):
     faults = models.PositiveIntegerField(default=0)
     failures = models.PositiveIntegerField(default=0)
     failing_since = models.DateTimeField(_("since"), null=True)
+    last_failed_at = models.DateTimeField(null=True)
+    recipients: Any = models.JSONField(null=True)  # keyed hashes of the last few email addresses that failed
 
     class Meta:
         verbose_name = _("channel status")

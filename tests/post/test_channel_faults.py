@@ -38,7 +38,11 @@ REPLIES = {
     "553 5.1.8 <portal@localhost>: Domain not found": PAUSED,
     "530 5.7.0 Must issue a STARTTLS command first": PAUSED,
     "550 Sender verify failed": PAUSED,
-    "550 Blocked: 5.1.1.9 is listed": PAUSED,
+    "550 Blocked: 5.1.1.9 is listed": LATER,
+    "550 Unrouteable address": LATER,
+    "550 The mail server could not deliver mail to 0@example.org. The account or domain may not exist": LATER,
+    "451 4.7.1 Please try again later": LATER,
+    "450 4.7.1 Client host rejected: Greylisted": LATER,
 }
 
 
@@ -102,6 +106,55 @@ def test_a_message_that_is_always_refused_while_others_leave_is_given_up_in_the_
         deliver_due()
 
     assert Message.objects.values_list("state", "is_bad_address").get() == ("failed", False)
+
+
+def test_one_mistyped_address_raises_no_alert_however_often_it_is_tried(mail_to):
+    for key in "abcdef":
+        letters(1, key=key)
+    with MailServer(unknown=["0@example.org"], refusal="550 Unrouteable address") as server:
+        mail_to(server.port)
+        deliver_for(hours=96, every=360)
+
+    assert (set(Message.objects.values_list("state", "is_bad_address")), wrong()) == ({("failed", False)}, [])
+
+
+def test_the_retries_of_several_mistyped_addresses_are_no_outage(mail_to):
+    letters(6)
+    with MailServer(unknown=[f"{n}@example.org" for n in (0, 2, 4)], refusal="550 Unrouteable address") as server:
+        mail_to(server.port)
+        assert deliver_due() == 3
+        deliver_for(hours=3, every=60)
+
+    assert wrong() == []
+
+
+def test_the_channel_is_blamed_when_three_recipients_are_refused_and_cleared_by_one_success(mail_to):
+    letters(4)
+    with MailServer(answers={"RCPT": "550 Administrative prohibition"}) as server:
+        mail_to(server.port)
+        deliver_due()
+        assert list(Message.objects.order_by("pk").values_list("attempts", flat=True)) == [1, 1, 1, 0]
+        end, paused = deliver_for(hours=96, every=360), {}
+        with time_machine.travel(end + dt.timedelta(hours=1), tick=False):
+            assert (deliver_due(resting=paused), paused, wrong()) == (0, {}, ["mail_delivery"])
+
+            server.answers.clear()
+            letters(1, key="new")
+            assert (deliver_due(), wrong()) == (5, [])
+
+
+@pytest.mark.parametrize("answers", [{}, {"RCPT": "550 5.1.1 No such user"}], ids=["bounced", "refused"])
+def test_an_alert_ends_a_day_after_the_last_failure(mail_to, answers):
+    letters(5)
+    with MailServer(answers=answers) as server:
+        mail_to(server.port)
+        deliver_due()
+    for row in Message.objects.all():
+        came_back(row.sent_as, "Returned: 5.1.1")
+
+    for hours, expected in (23, ["mail_delivery"]), (25, []):
+        with time_machine.travel(timezone.now() + dt.timedelta(hours=hours)):
+            assert wrong() == expected
 
 
 def test_a_code_that_the_server_will_not_relay_counts_as_one_that_nobody_gets(mail_to):
