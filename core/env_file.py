@@ -8,6 +8,7 @@ import io
 import os
 import re
 from pathlib import Path
+from typing import Any
 
 import environ
 from django.core.exceptions import ImproperlyConfigured
@@ -18,6 +19,7 @@ COMMENT = re.compile(r"(?:^|\s)#.*")
 # Sessions, second factors and backups depend on every character of these, so nothing is ever cut off them.
 SECRET = re.compile(r"KEY|PASSWORD|TOKEN|SECRET")
 PLAIN = re.compile(r"[\w@%+=:,./~\[\]?&<-]*")
+REFERENCE = re.compile(r"\$([A-Za-z_][A-Za-z_0-9]*)")
 TRUE, FALSE = {"true", "on", "ok", "y", "yes"}, {"", "false", "off", "n", "no"}
 
 
@@ -68,6 +70,24 @@ def quoted(value: str) -> str:
     return f'"{escaped}"'
 
 
+def resolved(name: str) -> str:
+    """The value of a variable. ``$OTHER`` stands for that variable's value, and any other leading ``$`` is literal.
+
+    The error does not repeat the value, which may be a secret that only looks like a name.
+    """
+    value, seen = os.environ.get(name, ""), {name}
+    while reference := REFERENCE.fullmatch(value):
+        other = reference[1]
+        if other in seen or other not in os.environ or (SECRET.search(name) and not os.environ[other]):
+            raise ImproperlyConfigured(
+                f"{name} has the form $NAME, so it names another variable, but that variable has no value. "
+                "Set it, or choose a value that does not start with $."
+            )
+        seen.add(other)
+        value = os.environ[other]
+    return value
+
+
 class Environment(environ.Env):
     """Loads a ``.env`` file under the process environment, and refuses a value that it would have to guess."""
 
@@ -82,6 +102,15 @@ class Environment(environ.Env):
                 self.lines[found["name"]] = number
         for name, value in values.items():
             os.environ.setdefault(name, value)
+
+    def get_value(self, var: str, cast: Any = None, *args: Any, **kwargs: Any) -> Any:
+        """django-environ reads any leading ``$`` as a reference, and silently uses the default if that is unset."""
+        if not os.environ.get(var, "").startswith("$"):
+            return super().get_value(var, cast, *args, **kwargs)
+        try:
+            return self.parse_value(resolved(var), cast)
+        except ImproperlyConfigured as error:
+            raise ImproperlyConfigured(f"{self.place_of(var)}: {error}") from None
 
     def flag(self, name: str, *, default: bool) -> bool:
         """An empty value is false."""
@@ -114,5 +143,7 @@ class Environment(environ.Env):
         return [word for word in map(str.strip, COMMENT.sub("", os.environ[name]).split(",")) if word]
 
     def refusal(self, name: str, problem: str) -> ImproperlyConfigured:
-        place = f"{self.file}, line {self.lines[name]}" if name in self.lines else "In the environment"
-        return ImproperlyConfigured(f"{place}: {name}={os.environ[name]} {problem}")
+        return ImproperlyConfigured(f"{self.place_of(name)}: {name}={os.environ[name]} {problem}")
+
+    def place_of(self, name: str) -> str:
+        return f"{self.file}, line {self.lines[name]}" if name in self.lines else "In the environment"

@@ -5,8 +5,10 @@ import re
 import sys
 from pathlib import Path
 
+from django.core.exceptions import ImproperlyConfigured
+
 from core.command_name import COMMAND
-from core.env_file import quoted, read_text, values_in
+from core.env_file import quoted, read_text, resolved, values_in
 from core.paths import PROGRAM, settings_path
 from ops.backups import BackupError
 from ops.backups.archive import settings_in
@@ -50,9 +52,9 @@ def prepare_restore(words: list[str]) -> list[str]:
     if file is None or (is_configured and "--with-settings" not in words):
         return words
     try:
-        key = key_for(file, os.environ.get("BACKUP_KEY", ""))
+        key = key_for(file, resolved("BACKUP_KEY"))
         found = values_in(settings_in(file, key))
-    except BackupError as error:
+    except (BackupError, ImproperlyConfigured) as error:
         sys.exit(f"Nothing was restored. {error}")
     for name, value in found.items():
         os.environ.setdefault(name, value)

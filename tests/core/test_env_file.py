@@ -134,3 +134,26 @@ def test_help_works_before_the_setup(env_file, capsys):
     command.show_help(["--help"])
 
     assert {"demo", "setup", "serve"} <= {line.split()[0] for line in capsys.readouterr().out.splitlines() if line}
+
+
+@pytest.mark.parametrize("value", ["$uper-long-key-on-paper", "$2b$12$abcdef", "$$twice", "$"])
+def test_a_leading_dollar_that_names_no_variable_is_part_of_the_secret(start, value):
+    names = ["BACKUP_KEY", "SMS_KEY", "METRICS_TOKEN", "SECRET_KEY_FALLBACKS"]
+
+    found = start("".join(f"{name}='{value}'\n" for name in names))
+
+    assert [found[name] for name in names] == [value, value, value, [value]]
+
+
+def test_a_value_may_name_another_variable(start):
+    found = start("BACKUP_KEY=$ONE\nONE=$two\ntwo=$uper-key\nEMAIL_URL=$MAIL\nMAIL=smtp://mail.example:25\n")
+
+    assert (found["BACKUP_KEY"], found["EMAIL_HOST"]) == ("$uper-key", "mail.example")
+
+
+@pytest.mark.parametrize("other", ["", "uperLongKey=", "uperLongKey=$BACKUP_KEY"])
+def test_a_reference_without_a_value_stops_the_start_and_does_not_print_the_secret(start, other):
+    with pytest.raises(ImproperlyConfigured, match=r"line 2: BACKUP_KEY .* names another variable") as refusal:
+        start(f"BACKUP_KEY=$uperLongKey\n{other}")
+
+    assert "uperLongKey" not in str(refusal.value)

@@ -97,6 +97,15 @@ def test_other_files_other_engines_and_newer_releases_are_refused(archive, tmp_p
     assert refusal(tmp_path / "nowhere") == f"{tmp_path / 'nowhere'}: No such file or directory."
 
 
+@pytest.mark.parametrize(("key", "words"), [("", "MB, NOT encrypted"), (KEY, "MB, encrypted")])
+def test_the_backup_command_says_whether_it_encrypted(settings, capsys, key, words):
+    settings.BACKUP_KEY = key
+
+    call_command("backup")
+
+    assert words in capsys.readouterr().out
+
+
 def test_with_a_key_nothing_can_be_read_and_without_it_nothing_comes_back(settings, tmp_path):
     settings.BACKUP_KEY = KEY
     build.user("زهرا")

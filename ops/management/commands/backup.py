@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.conf import settings
 from django.core.files.storage import default_storage
 from django.core.management.base import BaseCommand, CommandError
 
@@ -21,6 +22,7 @@ class Command(BaseCommand):
         megabytes = made.backup.size / 1_000_000
         bucket = getattr(default_storage, "bucket_name", "")
         uploads = f"{made.uploads} uploads" + (f" from the bucket {bucket}" if bucket else "")
-        self.stdout.write(f"{made.backup.place}: {made.rows} rows, {uploads}, {megabytes:.1f} MB")
+        encryption = "encrypted" if settings.BACKUP_KEY else "NOT encrypted (BACKUP_KEY is not set)"
+        self.stdout.write(f"{made.backup.place}: {made.rows} rows, {uploads}, {megabytes:.1f} MB, {encryption}")
         if made.faults:
             raise CommandError("The backup was made, but:\n" + "\n".join(made.faults))
