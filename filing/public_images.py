@@ -58,10 +58,12 @@ def store_image(upload: UploadedFile, *, by: Any, longest_side: int, is_sample: 
 def scaled_down(content: bytes, longest_side: int) -> bytes:
     from PIL import Image  # noqa: PLC0415  (slow to import, and only uploads need it)
 
+    from core.images import to_rgba  # noqa: PLC0415  (imports Pillow)
+
     image = Image.open(io.BytesIO(content), formats=["PNG", "JPEG"])
     if max(image.size) <= longest_side:
         return content
-    smaller = image.convert("RGBA") if image.format == "PNG" else image
+    smaller = to_rgba(image) if image.format == "PNG" else image
     smaller.thumbnail((longest_side, longest_side))
     out = io.BytesIO()
     smaller.save(out, image.format, quality=JPEG_QUALITY, optimize=True)

@@ -15,6 +15,7 @@ from docx.oxml.ns import qn
 from docx.shared import Cm, Emu
 from PIL import Image
 
+from core.images import to_rgba
 from core.reproducible_zip import fixed_archive
 from documents.brand import DEFAULT_BRAND, Brand
 from documents.cells import Cell
@@ -66,7 +67,7 @@ class WordFile:
     def logo(self, content: bytes, name: str) -> None:
         """Fitted into a square, as a paragraph of its own that is easy to delete under a letterhead."""
         image, png = Image.open(io.BytesIO(content), formats=["PNG", "JPEG"]), io.BytesIO()
-        image.convert("RGBA").save(png, "PNG")  # python-docx refuses a JPEG without a JFIF or Exif header
+        to_rgba(image).save(png, "PNG")  # python-docx refuses a JPEG without a JFIF or Exif header
         self.picture(png.getvalue(), name, Emu(LOGO_SIDE * image.width // max(image.width, image.height)))
 
     def pages(self) -> markup.Element:
