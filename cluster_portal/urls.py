@@ -9,6 +9,7 @@ from django.views.decorators.http import require_safe
 from accounts.urls import code_pages
 from cluster_portal.sitemaps import SITEMAPS
 from cluster_portal.theme import theme
+from core.cache.caching import public_page
 from ops import health
 from ops.monitoring.views import metrics
 from post.views import follow
@@ -23,11 +24,11 @@ urlpatterns = [
     path("robots.txt", health.robots_txt, name="robots"),
     path(
         "sitemap.xml",
-        require_safe(index),
+        require_safe(public_page(index)),
         {"sitemaps": SITEMAPS, "sitemap_url_name": "sitemap_section"},
         name="sitemap",
     ),
-    path("sitemap-<section>.xml", require_safe(sitemap), {"sitemaps": SITEMAPS}, name="sitemap_section"),
+    path("sitemap-<section>.xml", require_safe(public_page(sitemap)), {"sitemaps": SITEMAPS}, name="sitemap_section"),
     path(".well-known/security.txt", health.security_txt, name="security_txt"),
     path("theme/<slug:colour>.css", theme, name="theme"),
     path("s/<str:code>/", follow, name="short_link"),

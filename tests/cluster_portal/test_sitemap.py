@@ -164,3 +164,8 @@ def test_no_limit_is_above_what_robots_take_or_parts_a_page_from_its_translation
 
 def test_what_is_no_part_of_the_map_is_not_found(client, rows):
     assert [client.get(path).status_code for path in ("/sitemap-users.xml", "/sitemap-plans.xml?p=9")] == [404, 404]
+
+
+def test_proxies_may_cache_the_sitemap_like_any_public_page(client, db):
+    for path in ("/sitemap.xml", "/sitemap-pages.xml"):
+        assert client.get(path)["Cache-Control"] == "public, max-age=0, s-maxage=9"
