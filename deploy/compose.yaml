@@ -14,6 +14,7 @@ x-portal: &portal
     - media:/srv/portal/media
     - backups:/srv/portal/backups
     - static:/srv/portal/staticfiles
+    # - /media/disk/portal:/srv/backup-copy  # with BACKUP_COPY=/srv/backup-copy in .env
   depends_on:
     prepare:
       condition: service_completed_successfully
@@ -87,6 +88,7 @@ services:
     volumes:
       - static:/srv/portal/staticfiles:ro
       - certificate:/etc/ssl
+      - /var/www/html:/var/www/html:ro  # where certbot on the host puts its challenges
       - pages:/var/cache
     ports: ["80:80", "443:443"]
     networks: [inside, outside]

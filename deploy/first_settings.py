@@ -1,6 +1,7 @@
 """Ask what only a person knows, and write the first ``.env``. Needs Python alone: nothing is installed yet."""
 
 import getpass
+import os
 import re
 import secrets
 import sys
@@ -19,6 +20,13 @@ Answer = TypeVar("Answer")
 
 
 def main(file: Path) -> None:
+    if os.path.lexists(file):
+        sys.exit(
+            f"{file} already exists and was not changed. Edit it (see .env.example), or, if only the demo has used it, "
+            "move it away and run this again. A portal with real data must keep its SECRET_KEY and BACKUP_KEY."
+        )
+    if not os.access(file.parent, os.W_OK):
+        sys.exit(f"{file} cannot be written. Check that its folder exists and that you may write to it.")
     host = asked(("The portal's host name, such as portal.example.org"), host_of)
     server, port = asked("Mail server, such as mail.example.org or mail.example.org:465", server_of)
     name = asked(("Username on the mail server (leave empty if none is needed)"), str.strip)
@@ -39,6 +47,7 @@ def main(file: Path) -> None:
     lines += [f"{key}={value}\n" for key, value in values.items()]
     file.touch(mode=0o600, exist_ok=False)
     file.write_text("".join(lines), encoding="utf-8")
+    print(f"The settings are in {file}.")
 
 
 def asked(question: str, understood: Callable[[str], Answer]) -> Answer:
@@ -82,3 +91,5 @@ if __name__ == "__main__":
         main(Path(sys.argv[1]) if len(sys.argv) > 1 else ENV_FILE)
     except (EOFError, KeyboardInterrupt):
         sys.exit("\nNothing was saved. Start again when you have all the details.")
+    except OSError as error:
+        sys.exit(f"The settings could not be saved: {error}")

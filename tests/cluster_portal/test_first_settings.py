@@ -45,3 +45,13 @@ def test_who_does_not_know_all_of_it_yet_leaves_nothing_half_written(tmp_path):
 
     assert (ended.returncode, file.exists()) == (1, False)
     assert "Start again" in ended.stderr
+
+
+def test_a_file_that_exists_or_cannot_be_written_is_refused_before_the_first_question(tmp_path):
+    file = tmp_path / "env"
+    file.write_text("SECRET_KEY=old\n")
+
+    for path, advice in (file, "already exists"), (tmp_path / "missing" / "env", "cannot be written"):
+        ended = answered(path)
+        assert (ended.returncode, ended.stdout, advice in ended.stderr) == (1, "", True)
+    assert file.read_text() == "SECRET_KEY=old\n"

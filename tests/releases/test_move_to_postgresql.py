@@ -56,6 +56,7 @@ def test_a_stored_release_moves_and_passes_every_check(tmp_path, empty_database)
 
     assert status == 0, output
     assert [line.partition(":")[0] for line in output.splitlines() if line.endswith(": passes")] == CHECKS
+    assert output.index("Creating the") < output.index("Copying and") < output.index(f"Check 1 of {len(CHECKS)}")
     assert values_in((tmp_path / ".env").read_text())["DATABASE_URL"] == url
     with postgresql.connected(empty_database) as moved:
         (firms,) = moved.execute("SELECT count(*) FROM members_firm").fetchone()

@@ -18,6 +18,7 @@ from environ import Env
 from core.command_name import COMMAND
 from core.env_file import read_text, values_in, with_values
 from core.paths import PROGRAM, settings_path
+from core.progress import progress_dots
 from ops.backups import BackupError
 from ops.backups.engine_move import Target, copy_tables
 from ops.backups.settings_file import write_settings
@@ -46,8 +47,9 @@ class Command(BaseCommand):
         try:
             with alone("move_to_postgresql"), connected(url) as target:
                 refuse_if_used(target)
-                self.stdout.write("Creating the tables. Visitors see the maintenance page once that is done.")
-                if (migrated := run_on(url, "prepare_database")).returncode:
+                with self.step("Creating the tables; after that, visitors see the maintenance page"):
+                    migrated = run_on(url, "prepare_database")
+                if migrated.returncode:
                     raise BackupError(f"The tables could not be created:\n{migrated.stdout[-1000:]}")
                 with at_rest():
                     self.copy(target, url)
@@ -56,14 +58,29 @@ class Command(BaseCommand):
             raise CommandError(f"The portal stays on SQLite, unchanged. {error}") from error
         self.stdout.write(begin_anew())
 
+    @contextmanager
+    def step(self, title: str) -> Iterator[None]:
+        """One line, which grows by a dot every few seconds."""
+        self.stdout.write(title, ending=" ")
+        self.stdout.flush()
+        try:
+            with progress_dots(sys.stdout):
+                yield
+        finally:
+            self.stdout.write("")
+
     def copy(self, target: Target, url: str) -> None:
-        tables = copy_tables(target)
+        with self.step("Copying and comparing the rows"):
+            tables = copy_tables(target)
         digest = hashlib.sha256(repr(sorted(tables.items())).encode()).hexdigest()
         rows = sum(table.rows for table in tables.values())
         self.stdout.write(f"{rows} rows in {len(tables)} tables; counts and hashes match on both sides: {digest[:16]}")
-        for name in checks():
-            done = run_on(url, name)
-            if done.returncode and run_check(name)[0]:
+        names = list(checks())
+        for number, name in enumerate(names, 1):
+            with self.step(f"Check {number} of {len(names)}"):
+                done = run_on(url, name)
+                fails_on_copy_only = done.returncode and run_check(name)[0]
+            if fails_on_copy_only:
                 raise BackupError(
                     f"{name} passes on SQLite and fails on the copy. Drop the copy before you try again.\n{done.stdout}"
                 )
