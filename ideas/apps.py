@@ -22,6 +22,7 @@ class IdeasConfig(AppConfig):
         from ideas.services import deciding, drafts, erasing
         from ideas.start import questions_asked
         from ideas.subjects import describe_ideas, move_ideas, move_shortlist
+        from members import personal_records
         from members.desk import export
         from members.panels import desk_panels
         from post.tasks import clock
@@ -41,4 +42,5 @@ class IdeasConfig(AppConfig):
         on_start.register(35, questions_asked)
         waiting.register(24, queues.waiting_items)
         export.register("ideas", ideas_of_firm)
+        personal_records.register(erasing.producer_records)
         merging.register_rules()

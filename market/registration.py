@@ -14,7 +14,7 @@ from market.cases import queues as case_queues
 from market.data_checks import CHECKS
 from market.findings import queues as finding_queues
 from market.findings.planning import beginning_of_plans
-from market.models import CaseEvidence
+from market.models import BuyerApplication, CaseEvidence
 from market.needs import erasing, files
 from market.needs import matching as needs
 from market.needs import sealed as sealed_rows
@@ -26,6 +26,7 @@ from market.services.buyer_applications import erase_person as erase_buyer_appli
 from market.services.case_figures import publish_nightly
 from market.services.findings import settle_decided_plans
 from market.services.needs import close_needs, write_letters
+from members import personal_records
 from members.desk import export
 from members.panels import desk_panels
 from members.start import firms_on_start
@@ -70,6 +71,7 @@ def register_requests() -> None:
 def register_privacy() -> None:
     personal_data.register("needs", erasing.erase_person)
     personal_data.register("buyer applications", erase_buyer_applications)
+    personal_records.register(lambda producer: personal_records.by_contact(producer, BuyerApplication.objects.all()))
     address_changes.register("needs", erasing.follow_address)
     access.register("needs", files.need_files)
     access.register("answers to needs", files.answer_files)

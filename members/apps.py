@@ -11,9 +11,10 @@ class MembersConfig(AppConfig):
         from accounts import address_changes, personal_data, waiting
         from accounts.start import on_start
         from council import section_changes
-        from filing import access, public_images
-        from members import erasing
+        from filing import access, data_checks, public_images
+        from members import erasing, personal_records
         from members.addresses import follow_address
+        from members.data_checks import CHECK
         from members.desk.returns import desk_panel
         from members.directory import confirming
         from members.exchange import firms, lists
@@ -53,5 +54,7 @@ class MembersConfig(AppConfig):
         waiting.register(27, return_items)
         on_start.register(10, firm_parts)
         desk_panels.register(10, desk_panel)
+        data_checks.register(CHECK)
+        personal_records.register(erasing.producer_records)
         register_rules()
         register_parts()

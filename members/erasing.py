@@ -4,17 +4,22 @@ What a firm did and reported stays: it is the firm's. Its contact lines go where
 An individual producer of this person's name is the person, and is erased whole.
 """
 
+from collections.abc import Iterator
+from functools import partial
+
 from django.db.models import Q
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts.drafts import delete_drafts
-from accounts.models import pseudonym_address
-from accounts.personal_data import addresses_of, blank_letters
+from accounts.models import User, pseudonym_address
+from accounts.personal_data import addresses_of, blank_letters, pseudonymise_user
 from members.exchange.firms import FIRMS
 from members.matching import match_key
 from members.models import Enquiry, ExportJob, Firm, RegistrationDraft, Representative, RepresentativeInvitation
+from members.personal_records import PersonalRecord, Producer, by_contact, describe, has_other_roles
 from members.services.duplicates import name_keys
-from members.services.erasure import erase_record
+from members.services.erasure import erase_record, erase_with_linked, is_erasable
 from members.services.exports import take_back
 from post.models import Message
 
@@ -40,7 +45,7 @@ def erase_person(user):
         own = representations.values("firm_id")
         for producer in Firm.objects.filter(pk__in=own, legal_kind=Firm.LegalKind.PRODUCER):
             if match_key(user.full_name) in name_keys(producer):
-                erase_record(producer)
+                erase_with_linked(producer)
         erase_contacts(user, addresses, Firm.objects.filter(Q(pk__in=own) | Q(merged_into__in=own)))
         take_back(ExportJob.objects.filter(kind=FIRMS))
     representations.update(position="", removal_reason="")
@@ -75,3 +80,30 @@ def addresses_written_to(user):
         reminded = Q(key__startswith="return/", key__endswith=f"/{firm}/{user.pk}")
         found |= set(Message.objects.filter(asked | reminded).values_list("to", flat=True))
     return found
+
+
+def producer_records(producer: Producer) -> Iterator[PersonalRecord]:
+    """Other applications, accounts, enquiries, drafts and messages."""
+    ids, addresses = [record.pk for record in producer.records], producer.addresses
+    same_contact = Q(contact_email__in=addresses) | Q(contact_phone__in=as_written(addresses))
+    for firm in Firm.objects.filter(same_contact | Q(pk__in=ids), merged_into=None):
+        erase = partial(erase_record, firm, by=producer.by) if firm.pk in ids or is_erasable(firm) else None
+        text = describe(f"{firm} ({firm.tracking_code})", firm.contact_phone)
+        yield PersonalRecord(firm, text, firm.pk in ids, erase)
+    same_contact = Q(email__in=addresses) | Q(mobile__in=addresses)
+    for user in User.objects.filter(same_contact | Q(representations__firm__in=ids)).distinct().order_by("pk"):
+        if producer.is_named(user.full_name) or {user.email, user.mobile} & addresses:
+            remove = partial(pseudonymise_user, user=user, by=producer.by)
+            text, must_stay = describe(user, user.email, user.mobile), has_other_roles(user, producer.records)
+            yield PersonalRecord(user, text, user in producer.accounts, None if must_stay else remove)
+    yield from by_contact(producer, Enquiry.objects.exclude(firm__in=ids), erase_enquiries)
+    yield from by_contact(producer, RepresentativeInvitation.objects.exclude(firm__in=ids))
+    drafts = RegistrationDraft.objects.filter(firm=None)
+    yield from by_contact(producer, drafts, lambda rows: delete_drafts(rows, "documents"))
+    for address in sorted(addresses - producer.verified):
+        messages = Message.objects.filter(to=address, owner=None)
+        if first := messages.order_by("pk").first():
+            blank = partial(blank_letters, messages, to=f"removed-producer-{ids[0]}@removed.invalid")
+            yield PersonalRecord(
+                first, describe(_("all others to this contact"), address), is_linked=False, erase=blank
+            )

@@ -9,8 +9,10 @@ class NoticesConfig(AppConfig):
 
     def ready(self) -> None:
         from accounts import address_changes, personal_data, waiting
+        from members import personal_records
         from members.desk import export
         from members.panels import desk_panels
+        from members.services.erasure import register_eraser
         from members.start import firms_on_start
         from notices import erasing, merging
         from notices.buying.services import follow_memberships, tell_askers
@@ -39,4 +41,6 @@ class NoticesConfig(AppConfig):
         address_changes.register("followers", following.move_follower)
         export.register("answers_to_notices", erasing.answers_of)
         export.register("calls_to_buy", erasing.calls_of)
+        personal_records.register(erasing.producer_records)
+        register_eraser(erasing.erase_guests)
         merging.register_rules()

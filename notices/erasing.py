@@ -1,11 +1,13 @@
 """What notices know of a person and of a firm: how the one is taken out, and the other taken along."""
 
+from collections.abc import Iterator
 from typing import Any
 
 from django.db.models import Q
 
 from accounts.personal_data import addresses_of
 from members.models import Firm, Representative
+from members.personal_records import PersonalRecord, Producer, by_contact
 from notices.following.services import unfollow
 from notices.models import Follower, Notice, NoticeReply
 from persian.text import search_key
@@ -41,3 +43,12 @@ def answers_of(firm: Firm, user: Any) -> tuple[list[dict[str, Any]], list[Any]]:
 def calls_of(firm: Firm, user: Any) -> tuple[list[dict[str, Any]], list[Any]]:
     """What the firm asked its networks to buy with it. One query."""
     return list(Notice.objects.filter(from_firm=firm).order_by("pk").values(*CALL)), []
+
+
+def erase_guests(records: list[Firm]) -> None:
+    """A producer's guest lists name the producer. The numbers stay."""
+    NoticeReply.objects.filter(firm__in=records).update(names="")
+
+
+def producer_records(producer: Producer) -> Iterator[PersonalRecord]:
+    return by_contact(producer, Follower.objects.all(), lambda rows: [unfollow(pk=row.pk) for row in rows])

@@ -35,6 +35,12 @@ FOLLOW_UPS = {
 }
 
 
+def firm_with_status(firm: Firm) -> str:
+    if firm.state == Firm.State.ACTIVE:
+        return str(isolated(firm))
+    return format_html('{} <span class="status stop">{}</span>', isolated(firm), firm.get_state_display())
+
+
 def follow_up_status(visit: Visit) -> str:
     if visit.follow_up_on is None:
         return str(DASH)
@@ -62,7 +68,7 @@ class VisitAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the
         path("<int:pk>/done/", views.follow_up_done, name="reach_visit_done"),
     ]
 
-    member = column(_("firm"), "firm", isolated, order="firm__sort_text")
+    member = column(_("firm"), "firm", firm_with_status, order="firm__sort_text")
     day = column(_("date"), "visited_on", format_day)
     summary = column(_("notes"), "note", lambda note: isolated(Truncator(note).chars(60)), order=None)
     visitor = column(_("visited by"), "visited_by", isolated, order=None)

@@ -9,6 +9,7 @@ from django.http import Http404
 from django.utils import timezone
 
 from actionplans.models import ActionPlan
+from core import modules
 from council.models import ProgramYear, Section
 from market.findings.reading import by_weight, public_findings
 from market.models import Need
@@ -81,13 +82,16 @@ def read_section(section: Section, *, user: Any) -> SectionRows:
     """Eight queries, whatever the number of rows."""
     capabilities, _children = read_tree()
     needs = of_section(Need.objects.open_at(timezone.now()), section, capabilities)
+    findings = public_findings(user).filter(section=section).with_proof().order_by(*by_weight())
+    if not modules.is_on("market"):
+        needs, findings = needs.none(), findings.none()
     return SectionRows(
         section=section,
         firms=search_firms(Asked(section=section.pk)),
         needs=first_of(needs.select_related("institution").order_by("deadline", "pk")),
         courses=read_courses(section, capabilities),
         plans=read_plans(section, user),
-        findings=first_of(public_findings(user).filter(section=section).with_proof().order_by(*by_weight())),
+        findings=first_of(findings),
         years=read_years(user),
     )
 

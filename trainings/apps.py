@@ -14,6 +14,7 @@ class TrainingsConfig(AppConfig):
         from council.panels import institution_panels
         from filing import access, hidden_rows
         from filing.audit import labels
+        from members import personal_records
         from members.desk import export as firm_export
         from members.exchange import lists
         from members.panels import desk_panels
@@ -24,6 +25,7 @@ class TrainingsConfig(AppConfig):
         from trainings.firm_desk.views import firm_panel
         from trainings.jobs import panels as jobs_panels
         from trainings.models import Enrolment
+        from trainings.personal_records import producer_records
         from trainings.public.views import course_panels, institution_courses
         from trainings.schedule import register_jobs
         from trainings.services import applications, bundles, learners
@@ -52,4 +54,5 @@ class TrainingsConfig(AppConfig):
         firms_on_start.register(30, jobs_panels.firm_parts)
         on_start.register(40, jobs_panels.outcomes_owed)
         waiting.register(22, queues.waiting_items)
+        personal_records.register(producer_records)
         merging.register_rules()

@@ -1,5 +1,8 @@
 """Forgetting who had an idea: the idea stays, the person goes."""
 
+from collections.abc import Iterator
+from functools import partial
+
 from django.conf import settings
 from django.db import transaction
 from django.db.models import Q
@@ -11,6 +14,7 @@ from filing.services import record_change
 from ideas.models import Idea, IdeaDraft, removed_contact
 from ideas.services.drafts import delete_attachments, delete_drafts
 from ideas.services.states import lock_idea
+from members.personal_records import PersonalRecord, Producer, by_contact, describe
 from persian.digits import localised
 from post.models import Message
 
@@ -48,3 +52,21 @@ def erase_person(user):
 def addresses_of_ideas(user):
     """Where the person was written to about ideas of their account."""
     return set(Idea.objects.filter(user=user).values_list("contact", flat=True))
+
+
+def producer_records(producer: Producer) -> Iterator[PersonalRecord]:
+    own = Q(firm__in=producer.records) | Q(user__in=producer.accounts)
+    for idea in Idea.objects.filter(own | Q(contact__in=producer.addresses)).order_by("pk"):
+        is_linked = idea.firm in producer.records or idea.user in producer.accounts or idea.contact in producer.verified
+        yield PersonalRecord(idea, f"{idea.title} · {idea.name}", is_linked, partial(_erase_author, idea, producer))
+    for draft in IdeaDraft.objects.filter(own):
+        erase = partial(delete_drafts, IdeaDraft.objects.filter(pk=draft.pk))
+        yield PersonalRecord(draft, describe("", draft.contact), is_linked=True, erase=erase)
+    yield from by_contact(producer, IdeaDraft.objects.filter(sent_at=None).exclude(own), delete_drafts)
+
+
+def _erase_author(idea: Idea, producer: Producer) -> None:
+    """A producer's idea holds a copy of the name, which follows the erased record."""
+    erased = erase_submitter(idea=idea, by=producer.by)
+    if erased.firm in producer.records:
+        Idea.objects.filter(pk=idea.pk).update(name=erased.firm.name, is_named=False)

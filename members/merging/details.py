@@ -1,8 +1,10 @@
 """The details, consents and status of a merged record. Nothing here is saved."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from members.consents import CONSENTS, speaks_for, statements
 from members.models import Firm
 
 State = Firm.State
@@ -10,40 +12,99 @@ LISTS = ("sections", "capabilities")
 CONSENT_OF = Firm.SHOWN_BY | {"sections": "shows_sections", "capabilities": "shows_capabilities"}
 IDENTITY = ("name", "legal_kind", *Firm.IDENTIFIERS, "language")
 FILLED = ("name_en", "city", *Firm.KEPT_FIELDS, *Firm.CONTACTS, "wants_requests")
+IDENTIFICATION = ("legal_kind", *Firm.IDENTIFIERS)  # chosen together, under the first name
+CHOSEN = ("name", "legal_kind", *FILLED[:-1], "language")
+KEEP, DUPLICATE, BOTH = "keep", "duplicate", "both"
+ENDED = (State.LEFT, State.REJECTED)
 # The first that either record has is that of the merged one. A merge does not lift a suspension.
 PRECEDENCE = (State.SUSPENDED, State.ACTIVE, State.APPLIED, State.MORE_INFORMATION, State.LEFT, State.REJECTED)
 
 
 @dataclass(frozen=True)
 class Details:
-    """``withdrawn``: consents that end.
-
-    Either a value comes from a record that did not agree to publish it, or only a record that has ended agreed.
-    """
+    """``withdrawn`` and ``granted``: the consents that the retained record loses and gains."""
 
     values: dict[str, Any]
     lists: dict[str, list[Any]]
     withdrawn: list[str]
+    granted: list[str]
 
 
-def merged_details(first: Firm, second: Firm) -> Details:
-    """Those of ``first``, with what it lacks from ``second``."""
-    values = {name: getattr(first, name) for name in (*IDENTITY, *FILLED, "is_listed", *Firm.CONSENTS)}
-    taken = [name for name in FILLED if values[name] in (None, "") and getattr(second, name) not in (None, "")]
-    if "name_en" in taken and first.is_listed and not second.is_listed:
-        taken.remove("name_en")
-    values |= {name: getattr(second, name) for name in taken}
-    lists = {}
-    for name in LISTS:
-        own = list(getattr(first, name).all())
-        lists[name] = list(dict.fromkeys([*own, *getattr(second, name).all()]))
-        taken += [name] if lists[name] != own else []
-    consents = dict.fromkeys(CONSENT_OF[name] for name in taken if name in CONSENT_OF)
-    withdrawn = [name for name in consents if values[name] and not (second.is_listed and getattr(second, name))]
-    if first.state in (State.LEFT, State.REJECTED) and second.state not in (State.LEFT, State.REJECTED):
-        refused = [name for name in ("is_listed", *Firm.CONSENTS) if values[name] and not getattr(second, name)]
-        withdrawn = list(dict.fromkeys([*withdrawn, *refused]))
-    return Details(values | dict.fromkeys(withdrawn, False), lists, withdrawn)
+def choice_key(name: str) -> str:
+    return f"detail-{name}"
+
+
+def value_of(firm: Firm, name: str) -> Any:
+    if name == "legal_kind":
+        return [getattr(firm, part) or None for part in IDENTIFICATION]
+    return set(getattr(firm, name).all()) if name in LISTS else getattr(firm, name) or None
+
+
+def default_sides(keep: Firm, duplicate: Firm, *, prefers_duplicate: bool = False) -> dict[str, str]:
+    """For each detail on which the duplicate says something else: whose value is used unless staff choose."""
+    is_update = duplicate.state == State.APPLIED and speaks_for(duplicate, keep)
+    sides = {}
+    for name in (*CHOSEN, *LISTS):
+        own, other = value_of(keep, name), value_of(duplicate, name)
+        if not other or own == other:
+            continue
+        if name in LISTS:
+            sides[name] = BOTH if own - other and other - own else DUPLICATE if other - own else KEEP
+        elif name == "name_en" and keep.is_listed and not duplicate.is_listed and not (prefers_duplicate or is_update):
+            sides[name] = KEEP
+        else:
+            is_newer = prefers_duplicate or (is_update and name not in ("name", "legal_kind"))
+            sides[name] = DUPLICATE if is_newer or not own else KEEP
+    return sides
+
+
+def merged_details(
+    keep: Firm, duplicate: Firm, choices: Mapping[str, str] | None = None, *, prefers_duplicate: bool = False
+) -> Details:
+    """``choices``: a side by ``choice_key()``. ``prefers_duplicate``: it is a former member's new application."""
+    values = {name: getattr(keep, name) for name in (*IDENTITY, *FILLED)}
+    lists = {name: list(getattr(keep, name).all()) for name in LISTS}
+    for name, default in default_sides(keep, duplicate, prefers_duplicate=prefers_duplicate).items():
+        side = (choices or {}).get(choice_key(name)) or default
+        if name in LISTS and side != KEEP:
+            own = lists[name] if side == BOTH else []
+            lists[name] = list(dict.fromkeys([*own, *getattr(duplicate, name).all()]))
+        elif side == DUPLICATE:
+            values |= {part: getattr(duplicate, part) for part in (IDENTIFICATION if name == "legal_kind" else [name])}
+    if keep.wants_requests is None or duplicate.wants_requests in ((True, False) if prefers_duplicate else (False,)):
+        values["wants_requests"] = duplicate.wants_requests
+    consents = merged_consents(keep, duplicate, is_rejoining=prefers_duplicate)
+    for name, consent in CONSENT_OF.items():
+        agreed = [keep] if getattr(keep, consent) and (keep.is_listed or not consents["is_listed"]) else []
+        agreed += [duplicate] if duplicate.is_listed and getattr(duplicate, consent) else []
+        if not is_covered(name, (values | lists)[name], agreed):
+            consents[consent] = False
+    if consents["is_listed"] and not keep.is_listed and not duplicate.name_en:
+        values["name_en"] = ""  # it has no consent of its own, and only a hidden record gave it
+    withdrawn = [name for name in CONSENTS if getattr(keep, name) and not consents[name]]
+    granted = [name for name in CONSENTS if consents[name] and not getattr(keep, name)]
+    return Details(values | consents, lists, withdrawn, granted)
+
+
+def is_covered(name: str, value: Any, agreed: list[Firm]) -> bool:
+    """Whether all of the value comes from records that agreed to publish it."""
+    if name in LISTS:
+        return set(value) <= {row for firm in agreed for row in value_of(firm, name)}
+    return not value or any(getattr(firm, name) == value for firm in agreed)
+
+
+def merged_consents(keep: Firm, duplicate: Firm, *, is_rejoining: bool) -> dict[str, bool]:
+    """A newer refusal always wins, and only the firm itself widens its consent."""
+    own, other = statements(keep), statements(duplicate)
+    has_lapsed = keep.state in ENDED and duplicate.state not in ENDED
+    may_widen = is_rejoining or (duplicate.state not in ENDED and speaks_for(duplicate, keep))
+    consents = {}
+    for name in CONSENTS:
+        if own[name].is_given:
+            consents[name] = other[name].is_given or not (has_lapsed or other[name].overrides(own[name]))
+        else:
+            consents[name] = may_widen and other[name].is_given and not own[name].overrides(other[name])
+    return consents
 
 
 def merged_state(one: Firm, other: Firm) -> str:

@@ -56,6 +56,7 @@ def track(request, typed, form):
             request, "members/register_track_form.html", {"form": form, "is_unknown": True, "sample": False}, status=404
         )
     is_own = Firm.objects.of(request.user).filter(pk=firm.pk).exists()
+    is_joined = firm.state == State.REJECTED and firm.reviews.filter(round=firm.round, act=Act.JOINED).exists()
     context = {
         "sample": False,
         "firm": firm,
@@ -63,7 +64,10 @@ def track(request, typed, form):
         "letter": firm.reviews.filter(act__in=LETTERS).last() if is_own else None,
         "may_send": is_own and firm.state in OPEN,
         "is_new": "sent" in request.GET,
-        "is_joined": firm.state == State.REJECTED and firm.reviews.filter(round=firm.round, act=Act.JOINED).exists(),
+        "code": code,
+        "is_merged": code != firm.tracking_code,
+        "is_joined": is_joined,
+        "is_open": firm.state in OPEN and not is_joined,
     }
     return render(request, "members/register_track.html", context)
 

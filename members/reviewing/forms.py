@@ -6,7 +6,8 @@ from django.utils.translation import pgettext_lazy
 
 from filing.versions import RowVersionField
 from members.checklist import CHECKS, OTHER_FIRM, RIGHT, SAME_FIRM, found
-from members.models import ReviewReason
+from members.merging.forms import detail_fields
+from members.models import Firm, ReviewReason
 from members.services.duplicates import TO_SETTLE
 from persian.forms import NormalisedCharField
 
@@ -69,6 +70,7 @@ class ReviewForm(forms.Form):
     )  # fmt: skip
     note = NormalisedCharField(label=_("Note for reviewers (not shown to the firm)"), max_length=2000, required=False)
     seen = RowVersionField()
+    all_correct = forms.BooleanField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, *args, firm, look_alikes, last=None, may_decide=False, **kwargs):
         super().__init__(*args, **kwargs)
@@ -78,6 +80,12 @@ class ReviewForm(forms.Form):
         self.add_choices("check", CHECKS, FOUND, found(checked, "check"))
         codes = [other.tracking_code for other in look_alikes]
         self.add_choices("look_alike", codes, OTHER, found(checked, "look_alike"))
+        self.has_doubts = any(answer != RIGHT for answer in found(checked, "check").values())
+        self.is_clean = not standing and not self.has_doubts
+        self.joinable = standing if may_decide and firm.state == Firm.State.APPLIED else []
+        for other in self.joinable:
+            fields = detail_fields(other, firm, prefers_duplicate=other.state == Firm.State.LEFT)
+            self.fields.update({f"{other.tracking_code}-{key}": field for key, field in fields.items()})
         self.fields["reasons"].queryset = ReviewReason.objects.filter(is_in_use=True)
         offered = {ASK, PASS_ON}
         if may_decide:
@@ -89,6 +97,11 @@ class ReviewForm(forms.Form):
         for name in names:
             self.fields[f"{kind}-{name}"] = forms.ChoiceField(choices=choices, required=False, widget=Segments)
             self.initial[f"{kind}-{name}"] = known.get(name, "")
+
+    def details(self, other):
+        """The choices between the application and that record, by their keys in a merge."""
+        prefix = f"{other.tracking_code}-"
+        return {name.removeprefix(prefix): self[name] for name in self.fields if name.startswith(prefix)}
 
     def checklist(self):
         """What was found, as the review row keeps it."""
@@ -109,6 +122,8 @@ class ReviewForm(forms.Form):
         data = super().clean()
         if not data.get("message") and data.get("verdict") in (ASK, REJECT):
             data["message"] = self.letter("", data.get("reasons") or [])
+        if data.get("all_correct") and data.get("verdict") in (APPROVE, PASS_ON, JOIN):
+            data |= {f"check-{check}": data.get(f"check-{check}") or RIGHT for check in CHECKS}
         if data.get("verdict") == JOIN:
             self.find_same(data)
         return data

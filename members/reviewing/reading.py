@@ -2,9 +2,12 @@
 
 from dataclasses import dataclass
 
+from members.firm_fields import firm_field
+from members.merging.details import merged_details
 from members.models import Firm, FirmChange, FirmDocument, FirmReview, ImportJob
 from members.reviewing.forms import FOUND, LABELS, OTHER
 from members.services.duplicates import likeness
+from members.services.rejoining import last_suspension
 
 IMAGES = ("image/png", "image/jpeg")
 
@@ -74,6 +77,24 @@ def check_rows(firm, form, people):
 def look_alike_rows(firm, form):
     """Each firm that may be the same one, with what makes it so."""
     return [(other, likeness(firm, other), form[f"look_alike-{other.tracking_code}"]) for other in form.look_alikes]
+
+
+def comparisons(firm, form):
+    """What “Same firm” would do with each record that the application could join."""
+    rows = []
+    for other in form.joinable:
+        is_former = other.state == Firm.State.LEFT
+        details = merged_details(other, firm, prefers_duplicate=is_former)
+        rows.append(
+            {
+                "other": other,
+                "fields": list(form.details(other).values()),
+                "withdrawn": [firm_field(name).verbose_name for name in details.withdrawn],
+                "granted": [firm_field(name).verbose_name for name in details.granted],
+                "suspension": last_suspension(other) if is_former else None,
+            }
+        )
+    return rows
 
 
 def checklist_words(review):

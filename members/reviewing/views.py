@@ -93,7 +93,7 @@ def firm_review(request, pk):
     """Documents beside the checks; POST ``letter`` puts the reasons into the letter, ``send`` decides."""
     firm = get_object_or_404(Firm.objects.exclude(state=Firm.State.DRAFT), pk=pk)
     form = ReviewForm(
-        posted(request),
+        review_data(request),
         firm=firm,
         look_alikes=list(possible_duplicates(firm)),
         last=firm.reviews.filter(round=firm.round).exclude(checklist=[]).last(),
@@ -101,7 +101,7 @@ def firm_review(request, pk):
     )
     if request.method != "POST":
         return page(request, firm, form)
-    if request.POST.get("act") != "send":
+    if request.POST.get("act") not in ("send", "confirm"):
         return page(request, firm, with_letter(form))
     if not form.is_valid():
         return page(request, firm, form, status=REFUSED)
@@ -121,12 +121,22 @@ def firm_review(request, pk):
     return redirect("admin:members_review", place.after) if place and place.after else redirect(QUEUE)
 
 
+def review_data(request):
+    """The button “confirm” gives the positive verdict, and marks every unanswered check as correct."""
+    if request.POST.get("act") != "confirm":
+        return posted(request)
+    data = request.POST.copy()
+    data["all_correct"], data["verdict"] = "on", APPROVE if request.user.has_perm(DECIDE) else PASS_ON
+    return data
+
+
 def decide(user, firm, form):
     """The verdict through its service. Raises ValidationError."""
     data = form.cleaned_data
     facts = {"message": data["message"], "note": data["note"], "checklist": form.checklist()}
     if data["verdict"] == JOIN:
         facts["other"] = data["other"]
+        facts["choices"] = {key: data[field.name] for key, field in form.details(data["other"]).items()}
     elif data["verdict"] != APPROVE:
         facts["reasons"] = [reason.key for reason in data["reasons"]]
     return ACTS[data["verdict"]](firm=firm, by=user, seen=data["seen"], **facts)
@@ -157,6 +167,9 @@ def page(request, firm, form, *, status=200, late=None):
         people=people,
         checks=reading.check_rows(firm, form, people),
         look_alikes=reading.look_alike_rows(firm, form),
+        comparisons=reading.comparisons(firm, form),
+        suspension=rejoining.last_suspension(firm) if firm.state == Firm.State.APPLIED else None,
+        asks_checks=bool(there) or form.has_doubts,
         history=[(row, reading.checklist_words(row)) for row in firm.reviews.select_related("by")],
         language=firm.get_language_display(),
         may_decide=request.user.has_perm(DECIDE),
@@ -233,4 +246,5 @@ def firm_standing(request, pk, act):
             return redirect("admin:members_firm_change", firm.pk)
     status = REFUSED if form.errors else 200
     context = frame(request, title=title, firm=firm, form=form, act=act)
+    context["suspension"] = rejoining.last_suspension(firm) if act == "rejoin" else None
     return render(request, "admin/members/standing.html", context, status=status)

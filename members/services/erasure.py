@@ -1,7 +1,7 @@
 """Erasing an individual producer, whose record is personal data. What it reported stays, under a number."""
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import Any
 
 from django.conf import settings
@@ -14,9 +14,11 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
 from accounts.drafts import delete_papers
+from accounts.models import User
 from accounts.personal_data import blank_letters
 from filing.made import remove_made
 from filing.services import record_change
+from members import personal_records
 from members.exchange.firms import FIRMS
 from members.firm_fields import firm_field
 from members.models import (
@@ -37,7 +39,7 @@ from members.services.states import lock_firm, move_firm
 from persian.contacts import mobile_of
 from persian.digits import localised
 from persian.text import sort_key
-from post.models import Message
+from post.models import Message, reference_to
 
 State = Firm.State
 BLANKED = ("name_en", "city", *(name for name in Firm.KEPT_FIELDS if name != "size"), *Firm.CONTACTS)
@@ -60,12 +62,30 @@ def is_erasable(firm: Firm) -> bool:
 
 
 @transaction.atomic
-def erase_producer(*, firm: Firm, by: Any) -> None:
-    """Raises ValidationError unless it is a producer who has left or was rejected."""
+def erase_producer(*, firm: Firm, by: Any, confirmed: Collection[str] = ()) -> None:
+    """Erase the producer, all linked records, and the ``confirmed`` ones (keys of ``personal_records.find()``).
+
+    Raises ValidationError unless it is a producer who has left or was rejected.
+    """
     firm = lock_firm(firm)
     if not is_erasable(firm):
         raise ValidationError(_("Only a producer who has left or was rejected can be erased."), code="wrong_state")
+    found = [one for one in personal_records.find(firm, by) if one.is_linked or one.key in confirmed]
+    _erase_all(firm, found, by)
+
+
+def erase_with_linked(firm: Firm) -> None:
+    """For a producer whose account is being erased."""
+    found = [one for one in personal_records.find(firm) if one.is_linked and not isinstance(one.row, User)]
+    _erase_all(firm, found, None)
+
+
+def _erase_all(firm: Firm, found: list[personal_records.PersonalRecord], by: User | None) -> None:
+    """Accounts come last, because erasing one erases whatever is left under its addresses."""
     erase_record(firm, by=by)
+    for record in sorted(found, key=lambda one: isinstance(one.row, User)):
+        if record.erase:
+            record.erase()
 
 
 def erase_record(firm: Firm, *, by: Any = None) -> None:
@@ -105,6 +125,7 @@ def _erase_messages(records: list[Firm]) -> None:
     ids = [record.pk for record in records]
     invitations = RepresentativeInvitation.objects.filter(firm__in=ids).values_list("pk", flat=True)
     about = Q(key__in=[f"firm-invitation/{pk}" for pk in invitations])
+    about |= Q(about__in=[reference_to(draft) for draft in RegistrationDraft.objects.filter(firm__in=ids)])
     for pk in ids:
         about |= Q(facts__firm=pk)
     contacts = Firm.history.filter(id__in=ids).values_list("contact_email", "contact_phone")

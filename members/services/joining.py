@@ -1,4 +1,6 @@
-"""Two people register one firm: the second comes to act for the firm that is there, and their application ends."""
+"""An application for a firm that is already on record is merged into that record."""
+
+from collections.abc import Mapping
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -9,26 +11,36 @@ from accounts.models import User
 from filing.services import record_change
 from members.models import Firm, FirmReview, Representative
 from members.notices.representatives import tell_of_joining
+from members.services.directory import publish_firms
 from members.services.duplicates import STANDING, standing_duplicates
+from members.services.merging import lock_pair, merge_records
 from members.services.rejoining import rejoin_by_application
 from members.services.review import hold_for_review, refuse_own
-from members.services.states import move_firm
 
 
 @transaction.atomic
 def join_same_firm(
-    *, firm: Firm, other: Firm, by: User, seen: int | None, message: str = "", note: str = "", checklist: tuple = ()
+    *,
+    firm: Firm,
+    other: Firm,
+    by: User,
+    seen: int | None,
+    message: str = "",
+    note: str = "",
+    checklist: tuple = (),
+    choices: Mapping[str, str] | None = None,
 ) -> FirmReview:
     """Whoever sent the application ``firm`` acts for ``other`` from now on; they and the people of ``other`` are told.
 
-    If ``other`` is a former member, it rejoins.
+    If ``other`` is a former member, it rejoins. ``choices``: as for ``merge_firms()``.
     Raises ValidationError as every verdict does, and when ``other`` is no look-alike that stands.
     """
     if other.state == Firm.State.LEFT:
         facts = {"message": message, "note": note}
-        return rejoin_by_application(firm=firm, other=other, by=by, seen=seen, checklist=checklist, **facts)
-    pair = Firm.objects.select_for_update(of=("self",)).filter(pk__in=[firm.pk, other.pk]).order_by("pk")
-    list(pair)  # in one order, so that nobody waits in a circle
+        return rejoin_by_application(
+            firm=firm, other=other, by=by, seen=seen, checklist=checklist, choices=choices, **facts
+        )
+    other, firm = lock_pair(other, firm)
     firm = hold_for_review(firm, by=by, seen=seen)
     refuse_own(other, by)
     same = standing_duplicates(firm).filter(pk=other.pk, state__in=STANDING).first()
@@ -36,18 +48,22 @@ def join_same_firm(
         raise ValidationError(
             _("“%(firm)s” no longer matches this application. Please check again.") % {"firm": other}, code="gone"
         )
-    before = list(same.representatives.current().select_related("user"))
-    joined = move_people(firm, same, known={row.user_id for row in before}, by=by)
-    review = move_firm(
-        firm, state=Firm.State.REJECTED, act=FirmReview.Act.JOINED, by=by,
-        message=message, note=note or same.tracking_code, checklist=checklist,
+    joined = list(firm.representatives.current().select_related("user"))
+    firm.is_sample = firm.is_sample or same.is_sample  # it is removed with the sample record that it joins
+    merge_records(same, firm, by=by, choices=choices or {})
+    publish_firms([same, firm])
+    for row in joined:
+        record_change(same, by=by, old="", new="representative joined", why=f"{firm.tracking_code} {row.user_id}")
+    review: FirmReview = FirmReview.objects.create(
+        firm=firm, round=firm.round, act=FirmReview.Act.JOINED, by=by,
+        message=message, note=note or same.tracking_code, checklist=list(checklist),
     )  # fmt: skip
     tell_of_joining(review, same, joined=joined)
     return review
 
 
 def move_people(firm: Firm, same: Firm, *, known: set[int], by: User) -> list[Representative]:
-    """The people of the application act for the same firm, and for the application no more."""
+    """The people of the application act for the same firm, and for the application no more. A released name."""
     rows = list(firm.representatives.current().select_related("user"))
     firm.representatives.current().update(left_at=timezone.now())
     new = [Representative(firm=same, user=row.user, position=row.position) for row in rows if row.user_id not in known]

@@ -13,9 +13,11 @@ from filing.services import record_change
 from members.merging import rules
 from members.merging.details import PRECEDENCE, merged_details, merged_state
 from members.models import Firm, FirmReturn, FirmReview, MembershipGap, ReturnRound
+from members.models.firm import NO_MOBILE
 from members.services.directory import publish_firms
 from members.services.membership import gaps_between, periods_of
 from members.services.review import refuse_own, same_identifier, told
+from persian.contacts import mobile_of
 from post.models import Message
 
 State = Firm.State
@@ -28,8 +30,8 @@ def merge_firms(
 ) -> FirmReview:
     """Move everything of ``duplicate`` to ``keep``, whose people are told. It cannot be undone.
 
-    ``choices``: by a conflict's key, the id of the row to retain. ``seen``: the ``stamp_of()`` that the preview
-    showed. Raises ValidationError.
+    ``choices``: by a conflict's key, the id of the row to retain; by a detail's key, the side to take.
+    ``seen``: the ``stamp_of()`` that the preview showed. Raises ValidationError.
     """
     keep, duplicate = lock_pair(keep, duplicate)
     require_mergeable(keep, duplicate, by)
@@ -82,7 +84,12 @@ def merge_records(
     ``prefers_duplicate``: its details and consents are the newer ones.
     """
     require_mergeable(keep, duplicate, by)
-    details = merged_details(*((duplicate, keep) if prefers_duplicate else (keep, duplicate)))
+    details = merged_details(keep, duplicate, choices, prefers_duplicate=prefers_duplicate)
+    is_unreachable = details.values["legal_kind"] == Firm.LegalKind.PRODUCER and not mobile_of(
+        details.values["contact_phone"]
+    )
+    if is_unreachable and (keep.contact_mobile or duplicate.contact_mobile):
+        raise ValidationError(NO_MOBILE, code="no_mobile")
     former_states = keep.state, duplicate.state
     _join_memberships(keep, duplicate)
     _retire(duplicate, keep)

@@ -1,6 +1,6 @@
 """A firm that left comes back under its old record, with its page, networks and surveys."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -46,32 +46,53 @@ def rejoin_firm(*, firm: Firm, by: User, reason: str = "") -> FirmReview:
 
 @transaction.atomic
 def rejoin_by_application(
-    *, firm: Firm, other: Firm, by: User, seen: int | None, message: str = "", note: str = "", checklist: Any = ()
+    *,
+    firm: Firm,
+    other: Firm,
+    by: User,
+    seen: int | None,
+    message: str = "",
+    note: str = "",
+    checklist: Any = (),
+    choices: Mapping[str, str] | None = None,
 ) -> FirmReview:
     """The application ``firm`` comes from the former member ``other``: approve it into the old record.
 
-    The application's details and consents replace the old ones. Raises ValidationError as an approval does.
+    The application's details replace the old ones, unless ``choices`` say otherwise. Raises as an approval does.
     """
     other, firm = lock_pair(other, firm)
     firm = review.hold_for_review(firm, by=by, seen=seen)
     review.refuse_second_judgement(firm, by)
     review.require_everything_checked(firm, checklist, same=other)
-    return readmit_with(other, firm, by=by, message=message, note=note, checklist=checklist)
+    return readmit_with(other, firm, by=by, message=message, note=note, checklist=checklist, choices=choices)
 
 
 @transaction.atomic
 def readmit_with(
-    former: Firm, application: Firm, *, by: User, message: str = "", note: str = "", checklist: Sequence[Any] = ()
+    former: Firm,
+    application: Firm,
+    *,
+    by: User,
+    message: str = "",
+    note: str = "",
+    checklist: Sequence[Any] = (),
+    choices: Mapping[str, str] | None = None,
 ) -> FirmReview:
     """Merge a checked application into the record of the former member, and readmit that. Raises ValidationError."""
     former, application = lock_pair(former, application)
     _lock_former_member(former)
     if application.state != State.APPLIED:
         raise review.AlreadyDecided(application)
-    merge_records(former, application, by=by, choices={}, prefers_duplicate=True)
+    merge_records(former, application, by=by, choices=choices or {}, prefers_duplicate=True)
     former.round += 1
     refuse_registered_again(former)
     return _readmit(former, by=by, message=message, note=note, checklist=checklist)
+
+
+def last_suspension(firm: Firm) -> FirmReview | None:
+    """For whoever decides on readmitting a former member."""
+    steps = FirmReview.objects.filter(firm__in=firm.records, act=Act.SUSPENDED).order_by("at", "pk")
+    return steps.last() if firm.active_since else None
 
 
 def _lock_former_member(firm: Firm) -> Firm:

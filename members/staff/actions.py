@@ -18,7 +18,7 @@ from members.services.confirmation import confirm_firm
 from members.services.erasure import erase_producer, is_erasable
 from members.services.logos import set_logo
 from members.services.staff_entry import invite_contact, takeover_address, without_access
-from members.staff.forms import ConfirmNameForm, MemberMessageForm
+from members.staff.forms import EraseForm, MemberMessageForm
 
 EDIT, MERGE = "members.change_firm", "members.approve_firm"
 
@@ -33,6 +33,7 @@ class MemberAction:
     form: Callable[[Any, Firm], forms.Form] = lambda data, _firm: forms.Form(data)
     is_dangerous: bool = False
     upload_form: Callable[[Any, Any, Firm], forms.Form] | None = None  # instead of ``form``; gets the files too
+    template: str = ""  # shown below the text
 
 
 def is_own(firm: Firm, user: Any) -> bool:
@@ -63,8 +64,8 @@ def change_logo(request: Any, firm: Firm, data: dict[str, Any]) -> None:
     messages.success(request, _("Saved."))
 
 
-def erase(request: Any, firm: Firm, _data: dict[str, Any]) -> None:
-    erase_producer(firm=firm, by=request.user)
+def erase(request: Any, firm: Firm, data: dict[str, Any]) -> None:
+    erase_producer(firm=firm, by=request.user, confirmed=data.get("confirmed", ()))
     messages.success(request, _("The personal data was erased."))
 
 
@@ -101,14 +102,12 @@ ACTIONS = {
     ),
     "erase": MemberAction(
         gettext_lazy("Erase personal data"),
-        gettext_lazy(
-            "The producer’s name, contact details, description, documents and messages are erased. Survey totals "
-            "do not change. This cannot be undone."
-        ),
+        gettext_lazy("This cannot be undone."),
         EDIT,
         is_erasable,
         erase,
-        lambda data, firm: ConfirmNameForm(data, firm=firm),
+        lambda data, firm: EraseForm(data, firm=firm),
+        template="admin/members/member/erase.html",
         is_dangerous=True,
     ),
 }

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from filing.versions import VersionedFormMixin
+from members import personal_records
 from members.consents import agreed_since
 from members.desk.forms import CodeField, ReviewedForm
 from members.desk.returns import ReturnForm
@@ -169,3 +170,25 @@ class ConfirmNameForm(forms.Form):
         if match_key(typed) not in {match_key(self.firm.name), match_key(self.firm.name_en) or None}:
             raise forms.ValidationError(_("This is not the member’s name."))
         return typed
+
+
+class EraseForm(ConfirmNameForm):
+    hides_optional = True
+
+    def __init__(self, *args: Any, firm: Firm, **kwargs: Any) -> None:
+        super().__init__(*args, firm=firm, **kwargs)
+        found = personal_records.find(firm) if firm.is_producer else []
+        self.linked = [one for one in found if one.erase and one.is_linked]
+        self.staying = [one for one in found if not one.erase]
+        if choices := [(one.key, one.label) for one in found if one.erase and not one.is_linked]:
+            self.fields["confirmed"] = forms.MultipleChoiceField(
+                label=_("Are these the same person?"),
+                help_text=_(
+                    "Relatives may share a phone or an email address, so only the records that you tick are erased. "
+                    "An account or a learner is erased with everything under its contacts."
+                ),
+                choices=choices,
+                required=False,
+                widget=forms.CheckboxSelectMultiple,
+            )
+            self.order_fields(["confirmed"])

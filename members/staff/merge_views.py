@@ -17,6 +17,7 @@ from core.forms.errors import refusal_in
 from members.firm_fields import firm_field
 from members.merging import rules
 from members.merging.details import FILLED, IDENTITY, PRECEDENCE, merged_details, merged_state
+from members.merging.forms import detail_fields
 from members.models import Firm
 from members.notices.representatives import outcome_of
 from members.reviewing.views import posted
@@ -32,6 +33,8 @@ TITLE = gettext_lazy("Merge two records")
 
 
 class MergeForm(forms.Form):
+    hides_optional = True
+
     seen = forms.CharField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, conflicts: list[rules.Conflict], **kwargs: Any) -> None:
@@ -60,6 +63,7 @@ def merge_page(request: Any, pk: int) -> HttpResponse:
     except ValidationError as refusal:
         return closed_form(request, refusal.messages[0], back=page_of(keep))
     form = MergeForm(posted(request), conflicts=conflicts_of(keep, duplicate))
+    form.fields.update(detail_fields(keep, duplicate))
     if form.is_valid():
         with refusal_in(form):
             choices = dict(form.cleaned_data)
@@ -112,6 +116,7 @@ def preview(keep: Firm, duplicate: Firm) -> dict[str, Any]:
             for name in ("national_id", "licence_number")
         ),
         "withdrawn": [firm_field(name).verbose_name for name in details.withdrawn],
+        "granted": [firm_field(name).verbose_name for name in details.granted],
         "counts": [(label, count) for label, count in counts if count],
         "notes": [rule.note for _relation, rule in moving if rule.note],
         "newcomers": list(duplicate.representatives.current().exclude(user__in=known).select_related("user")),

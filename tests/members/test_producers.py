@@ -18,10 +18,14 @@ from members.services.leaving import leave_cluster
 from members.services.staff_entry import invite_contact
 from persian.jalali import today
 from tests import build
+from tests.ideas import build_ideas
 from tests.members import build_firms, build_review, registering
 from tests.members.build_sheets import upload, xlsx
 from tests.members.staff_pages import browser_of, edit, messages_of, url
+from tests.notices import build_notices
 from tests.simulation.people.erasure import all_rows
+from tests.trainings import build_trainings
+from trainings.models import Learner
 
 pytestmark = pytest.mark.django_db
 HEADS = ["نام", "نام خانوادگی", "موبایل"]
@@ -255,3 +259,37 @@ def test_erasing_an_account_erases_the_producer_of_that_name_and_no_other(admini
 
     assert traces("زهرا", own.contact_phone[1:]) == []
     assert list(Firm.objects.active()) == [mothers]
+
+
+def test_erasure_reaches_linked_records_in_every_app(staff):
+    firm = build_firms.producer("Zahra Weaver", contact_phone="09131112233")
+    build_firms.representative(firm, build.user("Zahra Weaver"))
+    closed = build_firms.producer("Zahra W", contact_phone="09131112233", state="rejected")
+    closed.reviews.create(round=1, act="joined", note=firm.tracking_code)
+    learner = Learner.objects.create(full_name="Zahra Weaver", mobile="+989131112233")
+    enrolment = build_trainings.enrolment(build_trainings.course(), learner, firm=firm)
+    build_ideas.idea(firm=firm, name="Zahra Weaver")
+    firm.notice_replies.create(notice=build_notices.notice(day=3), is_coming=True, names="Zahra")
+    leave_cluster(firm=firm, by=staff)
+
+    page = browser_of(staff).open(url("admin:members_firm_action", firm.pk, "erase"))
+    page.form("name").submit({"name": "Zahra Weaver"}).accepted()
+
+    assert closed.tracking_code in page.text.partition("What stays")[0]
+    assert (traces("Zahra", "9131112233"), list(firm.enrolments.all())) == ([], [enrolment])
+
+
+def test_records_that_share_only_a_contact_are_erased_if_confirmed_and_accounts_with_other_roles_never(staff):
+    firm = build_firms.producer("Zahra", contact_phone="09131112233", contact_email="home@example.org", state="left")
+    own = Learner.objects.create(full_name="Z. Weaver", mobile="+989131112233")
+    Learner.objects.create(full_name="Her son", email="home@example.org")
+    manager = build_firms.representative(user=build.user("Zahra")).user
+    build_firms.representative(firm, manager)
+    form = browser_of(staff).open(url("admin:members_firm_action", firm.pk, "erase")).form("confirmed")
+
+    assert form.submit({"name": "Zahra", "confirmed": f"accounts.user-{manager.pk}"}).status == 422
+    form.submit({"name": "Zahra", "confirmed": f"trainings.learner-{own.pk}"}).accepted()
+
+    assert [traces(name) for name in ("Z. Weaver", "Her son")] == [[], ["trainings.Learner"]]
+    manager.refresh_from_db()
+    assert manager.is_active

@@ -148,16 +148,17 @@ def test_who_registers_a_firm_that_is_there_comes_to_act_for_it(client, staff, f
 
     assert done.status_code == 302
     twin.refresh_from_db()
-    assert (twin.state, twin.reviews.last().act) == ("rejected", "joined")
+    assert (twin.state, twin.reviews.last().act) == ("merged", "joined")
     letters = {letter.to: letter.body for letter in Message.objects.all()}
     assert set(letters) == {firm_a.email, firm_b.email}
     assert ["خوش آمدید" in letters[user.email] for user in (firm_a, firm_b)] == [False, True]
     client.force_login(firm_b)
     desk = client.get(reverse("members:desk"), follow=True)
-    assert reverse("members:desk_firm", args=[there.tracking_code]) in desk.text
+    assert there.tracking_code in desk.text
     track = client.get(reverse("members:register_track", args=[twin.tracking_code])).content.decode()
     assert ("نماینده همان بنگاه" in track, "دوباره درخواست" in track) == (True, False)
     if state == Firm.State.APPLIED:
+        there.refresh_from_db()
         assert send(client, staff, there, "approve").status_code == 302
 
 

@@ -23,6 +23,7 @@ from persian.digits import localised
 from persian.holidays import warn_of_holidays
 from persian.jalali import format_day, today
 from trainings.admin.forms import SeriesForm, WhyForm
+from trainings.admin.hours import hours_fields
 from trainings.admin.untold import remind_to_tell
 from trainings.models import Course, Enrolment
 from trainings.recipients import told_of_place
@@ -176,6 +177,8 @@ def course_act(request, pk, act):
         raise PermissionDenied
     course = get_object_or_404(Course.objects.visible_to(request.user), pk=pk)
     form = WhyForm(request.POST if request.method == "POST" else None)
+    if act == "end" and not missing(course):
+        form.fields.update(hours_fields(course))
     if request.method == "POST" and form.is_valid():
         answer = take(request, course, act, form)
         if answer:
@@ -202,7 +205,7 @@ def take(request, course, act, form):
         messages.info(request, _("This has already been done."))
         return to_desk(course)
     with refusal_in(form):
-        outcome = run(act, course, request.user, form.cleaned_data["why"])
+        outcome = run(act, course, request.user, form.cleaned_data["why"], form.cleaned_data.get("hours"))
         messages.success(request, ACTS[act].done)
         if outcome:
             outcome.report(request)
@@ -210,14 +213,14 @@ def take(request, course, act, form):
     return None
 
 
-def run(act, course, by, why):
+def run(act, course, by, why, hours=None):
     """Returns what a cancellation queued. Raises ValidationError."""
     if act == "announce":
         courses.announce_course(course=course, by=by)
     elif act == "begin":
         courses.start_course(course=course, by=by)
     elif act == "end":
-        courses.close_course(course=course, by=by)
+        courses.close_course(course=course, by=by, hours=hours)
     else:
         return courses.cancel_and_tell(course=course, by=by, why=why)[1]
     return None

@@ -109,13 +109,18 @@ def start_due_course(course):
 
 
 @transaction.atomic
-def close_course(*, course, by):
+def close_course(*, course, by, hours=None):
     """The results: who attended enough has completed, who never came is a no-show, the others have not completed.
 
+    ``hours`` replaces the announced hours, which certificates state.
     Raises ValidationError while a session is still to come or its list is not complete: it names the sessions.
     """
     course = lock_course(course)
     require_complete_lists(course)
+    if hours and hours != course.hours:
+        record_change(course, by=by, old=f"{course.hours} hours", new=f"{hours} hours")
+        course.hours = hours
+        course.save(update_fields=["hours"])
     move_course(course, State.CLOSED, by=by)
     sessions, groups = course.sessions.count(), {}
     for enrolment in with_attended(course.enrolments.filter(state=Enrolment.State.CONFIRMED)):

@@ -82,8 +82,11 @@ class RecordActions:
         self.note(f"{duplicate} into {keep}")
         office = self.as_person(self.secretary)
         page = office.open(url("admin:members_firm_merge", keep.row.pk), {"duplicate": duplicate.row.pk})
-        choices = {box.name: box.get("value") for box in self.some(page.tree.xpath("//input[@type='radio']"), 3)}
+        boxes = page.tree.xpath("//input[@type='radio'][not(starts-with(@name, 'detail-'))]")
+        choices = {box.name: box.get("value") for box in self.some(boxes, 3)}
+        hidden = set(Firm.objects.filter(is_listed=False))
         self.send(page.form("seen"), choices)
+        assert not hidden & set(Firm.objects.filter(is_listed=True)), "A merge by staff listed a hidden firm."
         if choices:
             self.reach("a merge had a conflict")
         assert office.get(url("admin:members_firm_change", duplicate.row.pk)).url == self.member_page(keep).url

@@ -1,0 +1,59 @@
+"""Members whose wishes or details were dropped when an earlier release joined two records."""
+
+from collections.abc import Iterator
+
+from django.db.models import F
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from filing.data_checks import DataCheck, Finding
+from members.checklist import SAME_FIRM, found
+from members.consents import CONSENTS, statements
+from members.merging.details import default_sides
+from members.models import Firm, FirmReview
+
+
+def closed_applications() -> Iterator[tuple[Firm, Firm]]:
+    """Applications that “Same firm” closed without merging them, each with the firm that it was for."""
+    steps = FirmReview.objects.filter(
+        act=FirmReview.Act.JOINED, firm__state=Firm.State.REJECTED, round=F("firm__round")
+    )
+    for step in steps.select_related("firm"):
+        codes = [code for code, answer in found(step.checklist, "look_alike").items() if answer == SAME_FIRM]
+        firms = [firm for code in (step.note, *codes) if (firm := Firm.objects.surviving(tracking_code=code))]
+        if firms := [firm for firm in firms if firm != step.firm]:
+            yield step.firm, min(firms, key=lambda firm: firm.state == Firm.State.REJECTED)
+
+
+def ignores_refusal(firm: Firm, other: Firm) -> bool:
+    if not firm.is_listed:
+        return False
+    own, theirs = statements(firm), statements(other)
+    return any(theirs[name].overrides(own[name]) for name in CONSENTS)
+
+
+def dropped_answers() -> Iterator[Finding]:
+    merged = Firm.objects.filter(merged_into__is_listed=True).select_related("merged_into")
+    for other, firm in [*closed_applications(), *((row, row.merged_into) for row in merged)]:
+        if firm is None or firm.state not in Firm.MEMBER_STATES:
+            continue
+        if ignores_refusal(firm, other):
+            text = _("%(firm)s asked in record %(code)s to hide details that are still public.")
+        elif not other.merged_into_id and default_sides(firm, other):
+            text = _("%(firm)s gave details in application %(code)s that are not in its record.")
+        else:
+            continue
+        url, action = reverse("admin:members_firm_change", args=[firm.pk]), _("View the firm")
+        if not other.merged_into_id and other.is_sample == firm.is_sample:
+            url = f"{reverse('admin:members_firm_merge', args=[firm.pk])}?duplicate={other.pk}"
+            action = _("Merge the records")
+        yield Finding(str(other.pk), text % {"firm": firm, "code": other.tracking_code}, url, action)
+
+
+CHECK = DataCheck(
+    "members.dropped_answers",
+    gettext_lazy("Members whose choices were not applied"),
+    "members.approve_firm",
+    dropped_answers,
+)
