@@ -77,12 +77,23 @@ def test_ending_shows_the_results_and_names_the_lists_that_are_not_complete(clie
     for row, was_there in ((came, True), (never, False)):
         SessionAttendance.objects.create(session=second, enrolment=row, is_present=was_there)
     shown = client.get(page(course, "act/end"))
-    client.post(page(course, "act/end"))
+    client.post(page(course, "act/end"), {"hours": course.hours})
 
     text = f"فهرست حضور این جلسه‌ها کامل نیست: {format_day(day(-2))}."
     assert early.context["form"].errors["__all__"][0].startswith(text)
     assert [count for _label, count in shown.context["forecast"]["results"]] == [1, 0, 1]
     assert [Enrolment.objects.get(pk=row.pk).state for row in (came, never)] == [Place.COMPLETED, Place.NO_SHOW]
+
+
+def test_a_course_that_was_cut_short_ends_only_with_the_hours_to_certify(client, facilitator):
+    course = build_trainings.course(days=(-3, -2), state=State.RUNNING, hours=32)
+    course.sessions.update(starts_at="09:00", ends_at="13:00")
+    client.force_login(facilitator)
+
+    unanswered = client.post(page(course, "act/end"))
+    client.post(page(course, "act/end"), {"hours": unanswered.context["form"]["hours"].initial})
+
+    assert (unanswered.status_code, *Course.objects.values_list("state", "hours").get()) == (422, "closed", 8)
 
 
 def test_a_course_begins_when_its_day_has_come(client, facilitator):
