@@ -25,6 +25,12 @@ GROUPED = re.compile(r"\d{1,3}([,٬،.])\d{3}(?:\1\d{3}){2}", re.ASCII)  # a spr
 EXTENSION = re.compile(r"[\s,;(]*(?:داخلی|extension|ext\.?|x|#)\s*[:=.]?\s*(\d{1,6})\s*\)?\Z", re.IGNORECASE)
 NEXT_NUMBER = re.compile(r"[,;،؛|]|\s[-–/]\s|\b(?:و|یا|and|or)\b")
 AREA_LAST = re.compile(r"(\d{8})\s*[-–/ ]\s*(0\d\d)")
+LAST_LINE = r" ?(?:[-–—~/]|الی|تا) ?"
+LINE_RANGES = (
+    re.compile(rf"(?P<first>.+\d){LAST_LINE}(?:\d{{1,4}}|[1-9]\d{{7}})"),
+    re.compile(rf"\d{{1,2}}{LAST_LINE}(?P<first>.+)"),  # as a right-to-left line shows it
+    re.compile(rf"(?P<first>\d{{8}}){LAST_LINE}\d{{1,2}}[- (]+(?P<area>0\d\d)\)?"),
+)
 PHONE_SIGNS = re.compile(r"[-–—−\s\d()+./_]+", re.ASCII)
 LONGEST_PHONE = 60  # signs of one number, however it is written
 
@@ -85,6 +91,7 @@ def read_phone(text: str) -> str:
     extension = EXTENSION.search(number[:LONGEST_PHONE])
     if extension:
         number = number[: extension.start()]
+    number = first_line(number)
     parts = [part for part in NEXT_NUMBER.split(number) if len(re.findall(r"\d", part)) > 4]
     if len(parts) > 1 or len(number) > LONGEST_PHONE or len(re.findall(r"\d", number)) > 17:
         raise ValidationError(_("Enter only one phone number."), code="several")
@@ -95,6 +102,16 @@ def read_phone(text: str) -> str:
         words = _("Enter the number in digits with the area code, such as 06133330000.")
         raise ValidationError(words, code="invalid")
     return f"{dialled} ext. {extension[1]}" if extension else dialled
+
+
+def first_line(typed: str) -> str:
+    """The first of a range of landlines, such as ``061-33330001-3``. Anything else is returned as it is."""
+    for form in LINE_RANGES if len(typed) <= LONGEST_PHONE else ():
+        found = form.fullmatch(typed)
+        first = found.groupdict().get("area", "") + found["first"] if found else ""
+        if PHONE_SIGNS.fullmatch(first) and re.fullmatch(r"0[1-8]\d{9}", dialled_number(first)):
+            return typed if dialled_number(typed) else first
+    return typed
 
 
 def dialled_number(typed: str) -> str:
