@@ -1,12 +1,13 @@
 """What a notice says, as it is copied from the state procurement system, from a newspaper or from a letter."""
 
 import re
+from itertools import pairwise
 
 from market.purchases import notice_prose
-from market.purchases.notice_deadline import read_deadline
+from market.purchases.notice_deadline import PURPOSE, read_deadline
 from members.models import Capability
 from persian.digits import to_latin
-from persian.text import normalise, search_key
+from persian.text import ZWNJ, normalise, search_key
 
 # The notices' own words, not translations of an English text. The longest stands first where one holds another.
 LABELS = {
@@ -46,13 +47,14 @@ LONG_NUMBER = re.compile(r"(?<!\d)\d{10,20}(?!\d)")
 SETAD_NUMBER = re.compile(r"(?<!\d)\d{16}(?!\d)")
 BANK_NUMBER = re.compile(r"(?:کارت|حساب|شبا|شناسه (?:واریز|پرداخت))[^\d\n]{0,25}\d+")
 DECORATION = re.compile(r"[\u2190-\u2bff\ufe0f\u20e3\U0001f000-\U0001faff#*]")
+CELL_BREAKS = (re.compile("\t"), re.compile(r"\|"), re.compile(" {2,}"))
 LONGEST = {"title": 160, "buyer_name": 160, "city": 60, "setad_number": 40}
 
 
 def read_notice(text: str) -> dict[str, str]:
     """What the notice says for certain, by the names of the form's fields, as a person would type it."""
     bare = DECORATION.sub(" ", text).replace("_", " ").replace("\r\n", "\n")
-    lines = "\n".join("\t".join(map(_cell, line.split("\t"))) for line in bare.split("\n"))
+    lines = "\n".join("\t".join(map(_cell, line.split("\t"))) for line in _without_tables(bare))
     labelled = _labelled(lines)
     title = labelled.get("title") or notice_prose.subject_in(lines)
     buyer = labelled.get("buyer_name") or notice_prose.buyer_in(lines)
@@ -63,6 +65,43 @@ def read_notice(text: str) -> dict[str, str]:
         "city": _city(labelled["city"]) if "city" in labelled else notice_prose.city_in(normalise(text), title, buyer),
     }
     return {name: value[: LONGEST[name]].strip() for name, value in found.items() if value} | read_deadline(lines)
+
+
+def _without_tables(text: str) -> list[str]:
+    """The lines, with each heading of a table beside its value.
+
+    A table of several tenders, or one whose cells do not line up with its headings, says nothing for certain.
+    """
+    pending, lines = text.split("\n")[::-1], []
+    while pending:
+        line = pending.pop()
+        separator = next((one for one in CELL_BREAKS if _are_headings(one.split(line))), None)
+        if separator is None:
+            lines.append(line)
+            continue
+        heads, rows = separator.split(line), []
+        while pending and (not pending[-1].strip() or _is_table_row(separator.split(pending[-1]))):
+            row = pending.pop()
+            rows += [separator.split(row)] if re.search(r"\w", row) else []
+        if len(rows) == 1 and len(rows[0]) == len(heads):
+            lines += [f"{head}\t{cell}" for head, cell in zip(heads, rows[0], strict=True) if cell.strip()]
+    return lines
+
+
+def _is_label(cell: str) -> bool:
+    text = _cell(cell).replace(ZWNJ, " ").strip(" :")
+    is_about_date = text.startswith(("مهلت", "آخرین", "تاریخ", "زمان")) and bool(PURPOSE.search(text))
+    return is_about_date or search_key(text).replace(" ", "") in FIELD_OF
+
+
+def _are_headings(cells: list[str]) -> bool:
+    """Labels that alternate with their values are not."""
+    has_neighbours = any(map(all, pairwise(map(_is_label, cells))))
+    return has_neighbours and not re.search(r"[\d:]", "".join(cells))
+
+
+def _is_table_row(cells: list[str]) -> bool:
+    return len(cells) > 1 and not _is_label(cells[0])
 
 
 def _labelled(lines: str) -> dict[str, str]:

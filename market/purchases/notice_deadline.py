@@ -62,12 +62,13 @@ PURPOSE = re.compile(
     r"|(?P<any>(?:مهلت|فرصت|تاریخ پایان)(?= ?(?:[:\n\t\d]|تا |حداکثر |فقط )))"
 )
 RANGE = re.compile(r"[^\n.]{0,20}?(?<!\w)(?:تا|لغایت|الی|به)(?!\w)(?=[^\n.]{0,45}\Z)")
+DOCUMENTS_AFTER = re.compile(r"[^\n.،؛]{0,25}?(?:اسناد(?: \w+)? را (?:دریافت|خرید)|نسبت به (?:دریافت|خرید) اسناد)")
 NEW_FIELD = re.compile(r"\n.*(?:\n|(?<!\d):)")
 
 
 @dataclass(frozen=True)
 class Mention:
-    """``day`` is None for a date that does not exist or contradicts its weekday; ``time`` is "" if it is unclear."""
+    """``day`` is None for a date that is impossible or may have another purpose; ``time`` is "" if it is unclear."""
 
     purpose: str
     day: dt.date | None
@@ -100,7 +101,23 @@ def mentions(text: str) -> Iterator[Mention]:
         is_start = place + 1 < len(dates) and range_joint(after)
         if not is_start and not re.search(r"(?<!\w)از (?:تاریخ |روز |مورخ )?\Z", before):
             tail = PURPOSE.split(after.split("\n")[0][:LONGEST_TAIL])[0]
-            yield Mention(purpose, day_of(date, before), time_of(before, tail))
+            yield Mention(purpose, None if is_doubtful(gaps, place) else day_of(date, before), time_of(before, tail))
+
+
+def is_doubtful(gaps: list[str], place: int) -> bool:
+    """Whether the nearest phrase before a date may be about another date. ``gaps``: the texts around the dates."""
+    before, after = gaps[place], gaps[place + 1]
+    phrases = list(PURPOSE.finditer(before))
+    if DOCUMENTS_AFTER.match(after):
+        return True
+    if place and phrases and not re.search(r"\w", gaps[place - 1].rpartition("\n")[2]):
+        is_on_earlier_line = "\n" not in before[: phrases[-1].start()] and "\n" in before[phrases[-1].end() :]
+        if is_on_earlier_line:  # each date is followed by its label
+            return True
+    if place + 2 == len(gaps) or PURPOSE.search(after):
+        return False
+    is_next_bare = not re.search(r"[^\W\dو]", WEEKDAY.sub("", TIME.sub("", after)))
+    return is_next_bare or any(phrase.lastgroup == "other" for phrase in phrases)  # labels first, then their dates
 
 
 def range_joint(gap: str) -> re.Match[str] | None:

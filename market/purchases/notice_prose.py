@@ -34,6 +34,11 @@ SUBJECT_END = pattern(
     r" (?:را|اقدام|از طریق|به شماره|با شماره|شماره (?:فراخوان|نیاز)|به شرح|با مشخصات|طبق|مطابق|واقع در|به~صورت"
     r"|با برآورد|مهلت)(?!\w)"
 )
+# A comma alone ends no name: «اداره کل صنعت، معدن و تجارت».
+BUYER_END = pattern(
+    r" \(| به (?:نشانی|آدرس|استناد) |[،,] ?(?:به|با|در|از|بر|که|برای|جهت|طبق|وفق|مطابق|حسب|پیرو|ضمن|پس|بنا|واقع|مستقر"
+    r"|وابسته|دارای|یکی|زیر~مجموعه|سهامی|براساس|بمنظور|باستناد|بدین~وسیله|\w+ترین)(?!\w)"
+)
 SENTENCE = pattern(r"(?<!\w)(?:است|شد|می~\w+د|دارد|کنید|نمایید)(?!\w)|[:؟!]|http")
 PLACE = pattern(r"(?<!\w)(?:واقع در|تحویل در|شهرستان|شهرداری|شهر) |[#📍] ?")
 ADDRESS = pattern(r"(?:آدرس|نشانی).*")
@@ -74,7 +79,7 @@ def buyer_in(text: str) -> str:
     if intends := INTENDS.search(text):
         clause = re.split(r"[\n.:]", text[: intends.start()].rstrip())[-1]
         start = ORGANISATION.search(clause)
-        name = pattern(r"،| \(| به (?:نشانی|آدرس|استناد) ").split(clause[start.start() :])[0].strip() if start else ""
+        name = BUYER_END.split(clause[start.start() :])[0].strip(" ،,") if start else ""
         return name if len(name) <= LONGEST and not name.endswith(" ما") else ""
     lines = (line.strip(" .،-–•*") for line in text.split("\n"))
     names = {line for line in lines if ORGANISATION.match(line) and len(line.split()) <= 10}
