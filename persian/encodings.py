@@ -45,7 +45,7 @@ def lost_letters(text: str) -> bool:
     return "?" in text and bool(LOST_LETTERS.search(text[:500]))
 
 
-def decoded(content: bytes) -> str:
+def decoded(content: bytes, *, allow_markup: bool = False) -> str:
     """ValidationError for what is no text, or a text in an encoding that cannot be known."""
     try:
         text = content.decode(encoding_of(content))
@@ -56,11 +56,15 @@ def decoded(content: bytes) -> str:
                 _("The characters in this file cannot be read. Save it as an Excel file (xlsx) or as CSV in UTF-8."),
                 code="refused",
             ) from None
-    if "\0" in text or text.lstrip()[:1] == "<":
+    if "\0" in text or (is_markup(text) and not allow_markup):
         raise ValidationError(
             _("Upload a spreadsheet in Excel (xlsx, xls), OpenDocument (ods) or CSV format."), code="refused"
         )
     return text
+
+
+def is_markup(text: str) -> bool:
+    return text.lstrip()[:1] == "<"
 
 
 def encoding_of(content: bytes) -> str:

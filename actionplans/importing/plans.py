@@ -7,6 +7,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from actionplans.importing.columns import MONTH_COLUMNS
+from actionplans.importing.durations import with_duration
 from actionplans.importing.periods import NEVER, Period, period_of
 from actionplans.importing.quantities import figure_in, unit_around
 from actionplans.importing.rows import PlanRow, plan_rows, rows_of_year, year_of_days
@@ -139,12 +140,14 @@ class PlansOfFile:
     def activity(self, line: Line) -> Activity:
         line.refuse_merged("weight")
         marked = self.marked_months(line)
+        start, finish = self.days(line, "start")[0] or marked[0], self.days(line, "finish")[1] or marked[1]
+        start, finish = with_duration(line, start, finish)
         values: dict[str, Any] = {
             "title": line.text("activity"),
             "title_en": line.text("activity_en"),
             "weight": self.weight(line, "weight", "weight"),
-            "start": self.days(line, "start")[0] or marked[0],
-            "finish": self.days(line, "finish")[1] or marked[1],
+            "start": start,
+            "finish": finish,
             "profile": self.words.profile(line),
             "done_when": line.text("done_when", one_line=False),
         }

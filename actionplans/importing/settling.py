@@ -116,6 +116,10 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked) -> N
         start, finish = (day and years_later(day, year.year - from_year) for day in (activity.start, activity.finish))
         if activity.profile == activity.Profile.MILESTONE and finish and not start:
             start = finish
+        if start and not finish:
+            line.warn(_("The activity has no finish date, so it will run until the end of the year."))
+        elif finish and not start:
+            line.warn(_("The activity has no start date, so it will start at the beginning of the year."))
         activity.start, activity.finish = start or year.start, finish or year.end
         if activity.finish < activity.start:
             line.refuse("finish", _("The finish date must be on or after the start date."))

@@ -16,6 +16,7 @@ from filing.models import ImportBatch
 from market.models import Need
 from market.models.need import POST
 from market.purchases.notice import capabilities_in, names_of_capability
+from market.purchases.time_left import copied_at, time_left
 from market.services.needs import require_future, withdraw_need
 from market.services.purchases import tell_purchase
 from members.models import Capability
@@ -56,6 +57,7 @@ COLUMNS = (
         gettext_lazy("Last day for offers"),
         ("مهلت", "مهلت ارسال پاسخ", "آخرین مهلت", "مهلت ارسال پیشنهاد", "تاریخ پایان", "Deadline"),
         is_required=True,
+        pattern="(?:زمان|مهلت|فرصت)(?:باقی)?مانده.*|time(?:left|remaining)",
     ),
     Column(
         "capabilities", gettext_lazy("Who can supply it"), ("توانایی‌ها", "توانایی", "رسته", "Capabilities"), join="؛ "
@@ -106,10 +108,7 @@ class Purchases(Records):
         number, title = canonical_code(line.text("setad_number")) or "", line.text("title")
         if number in self.announced:
             raise PassedOver(_("This tender has already been announced."))
-        named = [self.capabilities[key] for key in line.several("capabilities", self.words, self.choices)]
-        able = named or capabilities_in(title)
-        if not able and not line.bad and not self.checked.unknown:
-            line.refuse("capabilities", _("Specify who can supply it: no capability was found in the title."))
+        deadline, able = deadline_of(line), self.suppliers(line, title)
         teller = line.choice("institution", self.teller_words, self.names, otherwise=None)
         need = Need(
             setad_number=number,
@@ -119,9 +118,19 @@ class Purchases(Records):
             city=line.text("city"),
             institution=self.tellers.get("".join(self.tellers) if len(self.tellers) == 1 else teller),
         )
-        if deadline := deadline_of(line):  # else ``validate`` asks for it
+        if deadline:  # else ``validate`` asks for it
             need.deadline = deadline
         return need, able
+
+    def suppliers(self, line: Line, title: str) -> list[Capability]:
+        """A purchase that names no capability is probably outside the cluster's trade, so skipping it is proposed."""
+        named = [self.capabilities[key] for key in line.several("capabilities", self.words, self.choices)]
+        able = named or capabilities_in(title)
+        if able or not title or (line.has("capabilities") and self.checked.unknown):
+            return able
+        if key := line.known("title", title, {}, self.choices, _("not our trade: skip it"), proposed=""):
+            return [self.capabilities[key]]
+        raise PassedOver
 
     def validate(self, line: Line, record: tuple[Need, list[Capability]]) -> None:
         need = record[0]
@@ -148,6 +157,11 @@ class Purchases(Records):
 
 def deadline_of(line: Line) -> dt.datetime | None:
     """At the time in the same cell or in a column of its own; without one, at the end of the day."""
+    if (left := time_left(line.cell("deadline"))) is not None:
+        start = copied_at(line.checked, line.answers) if left else timezone.now()
+        if start and start + left <= timezone.now():
+            raise PassedOver(_("The time for bids has run out."))
+        return start + left if start else None
     day, time = line.read("deadline", moment_of) or (None, None)
     if day and not time and line.has("hour"):
         time = (line.read("hour", lambda cell: moment_of(f"{day} ساعت {cell_text(cell)}")) or (None, None))[1]

@@ -13,13 +13,17 @@ from persian.typed_days import MONTHS
 from spreadsheets.importing.findings import place_of
 from spreadsheets.importing.money import factors_in
 from spreadsheets.importing.spec import Answers, Checked, Missing
-from spreadsheets.reading.cells import cell_text, says_nothing
+from spreadsheets.reading.cells import cell_text, says_nothing, unmerged
 from spreadsheets.reading.columns import FIRST, PASSED, Columns, head_key, question_key
 from spreadsheets.reading.extra_rows import is_nothing
 from spreadsheets.reading.sheets import Grouping, Kind, Sheet
 from spreadsheets.reading.table import Table
 
 INCLUDE, OMIT = "include", "omit"
+DITTO = re.compile(
+    r"""(?:["“”„«»″〃] ?){1,3}|(?:['’/,،\\] ?){2,3}|همان|ایضا|(?:مانند|مثل|همان) (?:بالا|قبلی?|فوق)|ditto"""
+)
+LONGEST_DITTO = 10
 DEFAULT_SHEET_NAME = re.compile(r"(?:sheet|table|برگه?|کاربرگ|ورق|شیت|جدول) ?\d*|(?:سال )?1[34]\d\d")
 
 
@@ -34,11 +38,12 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
     for sheet in sheets:
         kind, table = by_name[sheet.kind], sheet.table
         columns = Columns(kind.columns, answers.heads.get(kind.name))
-        table.place(columns, kind.arranged(table.heads, columns, answers.values, table.empty_columns))
+        table.place(columns, kind.arranged(table.heads, columns, answers.values, table.empty_columns, table))
         if sheet.is_doubtful and not is_included(sheet, answers, checked):
             continue
-        copy = Sheet(sheet.kind, sheet.name if len(sheets) > 1 else "", replace(table))
+        copy = Sheet(sheet.kind, sheet.name if len(sheets) > 1 else "", replace(table), title=sheet.name)
         account_for_columns(copy, checked)
+        fill_ditto_marks(copy, checked)
         leave_out_hidden(copy, answers, checked)
         if kind.grouping:
             has_twins = sum(other.kind == sheet.kind for other in sheets) > 1
@@ -101,6 +106,31 @@ def name_second_values(sheet: Sheet, name: str, places: list[int], checked: Chec
         for at in filled[1:]:
             if cells[at] != cells[filled[0]]:
                 checked.skipped.add(texts[at], sheet.name, number)
+
+
+def fill_ditto_marks(sheet: Sheet, checked: Checked) -> None:
+    """A ditto mark repeats the cell above it. Under a month it is an ordinary mark."""
+    table, known = sheet.table, sheet.table.columns.columns
+    columns = {at: known[name] for at, name in enumerate(table.names) if name in known and not known[name].is_month}
+    rows: list[tuple[int, tuple[Any, ...]]] = []
+    for number, cells in table.rows:
+        filled = list(cells)
+        for at in (at for at, cell in enumerate(cells) if at in columns and is_ditto(cell)):
+            if not rows:
+                checked.refuse(sheet.name, number, table.heads[at], [_("There is no row above this ditto mark.")])
+                continue
+            filled[at] = unmerged(rows[-1][1][at]) if at < len(rows[-1][1]) else ""
+            text = _("A ditto mark under “%(head)s” is read as the value above it.") % {"head": table.heads[at]}
+            if columns[at].is_per_row:
+                checked.warnings.add(text, sheet.name, number)
+            else:
+                checked.note(text)
+        rows.append((number, tuple(filled)))
+    table.rows = rows
+
+
+def is_ditto(cell: Any) -> bool:
+    return isinstance(cell, str) and 0 < len(cell) <= LONGEST_DITTO and bool(DITTO.fullmatch(search_key(cell)))
 
 
 def leave_out_hidden(sheet: Sheet, answers: Answers, checked: Checked) -> None:

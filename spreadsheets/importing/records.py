@@ -38,6 +38,10 @@ class Records:
     def finish(self) -> None:
         """Called when all rows are read."""
 
+    def settle(self, rows: list[tuple[Line, Any]]) -> list[tuple[Line, Any]]:
+        """The rows to import, where that depends on the other rows. Called once all were read without a question."""
+        return rows
+
     def validate(self, line: Line, record: Any) -> None:
         """Raises ValidationError for what ``write`` would refuse, also because of the rows before this one."""
         raise NotImplementedError
@@ -52,6 +56,10 @@ class Records:
     def write(self, record: Any) -> Any:
         """Returns the saved row."""
         raise NotImplementedError
+
+    def write_all(self, records: list[Any]) -> list[Any]:
+        """Returns the saved rows. Override it instead of ``write`` to save them in bulk."""
+        return list(map(self.write, records))
 
 
 Factory = Callable[[list[Sheet], Checked, Answers], Records]
@@ -78,6 +86,8 @@ def check_records(factory: Factory, sheets: list[Sheet], answers: Answers) -> Ch
             if reason.args:
                 line.skip(reason.args[0])
     reader.finish()
+    settled = reader.settle(rows) if checked.is_good else rows
+    rows, passed = settled, passed + len(rows) - len(settled)
     for line, record in rows if checked.is_good else ():
         try:
             reader.validate(line, record)
@@ -95,4 +105,4 @@ def check_records(factory: Factory, sheets: list[Sheet], answers: Answers) -> Ch
 def write_records(checked: Checked) -> Written:
     reader, records = checked.content
     text = ngettext("%(count)s row was imported.", "%(count)s rows were imported.", len(records))
-    return Written(text % {"count": localised(len(records))}, list(map(reader.write, records)))
+    return Written(text % {"count": localised(len(records))}, reader.write_all(records))

@@ -7,22 +7,25 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from decimal import Decimal
 from typing import Any
 
-from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
+from django.core.exceptions import ValidationError
 from django.utils import translation
 from django.utils.translation import gettext as _
 
 from persian.amounts import head_factor, read_rials
 from persian.text import normalise
 from spreadsheets.export.labels import export_label
-from spreadsheets.importing.spec import LEFT_OUT, Answers, Checked, Unknown
+from spreadsheets.importing.findings import place_of
+from spreadsheets.importing.spec import LEFT_OUT, Answers, Checked, Missing, Unknown
 from spreadsheets.importing.values import PERCENT, day_of, quantity_of, split_names
 from spreadsheets.reading.cells import cell_text, is_merged, says_nothing, unmerged
-from spreadsheets.reading.columns import head_key
+from spreadsheets.reading.columns import head_key, question_key
 from spreadsheets.reading.sheets import Sheet
 
 EXPLAINED = re.compile(r"[(:]")
 LETTER = re.compile(r"[^\W\d_]")
 MOST_ASKED = 100  # words on one page; the others follow on the next
+ROW_ANSWER = "row_"  # the prefix of answers about single rows
+ASKED_SINGLY = 3  # from the next question of a kind on, one answer can be given for all
 Choices = dict[str, str]
 
 
@@ -37,6 +40,7 @@ class Line:
         self.sheet, self.row, self.cells = sheet, row, cells
         self.checked, self.answers = checked, answers
         self.bad: set[str] = set()
+        self.is_quiet = False
         self.group = sheet.groups.get(row, "")
         self.merged = {name: cell for name, cell in cells.items() if is_merged(cell)}
         for name, cell in self.merged.items():
@@ -58,10 +62,42 @@ class Line:
 
     def refuse_all(self, refusal: ValidationError, columns: Mapping[str, str] | None = None) -> None:
         """What a model refuses, at the file's ``columns`` for its fields; not what was refused there already."""
-        told = refusal.message_dict if hasattr(refusal, "error_dict") else {NON_FIELD_ERRORS: refusal.messages}
-        for field, reasons in told.items():
+        for field, errors in refusal.update_error_dict({}).items():
             if (name := (columns or {}).get(field, field)) not in self.bad:
-                self.refuse(name, *reasons)
+                self.refuse(name, *(text for error in errors for text in self.reasons_for(name, error)))
+
+    def reasons_for(self, name: str, error: ValidationError) -> list[str]:
+        """A model's “cannot be null” means an empty cell or a missing column."""
+        columns = self.sheet.table.columns
+        if error.code not in ("null", "blank") or name not in columns.columns:
+            return error.messages
+        if self.head(name):
+            return [_("This cell is empty. Enter a value.")]
+        return [_("The file needs a column for “%(field)s”.") % {"field": columns.title(name)}]
+
+    def quiet(self) -> "Line":
+        """A copy whose refusals, warnings and questions are discarded."""
+        line = Line(self.sheet, self.row, dict(self.cells), Checked(), self.answers)
+        line.is_quiet = True
+        return line
+
+    def decide(self, subject: str, title: str, choices: Mapping[str, Any], hint: str = "", *, for_all: str = "") -> str:
+        """The answer to a question about this row; '' while it is being asked.
+
+        ``for_all``: the title of a question that answers all of this ``subject``, which is offered if there are many.
+        """
+        prefix, missing = f"{ROW_ANSWER}{subject}_", self.checked.missing
+        key, shared = prefix + question_key(str(self.row), self.sheet.name), f"{prefix}all"
+        answer = self.answers.values.get(key) or self.answers.values.get(shared, "")
+        if answer in choices:
+            return answer
+        if len(missing) < MOST_ASKED:
+            alike = [at for at, one in enumerate(missing) if one.name.startswith(prefix)]
+            if for_all and len(alike) == ASKED_SINGLY:
+                missing.insert(alike[0], Missing(shared, for_all, tuple(choices.items())))
+            place = place_of(self.sheet.name, [self.row])
+            self.checked.ask(Missing(key, f"{place}: {title}", tuple(choices.items()), hint))
+        return ""
 
     def refuse_merged(self, name: str) -> bool:
         """For a number that could be one for all the rows that it spans, or the same for each."""
@@ -131,7 +167,13 @@ class Line:
         return list(dict.fromkeys(filter(None, keys)))
 
     def known(
-        self, name: str, text: str, words: Choices, choices: Iterable[tuple[str, Any]], otherwise: Any = LEFT_OUT
+        self,
+        name: str,
+        text: str,
+        words: Choices,
+        choices: Iterable[tuple[str, Any]],
+        otherwise: Any = LEFT_OUT,
+        proposed: str | None = None,
     ) -> str:
         """'' for what was left out or is still asked. An answer that is none of the ``choices`` is asked again."""
         key, choices = head_key(text) or text, tuple(choices)
@@ -143,7 +185,9 @@ class Line:
         if said == "" and otherwise is not None:
             self.skip(_("“%(text)s”: %(answer)s, as you chose.") % {"text": text[:200], "answer": otherwise})
         elif (name, key) in self.checked.unknown or len(self.checked.unknown) < MOST_ASKED:
-            unknown = Unknown(name, self.head(name) or self.sheet.name, text[:200], choices, otherwise)
+            unknown = Unknown(
+                name, self.head(name) or self.sheet.name, text[:200], choices, otherwise, proposed=proposed
+            )
             self.checked.unknown.setdefault((name, key), unknown).rows += 1
         return ""
 

@@ -48,7 +48,8 @@ class Missing:
 class Unknown:
     """A value that is none of the known ones, asked once however often it occurs in the file.
 
-    ``otherwise``: what becomes of it when none of the ``choices`` is meant; None if one has to be.
+    ``otherwise``: what becomes of it when none of the ``choices`` is meant; None if one has to be. ``proposed``: the
+    answer that is selected at first, '' for ``otherwise``.
     """
 
     column: str
@@ -57,6 +58,7 @@ class Unknown:
     choices: tuple[tuple[str, Any], ...]
     otherwise: Any = LEFT_OUT
     rows: int = 0
+    proposed: str | None = None
 
 
 class Changed(str):

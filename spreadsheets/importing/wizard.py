@@ -24,11 +24,12 @@ from persian.digits import localised
 from spreadsheets.importing.answers import take_answers
 from spreadsheets.importing.history import history_context, requested_batch, undo_step, with_undo_link
 from spreadsheets.importing.inspection import shown_heads, survey
+from spreadsheets.importing.rows import ROW_ANSWER
 from spreadsheets.importing.saved_answers import recalled, remember
 from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
 from spreadsheets.importing.undo import Undo, record_import
 from spreadsheets.reading.columns import FILE_ANSWER, Column
-from spreadsheets.reading.limits import ENDINGS, MAX_BYTES, refuse_hostile
+from spreadsheets.reading.limits import ENDINGS, MAX_BYTES, TooManyRowsError, refuse_hostile, too_many_rows
 from spreadsheets.reading.sheets import Sheet, read_sheets
 from spreadsheets.reading.signed_table import packed_table, unpacked_table
 
@@ -93,10 +94,13 @@ def undo_page(request: HttpRequest, undo: Undo, template: str, context: dict[str
 def opened(upload: Any, importer: Importer) -> Sent:
     """A new file with what was answered before. Raises ValidationError for one that cannot be read."""
     content = upload.read()
-    refuse_hostile(content, upload.name)
     answers = recalled(importer.key, [kind.name for kind in importer.kinds])
     answers = without_references(answers, importer)
-    sheets = read_sheets(content, importer.kinds, answers.heads)
+    try:
+        refuse_hostile(content, upload.name)
+        sheets = read_sheets(content, importer.kinds, answers.heads, importer.most)
+    except TooManyRowsError as error:
+        raise too_many_rows(importer.most) from error
     if sum(len(sheet.table.rows) for sheet in sheets) > importer.most:
         text = _("A file can have at most %(rows)s rows. Upload it in parts.") % {"rows": localised(importer.most)}
         raise ValidationError({"file": text})
@@ -218,7 +222,8 @@ def shown(
         "is_good": is_good and not is_matching,
         "matched": heads if asks else [],
         "layout_questions": [one for one in missing if one.name.startswith(FILE_ANSWER)],
-        "value_questions": [one for one in missing if not one.name.startswith(FILE_ANSWER)],
+        "value_questions": [one for one in missing if not one.name.startswith((FILE_ANSWER, ROW_ANSWER))],
+        "row_questions": [one for one in missing if one.name.startswith(ROW_ANSWER)],
         "can_match": bool(heads),
         "columns": [(column.name, column.title) for column in columns],
         "rows": checked.rows[:PREVIEWED] if checked else [],

@@ -38,6 +38,12 @@ def head_key(text: str) -> str:
     return SIGNS.sub("", LINKING.sub(" ", search_key(text)))
 
 
+def bare_key(head: str) -> str:
+    """The ``head_key`` of a heading without its unit and year: «مبلغ (بستانکار) ۱۴۰۴ به ریال» is «مبلغبستانکار»."""
+    text = re.sub(rf"(?:سال )?{YEAR.pattern}", " ", search_key(head))
+    return head_key(UNIT_AT_END.sub("", SIGNS.sub(" ", text).strip()))
+
+
 def question_key(subject: str, *texts: str) -> str:
     """The name of a question about a file. Sheets that raise the same question share the answer."""
     return f"{FILE_ANSWER}{subject}_{zlib.crc32('|'.join(texts).encode()):x}"
@@ -51,6 +57,7 @@ class Column:
     ``is_per_row``: each row needs its own value, so neither a merged cell nor one answer counts for several rows.
     ``is_person``: a last name is added to it. ``is_month``: its heading may name a year.
     ``may_name_a_sum``: a value such as «مجموع فروش» does not make its row a total.
+    ``pattern``: a regular expression for further headings, matched against their ``bare_key``.
     """
 
     name: str
@@ -62,6 +69,7 @@ class Column:
     is_person: bool = False
     is_month: bool = False
     may_name_a_sum: bool = False
+    pattern: str = ""
 
     def titles(self) -> Iterable[str]:
         yield self.name
@@ -96,6 +104,7 @@ class Columns:
         self.others = {head_key(title): PASSED for title in NUMBERING}
         self.others |= {head_key(title): column.name for column in self.columns.values() for title in column.others}
         self.matched = {key: name or PASSED for key, name in (matched or {}).items()}
+        self.patterns = [(name, re.compile(one.pattern)) for name, one in self.columns.items() if one.pattern]
         self.person = next((name for name, column in self.columns.items() if column.is_person), None)
 
     def is_exactly_named(self, head: str) -> bool:
@@ -104,15 +113,19 @@ class Columns:
     def by_key(self, key: str) -> str | None:
         return self.matched.get(key) or self.own.get(key) or self.others.get(key)
 
+    def by_pattern(self, head: str) -> str | None:
+        key = bare_key(head) if self.patterns else ""
+        return next((name for name, pattern in self.patterns if key and pattern.fullmatch(key)), None)
+
     def named(self, head: str) -> str | None:
         """The column's name; PASSED for one that says nothing here; None when the head is unknown."""
-        if found := self.by_key(head_key(head)):
+        if found := self.by_key(head_key(head)) or self.by_pattern(head):
             return found
         bare = search_key(BRACKETS.sub("", head))  # «تلفن (با کد شهر)»
         if found := self.by_key(head_key(bare)) or self.by_key(head_key(UNIT_AT_END.sub("", bare))):
             return found
         dated = self.columns.get(self.by_key(head_key(YEAR.sub("", bare))) or "")
-        return dated.name if dated and dated.is_month else None
+        return dated.name if dated and dated.is_month else self.by_pattern(bare)
 
     def title(self, name: str) -> str:
         return str(self.columns[name].title)

@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
 from persian.digits import localised
-from persian.encodings import decoded
+from persian.encodings import decoded, is_markup
 
 MAX_BYTES = 20 * 1024 * 1024
 MAX_UNZIPPED = 160 * 1024 * 1024
@@ -20,6 +20,7 @@ MAX_PARTS = 200
 MAX_ROWS, MAX_COLUMNS = 20_000, 60
 MAX_OLD_CELLS = 5_000_000  # empty ones too, in all sheets of an XLS file
 MAX_STRINGS = 30 * MAX_ROWS
+MAX_TAGS = 50 * MAX_ROWS  # of a web page
 CHUNK = 1024 * 1024
 ABOVE = 100  # rows of titles over the heads
 # Cells that hold something; a border is nothing. BI is the sixty-first column.
@@ -36,7 +37,7 @@ OLD_CELLS = {0x0006, 0x00BD, 0x00FD, 0x0203, 0x0204, 0x027E}  # the kinds of the
 OLD_PASSWORD, OLD_SHEET_START = 0x002F, 0x0809
 OLD_SHEETS = ("Workbook", "Book")
 REPEATED = re.compile(rb'number-(rows|columns)-repeated="(\d{2,9})"[^>]*(?<!/)>(?=[^/]*?(?:office:value|<text:p))')
-ENDINGS = (".xlsx", ".xls", ".ods", ".csv", ".tsv", ".tab", ".txt")
+ENDINGS = (".xlsx", ".xls", ".ods", ".csv", ".tsv", ".tab", ".txt", ".html", ".htm")
 DECLARATIONS = (b"<!DOCTYPE", b"<!ENTITY")
 OVERLAP = 200
 ODS_MANIFEST = "META-INF/manifest.xml"
@@ -74,9 +75,13 @@ def locked() -> ValidationError:
     return refused(_("The file is password-protected. Save it without a password and upload it again."))
 
 
-def too_many_rows() -> ValidationError:
-    words = {"rows": localised(MAX_ROWS), "columns": localised(MAX_COLUMNS)}
-    return refused(_("A file can have at most %(rows)s rows and %(columns)s columns. Upload it in parts.") % words)
+class TooManyRowsError(ValidationError):
+    """An importer with a lower limit catches it, to name its own."""
+
+
+def too_many_rows(most: int = MAX_ROWS) -> ValidationError:
+    text = _("A file can have at most %(rows)s rows and %(columns)s columns. Upload it in parts.")
+    return TooManyRowsError(text % {"rows": localised(most), "columns": localised(MAX_COLUMNS)}, code="refused")
 
 
 def refuse_far_cells(content: bytes) -> None:
@@ -139,8 +144,19 @@ def old_cells(content: bytes) -> Iterator[tuple[int, int, int]]:
 
 
 def refuse_text(content: bytes) -> None:
-    if decoded(content).count("\n") > MAX_ROWS * 4:  # an address may have several lines
+    text = decoded(content, allow_markup=True)
+    if is_markup(text) or text.startswith("MIME-Version:"):
+        refuse_markup(text)
+    elif text.count("\n") > MAX_ROWS * 4:  # an address may have several lines
         raise too_many_rows()
+
+
+def refuse_markup(text: str) -> None:
+    rows = text.count("<tr") + text.count("<TR")
+    if rows > MAX_ROWS + ABOVE:
+        raise too_many_rows()
+    if not rows or not is_markup(text) or text.count("<") > MAX_TAGS:
+        raise refused(_("This is a web page or XML file that cannot be read. Open it in Excel and save it as xlsx."))
 
 
 def refuse_archive(content: bytes) -> None:

@@ -1,7 +1,7 @@
 """Read a workbook whose sheets hold different lists, such as plans on one and their activities on another."""
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from spreadsheets.reading.columns import PASSED, Column, Columns, Placement, head_key
 from spreadsheets.reading.headings import SEARCHED, find_headings
-from spreadsheets.reading.limits import too_many_rows
+from spreadsheets.reading.limits import MAX_ROWS, too_many_rows
 from spreadsheets.reading.table import BOOKS, Table, faults_told, nothing, table_of, text_grid
 from spreadsheets.reading.workbooks import Book, Grid
 
@@ -32,7 +32,8 @@ class Kind:
     """One of the lists that a file may hold. It is known by its required columns.
 
     Kinds of one ``subject`` are ways to write the same. ``before``: a column, and what ambiguous headings mean that
-    stand before it, by their key: «برنامه، وزن، فعالیت، وزن» has two weights.
+    stand before it, by their key: «برنامه، وزن، فعالیت، وزن» has two weights. ``refine(table, names)`` corrects the
+    fields that the headings suggest, by the other columns and by what the cells hold.
     """
 
     name: str
@@ -41,13 +42,19 @@ class Kind:
     subject: str = ""
     before: tuple[str, dict[str, str]] | None = None
     grouping: Grouping | None = None
+    refine: Callable[[Table, list[str | None]], list[str | None]] | None = None
 
     @property
     def about(self) -> str:
         return self.subject or self.name
 
     def arranged(
-        self, heads: list[str], columns: Columns, answers: Mapping[str, str] | None = None, empty: Collection[int] = ()
+        self,
+        heads: list[str],
+        columns: Columns,
+        answers: Mapping[str, str] | None = None,
+        empty: Collection[int] = (),
+        table: Table | None = None,
     ) -> Placement:
         """The column of each head; what a person matched by hand counts wherever it stands."""
         names = columns.candidates(heads)
@@ -56,6 +63,9 @@ class Kind:
                 other = self.before[1].get(head_key(re.sub(r"\(.*?\)|[%٪]", "", head)))
                 if other and other not in names and head_key(head) not in columns.matched:
                     names[place] = other
+        if self.refine and table:
+            refined = zip(heads, names, self.refine(table, names), strict=True)
+            names = [name if head_key(head) in columns.matched else better for head, name, better in refined]
         return columns.arranged(heads, names, answers, empty)
 
 
@@ -64,7 +74,8 @@ class Sheet:
     """``kind``: the name of the list that stands on it; ``name``: what the sheet is called, '' in a text.
 
     ``is_doubtful``: it only resembles the main sheet, so the person is asked. ``unread``: on a file's first sheet, the
-    sheets that were not read, with the reason. ``groups``: by row, the group that it inherits.
+    sheets that were not read, with the reason. ``groups``: by row, the group that it inherits. ``title``: its name,
+    also where messages leave that out.
     """
 
     kind: str
@@ -73,6 +84,7 @@ class Sheet:
     is_doubtful: bool = False
     unread: list[tuple[str, str]] = field(default_factory=list)
     groups: dict[int, str] = field(default_factory=dict)
+    title: str = ""
 
 
 @dataclass
@@ -101,28 +113,31 @@ class Found:
 Matched = dict[str, dict[str, str]]
 
 
-def read_sheets(content: bytes, kinds: Sequence[Kind], matched: Matched | None = None) -> list[Sheet]:
+def read_sheets(
+    content: bytes, kinds: Sequence[Kind], matched: Matched | None = None, most: int = MAX_ROWS
+) -> list[Sheet]:
     """Each sheet that holds one of these lists, in the order of the file; never none.
 
     Where no sheet has all that a kind requires, the best one is given with its twins, for a person to match the
-    columns. ``matched``: by kind what ``Columns`` takes. Raises ValidationError as ``read_table`` does.
+    columns. ``matched``: by kind what ``Columns`` takes. ``most``: the limit that is named for a skipped sheet.
+    Raises ValidationError as ``read_table`` does.
     """
     known = [(kind, Columns(kind.columns, (matched or {}).get(kind.name))) for kind in kinds]
     with faults_told():
         if content.startswith(BOOKS):
-            return book_sheets(Book(content), known)
+            return book_sheets(Book(content), known, most)
         grid = text_grid(content)
         found = best_kind("", grid, known)
         return [Sheet(found.kind.name, "", table_of(grid, found.columns))]
 
 
-def book_sheets(book: Book, known: list[tuple[Kind, Columns]]) -> list[Sheet]:
+def book_sheets(book: Book, known: list[tuple[Kind, Columns]], most: int = MAX_ROWS) -> list[Sheet]:
     found = [best_kind(name, book.grid(name, SEARCHED), known) for name in book.sheets if name not in book.oversized]
     found = [one for one in found if one.width or book.sheet(one.name).start is not None]
     if book.oversized and not any(one.worth[0] and len(one.names) > 1 for one in found):
         raise too_many_rows()
     unread = [(name, _("The sheet is hidden.")) for name in book.hidden]
-    unread += [(name, too_many_rows().messages[0]) for name in book.oversized]
+    unread += [(name, too_many_rows(most).messages[0]) for name in book.oversized]
     sheets, refusal, taken = [], nothing(), chosen(found)
     for one in found:
         if one.name not in taken:

@@ -12,12 +12,13 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from persian.encodings import decoded, is_unicode, lost_letters
+from persian.encodings import decoded, is_markup, is_unicode, lost_letters
 from spreadsheets.reading.cells import LOST, Fault, cell_text, is_blank, judged, says_nothing, unmerged
 from spreadsheets.reading.columns import FIRST, LAST_NAME, PASSED, Columns, Placement, head_key
 from spreadsheets.reading.delimited import text_rows
 from spreadsheets.reading.extra_rows import RowSorter, is_nothing, why_under_heads, with_unit
 from spreadsheets.reading.headings import SEARCHED, find_headings, find_heads, is_heading_row, is_lost, text_of
+from spreadsheets.reading.html_table import html_grid
 from spreadsheets.reading.limits import MAX_COLUMNS, MAX_ROWS, damaged, too_many_rows
 from spreadsheets.reading.workbooks import Book, Grid
 
@@ -91,6 +92,11 @@ class Table:
         texts = [cell_text(cell)[:40] for cell in below if not (is_blank(cell) or isinstance(cell, Fault))]
         return list(dict.fromkeys(texts))[:SAMPLES]
 
+    def column(self, place: int) -> list[Any]:
+        """The cells of a column that say something and can be trusted."""
+        cells = (cells[place] for _number, cells in self.rows if place < len(cells))
+        return [cell for cell in cells if not (says_nothing(cell) or isinstance(cell, Fault))]
+
     def listed(self) -> Iterator[tuple[int, dict[str, Any]]]:
         """Each row with something in a column that is known: its number, and its cells by column."""
         for number, cells in self.rows:
@@ -162,7 +168,10 @@ def faults_told() -> Iterator[None]:
 
 
 def text_grid(content: bytes) -> Grid:
-    rows = text_rows(decoded(content))
+    text = decoded(content, allow_markup=True)
+    if is_markup(text):
+        return html_grid(text)
+    rows = text_rows(text)
     if b"?" in content and not is_unicode(content):
         rows = (tuple(Fault(LOST) if lost_letters(cell) else cell for cell in row) for row in rows)
     return Grid([list(map(judged, row)) for row in rows], is_text=True)
