@@ -2,6 +2,7 @@
 
 from django.db.models import F
 
+from dues.importing.remembered import forget_payers
 from dues.models import Receipt
 from filing.made import remove_made
 from filing.models import StoredFile
@@ -14,3 +15,4 @@ def erase_receipts(records: list[Firm]) -> None:
     files = list(StoredFile.objects.filter(pk__in=receipts.values("file")))
     receipts.update(file=None, reference="", reason="", row_version=F("row_version") + 1)
     remove_made(files)
+    forget_payers(records)

@@ -4,10 +4,11 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from filing.file_types import ACCEPTED
+from filing.same_payment import SeparatePaymentForm
 from persian.forms import JalaliDateField, NormalisedCharField, RialField
 
 
-class PaymentForm(forms.Form):
+class PaymentForm(SeparatePaymentForm):
     amount = RialField(label=_("Amount, in rials"))
     paid_on = JalaliDateField(label=_("Paid on"))
     reference = NormalisedCharField(label=_("Bank reference"), max_length=60, required=False)

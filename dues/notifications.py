@@ -1,7 +1,8 @@
 """Messages to members about their dues: receipts, reversals, rejections and at most three reminders."""
 
 import datetime as dt
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
 from typing import Any
 
 from django.db import transaction
@@ -10,15 +11,17 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
 from council.documents.addresses import absolute
+from council.models import Cluster
 from dues import message_kinds as kinds
-from dues.balances import account_of
+from dues.balances import Subject, account_of
 from dues.models import Charge, Payment, Receipt, Reversal
 from members.models import Firm
-from members.recipients import Topic, recipients_of
+from members.recipients import Recipient, Topic, audience_of
 from persian.digits import localised
 from persian.jalali import format_day, today
 from persian.numbers import rial
-from post.services import send_letter
+from post.models import Message
+from post.services import letter, send_missing
 from post.tasks.failed_jobs import do_each
 
 REMINDER_JOB = gettext_noop("dues reminders")
@@ -26,29 +29,55 @@ REMINDER_DAYS = (-14, 1, 30)  # counted from the due date
 RECENT = dt.timedelta(days=60)  # entering older payments or fees sends nothing
 
 
-def notify(charge: Charge, about: Any, kind: Any, sentence: Callable[[], str], suffix: str = "") -> None:
-    """Write to the member's people. ``sentence`` is called once for each, in their language."""
-    balance = account_of(charge).balance
-    for person in recipients_of(charge.firm, Topic.MEMBERSHIP):
+@dataclass(frozen=True)
+class Notice:
+    """``sentence`` is called once for each recipient, in their language."""
+
+    charge: Charge
+    about: Any
+    kind: Any
+    sentence: Callable[[], str]
+    suffix: str = ""
+
+    def message_to(self, person: Recipient, balance: int, cluster: Cluster | None) -> Message:
+        charge = self.charge
         with translation.override(person.language):
             context = {
                 "person": person.name,
-                "text": sentence(),
+                "text": self.sentence(),
                 "balance": rial(balance) if balance > 0 else "",
                 "instructions": charge.schedule.shown_instructions if balance > 0 else "",
                 "link": absolute("dues:firm", charge.firm.tracking_code) if person.user else "",
+                "signature": cluster.signature if cluster else "",
             }
-            send_letter(
+            message: Message = letter(
                 person.address,
                 "dues/email/notice",
                 context,
                 subject=f"{charge.schedule}: {charge.firm}",
-                key=f"{kind.name}/{about.pk}{suffix}/{person.key}",
-                kind=kind,
-                about=about,
+                key=f"{self.kind.name}/{self.about.pk}{self.suffix}/{person.key}",
+                kind=self.kind,
+                about=self.about,
                 owner=person.user,
                 facts={"firm": charge.firm_id, "charge": charge.pk, "balance": balance},
             )
+        return message
+
+
+def send_notices(notices: Iterable[Notice | None], balances: Mapping[Subject, int] | None = None) -> None:
+    """Write to each member's people. Without ``balances`` each notice costs a query."""
+    wanted = [notice for notice in notices if notice]
+    audience = audience_of([notice.charge.firm for notice in wanted], Topic.MEMBERSHIP)
+    cluster = Cluster.objects.first() if audience.reached else None
+    messages: list[Message] = []
+    for notice in wanted:
+        balance = balances[notice.charge] if balances else account_of(notice.charge).balance
+        messages += [notice.message_to(person, balance, cluster) for person in audience.of(notice.charge.firm_id)]
+    send_missing(messages)
+
+
+def notify(charge: Charge, about: Any, kind: Any, sentence: Callable[[], str], suffix: str = "") -> None:
+    send_notices([Notice(charge, about, kind, sentence, suffix)])
 
 
 def payment_words(payment: Payment) -> dict[str, str]:
@@ -57,6 +86,10 @@ def payment_words(payment: Payment) -> dict[str, str]:
 
 
 def announce_payment(payment: Payment) -> None:
+    send_notices([payment_notice(payment, payment.subject)])
+
+
+def payment_notice(payment: Payment, subject: Subject) -> Notice | None:
     def sentence() -> str:
         if payment.is_refund:
             return _("We refunded %(amount)s to you on %(day)s.") % payment_words(payment)
@@ -64,18 +97,23 @@ def announce_payment(payment: Payment) -> None:
             return _("%(amount)s of your dues has been waived.") % payment_words(payment)
         return _("Receipt %(number)s: we received your payment of %(amount)s on %(day)s.") % payment_words(payment)
 
-    if payment.charge and not payment.charge.schedule.is_sample and payment.paid_on >= today() - RECENT:
-        notify(payment.subject, payment, kinds.PAYMENT, sentence)
+    if isinstance(subject, Charge) and not subject.schedule.is_sample and payment.paid_on >= today() - RECENT:
+        return Notice(subject, payment, kinds.PAYMENT, sentence)
+    return None
 
 
 def announce_reversal(reversal: Reversal) -> None:
+    send_notices([reversal_notice(reversal, reversal.payment.subject)])
+
+
+def reversal_notice(reversal: Reversal, subject: Subject) -> Notice | None:
     def sentence() -> str:
         text = _("The entry of %(amount)s dated %(day)s has been reversed: %(reason)s")
         return text % (payment_words(reversal.payment) | {"reason": reversal.reason})
 
-    payment = reversal.payment
-    if payment.charge and not payment.charge.schedule.is_sample:
-        notify(payment.subject, payment, kinds.REVERSAL, sentence)
+    if isinstance(subject, Charge) and not subject.schedule.is_sample:
+        return Notice(subject, reversal.payment, kinds.REVERSAL, sentence)
+    return None
 
 
 def announce_rejection(receipt: Receipt) -> None:

@@ -16,6 +16,7 @@ from actionplans.desks.money_forms import PaymentForm, ReversalForm
 from actionplans.forms import FundingProposalForm, editable_proposals, funding_label
 from actionplans.models import Funding, Payment
 from actionplans.money import running_payments
+from actionplans.services.payments import ask_about_similar
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from core.governance import gettext as _
@@ -126,6 +127,8 @@ def pay(request, funding, form):
         with transaction.atomic():
             _row, is_first = claim_key(key=fingerprint, action="record_payment", user=request.user)
             if is_first:
+                if not form.cleaned_data["is_separate"]:
+                    ask_about_similar(funding, amount=data["amount"], paid_on=data["paid_on"])
                 services.record_payment(funding=funding, by=request.user, file=form.kept_file, **data)
     except ValidationError as refusal:
         form.take(refusal)

@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 from actionplans.desks.forms import TEXT_LENGTH, Refusable, one_of_a_kind
 from actionplans.models import ActionPlan
 from filing.file_types import ACCEPTED
+from filing.same_payment import SeparatePaymentForm
 from persian.forms import JalaliDateField, NormalisedCharField, RialField
 
 
@@ -30,7 +31,7 @@ class WithFile(Refusable):
         return self.kept[-1] if self.kept else None
 
 
-class PaymentForm(WithFile):
+class PaymentForm(SeparatePaymentForm, WithFile):
     """A payment of one commitment."""
 
     amount = RialField(label=_("amount (rials)"))

@@ -15,51 +15,50 @@ from actionplans.importing.columns import MONEY, PLAN
 from actionplans.importing.references import BY_PLAN, PlanIndex, reference_text, year_said
 from actionplans.importing.undo import UndoPayments
 from actionplans.models import Funding, Payment
-from actionplans.services import record_payment
+from actionplans.services.payments import check_without_balance, ledgers_of, record_payments
 from council.importing.institutions import Institutions
 from council.models import ProgramYear
 from persian.digits import localised
 from persian.jalali import format_day, year_of
-from persian.numbers import number, rial
+from persian.numbers import rial
 from persian.text import plain
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
-from spreadsheets.importing.money import MONEY_UNIT, Amounts
-from spreadsheets.importing.records import PassedOver, Records, importer_of
+from spreadsheets.importing.findings import place_of
+from spreadsheets.importing.money import MONEY_UNIT
+from spreadsheets.importing.records import importer_of
 from spreadsheets.importing.rows import Line
-from spreadsheets.importing.spec import Answers, Checked, Importer, Missing
+from spreadsheets.importing.spec import Answers, Checked, Importer
+from spreadsheets.payments.columns import AMOUNT, MEANINGS, PAID_ON, refine_columns
+from spreadsheets.payments.duplicates import Transfer
+from spreadsheets.payments.records import CODED_COLUMNS, IMPLAUSIBLE, PaymentRecords
+from spreadsheets.payments.statement import description_of
 from spreadsheets.reading.columns import Column, head_key
 from spreadsheets.reading.sheets import Kind, Sheet
 
 COLUMNS = (
     Column("funding", gettext_lazy("Commitment"), ("تعهد مالی", "شرح تعهد", "Funding")),
-    PLAN["year"],
+    replace(PLAN["year"], others=(*PLAN["year"].others, "بابت سال", "سال تعهد")),
     replace(PLAN["plan_number"], others=(*PLAN["plan_number"].others, "Plan Number")),
     PLAN["plan_title"],
-    replace(MONEY["institution"], others=(*MONEY["institution"].others, "پرداخت‌کننده", "دستگاه", "نهاد", "Payer")),
-    Column(
-        "amount",
-        gettext_lazy("Amount, in rials"),
-        ("مبلغ", "مبلغ پرداختی", "مبلغ پرداخت", "مبلغ واریزی", "پرداختی", "پرداخت", "Amount", "Paid"),
-        is_required=True,
-        is_per_row=True,
+    replace(
+        MONEY["institution"],
+        others=(*MONEY["institution"].others, "پرداخت‌کننده", "دستگاه", "نهاد", "Payer"),
+        pattern="(?:نام)?واریزکننده(?:ذینفع)?",
     ),
+    AMOUNT,
     replace(MONEY_UNIT, others=(*MONEY_UNIT.others, "واحد", "Unit")),
-    Column(
-        "paid_on",
-        gettext_lazy("Paid on"),
-        ("تاریخ", "تاریخ پرداخت", "تاریخ واریز", "تاریخ سند", "روز پرداخت", "Date", "Payment Date"),
-    ),
+    PAID_ON,
     Column(
         "note", gettext_lazy("Note"), ("توضیح", "توضیحات", "بابت", "شرح", "شماره سند", "سند", "Description"), join="؛ "
     ),
+    *MEANINGS,
 )
-PAYMENTS = Kind("payments", gettext_lazy("Payments"), COLUMNS, grouping=BY_PLAN)
+PAYMENTS = Kind("payments", gettext_lazy("Payments"), COLUMNS, grouping=BY_PLAN, refine=refine_columns)
 FUNDING_KEY = re.compile(r"1[34]\d\d/\d+/f\d+")  # as the portal's exports name a commitment
-IMPLAUSIBLE = 1000  # times smaller than what was approved
 
 
 def payments_importer(by: Any) -> Importer:
-    return importer_of("payments", PAYMENTS, partial(Payments, by), UndoPayments(), references=("funding",))
+    return importer_of("payments", PAYMENTS, partial(Payments, by), UndoPayments(), ("funding", *CODED_COLUMNS))
 
 
 def open_fundings() -> dict[str, Funding]:
@@ -92,10 +91,14 @@ class Commitments:
     def by_natural_key(self) -> dict[str, list[Funding]]:
         return {funding.key: [funding] for funding in self.by_key.values()}
 
-    def of(self, line: Line, day: dt.date | None) -> Funding | None:
+    def of(
+        self, line: Line, day: dt.date | None, named_year: int | None = None, *, is_from_bank: bool = False
+    ) -> Funding | None:
         said, number, payer = (line.text(name) for name in ("funding", "plan_number", "institution"))
-        title, year = line.text("plan_title") or line.group, year_said(line)
+        title, year = line.text("plan_title") or line.group, year_said(line) or named_year
         if not (said or number or title):
+            if is_from_bank:
+                return self.suggested(line, year)
             line.refuse("funding", _("Identify the pledge being paid by giving its plan and institution."))
             return None
         fitting = (self.by_natural_key.get(plain(said)) if FUNDING_KEY.fullmatch(plain(said)) else None) or []
@@ -110,14 +113,27 @@ class Commitments:
         if len(fitting) == 1:
             return fitting[0]
         text = reference_text(said, number, title, payer, year=localised(year or (year_of(day) if day else "")))
+        return self.ask(line, text, fitting)
+
+    def suggested(self, line: Line, year: int | None) -> Funding | None:
+        """A bank's row has no column for the plan, but may mention the plan or the institution."""
+        facts = [line.quiet().text(name) for name in ("paid_on", "amount", "institution")]
+        text = reference_text(place_of(line.sheet.name, [line.row]), *facts, description_of(line))
+        key, fundings = head_key(text), [one for one in self.by_key.values() if year in (None, one.plan.year.year)]
+        by_plan = [one for one in fundings if head_key(one.plan.title) in key]
+        by_payer = [one for one in fundings if head_key(one.institution.name) in key]
+        fitting = [one for one in by_plan if one in by_payer] or by_plan + by_payer
+        return self.ask(line, text, fitting, str(fitting[0].pk) if len(fitting) == 1 else None if fitting else "")
+
+    def ask(self, line: Line, text: str, fitting: list[Funding], proposed: str | None = None) -> Funding | None:
         choices = {str(one.pk): self.label(one) for one in (*fitting, *self.by_key.values())}
-        return self.by_key.get(line.known("funding", text, {}, choices.items(), _("skip these rows")))
+        return self.by_key.get(line.known("funding", text, {}, choices.items(), _("skip these rows"), proposed))
 
     def label(self, funding: Funding) -> str:
         return " · ".join(filter(None, [self.titles[str(funding.pk)], funding.subject]))
 
 
-class Payments(Records):
+class Payments(PaymentRecords):
     """A payment that is recorded already is passed over, as often as it is there."""
 
     heads = (COLUMNS[0].title, gettext_lazy("Amount, in rials"), gettext_lazy("Paid on"), gettext_lazy("Note"))
@@ -125,54 +141,43 @@ class Payments(Records):
     def __init__(self, by: Any, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
         self.by, self.commitments = by, Commitments()
-        counting = Payment.objects.counting().filter(funding__in=self.commitments.by_key)
-        self.recorded = Counter(counting.values_list("funding_id", "amount", "paid_on"))
-        self.amounts = Amounts(sheets, "amount", checked, answers)
+        fundings: list[Any] = list(self.commitments.by_key.values())  # approved, and annotated with what is paid
+        self.ledgers.update(ledgers_of(fundings).items())
+        self.balances = {funding.pk: funding.approved - funding.paid for funding in fundings}
         self.paid: Counter[int] = Counter()
-        self.seen: set[tuple[Any, ...]] = set()
 
-    def questions(self) -> tuple[Missing, ...]:
-        return (Missing("paid_on", _("Paid on"), hint=_("A Jalali date, such as 1403/06/31.")),)
+    def payer_of(self, line: Line) -> Funding | None:
+        statement = self.statement(line)
+        years = statement.years(line)
+        year = years[0] if len(years) == 1 else None
+        return self.commitments.of(line, line.quiet().day("paid_on"), year, is_from_bank=statement.is_from_bank)
 
-    def read(self, line: Line) -> Payment:
-        line.refuse_merged("amount")
-        day, amount = line.day("paid_on"), self.amounts.read(line)
-        funding = self.commitments.of(line, day)
-        if funding is None:
-            raise PassedOver
-        facts = (funding.pk, amount, day)
-        if self.recorded[facts] > 0:
-            self.recorded[facts] -= 1
-            raise PassedOver(_("A payment of this amount is already recorded for this pledge and date."))
-        if facts in self.seen:
-            line.warn(_("An earlier row has the same pledge, amount and date. Both will be imported."))
-        self.seen.add(facts)
-        said = {"amount": amount, "paid_on": day}  # ``validate`` refuses what is missing
-        return Payment(funding=funding, note=line.text("note"), **said)
-
-    def finish(self) -> None:
-        self.amounts.finish()
-
-    def validate(self, line: Line, record: Payment) -> None:
-        record.full_clean(exclude=["funding", "recorded_by"], validate_unique=False, validate_constraints=False)
-        funding: Any = record.funding  # approved, and annotated with what is paid
-        left = funding.approved - funding.paid - self.paid[funding.pk]
-        if record.amount > left:
-            text = _("Together with the rows above, this exceeds the remaining approved amount. Remaining: %(left)s.")
+    def validate(self, line: Line, record: Transfer) -> None:
+        funding, amount = record.payer, record.entry.amount
+        record.payments = [
+            Payment(funding=funding, amount=amount, paid_on=record.entry.paid_on, note=line.text("note"))
+        ]
+        check_without_balance(record.payments[0])
+        left = self.balances[funding.pk] - self.paid[funding.pk]
+        if amount > left:
+            text = _("This exceeds the remaining approved amount. Remaining: %(left)s.")
+            if self.paid[funding.pk]:
+                text = _(
+                    "Together with the rows above, this exceeds the remaining approved amount. Remaining: %(left)s."
+                )
             raise ValidationError({"amount": text % {"left": rial(left)}})
-        self.paid[funding.pk] += record.amount
-        if record.amount * IMPLAUSIBLE < funding.approved:
+        self.paid[funding.pk] += amount
+        if amount * IMPLAUSIBLE < funding.approved:
             line.warn(_("The amount is less than a thousandth of the pledge. Check the unit."))
 
-    def shown(self, record: Payment) -> list[str]:
-        return [self.commitments.label(record.funding), rial(record.amount), format_day(record.paid_on), record.note]
+    def shown(self, record: Transfer) -> list[str]:
+        payment = record.payments[0]
+        return [self.commitments.label(record.payer), rial(payment.amount), format_day(payment.paid_on), payment.note]
 
-    def totals(self, records: list[Payment]) -> list[tuple[Any, str]]:
-        return [(_("Total, in rials"), number(sum(record.amount for record in records)))]
-
-    def write(self, record: Payment) -> Any:
-        facts = {name: getattr(record, name) for name in ("funding", "amount", "paid_on", "note")}
-        return record_payment(**facts, by=self.by)
+    def write_all(self, records: list[Transfer]) -> list[Payment]:
+        payments = [record.payments[0] for record in records]
+        record_payments(payments=payments, balances=self.balances, by=self.by)
+        return payments
 
 
 def blank_payments() -> BlankSheet:

@@ -18,7 +18,7 @@ from actionplans.models import (
     Payment,
     Verification,
 )
-from actionplans.services import reverse_payment
+from actionplans.services.payments import reverse_payments
 from actionplans.services.progress import RECORDED, hold_year
 from council.loading.removal import delete_with_history
 from council.models import ProgramYear
@@ -49,8 +49,7 @@ class UndoPayments(Undo):
         return closed_years(self.rows(batch).values("funding__plan__year"))
 
     def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
-        for payment in self.rows(batch).select_related("funding").order_by("funding", "pk"):
-            reverse_payment(payment=payment, reason=reason, by=by)
+        reverse_payments(ids=batch.created, reason=reason, by=by)
 
 
 class UndoReadings(Undo):

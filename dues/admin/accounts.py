@@ -19,7 +19,7 @@ from dues.balances import OWES_COURSE_FEE, Account, Subject, account_of, account
 from dues.forms import PaymentForm, ReasonForm, WaiverForm
 from dues.models import Charge, Payment, Receipt, sum_of
 from dues.services.payments import may_waive
-from dues.services.receipts import obstacle_to_confirming
+from dues.services.receipts import obstacle_to_confirming, question_about
 from persian.jalali import today
 from trainings.models import Course, Enrolment
 
@@ -51,7 +51,9 @@ class AccountPage:
             reject = partial(services.reject_receipt, receipt=receipt)
             self.add(f"reject{receipt.pk}", ReasonForm, reject, _("The receipt was rejected."))
             confirm = partial(services.confirm_receipt, receipt=receipt)
-            self.actions[f"confirm{receipt.pk}"] = (None, confirm, _("The receipt was confirmed."))
+            for name, answer in (("confirm", None), ("attach", False), ("separate", True)):
+                service = partial(confirm, is_separate=answer)
+                self.actions[f"{name}{receipt.pk}"] = (None, service, _("The receipt was confirmed."))
         if isinstance(subject, Charge):
             resize = partial(services.use_current_size, charge=subject)
             self.actions["resize"] = (None, resize, _("The fee was recalculated."))
@@ -78,10 +80,11 @@ class AccountPage:
             messages.success(self.request, done)
         return form is None or not form.errors
 
-    def receipt_row(self, receipt: Receipt) -> tuple[Receipt, Any, str]:
+    def receipt_row(self, receipt: Receipt) -> tuple[Receipt, Any, str, str, Payment | None]:
         is_pending = receipt.state == Receipt.State.PENDING
         obstacle = obstacle_to_confirming(self.account, receipt) if is_pending else ""
-        return receipt, self.form(f"reject{receipt.pk}", is_possible=is_pending), obstacle
+        question, similar = question_about(self.account, receipt) if is_pending else ("", None)
+        return receipt, self.form(f"reject{receipt.pk}", is_possible=is_pending), obstacle, question, similar
 
     def respond(self, **context: Any) -> HttpResponse:
         if self.request.method == "POST" and self.act():

@@ -132,8 +132,8 @@ class PaymentAdmin(ImportingAdmin, OpensAccount):
     import_permission = accounts.MAY_RECORD
     import_title = _("Import dues payments")
     import_about = _(
-        "Each row needs the member (name, national ID or mobile number), the amount and the date. Without a year, a "
-        "payment counts for the year in which it was made."
+        "Upload the bank’s statement as it is, or a list with the member, amount and date. Money goes to the year that "
+        "the file names, else to the one debt that it equals, else to the oldest."
     )
     import_help = "dues"
 

@@ -12,13 +12,15 @@ from django.utils.translation import gettext as _
 from dues import notifications
 from dues.balances import Account, Subject, account_of
 from dues.models import Charge, Payment, Reversal
+from dues.services.duplicates import find_recorded
+from filing.same_payment import ask_if_separate, reference_key
 from filing.services import record_change
 from members.models import Representative
 from members.recipients import represents
 from persian import clock
 from persian.jalali import format_day, today
 from persian.numbers import rial
-from persian.text import normalise, plain
+from persian.text import normalise
 
 IN_ADVANCE = dt.timedelta(days=90)  # an earlier date is most likely a mistyped year
 
@@ -31,7 +33,7 @@ def locked_account(subject: Subject) -> Account:
 
 
 def same_reference(one: str, other: str) -> bool:
-    return bool(one) and plain(one).replace(" ", "") == plain(other).replace(" ", "")
+    return reference_key(one) == reference_key(other) != ""
 
 
 def earliest_payment_day(subject: Subject) -> dt.date:
@@ -59,12 +61,15 @@ def check_payment(account: Account, *, amount: int, paid_on: dt.date, reference:
         raise ValidationError(errors)
 
 
-def add_payment(subject: Subject, *, by: Any, **facts: Any) -> Payment:
+def add_payment(subject: Subject, *, by: Any, is_separate: bool | None = None, **facts: Any) -> Payment:
     account = locked_account(subject)
     link = {"charge" if isinstance(subject, Charge) else "enrolment": account.subject}
     payment = Payment(**link, **facts, recorded_by=by, recorded_at=clock.now())
     payment.clean_fields()
-    check_payment(account, amount=payment.amount, paid_on=payment.paid_on, reference=payment.reference)
+    reference = payment.reference if is_separate is None else ""
+    check_payment(account, amount=payment.amount, paid_on=payment.paid_on, reference=reference)
+    if is_separate is False:
+        ask_if_separate(find_recorded(account, payment))
     payment.save(force_insert=True)
     record_change(payment, by=by, old="", new="recorded")
     notifications.announce_payment(payment)
@@ -72,9 +77,15 @@ def add_payment(subject: Subject, *, by: Any, **facts: Any) -> Payment:
 
 
 @transaction.atomic
-def record_payment(*, subject: Subject, amount: int, paid_on: dt.date, by: Any, reference: str = "") -> Payment:
-    """Record money received, in part or in whole. Raises ValidationError for more than the balance."""
-    return add_payment(subject, amount=amount, paid_on=paid_on, reference=reference, by=by)
+def record_payment(
+    *, subject: Subject, amount: int, paid_on: dt.date, by: Any, reference: str = "", is_separate: bool | None = None
+) -> Payment:
+    """Record money received, in part or in whole. Raises ValidationError for more than the balance.
+
+    ``is_separate``: False asks about a payment that resembles a recorded one, and True is the answer. None is for
+    callers that cannot ask: then a reference that the account already has is refused.
+    """
+    return add_payment(subject, amount=amount, paid_on=paid_on, reference=reference, by=by, is_separate=is_separate)
 
 
 def required_reason(text: str) -> str:

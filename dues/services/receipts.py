@@ -11,7 +11,9 @@ from django.utils.translation import gettext as _
 from dues import notifications
 from dues.balances import Account
 from dues.models import Charge, Payment, Receipt
-from dues.services.payments import check_payment, locked_account, record_payment, required_reason, same_reference
+from dues.services.duplicates import entry_of, find_recorded
+from dues.services.payments import check_payment, locked_account, record_payment, required_reason
+from filing.same_payment import Entry, Ledger, Match, ask_if_separate, similar_text
 from filing.services import move_row, record_change
 from filing.uploads import store_file
 from persian import clock
@@ -21,10 +23,10 @@ State = Receipt.State
 
 
 def is_same_transfer(one: Receipt | Payment, other: Receipt | Payment) -> bool:
-    """The bank reference decides where both have one; otherwise the amount and the date do."""
-    if one.reference and other.reference:
-        return same_reference(one.reference, other.reference)
-    return (one.amount, one.paid_on) == (other.amount, other.paid_on)
+    """Whether two entries of one member are certainly the same, by the rule of ``filing.same_payment``."""
+    first, second = (Entry(row.amount, row.paid_on, row.reference) for row in (one, other))
+    match = Ledger([first]).find(second)
+    return match is not None and match.is_certain
 
 
 def live_receipts(charge: Charge) -> list[Receipt]:
@@ -35,9 +37,19 @@ def live_receipts(charge: Charge) -> list[Receipt]:
 
 @transaction.atomic
 def send_receipt(
-    *, charge: Charge, amount: int, paid_on: dt.date, by: Any, reference: str = "", upload: Any = None
+    *,
+    charge: Charge,
+    amount: int,
+    paid_on: dt.date,
+    by: Any,
+    reference: str = "",
+    upload: Any = None,
+    is_separate: bool | None = None,
 ) -> Receipt:
-    """Raises ValidationError for a receipt that was sent before, or for more than is left to pay."""
+    """Raises ValidationError for a receipt that was sent before, or for more than is left to pay.
+
+    ``is_separate``: False asks about a receipt that resembles an earlier one.
+    """
     account = locked_account(charge)
     receipt = Receipt(charge=account.subject, amount=amount, paid_on=paid_on, reference=reference, sent_by=by)
     receipt.sent_at = clock.now()
@@ -47,7 +59,7 @@ def send_receipt(
     earlier = live_receipts(account.subject)
     if any(is_same_transfer(receipt, other) for other in earlier):
         raise ValidationError(_("You have already sent this receipt."))
-    check_payment(account, amount=amount, paid_on=paid_on, reference=receipt.reference)
+    check_payment(account, amount=amount, paid_on=paid_on)
     left = account.balance - sum(other.amount for other in earlier if other.state == State.PENDING)
     if amount > left:
         text = _("Allowing for receipts awaiting confirmation, only %(left)s is left to pay.")
@@ -56,6 +68,9 @@ def send_receipt(
         receipt.file = store_file(upload, by=by, is_sample=account.subject.schedule.is_sample)
         if receipt.file.sha256 in {other.file.sha256 for other in earlier if other.file}:
             raise ValidationError(_("You have already sent this receipt."))
+    if is_separate is False:
+        sent = Ledger(entry_of(other, account.subject) for other in earlier)
+        ask_if_separate(sent.find(entry_of(receipt, account.subject)))
     receipt.save(force_insert=True)
     record_change(receipt, by=by, old="", new=receipt.state)
     return receipt
@@ -69,29 +84,50 @@ def locked_receipt(receipt: Receipt) -> tuple[Account, Receipt]:
     return account, receipt
 
 
+def free_payment(match: Match | None) -> Payment | None:
+    """The payment of a match to which a receipt can be attached: one for dues that has no receipt yet."""
+    rows = [part.row for part in match.parts if part.row.charge_id] if match else []
+    taken = set(Receipt.objects.filter(payment__in=rows).values_list("payment", flat=True))
+    return next((row for row in rows if row.pk not in taken), None)
+
+
 def recorded_payment(account: Account, receipt: Receipt) -> Payment | None:
-    """The payment that was entered by hand or imported for the same transfer."""
-    taken = set(Receipt.objects.filter(payment__in=account.payments).values_list("payment", flat=True))
-    free = (one for one in account.counting if not one.is_waiver and one.pk not in taken)
-    return next((one for one in free if one.amount == receipt.amount and is_same_transfer(receipt, one)), None)
+    """The payment that was entered by hand or imported for what is certainly the same transfer."""
+    match = find_recorded(account, receipt)
+    return free_payment(match) if match and match.is_certain else None
+
+
+def question_about(account: Account, receipt: Receipt) -> tuple[str, Payment | None]:
+    """The near match that the treasurer must decide, or '', and the payment to which the receipt could be attached."""
+    match = find_recorded(account, receipt)
+    payment = free_payment(match)
+    return "" if match is None or (match.is_certain and payment) else similar_text(match), payment
 
 
 def obstacle_to_confirming(account: Account, receipt: Receipt) -> str:
     """Why a pending receipt no longer fits its account; empty if it can be confirmed."""
     try:
-        check_payment(account, amount=receipt.amount, paid_on=receipt.paid_on, reference=receipt.reference)
+        check_payment(account, amount=receipt.amount, paid_on=receipt.paid_on)
     except ValidationError as error:
         return "" if recorded_payment(account, receipt) else " ".join(error.messages)
     return ""
 
 
 @transaction.atomic
-def confirm_receipt(*, receipt: Receipt, by: Any) -> Payment:
-    """Record the payment, unless the same transfer is recorded already: then the receipt is attached to that."""
+def confirm_receipt(*, receipt: Receipt, by: Any, is_separate: bool | None = None) -> Payment:
+    """Record the payment, unless the same transfer is recorded already: then the receipt is attached to that.
+
+    ``is_separate`` is the answer about a near match. Raises ValidationError if one is needed, or no longer fits.
+    """
     account, receipt = locked_receipt(receipt)
-    payment = recorded_payment(account, receipt) or record_payment(
-        subject=account.subject, amount=receipt.amount, paid_on=receipt.paid_on, reference=receipt.reference, by=by
-    )
+    question, payment = question_about(account, receipt)
+    if question and is_separate is None:
+        raise ValidationError(f"{question} {_('Is this receipt for the same payment?')}")
+    if is_separate is False and payment is None:
+        raise ValidationError(_("There is no longer a payment to attach this receipt to."))
+    if payment is None or (question and is_separate):
+        facts = {name: getattr(receipt, name) for name in ("amount", "paid_on", "reference")}
+        payment = record_payment(subject=account.subject, **facts, by=by, is_separate=True)
     move_row(receipt, State.CONFIRMED, by=by, payment=payment)
     return payment
 

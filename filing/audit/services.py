@@ -43,16 +43,18 @@ def record_change(obj, *, by, old, new, why="", at=None):
     return change
 
 
-def record_changes(objects, *, by, old, new, at=None, why_of=lambda _obj: ""):
+def record_changes(objects, *, by, old, new, at=None, why_of=lambda _obj: "", key_of=lambda obj: obj.key):
     """The same line about many objects, as ``record_change``; three queries for some hundred of them.
 
-    ``why_of`` gives the reason that stands in the line of each.
+    ``why_of`` gives the reason that stands in the line of each, and ``key_of`` its natural key.
     """
     for obj in objects:
         hear(obj, old, new)
     hold_seals_off()
     role, at = role_of(by), at or clock.now()
-    lines = [line_of(obj, by=by, role=role, old=old, new=new, why=why_of(obj), at=at) for obj in objects]
+    lines = [
+        line_of(obj, by=by, role=role, old=old, new=new, why=why_of(obj), at=at, key=key_of(obj)) for obj in objects
+    ]
     return StateChange.objects.bulk_create(lines)
 
 
@@ -84,13 +86,13 @@ def move_row(row, state, *, by, why="", **fields):
     return row
 
 
-def line_of(obj, *, by, role, old, new, why, at):
+def line_of(obj, *, by, role, old, new, why, at, key=None):
     """A checked line with its own hash, not written yet."""
     change = StateChange(
         by=by,
         role=role,
         model=obj._meta.label_lower,
-        object_key=str(obj.key),
+        object_key=str(obj.key if key is None else key),
         old=old or "",
         new=new,
         why=why,

@@ -50,21 +50,13 @@ def test_a_statement_does_not_count_again_what_was_recorded_for_last_years_dues(
 
     go_on(treasurer, send(treasurer, reverse(IMPORT), xlsx([HEADS, *rows])))
 
-    assert account_of(charge).paid == 10_000
+    assert (account_of(build_dues.charge_of(firm, 1403)).paid, account_of(charge).paid) == (510_000, 0)
 
 
-def test_an_equal_transfer_on_the_same_day_with_another_reference_is_imported(treasurer, charge):
-    build_dues.pay(charge, 500_000, reference="11")
-
-    go_on(treasurer, send(treasurer, reverse(IMPORT), xlsx([HEADS, ["کارون", None, 50_000, "1404/01/20", "12"]])))
-
-    assert account_of(charge).paid == 1_000_000
-
-
-def test_rows_that_together_exceed_the_fee_or_name_another_year_are_refused(treasurer, charge):
+def test_rows_that_together_exceed_the_fee_or_have_no_plausible_date_are_refused(treasurer, charge):
     too_much = [["کارون", None, 150_000, f"1404/01/1{day}"] for day in (0, 1)]
 
-    for rows in (too_much, [["کارون", None, 1000, "1403/12/10"]], [["کارون", None, 1000, None]]):
+    for rows in (too_much, [["کارون", None, 1000, "1403/01/10"]], [["کارون", None, 1000, None]]):
         assert len(problems(send(treasurer, reverse(IMPORT), xlsx([HEADS, *rows])))) == 1
     assert not Payment.objects.exists()
 

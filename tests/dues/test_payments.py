@@ -97,7 +97,7 @@ def test_a_part_payment_a_waiver_and_a_reversal_move_the_balance(treasurer, char
 
 @pytest.mark.parametrize(
     ("fields", "wrong"),
-    [({"amount": "1999001"}, "amount"), ({"paid_on": "1404/01/21"}, "paid_on"), ({"reference": "۷۷ 1"}, "reference")],
+    [({"amount": "1999001"}, "amount"), ({"paid_on": "1404/01/21"}, "paid_on"), ({"reference": "۷۷ 1"}, "is_separate")],
 )
 def test_a_wrong_payment_is_refused_at_its_field(treasurer, charge, fields, wrong):
     build_dues.pay(charge, 1000, reference="771")
@@ -190,7 +190,7 @@ def test_a_corrected_fee_or_size_changes_the_balance(treasurer, charge, firm):
 
 def test_a_receipt_counts_once_and_only_when_confirmed(member, treasurer, firm, charge):
     assert send(member, firm, upload=SimpleUploadedFile("fish.pdf", PDF)).status_code == 302
-    assert errors(send(member, firm, reference="۱۲۳۴۵", amount="7")) == ["__all__"]
+    assert errors(send(member, firm, reference="۱۲۳۴۵", amount="7")) == ["is_separate"]
     assert errors(send(member, firm, reference="9", upload=SimpleUploadedFile("again.pdf", PDF))) == ["__all__"]
     assert errors(send(member, firm, reference="", amount="7")) == ["reference"]
     assert errors(send(member, firm, reference="9", amount="1500001")) == ["amount"]

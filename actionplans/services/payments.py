@@ -1,0 +1,73 @@
+"""Finding a payment that is recorded already, and recording or reversing many at once for imports."""
+
+import datetime as dt
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from actionplans.models import Funding, Payment, PaymentReversal
+from actionplans.services.funding import RECORDED, REVERSED, held_all
+from filing.same_payment import Entry, Ledger, ask_if_separate
+from filing.services import record_changes
+from persian import clock
+
+
+def ledgers_of(fundings: Collection[Funding]) -> dict[Funding, Ledger]:
+    """One query."""
+    entries, rows = defaultdict(list), Payment.objects.counting().filter(funding__in=fundings).order_by("pk")
+    for funding, amount, day in rows.values_list("funding", "amount", "paid_on"):
+        entries[funding].append(Entry(amount, day))
+    return {funding: Ledger(entries[funding.pk]) for funding in fundings}
+
+
+def ask_about_similar(funding: Funding, *, amount: int, paid_on: dt.date) -> None:
+    """Call it in the transaction that records a typed payment. Raises ValidationError if it may be a duplicate."""
+    ask_if_separate(ledgers_of(held_all(pk=funding.pk))[funding].find(Entry(amount, paid_on)))
+
+
+def check_without_balance(payment: Payment) -> None:
+    """All of the model's rules but the one that costs a query: that the amount is still left."""
+    payment.clean_fields(exclude=["funding", "recorded_by"])
+    Payment(funding=payment.funding, paid_on=payment.paid_on).clean()
+
+
+def audit(payments: list[Payment], fundings: Iterable[Funding], **entry: Any) -> None:
+    """``Payment.key`` costs two queries, so the keys are counted here."""
+    prefixes, keys = {funding.pk: funding.key for funding in fundings}, {}
+    counts: Counter[int] = Counter()
+    for pk, funding in Payment.objects.filter(funding__in=prefixes).order_by("pk").values_list("pk", "funding"):
+        counts[funding] += 1
+        keys[pk] = f"{prefixes[funding]}/p{counts[funding]}"
+    record_changes(payments, key_of=lambda payment: keys[payment.pk], **entry)
+
+
+@transaction.atomic
+def record_payments(*, payments: list[Payment], balances: Mapping[int, int], by: Any) -> None:
+    """Save all or none. ``balances``: what the caller saw as left of each pledge; a change since is refused."""
+    groups, now = defaultdict(list), clock.now()
+    for payment in payments:
+        groups[payment.funding_id].append(payment)
+    fundings = held_all(pk__in=list(groups))
+    for funding in fundings:
+        if funding.left() != balances[funding.pk]:
+            raise ValidationError(_("A balance has just changed. Check the preview and import again."))
+        Payment(funding=funding, amount=sum(payment.amount for payment in groups[funding.pk])).clean()
+        for payment in groups[funding.pk]:
+            payment.funding, payment.recorded_by, payment.recorded_at = funding, by, now
+            check_without_balance(payment)
+    Payment.objects.bulk_create(payments)
+    audit(payments, fundings, by=by, old="", new=RECORDED)
+
+
+@transaction.atomic
+def reverse_payments(*, ids: Collection[int], reason: str, by: Any) -> None:
+    """Those that are reversed already are left alone."""
+    rows = Payment.objects.counting().filter(pk__in=ids)
+    fundings = held_all(pk__in=set(rows.values_list("funding", flat=True)))
+    payments = list(rows.order_by("funding_id", "pk"))
+    PaymentReversal.objects.bulk_create(PaymentReversal(payment=one, reason=reason, by=by) for one in payments)
+    audit(payments, fundings, by=by, old=RECORDED, new=REVERSED, why_of=lambda _payment: reason)

@@ -1,0 +1,156 @@
+"""Which member a row is from. A name or identifier in its own column is a match; anything less is a suggestion."""
+
+import re
+from collections import defaultdict
+from dataclasses import dataclass
+from difflib import get_close_matches
+
+from django.utils.translation import gettext as _
+
+from dues.importing.remembered import digest
+from members.matching import FORMS, match_key, words_of
+from members.models import Firm, Representative
+from persian.contacts import mobile_of
+from persian.text import plain
+from spreadsheets.importing.findings import place_of
+from spreadsheets.importing.rows import Line
+from spreadsheets.payments.statement import description_of, values_of
+from spreadsheets.reading.columns import head_key
+
+BANK_WORDS = FORMS | set(
+    words_of(
+        "واریز واریزی دریافت پرداخت انتقال انتقالی وجه حواله پایا ساتنا پل شتاب شتابی شاپرک کارت چک نقد نقدی فیش سپرده "
+        "حساب شبا بانک بانکی اینترنت اینترنتی همراه خودپرداز شعبه از به بنام نام توسط طرف بابت حق عضویت سال شماره کد "
+        "پیگیری آقای خانم مهندس دکتر ناشناس متفرقه مشتری transfer deposit payment cash from by dues"
+    )
+)
+BANK_NAME = re.compile(r"(?<!اینترنت )(?<!همراه )\b(?:بانک|شعبه) \w+")
+NAMED = re.compile(
+    r"\b(?:به?[ \u200c]?نام|توسط|از طرف|(?:واریز|پرداخت)[ \u200c]?کننده|فرستنده|from)\b[ :]*"
+    r"(?P<name>[^\d:|/،,؛·–-]{3,80}?)(?= (?:بابت|جهت|شماره|کد|با|از|به|نزد|شناسه)\b|[\d:|/،,؛·–-]|\Z)",
+    re.IGNORECASE,
+)
+LONGEST_NAME, MOST_WORDS, SHORTEST_CODE = 8, 80, 7  # words, words, digits
+
+
+def name_key(text: str) -> str:
+    return str(head_key(mobile_of(text) or text) or text)
+
+
+def telling_part(text: str) -> str:
+    """A key without numbers and the words that any transfer has."""
+    return "".join(word for word in words_of(text) if word.isalpha() and word not in BANK_WORDS)
+
+
+@dataclass(frozen=True)
+class Clue:
+    """``name``: the payer as the row names it, if it does. ``key``: under which an answer is remembered."""
+
+    name: str
+    key: str
+    firms: set[Firm]
+    is_strong: bool
+
+
+class Payers:
+    """``confirmed``: by sheet and row, the key of a payer that the user matched."""
+
+    def __init__(self, firms: list[Firm], remembered: dict[str, Firm]) -> None:
+        self.remembered = remembered
+        self.confirmed: dict[tuple[str, int], str] = {}
+        self.firms = {str(firm.pk): firm for firm in firms}
+        self.choices = tuple((key, str(firm)) for key, firm in self.firms.items())
+        self.exact: dict[str, set[Firm]] = defaultdict(set)
+        self.names: dict[str, set[Firm]] = defaultdict(set)
+        self.people: dict[str, set[Firm]] = defaultdict(set)
+        for record in (*firms, *Firm.objects.exclude(merged_into=None)):
+            if firm := self.firms.get(str(record.merged_into_id or record.pk)):
+                self.add(record, firm)
+        for pk, person in Representative.objects.current().values_list("firm", "user__full_name"):
+            if person and str(pk) in self.firms:
+                self.people[match_key(person)].add(self.firms[str(pk)])
+
+    def add(self, record: Firm, firm: Firm) -> None:
+        for text in (record.name, record.name_en, record.national_id, record.licence_number, record.contact_mobile):
+            if text:
+                self.exact[name_key(text)].add(firm)
+        for text in filter(None, (record.name, record.name_en)):
+            self.names[match_key(text)].add(firm)
+        if record.contact_person:
+            self.people[match_key(record.contact_person)].add(firm)
+
+    def of(self, line: Line, *, is_from_bank: bool) -> Firm | None:
+        said = list(filter(None, [line.text("member"), *values_of(line, "identifier")]))
+        if not said and not is_from_bank and not line.has("purpose"):
+            line.refuse("member", _("Give the member’s name, national ID or mobile number."))
+            return None
+        matches = list(filter(None, (self.exact.get(name_key(one)) or self.names.get(match_key(one)) for one in said)))
+        if matches and len(fitting := set.intersection(*matches)) == 1:
+            return fitting.pop()
+        name = " · ".join(said)
+        clue = (
+            Clue(name, "", set.union(*matches), is_strong=False) if matches else self.clue(name, description_of(line))
+        )
+        earlier = self.remembered.get(digest(clue.key)) if clue.key else None
+        if earlier and clue.name and (clue.firms <= {earlier} or not (clue.is_strong or earlier in clue.firms)):
+            text = _("“%(payer)s” is read as “%(member)s”, as confirmed in an earlier import.")
+            line.checked.note(text % {"payer": clue.name, "member": earlier})
+            return earlier
+        return self.ask(line, clue, earlier, is_from_bank=is_from_bank)
+
+    def clue(self, said: str, description: str) -> Clue:
+        found = self.mentioned(f"{said} · {description}")
+        labelled = NAMED.search(f"{said} · {description}")
+        name = said if telling_part(said) or plain(said).lstrip("0").isdecimal() else ""
+        if not name and labelled and telling_part(labelled["name"]):
+            name = labelled["name"].strip()
+        name = name or " · ".join(found)
+        own = telling_part(name)
+        is_part_of_name = any((part := telling_part(text)) and part != own and part in own for text in found)
+        key = match_key(name) if name else telling_part(description)
+        return Clue(name, key, {firm for firms in found.values() for firm in firms}, not is_part_of_name)
+
+    def mentioned(self, text: str) -> dict[str, set[Firm]]:
+        """The names of members and their people, and the identifiers, in a text. The longest name wins."""
+        words = [word for word in words_of(BANK_NAME.sub(" ", text))[:MOST_WORDS] if word not in FORMS]
+        codes = [word for word in words if word.isdecimal() and len(word) >= SHORTEST_CODE]
+        found = {code: self.exact[name_key(code)] for code in codes if name_key(code) in self.exact}
+        start = 0
+        while start < len(words):
+            for end in range(min(start + LONGEST_NAME, len(words)), start, -1):
+                key = "".join(words[start:end])
+                if key not in BANK_WORDS and (firms := self.names.get(key) or self.people.get(key)):
+                    found[" ".join(words[start:end])], start = firms, end - 1
+                    break
+            start += 1
+        return found
+
+    def ask(self, line: Line, clue: Clue, earlier: Firm | None, *, is_from_bank: bool) -> Firm | None:
+        """Rows that name the same payer share a question. A row that names nobody gets its own."""
+        if clue.name:
+            others = sorted(str(firm) for firm in clue.firms if match_key(firm.name) in match_key(description_of(line)))
+            text = " · ".join([clue.name, *(other for other in others if match_key(other) not in clue.key)])
+        else:
+            facts = (line.quiet().text(name) for name in ("paid_on", "amount", "member"))
+            text = " · ".join(filter(None, [place_of(line.sheet.name, [line.row]), *facts, description_of(line)]))
+        firm = self.firms.get(line.known("member", text, {}, self.choices, _("skip these rows")))
+        if firm and clue.key:
+            self.confirmed[line.sheet.name, line.row] = clue.key
+        question = line.checked.unknown.get(("member", head_key(text) or text))
+        if question and question.rows == 1 and not line.is_quiet:
+            likely = sorted(clue.firms | ({earlier} if earlier else set()), key=str)
+            suggested = likely or self.similar(clue.key)
+            first = {str(one.pk): _("%(member)s (suggested)") % {"member": one} for one in suggested}
+            question.title = _("Payer")
+            question.choices = (*first.items(), *(choice for choice in self.choices if choice[0] not in first))
+            if len(likely) == 1 and clue.is_strong:
+                question.proposed = str(likely[0].pk)
+            elif is_from_bank and not suggested:
+                question.proposed = ""
+        return firm
+
+    def similar(self, key: str) -> list[Firm]:
+        """For a misspelt name, or one that the bank cut short."""
+        keys = [name for name in self.names if len(key) > 3 and key in name][:5]
+        keys += get_close_matches(key, self.names, cutoff=0.75)
+        return [firm for name in keys for firm in sorted(self.names[name], key=str)]

@@ -1,0 +1,133 @@
+"""The importer of dues, and undoing it."""
+
+from collections import Counter
+from collections.abc import Hashable, Iterator
+from functools import partial
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from dues.importing.allocation import Debts, year_of
+from dues.importing.columns import MEMBER, PAYMENTS, PURPOSE, REFERENCE
+from dues.importing.payers import Payers
+from dues.importing.remembered import remember_payers, remembered_payers
+from dues.models import Payment
+from dues.services import bulk
+from dues.services.duplicates import ledger_of
+from dues.services.payments import obstacle_to_reversing
+from filing.models import ImportBatch
+from members.models import Firm
+from persian.jalali import format_day
+from persian.numbers import number, rial
+from spreadsheets.importing.records import importer_of
+from spreadsheets.importing.rows import Line
+from spreadsheets.importing.spec import Answers, Checked, Importer
+from spreadsheets.importing.undo import Undo
+from spreadsheets.payments.columns import AMOUNT, PAID_ON
+from spreadsheets.payments.duplicates import Transfer
+from spreadsheets.payments.records import CODED_COLUMNS, PaymentRecords
+from spreadsheets.reading.sheets import Sheet
+
+
+class UndoDuesPayments(Undo):
+    kind = "dues"
+    effect = gettext_lazy("Each payment will be reversed. The members will see your reason.")
+
+    def lock(self, batch: ImportBatch) -> None:
+        bulk.lock_accounts(*bulk.account_ids(batch.created))
+
+    def obstacles(self, batch: ImportBatch) -> Iterator[str]:
+        for payment in Payment.objects.counting().filter(pk__in=batch.created, receipt__isnull=False):
+            yield _("A confirmed bank receipt is attached to “%(row)s”.") % {"row": payment}
+        has_refunds = Payment.objects.counting().filter(amount__lt=0).exists()
+        for account, payments in bulk.by_account(batch.created) if has_refunds else ():
+            if obstacle := obstacle_to_reversing(account, payments):
+                yield f"{account.subject.firm}: {obstacle}"
+
+    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+        bulk.reverse_payments(ids=batch.created, reason=reason, by=by)
+
+
+def payments_importer(by: Any) -> Importer:
+    return importer_of("dues", PAYMENTS, partial(DuesPayments, by), UndoDuesPayments(), ("member", *CODED_COLUMNS))
+
+
+class DuesPayments(PaymentRecords):
+    """A payment that is recorded already is skipped, so that a bank statement can be imported again."""
+
+    heads = (MEMBER.title, AMOUNT.title, PURPOSE.title, PAID_ON.title, REFERENCE.title)
+
+    def __init__(self, by: Any, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
+        super().__init__(sheets, checked, answers)
+        self.by, self.debts = by, Debts(by)
+        self.payers = Payers(list(self.debts.dues), remembered_payers(self.debts.accounts))
+        self.transfers: list[Transfer] = []
+        for firm, accounts in self.debts.dues.items():
+            self.ledgers[firm] = ledger_of([*accounts, *self.debts.courses[firm]])
+        if not self.debts.accounts:
+            checked.refuse("", 0, "", [_("No member has been charged yet. Set a yearly fee first.")])
+
+    def payer_of(self, line: Line) -> Firm | None:
+        return self.payers.of(line, is_from_bank=self.statement(line).is_from_bank)
+
+    def years_of(self, line: Line, payer: Any) -> list[int]:
+        """A row that gives the fee of exactly one year is about that year."""
+        owed = self.owed(line)
+        years = [year_of(account) for account in self.debts.dues[payer] if account.fee == owed]
+        return super().years_of(line, payer) or (years if len(years) == 1 else [])
+
+    def debt_of(self, years: list[int]) -> Hashable:
+        return years[0] if len(years) == 1 else None
+
+    def settle(self, rows: list[tuple[Line, Transfer]]) -> list[tuple[Line, Transfer]]:
+        """Rows that name their year come first, then the others by date, however the file is sorted."""
+        self.transfers, rows = [transfer for _line, transfer in rows], super().settle(rows)
+        if not self.checked.is_good:
+            return rows
+        for line, transfer in sorted(rows, key=lambda row: (not row[1].years, row[1].entry.paid_on)):
+            try:
+                self.debts.allocate(transfer, self.statement(line))
+            except ValidationError as error:
+                transfer.payments = []
+                self.reject(line, error)
+        return [(line, transfer) for line, transfer in rows if transfer.payments]
+
+    def reject(self, line: Line, error: ValidationError) -> None:
+        """A list can be corrected, but a bank's statement cannot."""
+        if self.statement(line).is_from_bank:
+            line.skip(" ".join(error.messages))
+            line.warn(_("Money from a member that does not fit its dues is not imported. Check the reason below."))
+        elif not self.checked.missing:  # an answer may change what is owed
+            line.refuse_all(error)
+
+    def validate(self, line: Line, record: Transfer) -> None:
+        for payment in record.payments:
+            payment.clean_fields(exclude=bulk.RELATIONS)
+
+    def shown(self, record: Transfer) -> list[str]:
+        entry, payments = record.entry, record.payments
+        parts = [f"{purpose_of(one)}: {rial(one.amount)}" if len(payments) > 1 else purpose_of(one) for one in payments]
+        return [str(record.payer), rial(entry.amount), " + ".join(parts), format_day(entry.paid_on), entry.reference]
+
+    def totals(self, records: list[Transfer]) -> list[tuple[Any, str]]:
+        sums: Counter[str] = Counter()
+        for payment in (payment for record in records for payment in record.payments):
+            sums[purpose_of(payment) if payment.charge else _("Course fees")] += payment.amount
+        return [*super().totals(records), *((label, number(sums[label])) for label in sorted(sums))]
+
+    def write_all(self, records: list[Transfer]) -> list[Payment]:
+        payments = [payment for record in records for payment in record.payments]
+        bulk.record_payments(payments=payments, balances=self.debts.balances, by=self.by)
+        confirmed = {}
+        for one in self.transfers:
+            rows = [part.row for part in one.match.parts] if one.match else one.payments
+            if rows and rows[0].charge_id and (key := self.payers.confirmed.get((one.line.sheet.name, one.line.row))):
+                confirmed[key] = rows[0]
+        remember_payers(confirmed)
+        return payments
+
+
+def purpose_of(payment: Payment) -> str:
+    return str(payment.charge.schedule if payment.charge else payment.enrolment)

@@ -1,0 +1,147 @@
+"""The columns that say whether a row is a payment and of how much, and how they are told apart."""
+
+import re
+from decimal import Decimal
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext_lazy as _
+
+from persian.text import plain, search_key
+from spreadsheets.importing.money import amount_of
+from spreadsheets.payments import words
+from spreadsheets.reading.cells import cell_text, says_nothing
+from spreadsheets.reading.columns import BRACKETS, PASSED, Column, bare_key
+from spreadsheets.reading.table import Table
+
+SUM = "(?:جمع|کل)?(?:مبلغ|میزان|وجه)?(?:گردش)?"
+FEE = f"{SUM}حقعضویت(?:سالانه|سالیانه)?|dues|(?:membership|annual)fee"
+PAID = (
+    f"{SUM}(?:حقعضویت)?(?:(?:پرداخت|واریز|دریافت|وصول)(?:ی|شده|ها)?|بستانکار){{1,2}}(?:تاکنون|بهحساب)?"
+    "|(?:amount|total)?(?:paid(?:in)?|received|credits?|deposits?|moneyin)(?:amount)?"
+)
+AMOUNT = Column(
+    "amount",
+    _("Amount, in rials"),
+    ("مبلغ",),
+    is_required=True,
+    is_per_row=True,
+    pattern=f"{PAID}|{FEE}|مبلغ(?:تراکنش|سند|فیش|چک|حواله|گردش)?|transactionamount",
+)
+PAID_ON = Column(
+    "paid_on",
+    _("Paid on"),
+    ("تاریخ", "تاریخ پرداخت", "تاریخ واریز", "تاریخ سند", "روز پرداخت", "Date", "Payment Date"),
+    pattern="تاریخ(?:و?(?:ساعت|زمان))?(?:تراکنش|عملیات|وصول|دریافت|فیش|(?:اخرین)?پرداخت|واریز)?"
+    "|(?:transaction|posting|booking)date|date(?:and)?time",
+)
+MEANINGS = (
+    Column(
+        "debit",
+        _("Amount withdrawn"),
+        pattern=f"{SUM}(?:برداشت(?:ی|شده|ها)?|بدهکار){{1,2}}(?:ازحساب)?"
+        "|(?:amount)?(?:debits?|withdrawals?|(?:paid|money)out)(?:amount)?",
+    ),
+    Column(
+        "owed",
+        _("Amount owed"),
+        pattern=f"{SUM}(?:حقعضویت|اعتبار)?(?:مصوب|مقرر|تعیینشده|تعهدشده|قابلپرداخت)|مبلغ(?:تعهد|صورتحساب)"
+        "|amountdue|charged|pledged",
+    ),
+    Column(
+        "balance",
+        _("Remaining balance"),
+        pattern=f"{SUM}(?:(?:باقی)?مانده.*|موجودی.*|بدهی|معوقه?|الباقی|پرداختنشده)|balance|remaining|outstanding",
+    ),
+    Column(
+        "status",
+        _("Payment status"),
+        join="\n",
+        pattern="(?:اخرین)?(?:وضعیت|نتیجه)(?:پرداخت|تراکنش|واریز|چک|وصول|سند|انتقال|عملیات|تسویه|تایید)?"
+        "|موفق|تاییدشده|(?:transaction)?(?:status|result|state)",
+    ),
+    Column(
+        "returned",
+        _("Returned or cancelled"),
+        join="\n",
+        pattern="(?:مبلغ|تاریخ|علت|چک)?(?:برگشت|ابطال|باطل|لغو|عودت|استرداد|مرجوع|ناموفق)(?:ی|شده|خورده)?"
+        "|refund(?:ed)?|reversed|cancell?ed|void(?:ed)?|bounced|failed",
+    ),
+    Column(
+        "direction",
+        _("Deposit or withdrawal"),
+        join="\n",
+        pattern="(?:نوع|ماهیت|جهت)(?:تراکنش|عملیات|گردش|سند)?|بدبس|بدهکاربستانکار|بستانکاربدهکار|واریزبرداشت"
+        "|برداشتواریز|(?:transaction)?type|drcr|crdr|debitcredit|creditdebit",
+    ),
+    Column(
+        "narration",
+        _("Transaction details"),
+        join="؛ ",
+        pattern="(?:شرح|توضیح|جزییات|ملاحظات|یادداشت).{0,12}|description|details|narrative|memo|notes?|remarks?",
+    ),
+)
+SIGNED = re.compile(r"\((?P<bracketed>.*)\)|(?P<before>[-−–+]?)(?P<figure>.*?)(?P<after>(?<![/.])[-−–+]|[CD]R|بد|بس)?")
+
+
+def unsigned(cell: Any) -> tuple[Any, bool]:
+    """A typed amount without its sign, and whether that was negative: ``-5``, ``5-``, ``(5)`` or ``5 DR``."""
+    found = SIGNED.fullmatch(plain(cell)) if isinstance(cell, str) else None
+    if found is None:
+        return cell, False
+    if found["bracketed"] is not None:
+        return found["bracketed"], True
+    return found["figure"].strip(), bool({found["before"], found["after"]} - {"", None, "+", "CR", "بس"})
+
+
+def figure_of(cell: Any) -> Decimal | None:
+    """The signed number in a cell, whatever its unit. None if it has none."""
+    bare, is_negative = unsigned(cell)
+    try:
+        return None if says_nothing(bare) else amount_of(bare).value * (-1 if is_negative else 1)
+    except ValidationError:
+        return None
+
+
+def is_headed(pattern: str, head: str) -> bool:
+    return any(re.fullmatch(pattern, bare_key(text)) for text in (head, BRACKETS.sub("", head)))
+
+
+def refine_columns(table: Table, suggested: list[str | None]) -> list[str | None]:
+    """Beside a column of what was paid, a fee or a bare amount is what was owed.
+
+    An unknown column of money beside a fee may be what was paid, so it becomes a rival, which is asked about.
+    """
+    names = [by_content(table, at, name) for at, name in enumerate(suggested)]
+    amounts = [at for at, name in enumerate(names) if name == "amount"]
+    paid = [at for at in amounts if is_headed(PAID, table.heads[at])]
+    paid = paid or [at for at in amounts if not is_headed(FEE, table.heads[at])]
+    for at, name in enumerate(names):
+        if paid and name == "amount" and at not in paid:
+            names[at] = "owed"
+        elif amounts and not paid and name is None and holds_money(table.column(at)):
+            names[at] = "amount"
+    for name in ("owed", "balance"):  # of an opening and a closing figure the last counts
+        for at in [at for at, other in enumerate(names) if other == name][:-1]:
+            names[at] = PASSED
+    return names
+
+
+def by_content(table: Table, place: int, name: str | None) -> str | None:
+    """A status or a direction is recognised under any heading."""
+    if name not in (None, "amount"):
+        return name
+    texts = {search_key(cell_text(cell)) for cell in table.column(place)}
+    if name == "amount":
+        is_mark = texts and not any(re.search(r"\d|ریال|تومان|میلیون", text) for text in texts)
+        return "status" if is_mark and is_headed(PAID, table.heads[place]) else name
+    if any(words.DIRECTION.fullmatch(text) for text in texts) or texts == {"دریافت", "پرداخت"}:
+        return "direction"
+    if any(words.SUCCEEDED.fullmatch(text) for text in texts):
+        return "status"
+    return "narration" if any(words.RETURNED.search(text) for text in texts) else None
+
+
+def holds_money(cells: list[Any]) -> bool:
+    figures = list(map(figure_of, cells))
+    return any(figures) and all(figure is not None and figure % 1000 == 0 for figure in figures)

@@ -1,0 +1,152 @@
+"""What the columns of one sheet say about each row: whether money arrived, and for which year."""
+
+from bisect import bisect_left
+from collections import defaultdict
+from decimal import Decimal
+from functools import cached_property
+
+from django.utils.translation import gettext as _
+
+from persian.jalali import read_year
+from persian.text import search_key
+from spreadsheets.importing.records import PassedOver
+from spreadsheets.importing.rows import Line, lines_of
+from spreadsheets.importing.spec import Answers, Checked, Missing
+from spreadsheets.payments import words
+from spreadsheets.payments.columns import FEE, PAID, figure_of, is_headed
+from spreadsheets.reading.cells import cell_text
+from spreadsheets.reading.columns import question_key
+from spreadsheets.reading.sheets import Sheet
+
+RECEIVED, OWED = "received", "owed"
+
+
+def description_of(line: Line) -> str:
+    quiet = line.quiet()
+    return " · ".join(filter(None, (quiet.text(name) for name in ("purpose", "note", "narration") if line.has(name))))
+
+
+def values_of(line: Line, name: str) -> list[str]:
+    return line.text(name, one_line=False).split("\n") if line.has(name) else []
+
+
+def require_received(line: Line, name: str, text: str) -> None:
+    """Ask once what an unknown word means. Raises PassedOver unless its rows are payments."""
+    if not line.known(name, text, {}, [(RECEIVED, _("the money was received"))], _("skip these rows")):
+        raise PassedOver
+
+
+class Statement:
+    """A bank's statement, or somebody's own list of payments."""
+
+    def __init__(self, sheet: Sheet, checked: Checked, answers: Answers) -> None:
+        self.sheet, self.checked, self.answers = sheet, checked, answers
+        self.lines = list(lines_of(sheet, Checked(), answers))
+        self.names = set(sheet.table.names)
+        self.figures = {line.row: figure_of(line.cell("amount")) for line in self.lines}
+        self.is_signed = any(figure and figure < 0 for figure in self.figures.values())
+        self.has_statuses = any(
+            words.SUCCEEDED.fullmatch(one) or words.YES.fullmatch(one) for one in self.all("status")
+        )
+        self.has_deposits = any(map(words.INCOMING.search, self.all("direction")))
+        self.is_from_bank = self.is_signed or bool(
+            self.names & {"debit", "direction", "balance", "status", "narration"}
+        )
+        self.head = sheet.table.heads[sheet.table.names.index("amount")]
+        self.bands = [(row, years) for row, text in sheet.table.bands if (years := words.years_in(text))]
+
+    def all(self, name: str) -> set[str]:
+        return {search_key(text) for line in self.lines for text in values_of(line, name)}
+
+    @cached_property
+    def lists_debts(self) -> bool:
+        """Whether the amounts are what was owed. That is asked if a column may hold what is left of them."""
+        if "balance" not in self.names or self.names & {"owed", "debit"} or is_headed(PAID, self.head):
+            return False
+        pairs = [(self.figures[line.row] or 0, figure_of(line.cell("balance")) or 0) for line in self.lines]
+        if not is_headed(FEE, self.head) and any(left > amount for amount, left in pairs):  # an account's balance
+            return False
+        key = question_key("owed", self.head, self.sheet.name)
+        choices = {RECEIVED: _("What was paid"), OWED: _("What was owed: subtract the remaining balance")}
+        if self.answers.values.get(key) not in choices:
+            title = _("What are the amounts under “%(head)s”?") % {"head": self.head}
+            self.checked.ask(Missing(key, title, tuple(choices.items())))
+        return self.answers.values.get(key) == OWED
+
+    def is_withdrawal(self, line: Line) -> bool:
+        figure = self.figures[line.row]
+        if figure and figure < 0:
+            return True
+        if "debit" in self.names:
+            return not figure and bool(figure_of(line.cell("debit")))
+        text = search_key(line.text("direction"))
+        return bool(words.OUTGOING.search(text)) and not words.INCOMING.search(text)
+
+    def failure(self, line: Line) -> str:
+        """The words by which the row says that the money did not arrive."""
+        for text in values_of(line, "status"):
+            if words.FAILED.search(search_key(text)) or words.NO.fullmatch(search_key(text)):
+                return f"{line.head('status')}: {text[:80]}"
+        for text in values_of(line, "returned"):
+            if words.YES.fullmatch(search_key(text)):
+                return f"{line.head('returned')}: {text}"
+        return ""
+
+    def require_amount(self, line: Line) -> None:
+        """Raises PassedOver for a row by which no money came in."""
+        if self.is_withdrawal(line):
+            raise PassedOver(_("A withdrawal or a negative amount."))
+        may_be_empty = self.is_from_bank or "owed" in self.names or not line.has("paid_on")
+        if self.figures[line.row] == 0 or (may_be_empty and not line.has("amount")):
+            raise PassedOver(_("Nothing was paid in this row."))
+
+    def require_known_words(self, line: Line) -> None:
+        """Raises PassedOver while a status or direction is being asked, and if the answer is to skip it."""
+        for text in values_of(line, "status") or ([_("(empty)")] if self.has_statuses else []):
+            if not (words.SUCCEEDED.fullmatch(search_key(text)) or words.YES.fullmatch(search_key(text))):
+                require_received(line, "status", text)
+        for text in values_of(line, "returned"):
+            if text != "0" and not words.NO.fullmatch(search_key(text)):
+                require_received(line, "returned", text)
+        if "debit" in self.names or self.is_signed:
+            return
+        text = line.text("direction") or (_("(empty)") if self.has_deposits else "")
+        key = search_key(text)
+        if text and (words.OUTGOING.search(key) or not (words.INCOMING.search(key) or words.METHOD.fullmatch(key))):
+            require_received(line, "direction", text)
+
+    @cached_property
+    def returns(self) -> dict[Decimal, list[Line]]:
+        """By amount, the rows that may take back the payment of another row."""
+        found = defaultdict(list)
+        for line in self.lines:
+            if self.is_withdrawal(line) or self.failure(line):
+                found[abs(self.figures[line.row] or figure_of(line.cell("debit")) or Decimal(0))].append(line)
+        return found
+
+    def years(self, line: Line) -> list[int]:
+        """The years that the row's money is for, by the nearest text that says so."""
+        if line.has("year"):
+            years = line.read("year", lambda cell: words.years_in(cell_text(cell)) or [read_year(cell_text(cell))])
+            return list(filter(None, years or []))
+        text = description_of(line)
+        key = search_key(text)
+        if (line.has("purpose") or "سال" in key or words.FOR_YEAR.search(key)) and (years := words.years_in(text)):
+            return years
+        above = bisect_left(self.bands, line.row, key=lambda band: band[0])
+        return self.bands[above - 1][1] if above else self.stated_years
+
+    @cached_property
+    def titles(self) -> list[str]:
+        return [*(text for _row, text in self.sheet.table.titles), self.sheet.title]
+
+    @cached_property
+    def stated_years(self) -> list[int]:
+        telling = [text for text in self.titles if words.FOR_YEAR.search(search_key(text))]
+        owed = self.lines[0].head("owed") if self.lines else ""
+        return words.years_in(self.head) or words.years_in(owed) or words.years_in(" · ".join(telling))
+
+    @cached_property
+    def mentioned_years(self) -> list[int]:
+        """Years in a title that may only be the period of the list, as they are on an account's statement."""
+        return [] if "debit" in self.names else words.years_in(" · ".join(self.titles))
