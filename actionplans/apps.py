@@ -10,7 +10,7 @@ class ActionplansConfig(AppConfig):
     def ready(self):
         from accounts import waiting
         from accounts.start import on_start
-        from actionplans import correcting, data_checks, kinds, visits
+        from actionplans import correcting, data_checks, kinds, stale_indicators, visits
         from actionplans import subjects as linked
         from actionplans.leading import letters, reading
         from actionplans.leading.start import word_awaited
@@ -21,7 +21,7 @@ class ActionplansConfig(AppConfig):
         from actionplans.services.redating import follow_date
         from actionplans.services.undoing import undo_fundings, undo_plans
         from council import effects, redating, subjects
-        from filing import access, corrections
+        from filing import access, corrections, public_images
         from post.tasks import clock
 
         for kind in (correcting.plan_kind(), correcting.activity_kind(), correcting.indicator_kind()):
@@ -49,6 +49,7 @@ class ActionplansConfig(AppConfig):
         access.register(
             "reports of lead institutions", lambda user: LeadReport.objects.visible_to(user).values("file_id")
         )
+        public_images.register("photos", lambda: Evidence.objects.photos().values("thumbnail_id"))
         access.register("payments", lambda user: Payment.objects.with_file_for(user).values("file_id"))
         access.register("visits", lambda user: SupervisionVisit.objects.with_file_for(user).values("file_id"))
         on_start.register(40, word_awaited)
@@ -56,6 +57,7 @@ class ActionplansConfig(AppConfig):
         waiting.register(22, planning.waiting_items)
         waiting.register(22, planning.next_steps)
         waiting.register(22, planning.unproposed_budgets)
+        waiting.register(24, stale_indicators.waiting_items)
         waiting.register(25, visits.waiting_items)
         waiting.register_own_pages(30, reading.own_pages)
         clock.register(gettext_noop("reports of lead institutions"), letters.ask_for_reports)

@@ -64,7 +64,8 @@ def missed_since(year):
     missed = []
     while (due := months_after(since, EVERY * (len(missed) + 1))) <= now:
         missed.append(due)
-    return missed
+    signed_off = governance.handed_over_on() if missed else None
+    return [day for day in missed if signed_off is None or day <= signed_off]
 
 
 def waiting_items(user):

@@ -14,7 +14,7 @@ class HandoverConfig(AppConfig):
         from council.panels import decision_panels, proposal_panels
         from filing import access
         from filing.audit import labels
-        from handover import panels, queues
+        from handover import next_steps, panels, queues
         from handover.models import AssessmentEvidence
         from handover.pack import jobs
         from handover.services import closing, criteria, duties
@@ -40,6 +40,7 @@ class HandoverConfig(AppConfig):
         decision_panels.register(40, panels.decision_handover)
         proposal_panels.register(40, panels.proposal_handover)
         waiting.register(27, queues.waiting_items)
+        waiting.register(27, next_steps.waiting_items)
         on_start.register(50, duties_to_accept)
         waiting.register_own_pages(50, queues.own_pages)
         waiting.register_people(queues.officers)

@@ -14,10 +14,13 @@ from actionplans.admin.plan_list import PlanList, ProgressFilter, StageFilter, Y
 from actionplans.amending import views as amending
 from actionplans.change_lines import share
 from actionplans.detail import views as detail
+from actionplans.detail.predecessors import plan_predecessor
 from actionplans.editing import views as editing
 from actionplans.importing import views as importing
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from actionplans.planning import views as planning
+from actionplans.planning.beginnings import draft_links
+from actionplans.stale_indicators import stale_list
 from core.admin.admin import ListedAdmin, column
 from core.governance import gettext_lazy as _
 from core.templatetags.admin_ui import meter
@@ -48,6 +51,8 @@ class ActionPlanAdmin(ListedAdmin):
         path("<int:pk>/amend/", amending.plan_amend, name="actionplans_amend"),
         path("<int:pk>/stop/", amending.plan_stop, name="actionplans_stop"),
         path("<int:pk>/withdraw/", amending.plan_withdraw, name="actionplans_withdraw"),
+        path("<int:pk>/predecessor/", plan_predecessor, name="actionplans_predecessor"),
+        path("stale-indicators/", stale_list, name="actionplans_stale_indicators"),
         path("planning/", planning.planning, name="actionplans_planning"),
         path("planning/<int:year>/", planning.year_sheet, name="actionplans_sheet"),
         path("planning/<int:year>/begin/", planning.year_begin, name="actionplans_begin"),
@@ -81,7 +86,7 @@ class ActionPlanAdmin(ListedAdmin):
         """A draft takes its own rows with it, but not a pledge that is linked to a decision."""
         drafts = [plan.pk for plan in rows if plan.is_draft]
         own = [model.objects.filter(plan__in=drafts) for model in (Activity, Indicator)]
-        return [*own, Funding.objects.filter(plan__in=drafts, decision=None)]
+        return [*own, *draft_links(drafts), Funding.objects.filter(plan__in=drafts, decision=None)]
 
     def get_changelist(self, request, **kwargs):
         return PlanList

@@ -6,10 +6,12 @@ from django.utils.translation import gettext_lazy as _
 
 from actionplans import services
 from actionplans.admin.base import FigureAdminMixin
+from actionplans.admin.evidence_form import EvidenceForm
 from actionplans.admin.filters import program_year_filter
 from actionplans.forms import EntryForm, ReadingForm
 from actionplans.importing.readings import blank_readings, readings_importer
 from actionplans.models import Evidence, IndicatorReading, ProgressEntry, Verification
+from actionplans.services.photos import set_photo
 from core.admin.admin import column
 from council.models import ProgramYear
 from filing.versions import VersionedAdmin
@@ -113,10 +115,11 @@ class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
 class EvidenceAdmin(VersionedAdmin):
     """Evidence comes in with its entry; here it gets a better caption, or is released to everyone."""
 
-    list_display = ["caption", "subject", "is_public", "added_by"]
+    form = EvidenceForm
+    list_display = ["caption", "subject", "is_public", "is_photo", "added_by"]
     list_filter = ["is_public"]
     list_select_related = ["entry__activity__plan__year", "reading__indicator__plan__year", "added_by"]
-    fields = ["subject", "file", "caption", "is_public"]
+    fields = ["subject", "file", "caption", "is_public", "is_photo"]
     readonly_fields = ["subject", "file"]
     actions = None
     show_full_result_count = False
@@ -125,6 +128,11 @@ class EvidenceAdmin(VersionedAdmin):
     def save_model(self, request, obj, form, change):
         typed = {name: form.cleaned_data[name] for name in ("caption", "is_public")}
         services.describe_evidence(evidence=obj, by=request.user, **typed)
+        set_photo(evidence=obj, thumbnail=form.thumbnail, by=request.user)
+
+    @admin.display(description=_("photo"), boolean=True)
+    def is_photo(self, evidence):
+        return evidence.thumbnail_id is not None
 
     @admin.display(description=_("evidence for"))
     def subject(self, evidence):

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 
+from accounts.models import User
 from actionplans.models import ActionPlan
 
 
@@ -14,6 +15,8 @@ class Beginning:
     """``rows()``: what is offered now; ``take(row=, year=, by=)`` makes the draft plan, or raises ValidationError.
 
     ``give_back(plan=, by=)``: the draft is dropped, and what it began from is offered again.
+    ``inherit(plan=, by=)``: the plan takes over what its ``copied_from`` was linked to.
+    ``links(draft_ids)``: the rows that are deleted with these drafts.
     """
 
     title: Any
@@ -21,6 +24,8 @@ class Beginning:
     rows: Callable[[], QuerySet[Any]]
     take: Callable[..., ActionPlan]
     give_back: Callable[..., None] | None = None
+    inherit: Callable[..., None] | None = None
+    links: Callable[[list[int]], QuerySet[Any]] | None = None
 
 
 _kinds: dict[str, Beginning] = {}
@@ -40,3 +45,14 @@ def give_back(plan: ActionPlan, by: Any) -> None:
     for kind in _kinds.values():
         if kind.give_back:
             kind.give_back(plan=plan, by=by)
+
+
+def inherit(plan: ActionPlan, by: User) -> None:
+    """Call it in the transaction that gives the plan its predecessor."""
+    for kind in _kinds.values():
+        if kind.inherit:
+            kind.inherit(plan=plan, by=by)
+
+
+def draft_links(drafts: list[int]) -> list[QuerySet[Any]]:
+    return [kind.links(drafts) for kind in _kinds.values() if kind.links]

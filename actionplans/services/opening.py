@@ -9,6 +9,7 @@ from django.db import transaction
 from actionplans.leftovers import unfinished_activities
 from actionplans.models import ActionPlan, Activity, Indicator
 from actionplans.next_indicators import next_start
+from actionplans.planning.beginnings import inherit
 from actionplans.services.drafts import Draft, hold_open_year, write_drafts
 from actionplans.shares import of_whole
 from council.models import Cluster, ProgramYear
@@ -65,7 +66,10 @@ def take_along(*, year: ProgramYear, chosen: Mapping[ActionPlan, Sequence[Activi
         for (plan, activities), weight in zip(chosen.items(), weights, strict=True)
         if not is_copied(plan)
     ]
-    return write_drafts(year=year, drafts=drafts, by=by)
+    plans = write_drafts(year=year, drafts=drafts, by=by)
+    for plan in plans:
+        inherit(plan, by)
+    return plans
 
 
 def copied_into(year: ProgramYear) -> Callable[[ActionPlan], bool]:

@@ -2,13 +2,14 @@
 
 from django import forms
 from django.contrib import admin
-from django.urls import reverse
+from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
 from core.admin.admin import column, jalali_year_filter
 from council import section_changes
 from council.admin.base import CouncilAdmin
+from council.admin.governance_names import governance_names
 from council.models import Cluster, ProgramYear, Section, Source, Statement
 from council.services.brand import record_brand
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
@@ -63,6 +64,7 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
         "host_institution",
         ("first_year", "years", "reported_years"),
         ("reported_section_count", "handover_due_year"),
+        "shown_names",
         "allows_producers",
         "shown_logo",
         ("logo_upload", "remove_logo"),
@@ -79,9 +81,22 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
         "shown_picture",
         ("picture_upload", "remove_picture"),
     ]
-    readonly_fields = ["reported_years", "shown_logo", "shown_picture"]
+    readonly_fields = ["reported_years", "shown_names", "shown_logo", "shown_picture"]
     never = ("delete",)
     is_single = True
+    own_pages = [path("names/", governance_names, name="council_names")]
+
+    def get_readonly_fields(self, request, obj=None):
+        """The programme's length is history after the sign-off: it decides which years the closing report covers."""
+        return [*super().get_readonly_fields(request, obj), *(["years"] if obj and obj.handed_over_on else [])]
+
+    @admin.display(description=_("Governing body and verifier"))
+    def shown_names(self, cluster):
+        return format_html('<a href="{}">{}</a>', reverse("admin:council_names"), _("Change their names"))
+
+    def get_fields(self, request, obj=None):
+        may_rename = obj is not None and self.has_change_permission(request, obj)
+        return [name for name in super().get_fields(request, obj) if name != "shown_names" or may_rename]
 
     def has_add_permission(self, request):
         return super().has_add_permission(request) and not Cluster.objects.exists()

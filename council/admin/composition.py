@@ -83,15 +83,16 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
         "spreadsheet; you will be asked once for anything missing. Existing council members are skipped."
     )
     import_help = "calling"
-    list_display = ["person", "role", "institution", "is_voting", "valid_from", "valid_to", "is_sample"]
+    list_display = ["person", "shown_role", "affiliation", "is_voting", "valid_from", "valid_to", "is_sample"]
     list_filter = [choice_filter(_("held"), "held", HELD), "role", "is_voting", jalali_year_filter("valid_from")]
     list_select_related = ["institution"]
-    search_fields = ["person", "person_en", "institution__name"]
+    search_fields = ["person", "person_en", "institution__name", "firm_name"]
     autocomplete_fields = ["institution", "alternate_for"]
     fields = [
         ("person", "person_en"),
         ("role", "is_voting"),
         "institution",
+        ("firm_name", "firm_name_en"),
         ("email", "mobile"),
         ("valid_from", "valid_to"),
         ("user", "alternate_for"),
@@ -103,6 +104,18 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
         if obj is None or self.has_change_permission(request, obj):
             return self.fields
         return [("account", "alternate_for") if "user" in row else row for row in self.fields if "mobile" not in row]
+
+    @admin.display(description=_("role"), ordering="role")
+    def shown_role(self, seat):
+        return seat.get_role_display()
+
+    @admin.display(description=_("institution or firm"), ordering="institution")
+    def affiliation(self, seat):
+        return seat.affiliation or None
+
+    def formfield_for_choice_field(self, db_field, request, **kwargs):
+        choices = [(role, Seat.role_label(role) or label) for role, label in db_field.get_choices()]
+        return super().formfield_for_choice_field(db_field, request, choices=choices, **kwargs)
 
     def get_changeform_initial_data(self, request):
         return {"valid_from": today()} | super().get_changeform_initial_data(request)

@@ -15,6 +15,7 @@ from filing.admin import ReadOnlyAdmin
 from handover import services
 from handover.admin.forms import ClosingForm
 from handover.models import HandoverClosing
+from handover.next_steps import next_steps
 from handover.services.closing import missing_for
 
 
@@ -65,7 +66,10 @@ class HandoverClosingAdmin(ReadOnlyAdmin):
     list_display = ["decision", "state", "closed_on", "exception"]
     list_select_related = ["decision"]
     fields = ["decision", "state", "exception", "closed_on", "proposed_by", "proposed_at"]
-    own_pages = [path("propose/<int:pk>/", closing_propose, name="handover_closing")]
+    own_pages = [
+        path("propose/<int:pk>/", closing_propose, name="handover_closing"),
+        path("next-steps/", next_steps, name="handover_next_steps"),
+    ]
 
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user)

@@ -1,10 +1,10 @@
 """Since when approved plans address a finding. Works on loaded rows and runs no queries."""
 
 import datetime as dt
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from core.db.periods import is_in_force
-from council.models import Decision
+from council.models import Decision, ProgramYear
 from market.models import FindingPlan
 
 Period = tuple[dt.date, dt.date | None]
@@ -15,8 +15,8 @@ def addressed_since(
 ) -> dt.date | None:
     """The first day of the unbroken run of days, up to ``day``, on which some plan was in force; None if none is now.
 
-    ``links`` need ``plan__approved_by``. ``without`` is a decision that is being revoked: its approvals and stops are
-    ignored.
+    ``links`` need ``plan__approved_by`` and ``plan__year``. ``without`` is a decision that is being revoked: its
+    approvals and stops are ignored.
     """
     periods = [period for link in links if (period := period_of(link, accepted_on, day, without))]
     running = [start for start, end in periods if is_in_force(day, start, end, end_included=False)]
@@ -34,4 +34,14 @@ def period_of(link: FindingPlan, accepted_on: dt.date, day: dt.date, without: De
     if plan.approved_by is None or plan.approved_by_id == ignored:
         return None
     start = min(day, max(accepted_on, link.linked_on, plan.approved_by.adopted_on or accepted_on))
-    return start, None if plan.stopped_by_id == ignored else plan.stopped_on
+    end = None if plan.stopped_by_id == ignored else plan.stopped_on
+    if end is None and plan.year.state == ProgramYear.State.CLOSED:
+        end = plan.year.end + dt.timedelta(days=1)
+    return start, end
+
+
+def last_addressed_since(links: Sequence[FindingPlan], *, accepted_on: dt.date, day: dt.date) -> dt.date | None:
+    """As ``addressed_since``; if all plans have ended with their years, the day from which the first addressed it."""
+    periods = [period_of(link, accepted_on, day, None) for link in links if not link.plan.stopped_on]
+    first = min((period[0] for period in periods if period), default=None)
+    return addressed_since(links, accepted_on=accepted_on, day=day) or first

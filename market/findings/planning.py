@@ -1,29 +1,47 @@
-"""A gap that nobody remedies yet begins a plan."""
+"""Findings in year planning: one that no plan addresses begins a plan, and a copied plan inherits its open ones."""
 
 from typing import Any
 
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from accounts.models import User
 from actionplans.models import ActionPlan
 from actionplans.planning.beginnings import Beginning
 from actionplans.services.drafts import Draft, write_drafts
 from council.models import ProgramYear
 from market.models import Finding, FindingPlan
-from market.services.findings import link_plan, unlink_plan
-
-State = ActionPlan.State
+from market.services.findings import link_plan, lock_finding, unlink_plan
 
 
 def beginning_of_plans() -> Beginning:
-    return Beginning(_("Open gaps"), "market.judge_finding", unremedied_gaps, plan_of_gap, free_gaps)
+    return Beginning(
+        _("Open findings"),
+        "market.judge_finding",
+        unremedied_gaps,
+        plan_of_gap,
+        free_gaps,
+        inherit=inherit_findings,
+        links=lambda drafts: FindingPlan.objects.filter(plan__in=drafts),
+    )
 
 
 def unremedied_gaps() -> QuerySet[Finding]:
-    """Accepted gaps that no plan addresses, not even a draft."""
-    planned = FindingPlan.objects.filter(plan__state__in=[State.DRAFT, State.PROPOSED]).values("finding")
-    return Finding.objects.gaps().filter(state=Finding.State.ACCEPTED).exclude(pk__in=planned).order_by("number")
+    """Gaps, and other findings whose plans have ended, that no plan addresses now, not even a draft."""
+    drafts = FindingPlan.objects.filter(plan__approved_by=None).exclude(plan__year__state=ProgramYear.State.CLOSED)
+    had_plan = Q(pk__in=FindingPlan.objects.values("finding"))
+    rows = Finding.objects.public().filter(Q(kind=Finding.Kind.GAP) | had_plan).exclude(state=Finding.State.CLOSED)
+    rows = rows.exclude(pk__in=Finding.objects.with_live_plan().values("pk"))
+    return rows.exclude(pk__in=drafts.values("finding")).order_by("number")
+
+
+@transaction.atomic
+def inherit_findings(*, plan: ActionPlan, by: User) -> None:
+    links = FindingPlan.objects.filter(plan=plan.copied_from_id).exclude(finding__links__plan=plan)
+    for link in links.select_related("finding").order_by("finding_id"):
+        if lock_finding(link.finding).is_open:
+            link_plan(finding=link.finding, plan=plan, by=by, note=link.note)
 
 
 @transaction.atomic
@@ -46,4 +64,7 @@ def plan_of_gap(*, row: Finding, year: ProgramYear, by: Any) -> ActionPlan:
 def free_gaps(*, plan: ActionPlan, by: Any) -> None:
     """The draft is dropped: it remedies nothing."""
     for link in FindingPlan.objects.filter(plan=plan).select_related("finding"):
-        unlink_plan(link=link, by=by)
+        if link.finding.is_open:
+            unlink_plan(link=link, by=by)
+        else:
+            link.delete()

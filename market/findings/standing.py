@@ -2,7 +2,8 @@
 
 from django.db.models import Q
 
-from market.models import Finding
+from market.findings.coverage import last_addressed_since
+from market.models import Finding, FindingPlan
 
 
 def gaps_closed_in(year, *, day=None):
@@ -18,11 +19,19 @@ def gaps_closed_in(year, *, day=None):
 def gaps_addressed_in(year, *, day=None):
     """Public gaps that approved plans of this year remedy or remedied, up to a day; as a queryset.
 
-    Those that are closed are among them.
+    Those that are closed are among them, and a closed year keeps those that its plans left open.
     """
-    held = [Finding.State.ADDRESSED, Finding.State.CLOSED]
-    linked = Finding.objects.gaps().filter(
-        pk__in=Finding.objects.filter(links__plan__year=year, links__plan__approved_by__isnull=False).values("pk"),
-        state__in=held,
-    )
-    return linked if day is None else linked.filter(addressed_on__lte=day)
+    links = FindingPlan.objects.filter(plan__year=year, plan__approved_by__isnull=False)
+    ended, is_addressed = links.ran_to_year_end(), Q(addressed_on__isnull=False)
+    if day is not None:
+        ended = ended.filter(linked_on__lte=day, finding__accepted_on__lte=day, plan__approved_by__adopted_on__lte=day)
+        is_addressed = Q(addressed_on__lte=day)
+    counts = Q(is_addressed, pk__in=links.values("finding")) | Q(pk__in=ended.values("finding"))
+    return Finding.objects.gaps().public().filter(counts)
+
+
+def addressed_as_of(finding, day):
+    """Since when one of ``gaps_addressed_in`` was addressed on a day, even if its plans have ended since."""
+    if finding.addressed_on and finding.addressed_on <= day:
+        return finding.addressed_on
+    return last_addressed_since(list(finding.links.all()), accepted_on=finding.accepted_on, day=day)

@@ -12,7 +12,7 @@ from council.loading.files import noon
 from council.loading.removal import delete_with_history
 from council.models import AgendaItem, Section
 from filing.services import record_change, require_step
-from market.findings.coverage import addressed_since
+from market.findings.coverage import addressed_since, last_addressed_since
 from market.models import Finding, FindingPlan
 from market.services.findings import CLOSED_ON, add_finding, require_proof
 from persian.jalali import today
@@ -64,7 +64,8 @@ def steps(place, row, finding, links):
         return
     if "accepted_on" in row:
         yield State.ACCEPTED, row["accepted_on"], {"accepted_on": row["accepted_on"]}
-        if day := addressed_since(links, accepted_on=row["accepted_on"], day=row.get("closed_on") or today()):
+        since = last_addressed_since if "closed_on" in row else addressed_since
+        if day := since(links, accepted_on=row["accepted_on"], day=row.get("closed_on") or today()):
             yield State.ADDRESSED, day, {"addressed_on": day}
     if "closed_on" in row:
         proof = proof_of(place, row, finding)

@@ -16,7 +16,7 @@ from simple_history.models import HistoricalRecords
 from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry, Verification
 from core.db.constraints import always, once
 from core.db.periods import has_ended, in_force
-from council.models import AgendaItem, Institution, Seat, Section
+from council.models import AgendaItem, Institution, ProgramYear, Seat, Section
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link
 from persian.jalali import today
@@ -53,11 +53,16 @@ class FindingQuerySet(models.QuerySet):
         """Closed, on a proof that was returned since: staff open them again, or they are verified anew."""
         return self.with_proof().filter(state=Finding.State.CLOSED).exclude(proof=Verification.Verdict.VERIFIED)
 
+    def closable(self):
+        """Addressed now, or by a plan that ran until its year was closed: results are often verified after that."""
+        ended = FindingPlan.objects.ran_to_year_end().filter(finding=OuterRef("pk"))
+        return self.filter(Q(state=Finding.State.ADDRESSED) | Q(Exists(ended), state=Finding.State.ACCEPTED))
+
     def with_live_plan(self):
-        """Those that an approved plan remedies which is in force today."""
+        """Those that an approved plan remedies which is in force today, in a year that is not closed."""
         running = in_force(today(), start=None, end="plan__stopped_on", end_included=False)
         links = FindingPlan.objects.filter(running, finding=OuterRef("pk"), plan__approved_by__isnull=False)
-        return self.filter(Exists(links))
+        return self.filter(Exists(links.exclude(plan__year__state=ProgramYear.State.CLOSED)))
 
 
 class Finding(models.Model):
@@ -219,6 +224,12 @@ class Finding(models.Model):
         return self.state not in (self.State.CLOSED, self.State.REJECTED)
 
     @property
+    def is_closable(self):
+        if self.state == self.State.ACCEPTED:
+            return Finding.objects.closable().filter(pk=self.pk).exists()
+        return self.state == self.State.ADDRESSED
+
+    @property
     def is_public(self):
         return self.state in self.PUBLIC
 
@@ -241,6 +252,12 @@ class Finding(models.Model):
         return self.state == self.State.CLOSED and self.proof != Verification.Verdict.VERIFIED
 
 
+class FindingPlanQuerySet(models.QuerySet):
+    def ran_to_year_end(self):
+        closed = self.filter(plan__year__state=ProgramYear.State.CLOSED)
+        return closed.filter(plan__approved_by__isnull=False, plan__stopped_on=None)
+
+
 class FindingPlan(models.Model):
     """Ties a finding to a plan that remedies it, or, for a strength or an opportunity, builds on it."""
 
@@ -248,6 +265,8 @@ class FindingPlan(models.Model):
     plan = required_link(ActionPlan, _("action plan"), related_name="finding_links")
     note = NormalisedCharField(_("how the plan addresses it"), max_length=300, blank=True)
     linked_on = models.DateField(_("linked on"), default=today, editable=False)
+
+    objects = FindingPlanQuerySet.as_manager()
 
     class Meta:
         verbose_name = _("linked plan")
@@ -260,5 +279,7 @@ class FindingPlan(models.Model):
 
     @property
     def is_live(self):
-        """Whether the council approved the plan and its stop date, if any, has not come."""
+        """Whether the council approved the plan, its year is not closed and its stop date, if any, has not come."""
+        if self.plan.year.state == ProgramYear.State.CLOSED:
+            return False
         return bool(self.plan.approved_by_id) and not has_ended(today(), self.plan.stopped_on, end_included=False)

@@ -40,8 +40,8 @@ def follow_date(change: DateChange) -> Iterator[str]:
 
 
 def sync_findings() -> None:
-    """Scheduled job: a plan's stop date has come, or an earlier release left a finding out of step."""
-    links = Prefetch("links", FindingPlan.objects.select_related("plan__approved_by"))
+    """Scheduled job: a plan has stopped, its year was closed or reopened, or an earlier release left a wrong state."""
+    links = Prefetch("links", FindingPlan.objects.select_related("plan__approved_by", "plan__year"))
     findings = Finding.objects.filter(state__in=FOLLOWING_PLANS, pk__in=FindingPlan.objects.values("finding"))
     stale = [row.pk for row in findings.prefetch_related(links) if is_stale(row)]
     if stale:

@@ -11,7 +11,7 @@ from core.db import numbering
 from core.db.periods import has_ended
 from core.governance import gettext as _
 from filing.services import move_row, record_change, require_step
-from market.findings.coverage import addressed_since
+from market.findings.coverage import addressed_since, last_addressed_since
 from market.models import Finding, FindingPlan
 from persian.jalali import format_day, today
 from persian.text import normalise
@@ -99,6 +99,10 @@ def close_finding(*, finding, by, entry=None, reading=None, note=""):
     The report's row is held, so no verdict comes in between. Raises ValidationError, which says what to do next.
     """
     finding = lock_finding(finding)
+    if finding.state == State.ACCEPTED and finding.is_closable:
+        links = list(finding.links.select_related("plan__approved_by", "plan__year"))
+        since = last_addressed_since(links, accepted_on=finding.accepted_on, day=today())
+        move(finding, State.ADDRESSED, by=by, addressed_on=since)
     require_addressed(finding)
     if (entry is None) == (reading is None):
         raise ValidationError(_("Choose one report that shows the gap has been closed."), code="required")
@@ -150,7 +154,7 @@ def settle(finding, *, by, why="", without=None):
     """
     if finding.state not in FOLLOWING_PLANS:
         return finding
-    since = expected_since(finding, finding.links.select_related("plan__approved_by"), without)
+    since = expected_since(finding, finding.links.select_related("plan__approved_by", "plan__year"), without)
     if since == finding.addressed_on:
         return finding
     if since is None:

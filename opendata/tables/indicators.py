@@ -5,8 +5,8 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import Any
 
-from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Value
-from django.db.models.functions import Coalesce
+from django.db.models import Case, CharField, Count, OuterRef, Q, QuerySet, Subquery, Value, When
+from django.db.models.functions import Coalesce, Concat
 from django.utils import timezone
 from django.utils.translation import gettext_noop
 
@@ -38,6 +38,7 @@ Row = dict[str, Any]
 INDICATOR_NUMBER = gettext_noop("The indicator’s number within its plan.")
 READING_ORDINAL = gettext_noop("The reading’s sequence number on that date.")
 AS_OF = gettext_noop("The date the figure refers to.")
+CONTINUES = gettext_noop("The indicator of an earlier year that it continues. Its unit may differ.")
 VERDICTS = (*Verification.Verdict, WAITING)
 READING_OF = {
     "year": "indicator__plan__year__year",
@@ -50,8 +51,11 @@ def indicators() -> QuerySet[Indicator]:
     """The indicators of approved plans, each with its target in the approved version in force today."""
     in_force = Baseline.objects.filter(plan=OuterRef("indicator__plan"), in_force_on__lte=today()).order_by("-version")
     approved = BaselineTarget.objects.filter(indicator=OuterRef("pk"), baseline=Subquery(in_force.values("pk")[:1]))
+    parts = ("copied_from__plan__year__year", Value("/"), "copied_from__plan__number", Value("/i"))
+    earlier_key = Concat(*parts, "copied_from__number", output_field=CharField())
     return Indicator.objects.filter(plan__in=ActionPlan.objects.visible_to(NOBODY).values("pk")).annotate(
-        approved_target=Coalesce(Subquery(approved.values("target")[:1]), "target")
+        approved_target=Coalesce(Subquery(approved.values("target")[:1]), "target"),
+        continues=Case(When(copied_from__plan__approved_by__isnull=False, then=earlier_key)),
     )
 
 
@@ -80,6 +84,7 @@ INDICATORS = Table(
         decimal("target", gettext_noop("The value that the plan aims to reach."), "120.00", rule="baseline"),
         SAMPLE,
         page_link("/progress/1403/plans/3/", "reports:plan_detail", "year", "plan"),
+        code("continues", CONTINUES, "1402/3/i1", optional=True),
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, "plan__year__year"),

@@ -42,6 +42,7 @@ from persian.jalali import today
 
 PLAN_PART = Part("number", ORDINAL, 3, gettext_noop("The plan’s number within its year."))
 BASELINE = {"rule": "baseline"}
+PREDECESSOR = ("copied_from__approved_by", "copied_from__year__year", "copied_from__number")
 WAITING = "waiting"
 VERDICT_WORDS = (*(verdict.label for verdict in Verification.Verdict), gettext_lazy("not yet verified"))
 VALUES = {"optional": True, "rule": "two_values"}
@@ -64,8 +65,10 @@ def plan_rows(rows):
     sections = gathered(ActionPlan.sections.through, "section__order", keys)
     partners = gathered(ActionPlan.partners.through, "institution__key", keys)
     for row in rows:
+        is_public, year, number = (row[name] for name in PREDECESSOR)
         yield {
             "key": f"{row['year__year']}/{row['number']}",
+            "continues": f"{year}/{number}" if is_public else None,
             "sections": sections.get(row["pk"], []),
             "partners": partners.get(row["pk"], []),
         }
@@ -111,6 +114,7 @@ PLANS = Table(
         *day("stopped_on", gettext_noop("The date the stop takes effect."), optional=True),
         SAMPLE,
         page_link("/progress/1403/plans/3/", "reports:plan_detail", "year", "number"),
+        code("continues", gettext_noop("The plan of an earlier year that it continues."), "1402/3", optional=True),
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, "year__year"),
@@ -132,7 +136,7 @@ PLANS = Table(
             "stopped_by": "stopped_by__number",
         },
         more=plan_rows,
-        also=("pk",),
+        also=("pk", *PREDECESSOR),
     ),
     page="reports:progress_index",
 )

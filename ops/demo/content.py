@@ -27,6 +27,7 @@ PLAN = {
 LIVE: dict[str, Any] = {
     "sample": files.yes,
     "plan": [PLAN],
+    "photo?": [{"plan": files.whole, "activity": files.whole, "file": files.text, "caption": files.text}],
     "need?": [NEED],
     "applicant?": [{name: rule for name, rule in FIRM.items() if name != "applied_on"}],
 }

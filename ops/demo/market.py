@@ -4,6 +4,7 @@ from council.models import ProgramYear
 from market.loading import needs
 from market.models import Need, ProcurementCase
 from market.services.cases import check_case, count_case
+from market.services.finding_sync import sync_findings
 from members.models import Capability, Firm
 from ops.demo import dates
 from ops.demo.context import Demo
@@ -36,3 +37,8 @@ def decide_old_cases(demo: Demo) -> None:
                 check_case(case=case, by=demo.user("staff"), seen=case.row_version, supply=ProcurementCase.Supply.NO)
                 case.refresh_from_db()
             count_case(case=case, by=demo.user("staff"), seen=case.row_version, is_other=True)
+
+
+def settle_findings(demo: Demo) -> None:
+    """What the scheduler would have done when each year was closed."""
+    sync_findings()

@@ -4,6 +4,7 @@ import datetime as dt
 from typing import Any
 
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
+from actionplans.planning.beginnings import inherit
 from actionplans.services import record_payment
 from actionplans.services.drafts import Draft, write_drafts
 from actionplans.services.opening import OF_PLAN, next_indicator
@@ -41,7 +42,8 @@ def draft_plans(demo: Demo, year: ProgramYear) -> None:
             draft_of(demo, year, place.find(row, "number", earlier), place, row)
             for place, row in demo.content.rows("plan")
         ]
-        write_drafts(year=year, drafts=drafts, by=demo.user("facilitator"))
+        for plan in write_drafts(year=year, drafts=drafts, by=demo.user("facilitator")):
+            inherit(plan, demo.user("facilitator"))
 
 
 def draft_next_year(demo: Demo) -> None:

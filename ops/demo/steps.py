@@ -3,7 +3,20 @@
 from collections.abc import Callable
 
 from council.models import ProgramYear
-from ops.demo import closing, dues, handover, market, meetings, members, plans, progress, reach, results, trainings
+from ops.demo import (
+    closing,
+    dues,
+    handover,
+    market,
+    meetings,
+    members,
+    photos,
+    plans,
+    progress,
+    reach,
+    results,
+    trainings,
+)
 from ops.demo.context import Demo
 
 # For each year after the sample's last, up to the current one. A step writes nothing that lies after today.
@@ -21,6 +34,7 @@ EACH_YEAR: list[Callable[[Demo, ProgramYear], None]] = [
     market.award_tenders,
     reach.reach_firms,
     progress.report_progress,
+    photos.add_photos,
     progress.read_indicators,
     progress.lock_months,
     plans.pay_budgets,
@@ -34,6 +48,7 @@ TODAY: list[Callable[[Demo], None]] = [
     members.decide_old_applications,
     members.confirm_profiles,
     members.receive_applications,
+    market.settle_findings,
     market.decide_old_cases,
     dues.collect_course_fees,
     dues.leave_work_for_the_treasurer,

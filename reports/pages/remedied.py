@@ -40,9 +40,9 @@ def handover(standing, words):
 
 
 def readiness_at(year):
-    """The standing on the year's last day; None before the first assessment."""
+    """The standing on the year's last day; None before the first assessment, and in the network's own years."""
     rows = list(map(criterion, year.criteria or []))
-    return readiness_of(rows) if any(row.score is not None for row in rows) else None
+    return readiness_of(rows) if any(row.score is not None for row in rows) and not year.is_network_year else None
 
 
 def criterion(row):

@@ -75,8 +75,8 @@ def money(plans, decision, user):
 
 
 QUERIES = {
-    "/progress/1403/": 9,
-    "/en/progress/1403/?as_of=1403-06-31": 9,
+    "/progress/1403/": 10,
+    "/en/progress/1403/?as_of=1403-06-31": 10,
     "/progress/1403/report.csv": 6,
     "/progress/1403/money.csv": 2,
     "/progress/1403/plans/": 7,

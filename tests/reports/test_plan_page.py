@@ -178,9 +178,9 @@ def test_indicators_show_start_target_and_readings(client, facilitator, supervis
 
     part = section(client.get(PAGE), "indicators")
 
-    row, *readings = part.all("li")
+    row, *readings = part.one(class_="indicators").all("li")
     assert texts(row, "p")[:3] == [
-        "۲۸ بنگاه", "هدف ۶۰ بنگاه گزارش‌شده ۴۷ (۳۰ شهریور)", "برونداد، بیشتر بهتر است، در آغاز ۰ (۲۹ اسفند ۱۴۰۲)",
+        "تاکنون ۲۸ از ۶۰ بنگاه", "برونداد، بیشتر بهتر است، در آغاز ۰ (۲۹ اسفند ۱۴۰۲)", "گزارش‌شده ۴۷ (۳۰ شهریور)",
     ]  # fmt: skip
     assert bar_of(row.one(class_="meter")) == {"track": "100%", "pending": "78.3%", "fill": "46.7%", "target": "100%"}
     assert [reading.text for reading in readings] == [
@@ -323,4 +323,4 @@ def test_one_of_a_unit_is_singular_in_english(client):
     build.indicator(plan, unit_en="gaps", target=1)
     build.approve(plan, build.adopted_decision())
 
-    assert "Target 1 gap " in section(client.get(f"/en{PAGE}"), "indicators").text
+    assert "Target: 1 gap " in section(client.get(f"/en{PAGE}"), "indicators").text
