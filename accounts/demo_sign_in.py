@@ -66,9 +66,14 @@ def demo_record() -> StateChange | None:
     return newest if newest and newest.new == DEMO_CREATED else None
 
 
+def is_demo_request(request: HttpRequest) -> bool:
+    """The one guard of the one-click sign-in, the sample details and the page of printed messages."""
+    return started_by_demo.is_set() and is_local(request) and demo_record() is not None
+
+
 def offered_accounts(request: HttpRequest) -> list[SampleAccount]:
     """The accounts that this request may enter without a password. Outside the demo: none, and no query."""
-    if not (started_by_demo.is_set() and is_local(request) and demo_record()):
+    if not is_demo_request(request):
         return []
     users = User.objects.filter(email__in=map(address, ROLES), is_sample=True, is_active=True)
     by_address = {user.email: user for user in users}

@@ -15,6 +15,7 @@ app_name = "accounts"
 urlpatterns = [
     path("accounts/", views.account_home, name="home"),
     path("accounts/name/", views.account_name, name="name"),
+    path("accounts/demo-messages/", views.demo_messages, name="demo_messages"),
     path("accounts/kept/<slug:key>/", kept_form, name="kept_form"),
     path("accounts/invitation/<str:token>/", views.account_invitation, name="invitation"),
     path("accounts/login/", SignInView.as_view(), name="login"),

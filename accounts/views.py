@@ -1,20 +1,27 @@
 """Where people land after signing in, and what they change of their own account."""
 
+import re
+
 from allauth.mfa.models import Authenticator
+from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts import invitations, known_browsers
 from accounts.access import can_open_admin
+from accounts.demo_sign_in import is_demo_request
 from accounts.own_form import OwnNameForm
 from accounts.services import describe_oneself
 from accounts.sessions import begin_session
 from accounts.start import groups_for
 from accounts.waiting import landing_for
 from core.admin.pages import read_or_write
+from post import printed
 
 
 @require_safe
@@ -59,3 +66,13 @@ def account_invitation(request, token):
     person, address = invitations.find_invited(token) or (None, "")
     context = {"person": person, "address": address}
     return render(request, "accounts/invitation.html", context, status=200 if person else 410)
+
+
+@never_cache
+@require_safe
+def demo_messages(request: HttpRequest) -> HttpResponse:
+    if not is_demo_request(request):
+        raise Http404
+    links = re.compile(rf"({re.escape(settings.SITE_URL)}/\S*)")
+    rows = [(message, links.split(message.body)) for message in printed.latest()]
+    return render(request, "accounts/demo_messages.html", {"rows": rows, "sample": False})

@@ -13,6 +13,7 @@ from django.utils.functional import cached_property
 from django.utils.http import escape_leading_slashes
 from django.utils.translation import get_language, override
 
+from accounts.demo_sign_in import is_demo_request
 from actionplans.models import ActionPlan
 from cluster_portal import navigation
 from core import modules
@@ -44,6 +45,11 @@ class Portal:
         self.staff_second_factor = settings.STAFF_SECOND_FACTOR
         self.has_sms = can_send_sms()
         self.version = portal_version()
+
+    @cached_property
+    def is_local_demo(self):
+        """For links and buttons only: a cached page may show one to others, so each view checks again."""
+        return is_demo_request(self._request)
 
     @property
     def language(self):

@@ -26,3 +26,8 @@ def brought_along(path: Path) -> Path:
 
 def settings_path() -> Path:
     return Path(os.environ.get("ENV_FILE") or data_folder() / ".env")
+
+
+def printed_messages_path(port: int) -> Path:
+    """Exists only while the demo runs on that port."""
+    return data_folder() / ".run" / f"printed-{port}.jsonl"

@@ -61,6 +61,7 @@ class DecisionFilters:
 
 
 decision_panels = Panels(is_record=True)
+fee_panels = Panels()  # what joining costs; the subject is a size of firm, or "" for all
 institution_panels = Panels()
 proposal_panels = Panels(is_record=True)
 decision_filters = DecisionFilters()

@@ -21,7 +21,7 @@ ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))  # this file is called by its path
 
 from core.env_file import read_text, values_in  # noqa: E402  (found by the line above)
-from core.paths import IS_INSTALLED, data_folder, settings_path  # noqa: E402  (found by the line above)
+from core.paths import IS_INSTALLED, data_folder, printed_messages_path, settings_path  # noqa: E402  (as above)
 
 FOLDER, ENV_FILE = data_folder(), settings_path()
 MESSAGES = FOLDER / ".run" / "sample-messages.txt"
@@ -108,6 +108,7 @@ def main():
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, signal.SIG_IGN)  # once is enough: a second Ctrl-C must not leave anything behind
         household.end()
+        printed_messages_path(port).unlink(missing_ok=True)
 
 
 def listen_for_the_end():
@@ -179,7 +180,9 @@ def serve():
     if preparing.exitcode:
         sys.exit(preparing.exitcode)
     from accounts import demo_sign_in  # noqa: PLC0415  (it needs Django's apps)
+    from post import printed  # noqa: PLC0415  (it needs Django's settings)
 
+    printed.start()
     demo_sign_in.enable(os.environ.get("BIND", ""))
     sys.argv = ["gunicorn", "-c", str(ROOT / "gunicorn.conf.py")]
     run()

@@ -19,6 +19,7 @@ from django.db import connections
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
+from post import printed
 from post.branded_mail import html_version
 
 logger = logging.getLogger(__name__)
@@ -51,6 +52,7 @@ class PrintedSms:
     def send(self, *, to, body, message_id):
         sys.stdout.write(f"SMS to {to}:\n{body}\n")  # as Django prints mails; the log would hide the code
         sys.stdout.flush()
+        printed.record(to=to, body=body)
 
 
 def can_send_sms():
@@ -123,6 +125,8 @@ def send_mail(message, html=""):
 def send_branded_mail(message):
     """From the outbox. Alerts use ``send_mail`` itself, because they must leave while the database is down."""
     send_mail(message, html_version(message.body, message.language))
+    if settings.EMAIL_BACKEND == "django.core.mail.backends.console.EmailBackend":
+        printed.record(to=message.to, subject=message.subject, body=message.body)
 
 
 def send_over(line, mail):

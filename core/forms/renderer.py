@@ -81,6 +81,17 @@ class DrawnField(BoundField):
         return f"{self.form.about}: {words}" if hasattr(self.form, "about") else words
 
     @property
+    def lost_upload(self) -> str:
+        """Asks again for the file of a refused form, because a browser does not resend it.
+
+        A form that stores the file meanwhile sets ``keeps_upload``.
+        """
+        upload = self.form.files.get(self.html_name)
+        if not upload or self.errors or not self.form.errors or getattr(self.form, "keeps_upload", False):
+            return ""
+        return _("The file “%(name)s” was not saved. Choose it again.") % {"name": f"\u2068{upload}\u2069"}
+
+    @property
     def is_english(self) -> bool:
         """Whether it holds in English what another field of the form holds in Persian."""
         return self.name.endswith(ENGLISH) and self.name.removesuffix(ENGLISH) in self.form.fields

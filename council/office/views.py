@@ -19,6 +19,7 @@ from council.models import Cluster, SitePage
 from council.office.forms import WriteForm
 from council.office.letters import readers, tell_office
 from council.office.texts import as_html, text_of
+from council.panels import fee_panels
 
 throttle = Throttle("office", {"begin": STRANGERS["begin"]})
 
@@ -28,7 +29,9 @@ throttle = Throttle("office", {"begin": STRANGERS["begin"]})
 def site_page(request: HttpRequest, name: str) -> HttpResponse:
     """Two queries, the frame's among them."""
     text = text_of(name, Cluster.objects.first())
-    return render(request, "council/office/page.html", {"title": SitePage.Key(name).label, "text": as_html(text)})
+    fees = fee_panels.of("", request.user) if name == SitePage.Key.JOINING else []
+    context = {"title": SitePage.Key(name).label, "text": as_html(text), "fees": fees}
+    return render(request, "council/office/page.html", context)
 
 
 @never_cache

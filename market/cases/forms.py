@@ -69,6 +69,7 @@ class CaseForm(forms.Form):
     text = NormalisedCharField(
         label=gettext_lazy("What happened"), max_length=3000, required=False, widget=forms.Textarea({"rows": 5})
     )
+    keeps_upload = True
     upload = forms.FileField(
         label=gettext_lazy("Supporting document"), required=False,
         widget=forms.FileInput({"accept": ACCEPTED}),

@@ -13,8 +13,9 @@ from filing.file_types import ACCEPTED
 from filing.uploads import store_file
 from filing.versions import VersionedFormMixin
 from members.consents import agreed_since
+from members.firm_fields import FoundingYearField
 from members.models import Capability, Firm, FirmDocument
-from persian.forms import JalaliYearField, NormalisedCharField
+from persian.forms import NormalisedCharField
 from persian.identifiers import canonical_code, check_entity_id, check_postal_code
 from persian.jalali import format_day
 from persian.text import search_key
@@ -35,7 +36,7 @@ class CodeField(forms.CharField):
 class ProfileForm(VersionedFormMixin, forms.ModelForm):
     """What no reviewer has to see. A second saver sees both values."""
 
-    founded = JalaliYearField(label=Firm._meta.get_field("founded").verbose_name, required=False)
+    founded = FoundingYearField(label=Firm._meta.get_field("founded").verbose_name, required=False)
     postal_code = CodeField(
         label=Firm._meta.get_field("postal_code").verbose_name, required=False, validators=[check_postal_code]
     )

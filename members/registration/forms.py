@@ -5,15 +5,15 @@ from django.core.exceptions import ValidationError
 from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
-from core.forms.layouts import Drawn, English, laid_out
+from core.forms.layouts import Drawn, Folded, laid_out
 from council.models import Section
+from members.firm_fields import FoundingYearField
 from members.models import Capability, Firm, FirmDocument
 from members.models.firm import NO_MOBILE
 from persian.contacts import mobile_of
 from persian.digits import localised
-from persian.forms import EmailField, JalaliYearField, NormalisedCharField, PhoneField, WebsiteField
+from persian.forms import EmailField, NormalisedCharField, PhoneField, WebsiteField
 from persian.identifiers import canonical_code, check_entity_id, check_postal_code
-from persian.jalali import today, year_of
 from persian.text import normalise
 
 # The words of persian.identifiers, said by the browser before the page is sent.
@@ -65,12 +65,14 @@ class SectionsField(forms.ModelMultipleChoiceField):
 
 
 class StepForm(forms.Form):
-    """One step. ``only`` maps a field to the legal kind that has it."""
+    """One step. ``only`` maps a field to the legal kind that has it. ``folded``: what can wait for the profile."""
 
     use_required_attribute = False
     keeps_all = True
     only = {}
     templates = {}
+    folded = ()
+    fold_title = ""
 
     def __init__(self, *args, is_producer=False, **kwargs):
         super().__init__(*args, **kwargs)
@@ -78,17 +80,18 @@ class StepForm(forms.Form):
 
     @cached_property
     def helper(self):
-        twins = [field.name for field in self if field.is_english]
         parts = [
             Drawn(name, template=self.templates.get(name), only=self.only.get(name, ""))
             for name in self.fields
-            if name not in twins
+            if name not in self.folded
         ]
-        return laid_out(*parts, *([English(*twins)] if twins else []))
+        return laid_out(*parts, *([Folded(*self.folded, title=self.fold_title)] if self.folded else []))
 
 
 class WhoForm(StepForm):
     only = {"national_id": "company", "licence_number": "guild", "guild": "guild"}
+    folded = ("name_en", "founded")
+    fold_title = _("English name and year founded (optional)")
 
     legal_kind = forms.ChoiceField(label=_("Your firm is a"), choices=Firm.LegalKind.choices, widget=forms.RadioSelect)
     national_id = NumberField(
@@ -116,9 +119,8 @@ class WhoForm(StepForm):
     name_en = NormalisedCharField(
         label=_("Name in English"), max_length=160, required=False, widget=box(dir="ltr", lang="en")
     )
-    founded = JalaliYearField(
+    founded = FoundingYearField(
         label=_("Year founded"),
-        help_text=_("Four digits, such as 1395."),
         required=False,
         min_value=OLDEST,
         widget=number_box(),
@@ -131,12 +133,8 @@ class WhoForm(StepForm):
             self.fields["legal_kind"].label = _("Member type")
             self.fields["name"].label = _("Name")
             self.fields["name"].help_text = _("The firm’s registered name, or your own if you work on your own.")
-
-    def clean_founded(self):
-        year = self.cleaned_data["founded"]
-        if year and year > year_of(today()):
-            raise ValidationError(_("This year is in the future."))
-        return year
+        else:
+            self.fields["legal_kind"].initial = Firm.LegalKind.COMPANY
 
     def clean(self):
         """Each kind has its own identifier; what stands in the other kind's boxes is neither checked nor kept."""
@@ -155,6 +153,8 @@ class WhoForm(StepForm):
 
 class WhatForm(StepForm):
     templates = {"capabilities": "members/register_branches.html"}
+    folded = ("about", "about_en", "website")
+    fold_title = _("Description and website (optional)")
 
     sections = SectionsField(
         label=_("Cluster sectors"),
@@ -191,12 +191,16 @@ class WhatForm(StepForm):
 
 
 class PlaceForm(StepForm):
+    folded = ("postal_code", "address")
+    fold_title = _("Address and postal code (optional)")
+
     size = forms.ChoiceField(label=_("Number of employees"), choices=Firm.Size.choices, widget=forms.RadioSelect)
     city = NormalisedCharField(label=_("City"), max_length=60, widget=box(autocomplete="address-level2"))
     postal_code = NumberField(
         longest=10,
         label=_("Postal code"),
         help_text=_("Ten digits; never public."),
+        required=False,
         validators=[check_postal_code],
         widget=number_box(autocomplete="postal-code", **{"data-check": "postal", "data-words": NOT_A_POSTAL_CODE}),
     )
@@ -314,7 +318,9 @@ class PublicForm(StepForm):
 class DocumentForm(forms.Form):
     use_required_attribute = False
 
-    kind = forms.ChoiceField(label=_("Document type"), choices=FirmDocument.Kind.choices, widget=forms.RadioSelect)
+    kind = forms.ChoiceField(
+        label=_("Document type"), choices=FirmDocument.Kind.choices, required=False, widget=forms.RadioSelect
+    )
 
 
 class MessageForm(StepForm):

@@ -24,31 +24,45 @@ LONGEST_CHOICE, MOST_CHOICES = 80, 200
 
 @dataclass(frozen=True)
 class Step:
-    """One page. ``form`` is None where nothing is typed that the draft keeps."""
+    """One part of the draft. ``form`` is None where nothing is typed that the draft keeps.
+
+    ``page``: the step on whose page it is asked. Its own address shows it alone, for corrections.
+    """
 
     key: str
     title: Promise
     short: Promise
     form: type | None = None
+    page: str = ""
 
 
 STEPS = [
     Step("who", gettext_lazy("Who you are"), gettext_lazy("Firm"), WhoForm),
     Step("what", gettext_lazy("What you do"), gettext_lazy("Work"), WhatForm),
-    Step("place", gettext_lazy("Size and location"), gettext_lazy("Location"), PlaceForm),
-    Step("contacts", gettext_lazy("Contacts"), gettext_lazy("Contacts"), ContactsForm),
+    Step("place", gettext_lazy("Size and location"), gettext_lazy("Location"), PlaceForm, page="what"),
+    Step("contacts", gettext_lazy("Contacts"), gettext_lazy("Contacts"), ContactsForm, page="what"),
     Step("documents", gettext_lazy("Documents"), gettext_lazy("Documents")),
     Step("public", gettext_lazy("Public profile"), gettext_lazy("Public"), PublicForm),
     Step("check", gettext_lazy("Review and submit"), gettext_lazy("Submission"), MessageForm),
 ]
 BY_KEY = {step.key: step for step in STEPS}
+PAGES = [step for step in STEPS if not step.page]
 TYPED = [step for step in STEPS if step.form and step.key != "check"]
 
 
+def page_of(step):
+    return BY_KEY[step.page or step.key]
+
+
+def parts_of(step):
+    """The step, and those that are asked on its page."""
+    return [one for one in STEPS if step.key in (one.key, one.page)]
+
+
 def beside(step, distance):
-    """The step before or after; the first and the last stay where they are."""
-    place = STEPS.index(step) + distance
-    return STEPS[max(0, min(place, len(STEPS) - 1))]
+    """The page before or after; the first and the last stay where they are."""
+    place = PAGES.index(page_of(step)) + distance
+    return PAGES[max(0, min(place, len(PAGES) - 1))]
 
 
 def typed_in(step, data):
@@ -120,6 +134,7 @@ def payload_of(firm):
         "sections": [section.order for section in firm.sections.all()],
         "capabilities": [capability.key for capability in firm.capabilities.all()],
     }
+    values["wants_requests"] = {True: "yes", False: "no"}.get(firm.wants_requests)
     values["listing"] = "all" if firm.is_listed else "none"
     values["hidden"] = [name for name in Firm.BY_ONE_CHOICE if firm.is_listed and not values[name]]
     if not firm.shows_phone:
@@ -248,3 +263,8 @@ def both_values(form, theirs):
 def lacks_capabilities(draft):
     """Whether the applicant chose none although there are some to choose."""
     return not draft.payload.get("what", {}).get("capabilities") and Capability.objects.exists()
+
+
+def size_of(draft):
+    """The size that the firm would be charged for; empty while it is not known."""
+    return draft.payload.get("place", {}).get("size", [Firm.Size.MICRO if is_producer(draft) else ""])[0]

@@ -18,13 +18,14 @@ from accounts import door
 from accounts.closed_forms import closed_form
 from accounts.drafts import KEPT_FOR, AlreadySent, draft_token
 from core.admin.pages import REFUSED, read_or_write
-from members.models import Firm, RegistrationDraft
+from council.panels import fee_panels
+from members.models import Firm, FirmDocument, RegistrationDraft
 from members.recipients import represents
-from members.registration import throttle
+from members.registration import sample, throttle
 from members.registration.forms import DocumentForm
 from members.registration.steps import (
     BY_KEY,
-    STEPS,
+    PAGES,
     TYPED,
     beside,
     both_values,
@@ -32,9 +33,12 @@ from members.registration.steps import (
     capability_groups,
     checked_forms,
     lacks_capabilities,
+    page_of,
+    parts_of,
     preview_of,
     problems_of,
     shown,
+    size_of,
     step_address,
     summary_of,
     typed_in,
@@ -104,12 +108,12 @@ with_draft = door.with_draft(
 
 def stepper(draft, token, current):
     """(step, address, whether something stands in it, whether it is this one) in their order."""
-    return [(step, step_address(token, step), step.key in draft.payload, step == current) for step in STEPS]
+    return [(step, step_address(token, step), step.key in draft.payload, step == page_of(current)) for step in PAGES]
 
 
 def page(request, token, step, template, *, status=200, stored=None, **context):
     """One step in its frame; ``stored`` is what stands in the draft for it now, which the page carries as a mark."""
-    draft, place = request.draft, STEPS.index(step)
+    draft, place = request.draft, PAGES.index(page_of(step))
     context |= {
         "sample": False,
         "contact": contact(draft.contact),
@@ -118,9 +122,9 @@ def page(request, token, step, template, *, status=200, stored=None, **context):
         "step": step,
         "stepper": stepper(draft, token, step),
         "number": place + 1,
-        "count": len(STEPS),
-        "before": STEPS[place - 1] if place else None,
-        "after": STEPS[place + 1] if place + 1 < len(STEPS) else None,
+        "count": len(PAGES),
+        "before": PAGES[place - 1] if place else None,
+        "after": PAGES[place + 1] if place + 1 < len(PAGES) else None,
         "seen": mark_of(stored or {}),
         "kept_until": timezone.localdate(draft.touched_at + KEPT_FOR),
         "is_kept": "kept" in request.GET,
@@ -143,19 +147,22 @@ LONGEST_QUERY = 80
 @read_or_write
 def register_start(request):
     """An address is all that it takes. The answer is the same whether the portal knows it or not."""
-    form = door.StartForm(request.POST if request.method == "POST" else None)
+    data, is_sample = request.POST if request.method == "POST" else None, sample.is_asked(request)
+    form = door.StartForm({"contact": data.get("contact") or sample.unused_email()} if is_sample else data)
     if request.method == "POST" and form.is_valid():
         if not throttle.may(request, "begin", key=form.cleaned_data["contact"]):
             return throttle.too_many(request)
         draft = begin_draft(contact=form.cleaned_data["contact"], language=get_language())
-        return redirect("members:register_step", draft_token(draft), STEPS[0].key)
+        if is_sample:
+            sample.fill_draft(draft)
+        return redirect("members:register_step", draft_token(draft), "check" if is_sample else PAGES[0].key)
     return start_page(request, form)
 
 
 def start_page(request, form, **context):
     status = REFUSED if form.is_bound and form.errors else 200
     return render(
-        request, "members/register_start.html", context | {"form": form, "steps": STEPS, "sample": False}, status=status
+        request, "members/register_start.html", context | {"form": form, "steps": PAGES, "sample": False}, status=status
     )
 
 
@@ -164,7 +171,7 @@ def start_page(request, form, **context):
 @with_draft
 def register_open(request, token):
     """The link of a message: on to the first step in which nothing was typed yet."""
-    left = [step for step in TYPED if step.key not in request.draft.payload]
+    left = [step for step in TYPED if not step.page and step.key not in request.draft.payload]
     return redirect(step_address(token, left[0] if left else BY_KEY["check"]))
 
 
@@ -197,23 +204,36 @@ def register_step(request, token, step):
 
 
 def typed_step(request, token, step):
+    draft, is_sample = request.draft, sample.is_asked(request)
     if request.method != "POST":
-        typed = typed_of(request.draft, step)
-        form = (bound if "errors" in request.GET else shown)(step, typed, request.draft)
-        return form_page(request, token, step, form, stored=request.draft.payload.get(step.key))
-    typed = typed_in(step, request.POST)
-    form, go = bound(step, typed, request.draft), request.POST.get("go", "next")
-    try:
-        save_step(draft=request.draft, step=step.key, typed=typed, seen=request.POST.get("seen", ""))
-    except StepChanged as change:
-        rows = both_values(form, bound(step, change.stored))
-        return form_page(request, token, step, form, stored=change.stored, status=CONFLICT, conflict=rows)
-    if go == "next" and not form.is_valid():
-        return form_page(request, token, step, form, stored=typed, status=REFUSED)
+        make = bound if "errors" in request.GET else shown
+        return form_page(request, token, {one: make(one, typed_of(draft, one), draft) for one in parts_of(step)})
+    forms, conflict, is_changed = {}, [], False
+    for part in (one for one in parts_of(step) if one == step or f"seen-{one.key}" in request.POST):
+        typed, seen = typed_in(part, request.POST), request.POST.get("seen" if part == step else f"seen-{part.key}", "")
+        forms[part] = bound(part, typed, draft)
+        try:
+            save_step(draft=draft, step=part.key, typed=typed, seen=seen)
+        except StepChanged as change:
+            draft.payload[part.key], is_changed = change.stored, True
+            conflict += both_values(forms[part], bound(part, change.stored))
+    if is_changed:
+        return form_page(request, token, forms, status=CONFLICT, conflict=conflict)
+    if is_sample:
+        sample.fill_draft(draft)
+        return redirect(step_address(token, step))
+    go = request.POST.get("go", "next")
+    if go == "next" and any(form.errors for form in forms.values()):
+        return form_page(request, token, forms, status=REFUSED)
     return redirect(address_after(request, token, step, go))
 
 
-def form_page(request, token, step, form, **context):
+def form_page(request, token, forms, **context):
+    """``forms``: by step, the page's own first."""
+    [(step, form), *others], payload = forms.items(), request.draft.payload
+    context["stored"] = payload.get(step.key)
+    context["parts"] = [(part, one, mark_of(payload.get(part.key))) for part, one in others]
+    context["more_forms"] = [one for _part, one in others if one.errors]
     if step.key == "what":
         query = request.GET.get("q", "")[:LONGEST_QUERY]
         picked = set(form["capabilities"].value() or [])
@@ -241,13 +261,13 @@ def documents_step(request, token, step):
         return throttle.too_many(request)
     uploads = request.FILES.getlist("files")
     form, refused = DocumentForm(request.POST), []
-    if uploads and form.is_valid():
-        kind = form.cleaned_data["kind"]
+    if uploads:
+        kind = (form.is_valid() and form.cleaned_data["kind"]) or FirmDocument.Kind.OTHER
         refused = door.keep_uploads(
             uploads, lambda upload: add_draft_document(draft=request.draft, kind=kind, upload=upload)
         )
     go = "remove" if "remove" in request.POST else request.POST.get("go", "next")
-    if refused or (uploads and form.errors):
+    if refused:
         return documents_page(request, token, step, form, problems=refused, status=REFUSED)
     if go == "add" and not uploads:
         nothing = [("#id_files", _("Choose a file first."))]
@@ -341,6 +361,7 @@ def check_page(request, token, step, *, forms=None, code=None, typed=None, store
         stored=kept if stored is None else stored,
         summary=summary_of(forms, token),
         problems=problems_of([*forms, (step, message)] if message else forms, token),
+        fees=fee_panels.of(size_of(draft), request.user),
         papers=BY_KEY["documents"],
         lacks_capabilities=lacks_capabilities(draft),
         documents=draft.documents.select_related("file"),

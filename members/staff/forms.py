@@ -13,12 +13,13 @@ from members import personal_records
 from members.consents import agreed_since
 from members.desk.forms import CodeField, ReviewedForm
 from members.desk.returns import ReturnForm
+from members.firm_fields import FoundingYearField
 from members.matching import match_key
 from members.models import Capability, Channel, Firm
 from members.models.firm import allows_producers
 from members.services.duplicates import TO_SETTLE, likeness, possible_duplicates
 from members.services.staff_entry import CONSENTS, DETAILS
-from persian.forms import JalaliYearField, NormalisedCharField
+from persian.forms import NormalisedCharField
 from persian.identifiers import check_postal_code
 from persian.jalali import format_day
 
@@ -51,7 +52,7 @@ class MemberForm(ReviewedForm):
     use_required_attribute = False
     hides_optional = True
 
-    founded = JalaliYearField(label=Firm._meta.get_field("founded").verbose_name, required=False)
+    founded = FoundingYearField(label=Firm._meta.get_field("founded").verbose_name, required=False)
     postal_code = CodeField(
         label=Firm._meta.get_field("postal_code").verbose_name, required=False, validators=[check_postal_code]
     )

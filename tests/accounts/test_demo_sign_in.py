@@ -11,9 +11,15 @@ from accounts.loading import load_accounts
 from accounts.models import User
 from council.models import Cluster
 from filing.services import record_change
+from members.registration import sample
+from post import printed
+from post.channels import PrintedSms
+from post.delivery import deliver_due
+from tests.members import build_firms
 
 pytestmark = pytest.mark.django_db
 PAGE = "/en/accounts/login/"
+MESSAGES, REGISTER = "/en/accounts/demo-messages/", "/en/members/register/"
 
 
 def record(event):
@@ -34,6 +40,14 @@ def client(settings, groups, monkeypatch):
 def demo(client):
     record(demo_sign_in.DEMO_CREATED)
     demo_sign_in.enable("127.0.0.1:8000")
+
+
+def assert_no_demo(client, **request):
+    assert_not_offered(client, **request)
+    assert client.get(MESSAGES, **request).status_code == 404
+    assert client.post(REGISTER, {"go": "sample"}, **request).status_code == 403
+    page = client.get(REGISTER, **request).text
+    assert (MESSAGES in page, "Fill in sample details" in page) == (False, False)
 
 
 def assert_not_offered(client, account="facilitator", **request):
@@ -64,7 +78,7 @@ def test_the_click_never_leads_to_another_site(client, demo):
 def test_the_demo_setting_alone_does_not_switch_it_on(client):
     record(demo_sign_in.DEMO_CREATED)
 
-    assert_not_offered(client)
+    assert_no_demo(client)
 
 
 @pytest.mark.parametrize("bind", ["192.0.2.1:8000", "[::]:8000", ":8000", "portal.example:8000", ""])
@@ -72,19 +86,19 @@ def test_a_server_that_listens_beyond_the_loopback_address_does_not_offer_it(cli
     record(demo_sign_in.DEMO_CREATED)
     demo_sign_in.enable(bind)
 
-    assert_not_offered(client)
+    assert_no_demo(client)
 
 
 def test_a_database_that_the_demo_did_not_create_does_not_offer_it(client):
     demo_sign_in.enable("127.0.0.1:8000")
 
-    assert_not_offered(client)
+    assert_no_demo(client)
 
 
 def test_it_ends_when_the_sample_is_removed_even_if_the_accounts_come_back(client, demo):
     record(demo_sign_in.DEMO_REMOVED)
 
-    assert_not_offered(client)
+    assert_no_demo(client)
 
 
 @pytest.mark.parametrize(
@@ -98,7 +112,7 @@ def test_it_ends_when_the_sample_is_removed_even_if_the_accounts_come_back(clien
     ],
 )
 def test_a_visitor_from_elsewhere_is_not_offered_it(client, demo, request_):
-    assert_not_offered(client, **request_)
+    assert_no_demo(client, **request_)
 
 
 @pytest.mark.parametrize("change", [{"is_sample": False}, {"is_active": False}])
@@ -118,3 +132,37 @@ def test_switching_the_sign_in_page_to_english_leads_to_the_english_admin(client
 
 def test_a_target_that_is_no_address_stays_as_it_is(client):
     assert 'href="/accounts/login/?next=//%5B"' in client.get(PAGE, {"next": "//["}).text
+
+
+def test_the_page_of_messages_shows_only_what_this_run_printed(client, demo, settings, monkeypatch, tmp_path):
+    def send(to):
+        client.post(REGISTER, {"contact": to})
+        deliver_due()
+
+    monkeypatch.setattr(printed, "path", lambda: tmp_path / "printed")
+    real_backend, settings.EMAIL_BACKEND = settings.EMAIL_BACKEND, "django.core.mail.backends.console.EmailBackend"
+    send("no-demo@example.org")
+    assert not printed.path().exists()
+    for address in ("earlier-run@example.org", "printed@example.org"):
+        printed.start()
+        send(address)
+    PrintedSms().send(to="+989121112233", body="<b>123456</b>", message_id="1")
+    settings.EMAIL_BACKEND = real_backend
+    send("delivered@example.org")
+
+    page = client.get(MESSAGES)
+
+    assert [message.to for message, _parts in page.context["rows"]] == ["+989121112233", "printed@example.org"]
+    assert "&lt;b&gt;123456" in page.text
+
+
+def test_sample_details_are_valid_and_unused_and_leave_what_was_typed(client, demo, monkeypatch):
+    build_firms.firm(name_en="Sample Firm 10001", sections=[build_firms.section()])
+    step = client.post(REGISTER, {"contact": "own@example.org"}).url
+    numbers = iter([1, 2])
+    monkeypatch.setattr(sample.secrets, "randbelow", lambda _limit: next(numbers))
+
+    filled = client.post(step, {"go": "sample", "seen": "-", "name": "Mine"}, follow=True).context["form"].initial
+
+    assert (filled["name"], filled["licence_number"]) == ("Mine", "9910002")
+    assert client.get(step.replace("/who/", "/check/")).context["problems"] == []

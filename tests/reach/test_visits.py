@@ -188,3 +188,10 @@ def test_an_invitation_names_its_plan(office, plan):
     form = office.open(next(link for link in office.open(f"{VISITS}gatherings/").links if link.endswith("/new/")))
     form.form("title").submit(values | {"plan": plan.pk, "send": "1"}).accepted()
     assert Notice.objects.get().plan == plan
+
+
+def test_a_firm_that_left_is_marked_among_the_visits_to_follow_up(office, firm):
+    build_reach.visit(firm, 5, follow_up_on=ago(1))
+    Firm.objects.filter(pk=firm.pk).update(state="left")
+
+    assert f"{firm} left the cluster" in office.open(VISITS, {"follow_up": "due"}).text

@@ -6,7 +6,8 @@ from django.utils.translation import gettext_lazy as _
 from accounts.models import canonical_address
 from persian.forms import NormalisedCharField
 
-ROWS = 5
+ROWS = 5  # for the waiting list
+MOST_ROWS = 50
 
 
 class PersonForm(forms.Form):
@@ -25,9 +26,10 @@ class PersonForm(forms.Form):
         return canonical_address(contact) if contact else ""
 
 
-def rows(data=None):
+def rows(data=None, count=ROWS):
     """The rows of the page; sent ones know whether anything was typed (``has_changed``)."""
+    sent = [number for number in range(1, MOST_ROWS + 1) if f"row-{number}-full_name" in (data or {})]
     return [
         PersonForm(data, prefix=f"row-{number}", empty_permitted=True, use_required_attribute=False)
-        for number in range(1, ROWS + 1)
+        for number in range(1, max([min(count, MOST_ROWS), *sent]) + 1)
     ]

@@ -47,6 +47,7 @@ class AnswerForm(forms.Form):
         help_text=gettext_lazy("Include everything the buyer will pay. Leave empty if the price is not yet known."),
         required=False,
     )
+    keeps_upload = True
     upload = forms.FileField(
         label=gettext_lazy("file"),
         help_text=gettext_lazy("The file is renamed, so that its name cannot identify your firm."),

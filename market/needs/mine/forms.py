@@ -50,6 +50,7 @@ class DeadlineForm(forms.Form):
 class NeedForm(DeadlineForm, VersionedModelForm):
     """A draft. What could not be read comes back as it was typed; a second writer sees both values."""
 
+    keeps_upload = True
     upload = forms.FileField(
         label=gettext_lazy("attachment (public)"),
         help_text=gettext_lazy("For example, a specification. Anyone can read it once the request is open."),
