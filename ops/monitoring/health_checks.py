@@ -37,6 +37,7 @@ LETTER_WAITS = dt.timedelta(minutes=30)  # a thousand letters at once take their
 WATCHER_SILENT = 3 * MINUTE
 UPGRADE = f"{COMMAND} upgrade" if IS_INSTALLED else f"{settings.BASE_DIR}/deploy/setup.sh"
 MANY = {request_metrics.ERRORS: 10, request_metrics.SLOW_PAGES: 20}  # within an hour
+NO_MAIL_SERVER = tuple(f".{name}.EmailBackend" for name in ("console", "dummy", "filebased"))
 BACKUP_AGE = dt.timedelta(hours=26)  # one a day, and two hours for making it
 
 
@@ -229,9 +230,12 @@ def tasks() -> Reading:
 
 def mail_server() -> Reading:
     """What the watcher met when it last knocked: a page waits for no other server."""
-    met = LOOKS.read().get("mail", {})
+    is_configured = not settings.EMAIL_BACKEND.endswith(NO_MAIL_SERVER)
+    met = LOOKS.read().get("mail", {}) if is_configured else {}
 
     def say() -> str:
+        if not is_configured:
+            return gettext("No mail server is configured, so no email is delivered. Set EMAIL_URL.")
         if not met:
             return gettext("No checks have run yet.")
         text = gettext("Did not respond at %(moment)s.") if met["fault"] else gettext("Responded at %(moment)s.")
