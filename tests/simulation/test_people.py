@@ -3,6 +3,7 @@
 import pytest
 
 from tests.simulation.people.base import Cluster
+from tests.simulation.people.caching import CacheChecks
 from tests.simulation.people.courses import CourseActions, JobActions
 from tests.simulation.people.erasure import Erasure
 from tests.simulation.people.interruptions import Interruptions
@@ -28,6 +29,7 @@ class People(
     Interruptions,
     MessageChecks,
     PageChecks,
+    CacheChecks,
     Cluster,
 ):
     language = "en"
