@@ -91,8 +91,6 @@ audit: .venv/.installed-dev ## check the pinned dependencies for known vulnerabi
 bench: .venv/.installed-dev ## run the benchmarks
 	CHROMIUM=$$(deploy/chromium.sh) $(PYTHON) -m benchmarks.good
 	$(PYTHON) -m benchmarks
-	$(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.directory
-	$(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.cases
 	$(PYTHON) -m benchmarks.exports
 	$(PYTHON) -m benchmarks.letters
 	$(PYTHON) -m benchmarks.photos

@@ -6,7 +6,8 @@ the whole stack of middleware; each page is drawn anew. Public pages are asked w
 look after a new report and its verdict; those of the years also after a course has ended. A database that DATABASE_URL
 names is kept for the next time.
 
-ROUNDS, PEOPLE and ONLY (a pattern for paths) in the environment choose how often, as whom and what is asked.
+ROUNDS, MORE_ROUNDS, PEOPLE and ONLY (a pattern for paths) in the environment choose how often, as whom and what.
+Time is that of the processor, with the database server's if it runs on this machine.
 """
 
 import json
@@ -18,6 +19,7 @@ import subprocess
 import sys
 import time
 from html import unescape
+from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"
@@ -42,7 +44,7 @@ from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Lea
 
 SAMPLE = "samples/khuzestan/reported.toml"
 TIMES = {"firms": 6_000, "decisions": 3_600, "enrolments": 30_000, "entries": 24_000}  # a hundred times the sample
-ROUNDS, MORE_ROUNDS = int(os.environ.get("ROUNDS", "7")), 31
+ROUNDS, MORE_ROUNDS = int(os.environ.get("ROUNDS", "7")), int(os.environ.get("MORE_ROUNDS", "31"))
 BUDGET = 2.0
 TOLD = 1.5  # from here on a page is measured anew, and named
 FILES = re.compile(r"\.(?:pdf|csv|xlsx|docx|json|ics|zip|svg|toml|xml|txt|png|webmanifest)$|/(?:logout|files|export)/")
@@ -86,7 +88,9 @@ def main():
 
 def tell(title, rows):
     """The dearest page, and those that come near the budget."""
-    sys.stdout.write(f"{title}: {len(rows)} pages\n")
+    if not rows:
+        return
+    sys.stdout.write(f"{title}: {len(rows)} pages, median {statistics.median(row[0] for row in rows):.2f}\n")
     for place, (ratio, small, large, asked, path) in enumerate(sorted(rows, reverse=True)):
         if ratio > TOLD or place == 0:
             sys.stdout.write(f"  {ratio:6.2f}  {small:7.1f} ms  {large:7.1f} ms  {asked:9} queries  {unquote(path)}\n")
@@ -199,12 +203,19 @@ def client_of(person):
     return client
 
 
+def processor_time():
+    if connection.vendor == "sqlite":
+        return time.process_time()
+    server = Path(f"/proc/{connection.connection.info.backend_pid}/schedstat")
+    return time.process_time() + int(server.read_text().split()[0]) / 1e9 if server.exists() else time.perf_counter()
+
+
 def timed(client, question):
     reset_queries()  # once Django's list of them is full, none is counted
     with CaptureQueriesContext(connection) as captured:
-        begun = time.perf_counter()
+        begun = processor_time()
         client.get(question["path"])
-        taken = (time.perf_counter() - begun) * 1000
+        taken = (processor_time() - begun) * 1000
     slow = float(os.environ.get("SLOW", "0"))
     for query in captured.captured_queries if slow else ():
         if float(query["time"]) * 1000 > slow:

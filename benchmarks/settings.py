@@ -28,4 +28,3 @@ from cluster_portal.settings import STORAGES
 CACHE_PAGES = False  # benchmarks measure rendering, unless they turn it on
 # Hashed names need collected files; looking them up costs both sides the same.
 STORAGES["staticfiles"] = {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}
-DATABASE_ROUTERS = ["benchmarks.sides.Router"]  # for benchmarks.directory; without its word all goes to one database

@@ -1,25 +1,8 @@
-"""A second, small database beside the benchmark's own: queries inside ``small()`` go there."""
+"""A second, small database beside the benchmark's own."""
 
 from contextlib import contextmanager
 
 from django.db import connection, connections
-
-ALIAS = "small"
-_side = {"alias": None}
-
-
-class Router:
-    def db_for_read(self, model, **hints):
-        return _side["alias"]
-
-
-@contextmanager
-def small():
-    _side["alias"] = ALIAS
-    try:
-        yield
-    finally:
-        _side["alias"] = None
 
 
 def copy_database():
@@ -37,7 +20,6 @@ def copy_database():
         values["NAME"] = f"{connection.settings_dict['NAME']}.small"
         with connection.cursor() as cursor:
             cursor.execute("VACUUM INTO %s", [values["NAME"]])
-    connections.settings[ALIAS] = connections.databases[ALIAS] = values
 
 
 @contextmanager
@@ -51,10 +33,3 @@ def other_database(values, name):
     finally:
         other.close()
         other.close_pool()
-
-
-def analyse():
-    """What a database does by itself after a while: fresh statistics, and no pending parts of indexes."""
-    for alias in ("default", ALIAS):
-        with connections[alias].cursor() as cursor:
-            cursor.execute("VACUUM ANALYZE" if connection.vendor == "postgresql" else "ANALYZE")
