@@ -55,6 +55,12 @@ def firms_reached(first: dt.date, last: dt.date) -> Reach:
     )
 
 
+def days_reached(first: dt.date, last: dt.date) -> list[tuple[int, dt.date]]:
+    """The (firm, day) pairs behind ``firms_reached``, for counting several periods with one query."""
+    parts = [source.between(first, min(last, today())).values_list("reached", "day") for source in sources()]
+    return list(parts[0].union(*parts[1:]))
+
+
 def members_not_reached(user: Any, firms: Any) -> list[tuple[int, dt.date | None]]:
     """The active ones of ``firms`` that nothing reached in the last 365 days, each with the day it was last reached.
 

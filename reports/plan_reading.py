@@ -171,6 +171,7 @@ def read_findings(plan, user):
     rows = Finding.objects.visible_to(user).exclude(state=Finding.State.REJECTED).annotate(link=links)
     rows = rows.filter(link__isnull=False).annotate(note=F("link__note"))
     reports = ["closing_entry__activity", "closing_reading__indicator"]
+    rows = rows.only(*(one.name for one in Finding._meta.fields), *(f"{report}__plan" for report in reports))
     return list(rows.with_proof().select_related("section", *reports).order_by("number"))
 
 

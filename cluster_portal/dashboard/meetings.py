@@ -1,5 +1,6 @@
 """Dashboard cards for council meetings, each with its next step."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -7,6 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.waiting import WaitingItem
 from core import modules
 from council.electorate import quorum_of
 from council.models import ActionItem, Invitation, Meeting
@@ -31,12 +33,12 @@ class MeetingCard:
     button: str
 
 
-def meeting_card(user: Any) -> MeetingCard | None:
-    """None for a user who may not read meetings."""
+def meeting_card(user: Any, waiting: Sequence[WaitingItem] = ()) -> MeetingCard | None:
+    """None for a user who may not read meetings. ``waiting``: the user's pending tasks, if already read."""
     if not user.has_perm("council.view_meeting"):
         return None
     meeting, calls = next_meeting(), user.has_perm("council.call_meeting")
-    return coming_card(meeting, calls=calls) if meeting else no_meeting_card(calls=calls)
+    return coming_card(meeting, calls=calls, waiting=waiting) if meeting else no_meeting_card(calls=calls)
 
 
 def no_meeting_card(*, calls: bool) -> MeetingCard:
@@ -63,7 +65,7 @@ def what_goes_on_its_agenda() -> list[str]:
     return [_("For the agenda: %(what)s.") % {"what": _(" and ").join(said)}] if said else []
 
 
-def coming_card(meeting: Meeting, *, calls: bool) -> MeetingCard:
+def coming_card(meeting: Meeting, *, calls: bool, waiting: Sequence[WaitingItem] = ()) -> MeetingCard:
     is_today, items = meeting.held_on == today(), meeting.agenda.count()
     name = _("Meeting %(number)s") % {"number": localised(meeting.number)}
     agenda = ngettext("%(count)s item on the agenda", "%(count)s items on the agenda", items) % {"count": number(items)}
@@ -71,17 +73,26 @@ def coming_card(meeting: Meeting, *, calls: bool) -> MeetingCard:
         day=" ".join(day_and_month(meeting.held_on)),
         when=when(meeting),
         about=f"{name}: {agenda}",
-        state=state_of(meeting) if calls else "",
+        state=state_of(meeting, waiting) if calls else "",
         url=reverse("admin:council_meeting_board", args=[meeting.pk]),
         button=_("Start the meeting") if is_today and calls else _("Open agenda"),
     )
 
 
-def state_of(meeting: Meeting) -> str:
+def first_missing(meeting: Meeting, waiting: Sequence[WaitingItem]) -> str:
+    """The task that leads to the meeting's papers has worked this out already, with six queries."""
+    papers = reverse("admin:council_meeting_papers", args=[meeting.pk])
+    for item in waiting:
+        if item.url.startswith(papers):
+            return item.hint if item.count else ""
+    return str(next(iter(missing_papers(meeting)), ""))
+
+
+def state_of(meeting: Meeting, waiting: Sequence[WaitingItem] = ()) -> str:
     if meeting.held_on == today():
         return said_of_quorum(meeting)
-    if lacks := missing_papers(meeting):
-        return str(lacks[0])
+    if missing := first_missing(meeting, waiting):
+        return missing
     return answers_to(meeting) if meeting.state == State.CALLED else _("Everything is ready.")
 
 

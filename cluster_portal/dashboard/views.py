@@ -41,7 +41,7 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
         "own_pages": waiting.desks_for(user),
         "years": years,
         "budget": budget_of(years[0].year, user) if years else None,
-        "meeting": meeting_card(user),
+        "meeting": meeting_card(user, items),
         "waiting": items,
         "people": pending[Kind.PERSON],
         "late": pending[Kind.LATE],

@@ -12,6 +12,7 @@ from market.models import Finding, FindingPlan
 SHOWN = 6  # of each quadrant on the board
 QUADRANTS = [Finding.Kind.STRENGTH, Finding.Kind.WEAKNESS, Finding.Kind.OPPORTUNITY, Finding.Kind.THREAT]
 TOPICS = [Statement.Topic.STRENGTHS_WEAKNESSES, Statement.Topic.MARKET]
+OWN_COLUMNS = [field.name for field in Finding._meta.fields]
 State = Finding.State
 
 
@@ -68,8 +69,11 @@ def with_register(findings):
     """What a line of a register needs. Two queries: the rows, and their plans that the council approved."""
     links = FindingPlan.objects.filter(plan__approved_by__isnull=False)
     links = links.select_related("plan__year", "plan__approved_by").order_by("plan__year__year", "plan__number")
-    reports = ["closing_entry__activity__plan__year", "closing_reading__indicator__plan__year"]
-    rows = findings.with_proof().select_related("section", *reports)
+    columns = ["number", "state", "stopped_on", "is_sample", "year__year", "approved_by__number"]
+    links = links.only("finding", *(f"plan__{name}" for name in columns))
+    plans = ["closing_entry__activity__plan", "closing_reading__indicator__plan"]
+    rows = findings.with_proof().select_related("section", *(f"{plan}__year" for plan in plans))
+    rows = rows.only(*OWN_COLUMNS, *(f"{plan}__{name}" for plan in plans for name in ("number", "year__year")))
     return rows.prefetch_related(Prefetch("links", queryset=links, to_attr="public_links"))
 
 

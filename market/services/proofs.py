@@ -1,5 +1,6 @@
 """The reports that could close a finding, and those that cannot yet, each with what it lacks."""
 
+from functools import cache
 from typing import NamedTuple
 
 from django.db.models import Exists, F, OuterRef, Q, Subquery
@@ -65,6 +66,12 @@ def ready_to_close():
 
     With evidence, about a day on or after the finding. What staff look at to close.
     """
+    return _ready_to_close().all()
+
+
+@cache
+def _ready_to_close():
+    """Built once, because it never varies and takes longer to build than to run."""
     linked = FindingPlan.objects.filter(finding=OuterRef(OuterRef("pk"))).values("plan")
     since = Q(as_of__gte=OuterRef("identified_on"), is_proved=True)
     done = with_evidence(ProgressEntry, "entry").verified().filter(since, activity__plan__in=linked)

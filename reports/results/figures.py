@@ -15,7 +15,7 @@ from members.models import Firm, FirmReview, MembershipGap
 from members.snapshots import snapshot_of
 from members.verdict import Tally, tallies
 from persian.jalali import today
-from reach.counts import firms_reached
+from reach.counts import days_reached
 from reports.models import PriceIndex
 from reports.prices import Prices, index_of
 from reports.reading import read_years, round_of
@@ -69,17 +69,25 @@ class Results:
 def read_results(user: Any) -> Results:
     """The years that have begun, oldest first. Constant prices are those of the last surveyed year with an index."""
     years = [year for year in read_years(user, counted=True) if year.start <= today()]
-    rows = [results_of(year, years, today()) for year in years]
+    contacts = days_reached(years[0].start, years[-1].end) if years else []
+    rows = [results_of(year, years, today(), contacts) for year in years]
     return Results(rows, Prices.of(year for year, row in zip(years, rows, strict=True) if row.survey))
 
 
-def results_of(year: Any, years: list[Any], upto: dt.date) -> YearResults:
-    """``year`` is one of ``years``, which were read with their counts. Three queries at most."""
+def results_of(
+    year: Any, years: list[Any], upto: dt.date, contacts: list[tuple[int, dt.date]] | None = None
+) -> YearResults:
+    """``year`` is one of ``years``, which were read with their counts. Three queries at most.
+
+    ``contacts`` is the result of ``days_reached``, if it was already read for several years.
+    """
     survey, return_round = survey_of(year, years), round_of(year)
     verdict = tallies(return_round.verdict) if return_round else []
     has_sample_answers = bool(survey and survey.total.samples) or bool(verdict and return_round.is_sample)
-    contacted = firms_reached(year.start, min(year.end, upto)).firm_ids
-    members = _members(year, min(year.end, upto), contacted) if contacted else {}
+    last = min(year.end, upto)
+    contacts = days_reached(year.start, last) if contacts is None else contacts
+    contacted = frozenset(firm for firm, day in contacts if year.start <= day <= last)
+    members = _members(year, last, contacted) if contacted else {}
     reached = contacted & members.keys()
     return YearResults(
         year=year.year,

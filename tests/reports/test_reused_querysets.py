@@ -7,6 +7,7 @@ import time_machine
 
 from actionplans import measures
 from cluster_portal.context import clusters
+from market.services.proofs import _ready_to_close
 from reports.courses_kept import marks
 from reports.people_counts import counted_now
 from reports.year_counts import counted_years
@@ -17,7 +18,10 @@ def every_measure():
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize("build", [clusters.__wrapped__, marks.__wrapped__, counted_years.__wrapped__, every_measure])
+@pytest.mark.parametrize(
+    "build",
+    [clusters.__wrapped__, marks.__wrapped__, counted_years.__wrapped__, _ready_to_close.__wrapped__, every_measure],
+)
 def test_the_sql_is_the_same_on_any_day(build):
     def sql_in(year):
         with time_machine.travel(dt.datetime(year, 6, 1, tzinfo=dt.UTC)):
