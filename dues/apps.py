@@ -11,6 +11,7 @@ class DuesConfig(AppConfig):
         from accounts import waiting
         from actionplans import measures
         from dues import erasing, merging, notifications, panels, services
+        from dues.balances import paid_for
         from dues.measures import MEASURES
         from dues.models import Receipt
         from filing import access
@@ -19,6 +20,7 @@ class DuesConfig(AppConfig):
         from members.staff import registry
         from members.start import firms_on_start
         from post.tasks import clock
+        from trainings import payments
 
         clock.register(gettext_noop("charge dues to new members"), services.charge_new_members)
         clock.register(gettext_noop("publish dues totals"), services.publish_payments)
@@ -32,5 +34,6 @@ class DuesConfig(AppConfig):
         access.register("dues", lambda user: Receipt.objects.visible_to(user).exclude(file=None).values("file_id"))
         for measure in MEASURES:
             measures.register(measure)
+        payments.register(paid_for)
         merging.register_rules()
         register_eraser(erasing.erase_receipts)

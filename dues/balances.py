@@ -122,6 +122,14 @@ def course_accounts_of_firms(firms: list[Any]) -> list[Account]:
     return course_accounts(Enrolment.objects.filter(firm__in=firms).order_by("-course__starts_on", "course", "number"))
 
 
+def paid_for(enrolments: list[Enrolment]) -> dict[int, int]:
+    """For ``trainings.payments``. One query."""
+    own = Q(enrolment__in=enrolments) | Q(enrolment__replaced_by__in=enrolments)
+    money: Any = Payment.objects.counting().filter(own, is_waiver=False).order_by()
+    sums = money.values(account=Coalesce("enrolment__replaced_by", "enrolment")).annotate(paid=Sum("amount"))
+    return {row["account"]: row["paid"] for row in sums}
+
+
 def overpaid_charges() -> Any:
     """Those whose account has a ``credit``."""
     return Charge.objects.with_balance().filter(balance__lt=0, paid__gt=0)

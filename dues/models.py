@@ -21,6 +21,7 @@ from members.models import Firm, Network, Representative
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField
 from persian.jalali import to_jalali, today, year_bounds, year_of
+from persian.number_words import spelled_out
 from persian.numbers import rial
 from persian.pairs import shown
 from trainings.models import Enrolment
@@ -204,6 +205,12 @@ class PaymentQuerySet(AppendOnlyQuerySet):
         """Money that came in: no waivers, no refunds, nothing reversed."""
         return self.counting().filter(is_waiver=False, amount__gt=0)
 
+    def with_subject(self) -> "PaymentQuerySet":
+        """Load each row's ``subject`` and reversal in the same query."""
+        charges = [f"charge{via}__{name}" for via in ("", "__merged_into") for name in ("firm", "schedule")]
+        people = [f"enrolment{via}__{name}" for via in ("", "__replaced_by") for name in ("firm", "course", "learner")]
+        return self.select_related("reversal", *charges, *people)
+
     def with_self_recorded(self) -> Any:
         """Add ``is_self_recorded``: whoever recorded it represented that member at the time."""
         at_the_time = in_force(OuterRef("recorded_at"), start="joined_at", end="left_at", end_included=False)
@@ -264,6 +271,10 @@ class Payment(models.Model):
     @property
     def unsigned_amount(self) -> int:
         return abs(self.amount)
+
+    @property
+    def amount_in_words(self) -> str:
+        return str(_("%(amount)s rials") % {"amount": spelled_out(self.unsigned_amount)})
 
     @property
     def is_reversed(self) -> bool:

@@ -3,6 +3,7 @@
 from django.utils.translation import gettext_lazy as _
 
 from core.modules import Module, register
+from dues.balances import overpaid_charges, overpaid_enrolments
 from dues.models import Receipt
 
 register(
@@ -18,6 +19,9 @@ register(
         message_kinds=("dues.*",),
         jobs=("charge dues to new members", "publish dues totals", "dues reminders"),
         help_pages=("dues",),
-        unfinished=((_("Bank receipts awaiting confirmation"), lambda: Receipt.objects.pending().count()),),
+        unfinished=(
+            (_("Bank receipts awaiting confirmation"), lambda: Receipt.objects.pending().count()),
+            (_("Refunds due"), lambda: overpaid_charges().count() + overpaid_enrolments().count()),
+        ),
     )
 )

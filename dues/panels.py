@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy
 
 from accounts.start import Ask
 from accounts.waiting import Kind, WaitingItem
-from dues.balances import Account, accounts_of_firms
+from dues.balances import Account, accounts_of_firms, overpaid_charges, overpaid_enrolments
 from dues.models import Charge, Payment, Receipt
 from members.models import Firm
 from members.staff import registry
@@ -22,8 +22,12 @@ def waiting_items(user: Any) -> list[WaitingItem]:
         return []
     receipts = f"{reverse('admin:dues_receipt_changelist')}?state__exact={Receipt.State.PENDING}"
     arrears = f"{reverse('admin:dues_charge_changelist')}?status=overdue"
+    refunds = overpaid_charges().count()
+    if user.has_perm("trainings.view_enrolment"):
+        refunds += overpaid_enrolments().count()
     return [
         WaitingItem(Receipt.objects.pending().count(), _("Bank receipts to confirm"), receipts, kind=Kind.PERSON),
+        WaitingItem(refunds, _("Refunds due"), reverse("admin:dues_refunds"), kind=Kind.PERSON),
         WaitingItem(Charge.objects.overdue().count(), _("Dues in arrears"), arrears, is_task=False),
     ]
 

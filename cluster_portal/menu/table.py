@@ -122,6 +122,7 @@ MEMBERS = Group(
         rows(_("Dues"), "dues.charge", _("Set a yearly fee, and each member’s balance appears here.")),
         rows(_("Bank receipts"), "dues.receipt", _("The bank receipts that members send appear here.")),
         rows(_("Payments"), "dues.payment", _("Open a member’s dues to record a payment.")),
+        view(_("Refunds due"), "admin:dues_refunds", "dues.view_payment"),
         view(_("Course fees"), "admin:dues_course_list", "trainings.view_enrolment"),
         rows(_("Yearly fees"), "dues.feeschedule", _("The network sets a fee for each size of member.")),
     ),

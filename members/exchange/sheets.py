@@ -1,4 +1,4 @@
-"""Rows into a file: XLSX and CSV, streaming, every cell as text. Reading: ``spreadsheets.reading``."""
+"""Rows into a file: XLSX and CSV, streaming. Reading: ``spreadsheets.reading``."""
 
 import csv
 import io
@@ -14,7 +14,7 @@ CONTENT_TYPES = {
     "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
     "csv": "text/csv; charset=utf-8",
 }
-TEXT = "@"
+TEXT, WHOLE_NUMBER = "@", "#,##0"
 MEASURED, NARROWEST, WIDEST = 100, 8, 50  # rows, and signs of a column
 NO_TITLE = dict.fromkeys(map(ord, "[]:*?/\\"), " ")  # signs that the name of a sheet may not have
 
@@ -45,7 +45,7 @@ def csv_file(rows):
 
 
 def xlsx_file(rows, title):
-    """A temporary file that is open at its start; every cell is a string, so that none is a formula or loses a zero.
+    """A temporary file that is open at its start; every text is a string, so that none is a formula or loses a zero.
 
     As wide as its first rows need, with a head row that stays, and read as its language is.
     """
@@ -60,7 +60,7 @@ def xlsx_file(rows, title):
             first = list(islice(rows, MEASURED))
             draw_frame(sheet, first)
             for row in chain(first, rows):
-                sheet.append([as_string(openpyxl.cell.WriteOnlyCell(sheet, text)) for text in row])
+                sheet.append([formatted(openpyxl.cell.WriteOnlyCell(sheet, text)) for text in row])
         finally:  # also when a row fails: the library takes the file of its rows away only when it saves
             book.save(out)
         out.seek(0)
@@ -75,9 +75,19 @@ def draw_frame(sheet, first):
     sheet.sheet_view.rightToLeft = get_language() == "fa"
     sheet.freeze_panes = "A2"
     for place, texts in enumerate(zip(*first, strict=True), 1):
-        longest = max(len(line) for text in texts for line in text.split("\n"))
+        longest = max(
+            len(line) for text in texts for line in (f"{text:,}" if isinstance(text, int) else text).split("\n")
+        )
         column = sheet.column_dimensions[get_column_letter(place)]
-        column.width, column.number_format = min(max(longest + 2, NARROWEST), WIDEST), TEXT
+        column.width = min(max(longest + 2, NARROWEST), WIDEST)
+        column.number_format = WHOLE_NUMBER if isinstance(texts[-1], int) else TEXT
+
+
+def formatted(cell):
+    if not isinstance(cell.value, int):
+        return as_string(cell)
+    cell.number_format = WHOLE_NUMBER
+    return cell
 
 
 def as_string(cell):

@@ -103,6 +103,17 @@ def test_a_reversal_waits_for_a_batch_and_a_payment_entered_again_hides_nobody(c
     assert received() == 5400
 
 
+def test_the_sum_is_rounded_and_refunds_lower_it_in_batches(charges, received, staff):
+    pay_each(charges[:11], 1_234_567)
+    for charge in charges[:5]:
+        assert received() == 14_000_000
+        services.change_charge(charge=charge, amount=0, reason="Exempt", by=staff)
+        services.record_refund(subject=charge, amount=1_234_567, paid_on=today(), by=staff)
+
+    assert received() == 7_400_000
+    assert measures.find("paying-members").breakdown(None, EARLY, today())[1] == [[6]]
+
+
 def test_nothing_is_shown_once_every_payment_is_reversed(charges, received):
     payments = pay_each(charges[:5], 1000)
     assert received() == 5000

@@ -26,10 +26,12 @@ from trainings import queues
 from trainings.admin import acts, desk, export
 from trainings.admin.forms import CourseForm, SessionFormSet
 from trainings.admin.untold import remind_to_tell
+from trainings.fee_change import FeeChangeAdmin
 from trainings.importing import people as importing
 from trainings.models import Course, CourseSession, Enrolment
 from trainings.services.changes import begin_change, finish_change
 from trainings.services.courses import clashes, refresh_days, slug_for
+from trainings.services.fees import apply_new_fee
 from trainings.services.places import EnrolmentRefused, change_seats
 
 State = Course.State
@@ -52,7 +54,9 @@ class WaitsFilter(waiting.WaitsFilter):
 
 
 @admin.register(Course)
-class CourseAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdmin):
+class CourseAdmin(
+    WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, FeeChangeAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdmin
+):
     """A course's row is written by its services too, so a save touches the columns that were changed, and no other."""
 
     form = CourseForm
@@ -151,6 +155,8 @@ class CourseAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin, 
             names = [name for name in names if name not in KEPT_BY_SERVICES]
         obj.changed_at = timezone.now()
         obj.save(update_fields=[*names, "sort_text", "changed_at"])
+        if "fee" in names:
+            apply_new_fee(course=obj, former=form.initial["fee"], to_everyone=form.applies_to_everyone, by=request.user)
         if obj.state != State.DRAFT and "seats" in form.changed_data:
             change_seats(course=obj, seats=form.cleaned_data["seats"], by=request.user)
         return None

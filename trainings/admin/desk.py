@@ -8,11 +8,13 @@ from django.utils.translation import gettext as _
 
 from core.admin.pages import REFUSED, for_who_may
 from persian.digits import sent_number
+from persian.numbers import rial
 from persian.text import search_key
 from trainings.admin.acts import groups_of, steps
 from trainings.admin.forms import EnrolForm, SeatsForm
 from trainings.models import Course, Enrolment
 from trainings.notices.terms import untold_of
+from trainings.payments import paid_for
 from trainings.services import attendance, places
 from trainings.services.changes import announce_changes
 from trainings.services.enrolling import enrol_person
@@ -122,6 +124,8 @@ def move(request, enrolment, act):
     if act == "withdraw":
         places.withdraw(enrolment=enrolment, by=request.user, why=request.POST.get("why", "")[:300])
         messages.success(request, _("%(person)s’s enrolment was withdrawn.") % person)
+        if paid := paid_for([enrolment]).get(enrolment.pk):
+            messages.warning(request, _("Refund due: %(amount)s") % {"amount": rial(paid)})
     else:
         places.promote(enrolment=enrolment, by=request.user, adds_place=act == "add_place")
         messages.success(request, _("%(person)s is enrolled.") % person)

@@ -14,21 +14,34 @@ from members.models import Firm
 from persian.digits import to_latin
 from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
 from persian.jalali import format_day
+from persian.numbers import number
 from persian.text import normalise
+from trainings.fee_change import FeeChangeForm
 from trainings.models import Course
+from trainings.services.fees import affected_by_fee
 from trainings.services.series import MOST
 
 MOST_NAMED = 5  # firms that a refusal lists
 WEEK = (5, 6, 0, 1, 2, 3, 4)  # as Python counts: the week here begins on Saturday
 
 
-class CourseForm(VersionedModelForm):
+class CourseForm(FeeChangeForm, VersionedModelForm):
     """A course with its sessions, whose changes raise its version too."""
 
     class Meta:
         model = Course
         fields = []  # the admin names them, and makes their widgets
         widgets = {"sections": forms.CheckboxSelectMultiple}
+
+    def clean(self):
+        data = super().clean()
+        has_new_fee = self.instance.pk and data.get("fee", self.instance.fee) != self.instance.fee
+        if has_new_fee and (people := affected_by_fee(self.instance).count()):
+            everyone = gettext("Also those already enrolled or waiting (%(count)s), even if they have paid")
+            self.ask_whom(
+                newcomers=gettext("Only people who enrol from now on"), everyone=everyone % {"count": number(people)}
+            )
+        return data
 
     def is_stale(self):
         seen = getattr(self, "cleaned_data", {}).get(FIELD)

@@ -21,13 +21,15 @@ from django.views.decorators.http import require_POST, require_safe
 from accounts.closed_forms import closed_form
 from accounts.waits import too_many, wait_of
 from core.admin.pages import REFUSED, read_or_write
-from filing.services import claim_key
+from filing.idempotency import claim
 from members.desk.views import own_firm
 from members.models import Firm
 from persian.jalali import today
+from persian.numbers import rial
 from trainings import throttle
 from trainings.firm_desk import forms
 from trainings.models import Course, Enrolment
+from trainings.payments import paid_for
 from trainings.services.enrolling import enrol_person
 from trainings.services.offers import is_for_all
 from trainings.services.places import EnrolmentRefused, accept_offer, withdraw
@@ -94,7 +96,11 @@ def people_of(firm):
 
 def people_in(firm, course):
     """Those of the firm in one course, in their order."""
-    return standings(course.enrolments.filter(firm=firm).select_related("learner", "course").order_by("number"))
+    rows = course.enrolments.filter(firm=firm).select_related("learner", "course").order_by("number")
+    paid = paid_for(rows)
+    for row in rows:
+        row.paid = paid.get(row.pk)
+    return standings(rows)
 
 
 def open_courses(firm):
@@ -202,13 +208,12 @@ def invite_row(request, firm, course, form):
 @transaction.atomic
 def enrol_once(request, firm, course, form):
     """The state of the person's place. The same row of the same page sent again enrols nobody: it tells how it is."""
-    claimed, is_first = claim_key(key=key_of(request, firm, course, form), action="enrol-firm", user=request.user)
-    if not is_first:
+    claimed = claim("enrol-firm", key_of(request, firm, course, form), user=request.user)
+    if not claimed.is_first:
         return Enrolment.State(Enrolment.objects.values_list("state", flat=True).get(pk=claimed.result))
     facts = {"door": Enrolment.Door.FIRM, "firm": firm, "by": request.user, **form.cleaned_data}
     enrolment = enrol_person(course=course, **facts)
-    claimed.result = str(enrolment.pk)
-    claimed.save(update_fields=["result"])
+    claimed.save_result(enrolment.pk)
     return Enrolment.State(enrolment.state)
 
 
@@ -261,6 +266,9 @@ def act(request, firm, slug, number, service, done):
         if service is withdraw and enrolment.state == Enrolment.State.WAITING:
             done = _("%(person)s is no longer on the waiting list.")
         messages.success(request, done % {"person": enrolment.learner})
+        if service is withdraw and (paid := paid_for([enrolment]).get(enrolment.pk)):
+            text = _("%(paid)s has been paid for this place. Contact the organisers about a refund.")
+            messages.info(request, text % {"paid": rial(paid)})
     return redirect("trainings:firm_course", firm.tracking_code, slug)
 
 

@@ -33,6 +33,11 @@ def without_link(facts: Facts) -> Facts:
     return facts | {"link": bool(facts["link"])}
 
 
+def with_fee(facts: Facts, fee: int | None) -> Facts:
+    """The same for a learner who may have agreed to another fee than the course has now."""
+    return facts if fee is None else facts | {"fee": fee}
+
+
 def lines_of(facts: Facts) -> list[str]:
     """When, where and for how much, in the language that is active."""
     return [*map(session_words, coming(facts).values()), *place_lines(facts), *fee_lines(facts)]

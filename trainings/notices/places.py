@@ -13,14 +13,16 @@ from council.documents.addresses import absolute
 from council.models import Cluster
 from council.models.cluster import in_language
 from persian.jalali import format_moment, today
+from persian.numbers import rial
 from post.outcome import Outcome, queue
 from post.services import letter, put, send_letter
 from trainings import message_kinds as kinds
 from trainings.entries import letter_calendar
 from trainings.links import OWN_COURSES, learner_token
 from trainings.models import Enrolment
-from trainings.notices.details import changes_between, coming, lines_of, short_lines, without_link
+from trainings.notices.details import changes_between, coming, lines_of, short_lines, with_fee, without_link
 from trainings.notices.terms import remember_told, terms_of
+from trainings.payments import paid_for
 from trainings.recipients import told_of_place
 
 State = Enrolment.State
@@ -54,7 +56,7 @@ def tell(enrolment, occasion="", *, at=""):
 
 def write(enrolment, occasion, **more):
     """A mail or SMS in the person's language to each recipient. Returns the first; None if nobody can be reached."""
-    letters = Letters(enrolment.course, occasion)
+    letters = Letters(enrolment.course, occasion, [enrolment])
     made = letters.letters_of(enrolment, occasion, at_once=occasion in ANSWERS, **more)
     if not made:
         return None
@@ -72,7 +74,7 @@ def tell_many(enrolments, occasion="", **more):
     for row in enrolments:
         by_occasion.setdefault(occasion or State(row.state), []).append(row)
     for what, rows in by_occasion.items():
-        letters = Letters(rows[0].course, what)
+        letters = Letters(rows[0].course, what, rows)
         made = {row: letters.letters_of(row, what, **more) for row in rows}
         unreachable = [row.learner.full_name for row in rows if not made[row]]
         outcome += queue(chain.from_iterable(made.values()), unreachable=unreachable)
@@ -83,9 +85,10 @@ def tell_many(enrolments, occasion="", **more):
 class Letters:
     """What the letters of one course on one occasion share."""
 
-    def __init__(self, course, occasion):
+    def __init__(self, course, occasion, enrolments=()):
         self.course, self.occasion, self.cluster = course, occasion, Cluster.objects.first()
         self.sessions, self.terms, self.calendars = [], None, {}
+        self.paid = paid_for(enrolments) if occasion in (State.WITHDRAWN, LEFT, CANCELLED) else {}
         if occasion in DETAILED or occasion in IN_CALENDARS:
             self.sessions = list(course.sessions.all())
         if occasion in DETAILED:
@@ -107,7 +110,8 @@ class Letters:
         colleague = f"/{person.key}" if person.user and person.user != enrolment.enrolled_by else ""
         is_mail, has_place = "@" in to, enrolment.state == State.CONFIRMED
         new, before = (
-            terms and (terms.facts if has_place else without_link(terms.facts)) for terms in (self.terms, old)
+            terms and with_fee(terms.facts if has_place else without_link(terms.facts), fee)
+            for terms, fee in ((self.terms, enrolment.agreed_fee), (old, enrolment.told_fee))
         )
         with translation.override(learner.language):
             details = (lines_of if is_mail else short_lines)(new) if new else []
@@ -141,6 +145,7 @@ class Letters:
             "person": enrolment.learner,
             "course": self.course,
             "enrolment": enrolment,
+            "paid": rial(self.paid[enrolment.pk]) if self.paid.get(enrolment.pk) else "",
             "until": format_moment(enrolment.offered_until) if enrolment.offered_until else "",
             "has_begun": self.course.starts_on is not None and self.course.starts_on <= day,
             "may_return": self.course.is_open_on(day),
@@ -150,12 +155,13 @@ class Letters:
         }
 
     def calendar_in(self, language, details, old):
-        """Made once for each language: it holds nothing of the person."""
-        if language not in self.calendars:
+        """Made once for each language and fee: it holds nothing else of the person."""
+        key = (language, *details)
+        if key not in self.calendars:
             there = {str(row.pk) for row in self.sessions}
             gone = {key: row for key, row in coming(old.facts).items() if key not in there} if old else {}
-            self.calendars[language] = letter_calendar(self.course, self.sessions, details, gone)
-        return self.calendars[language]
+            self.calendars[key] = letter_calendar(self.course, self.sessions, details, gone)
+        return self.calendars[key]
 
 
 def certificate_key(certificate):

@@ -2,12 +2,14 @@
 
 from collections import Counter
 from dataclasses import dataclass
+from typing import Any
 
-from django.db.models import Count, QuerySet
+from django.db.models import BigIntegerField, F, QuerySet, Value
+from django.db.models.functions import Cast
 
 from members.models import Firm
 from trainings.models import Course, CourseSession, CourseTerms, Enrolment, EnrolmentRequest
-from trainings.notices.details import changes_between, facts_of
+from trainings.notices.details import changes_between, facts_of, with_fee
 
 
 @dataclass(frozen=True)
@@ -17,6 +19,7 @@ class Untold:
     terms: CourseTerms
     people: int
     lines: list[str]
+    fees: tuple[int, int] = (0, 0)
 
 
 def terms_of(course: Course, sessions: list[CourseSession]) -> CourseTerms:
@@ -31,25 +34,31 @@ def open_invitations(course: Course) -> QuerySet[EnrolmentRequest]:
     return course.requests.filter(invited_by__isnull=False, enrolment=None, firm__state=Firm.State.ACTIVE)
 
 
+def own_fees(told: CourseTerms, course: Course, told_fee: int | None, agreed_fee: int | None) -> tuple[int, int]:
+    """The fee that a person was told, and the one that applies to them now."""
+    return with_fee(told.facts, told_fee)["fee"], course.fee if agreed_fee is None else agreed_fee
+
+
 def untold_of(course: Course, sessions: list[CourseSession]) -> list[Untold]:
     """Who is enrolled, waiting or invited and was told something else. Two queries, whatever the number of people."""
     if course.state not in (Course.State.OPEN, Course.State.RUNNING):
         return []
+    no_fee = Cast(Value(None), BigIntegerField())
+    invitations: Any = open_invitations(course).annotate(told_fee=no_fee, agreed_fee=no_fee)
     enrolled, invited = (
-        rows.filter(told__isnull=False).order_by().values_list("told").annotate(people=Count("pk"))
-        for rows in (course.enrolments.live(), open_invitations(course))
+        rows.filter(told__isnull=False).order_by().values_list("told", "told_fee", "agreed_fee")
+        for rows in (course.enrolments.live(), invitations)
     )
-    counts: Counter[int] = Counter()
-    for terms, people in enrolled.union(invited, all=True):
-        counts[terms] += people
-    facts = facts_of(course, sessions)
+    rows = list(enrolled.union(invited, all=True))
+    facts, told = facts_of(course, sessions), CourseTerms.objects.in_bulk({row[0] for row in rows})
+    counts = Counter((pk, *own_fees(told[pk], course, was, fee)) for pk, was, fee in rows)
     found = [
-        Untold(terms, counts[pk], changes_between(terms.facts, facts))
-        for pk, terms in CourseTerms.objects.in_bulk(list(counts)).items()
+        Untold(told[pk], people, changes_between(with_fee(told[pk].facts, was), with_fee(facts, fee)), (was, fee))
+        for (pk, was, fee), people in sorted(counts.items())
     ]
     return [one for one in found if one.lines]
 
 
 def remember_told(enrolments: list[Enrolment], terms: CourseTerms) -> None:
     """These people know the terms as they stand."""
-    Enrolment.objects.filter(pk__in=[row.pk for row in enrolments]).update(told=terms)
+    Enrolment.objects.filter(pk__in=[row.pk for row in enrolments]).update(told=terms, told_fee=F("agreed_fee"))

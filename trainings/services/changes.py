@@ -17,7 +17,7 @@ from trainings.models import Course, CourseTerms, Enrolment, EnrolmentRequest
 from trainings.notices.details import changes_between
 from trainings.notices.invitations import tell_invited_of_change
 from trainings.notices.places import CHANGED, tell_many
-from trainings.notices.terms import open_invitations, terms_of, untold_of
+from trainings.notices.terms import open_invitations, own_fees, terms_of, untold_of
 from trainings.services.offers import first_day
 from trainings.services.places import lock_course
 
@@ -39,8 +39,8 @@ def begin_change(course: Course) -> Before | None:
     if stored.state not in HELD:
         return None
     terms = terms_of(stored, list(stored.sessions.all()))
-    for rows in (stored.enrolments.live(), open_invitations(stored)):
-        rows.filter(told=None).update(told=terms)
+    stored.enrolments.live().filter(told=None).update(told=terms, told_fee=F("agreed_fee"))
+    open_invitations(stored).filter(told=None).update(told=terms)
     return Before(terms, stored.row_version)
 
 
@@ -82,14 +82,15 @@ def announce_changes(*, course: Course, by: User | None) -> Outcome:
     sessions, outcome = list(course.sessions.all()), Outcome()
     terms = terms_of(course, sessions)
     for untold in untold_of(course, sessions):
-        rows = list(course.enrolments.live().filter(told=untold.terms).select_related("learner", "enrolled_by", "firm"))
+        told = course.enrolments.live().filter(told=untold.terms).select_related("learner", "enrolled_by", "firm")
+        rows = [row for row in told if own_fees(untold.terms, course, row.told_fee, row.agreed_fee) == untold.fees]
         for row in rows:
             row.course = course
         outcome += tell_many(rows, CHANGED, old=untold.terms, at=terms.pk)
     for request in open_invitations(course).exclude(told=terms).exclude(told=None).select_related("firm", "told"):
         outcome += tell_invited_of_change(request, terms)
-    for people in (course.enrolments.live(), open_invitations(course)):
-        people.exclude(told=None).update(told=terms)
+    course.enrolments.live().exclude(told=None).update(told=terms, told_fee=F("agreed_fee"))
+    open_invitations(course).exclude(told=None).update(told=terms)
     if outcome.queued:
         record_change(course, by=by, old=course.state, new=course.state, why="told of changes")
     return outcome

@@ -1,0 +1,78 @@
+"""Admin forms for fees, single charges, refunds and exports."""
+
+from copy import copy
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from dues.exports import EXPORTS
+from dues.forms import ReasonForm
+from dues.models import FeeSchedule
+from dues.services.charges import chargeable_firms, recalculated
+from filing.versions import VersionedModelForm
+from members.models import Firm
+from persian.forms import JalaliDateField, JalaliYearField, NormalisedCharField, RialField, RialOrZeroField
+from persian.numbers import number
+from trainings.fee_change import FeeChangeForm
+
+
+class FeeScheduleForm(FeeChangeForm, VersionedModelForm):
+    former: FeeSchedule | None = None
+
+    def clean_newcomers_pay(self) -> str:
+        return str(self.cleaned_data["newcomers_pay"] or self.instance.newcomers_pay)
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        if self.instance.pk:
+            self.former, changed = copy(self.instance), copy(self.instance)
+            for name in self.cleaned_data.keys() & {*Firm.Size.values, "newcomers_pay"}:
+                setattr(changed, name, self.cleaned_data[name])
+            if members := len(recalculated(changed, self.former)):
+                everyone = gettext("Also members already charged (%(count)s), even if they have paid")
+                newcomers = gettext("Only members who are charged from now on")
+                self.ask_whom(newcomers=newcomers, everyone=everyone % {"count": number(members)})
+        return self.cleaned_data
+
+
+class MemberField(forms.ModelChoiceField):
+    def label_from_instance(self, obj: Any) -> str:
+        return str(obj) if obj.state == Firm.State.ACTIVE else f"{obj} ({obj.get_state_display()})"
+
+
+class ChargeForm(forms.Form):
+    firm = MemberField(chargeable_firms().order_by("sort_text", "pk"), label=_("Member"))
+    amount = RialOrZeroField(
+        label=_("Amount, in rials"), required=False, help_text=_("Leave it empty to charge the fee for its size.")
+    )
+
+
+class ChangeFeeForm(ReasonForm):
+    amount = RialOrZeroField(label=_("New fee, in rials"))
+
+    field_order = ["amount", "reason"]
+
+
+class RetainForm(ReasonForm):
+    amount = RialOrZeroField(label=_("Total that will not be refunded, in rials"))
+
+    field_order = ["amount", "reason"]
+
+
+class RefundForm(forms.Form):
+    amount = RialField(label=_("Amount refunded, in rials"))
+    paid_on = JalaliDateField(label=_("Refunded on"))
+    reference = NormalisedCharField(label=_("Bank reference"), max_length=60, required=False)
+
+
+class ExportForm(forms.Form):
+    kind = forms.ChoiceField(
+        label=_("List"), choices=[(key, title) for key, (title, _rows) in EXPORTS.items()], widget=forms.RadioSelect
+    )
+    year = JalaliYearField(
+        label=_("Year"),
+        required=False,
+        help_text=_("Leave it empty for all years. Payments and refunds count in the year in which they were made."),
+    )

@@ -1,0 +1,80 @@
+"""Admin pages for adding charges, the refunds that are due, and the accountant's exports."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.contrib.auth.decorators import permission_required
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from core.admin.pages import REFUSED, for_who_may
+from core.forms.errors import refusal_in
+from dues import services
+from dues.admin.accounts import frame
+from dues.admin.forms import ChargeForm, ExportForm
+from dues.balances import accounts_of, course_accounts, overpaid_charges, overpaid_enrolments
+from dues.exports import EXPORTS
+from dues.models import FeeSchedule
+from dues.services.charges import missing_charges
+from members.exchange.sending import file_response
+from persian.digits import sent_number
+from persian.jalali import today
+from persian.numbers import number, rial
+
+MAY_SEE = ("dues.view_charge", "dues.view_payment")
+
+
+@for_who_may("dues.change_feeschedule")
+def add_charges(request: Any) -> HttpResponse:
+    """For the year in ``?year=``, or the latest that has begun: a preview of missing charges, and a form for one."""
+    schedules = list(FeeSchedule.objects.filter(starts_on__lte=today()))
+    schedule = next((one for one in schedules if request.GET.get("year", one.key) == one.key), None)
+    if schedule is None:
+        messages.info(request, _("Members can be charged once the year has begun and its fee is set."))
+        return redirect("admin:dues_feeschedule_changelist")
+    if request.POST.get("act") == "missing":
+        return charge_selected(request, schedule)
+    form = ChargeForm(request.POST if request.method == "POST" else None, prefix="single")
+    if form.is_valid():
+        with refusal_in(form, at_fields=True):
+            charge = services.add_charge(schedule=schedule, by=request.user, **form.cleaned_data)
+            messages.success(request, _("The member was charged."))
+            return redirect("admin:dues_charge_change", charge.pk)
+    context = frame(request, title=_("Add charges"), schedule=schedule, schedules=schedules, form=form)
+    context["missing"] = missing_charges(schedule)
+    return render(request, "admin/dues/add_charges.html", context, status=REFUSED if form.is_bound else 200)
+
+
+def charge_selected(request: Any, schedule: FeeSchedule) -> HttpResponse:
+    firms = {sent_number(value) or 0 for value in request.POST.getlist("firm")}
+    if charges := services.add_missing_charges(schedule=schedule, firms=firms, by=request.user):
+        facts = {"count": number(len(charges)), "amount": rial(sum(charge.amount or 0 for charge in charges))}
+        messages.success(request, _("Members charged: %(count)s, for %(amount)s in total.") % facts)
+    else:
+        messages.info(request, _("Nobody was charged. Select members who have no charge yet."))
+    return redirect(request.get_full_path())
+
+
+@require_safe
+@permission_required(MAY_SEE, raise_exception=True)
+def refunds_due(request: HttpRequest) -> HttpResponse:
+    accounts = accounts_of(list(overpaid_charges().select_related("schedule", "firm")))
+    if request.user.has_perm("trainings.view_enrolment"):
+        accounts += course_accounts(overpaid_enrolments())
+    context = frame(request, title=_("Refunds due"), accounts=accounts, total=sum(one.credit for one in accounts))
+    return render(request, "admin/dues/refunds.html", context)
+
+
+@require_safe
+@permission_required(MAY_SEE, raise_exception=True)
+def export(request: Any) -> HttpResponse:
+    form = ExportForm(request.GET if "kind" in request.GET else None, initial={"kind": "payments"})
+    if form.is_valid():
+        kind, year = form.cleaned_data["kind"], form.cleaned_data["year"]
+        title, rows = EXPORTS[kind]
+        response: HttpResponse = file_response(rows(request.user, year), f"{kind}-{year or 'all'}", "xlsx", str(title))
+        return response
+    context = frame(request, title=_("Export for the accountant"), form=form)
+    return render(request, "admin/dues/export.html", context, status=REFUSED if form.is_bound else 200)

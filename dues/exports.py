@@ -1,0 +1,80 @@
+"""The accountant's lists. Amounts are numbers, so that a spreadsheet can add them up."""
+
+import datetime as dt
+from collections.abc import Callable, Iterator
+from functools import partial
+from itertools import islice
+from typing import Any
+
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from accounts.models import User
+from dues.balances import Account, Subject, accounts_of
+from dues.models import Charge, Payment
+from persian.jalali import format_day, today, year_bounds
+from trainings.models import Enrolment
+
+Row = list[str | int]
+CHUNK = 500
+
+
+def subject_heads() -> Row:
+    return [_("Member"), _("National ID or licence number"), _("Learner"), _("Paid for")]
+
+
+def subject_cells(subject: Subject) -> Row:
+    firm = subject.firm
+    payer = [str(firm), firm.national_id or firm.licence_number or ""] if firm else ["", ""]
+    if isinstance(subject, Charge):
+        return [*payer, "", str(subject.schedule)]
+    return [*payer, str(subject.learner), str(subject.course)]
+
+
+def due_on(subject: Subject) -> dt.date | None:
+    return subject.due_on if isinstance(subject, Charge) else subject.course.starts_on
+
+
+def visible_accounts(user: User, year: int | None) -> Iterator[Account]:
+    charges = Charge.objects.visible_to(user).filter(merged_into=None).select_related("schedule", "firm")
+    enrolments = Enrolment.objects.filter(replaced_by=None).select_related("course", "learner", "firm")
+    if year:
+        charges = charges.filter(schedule__year=year)
+        enrolments = enrolments.filter(course__starts_on__range=year_bounds(year))
+    for queryset in [charges, enrolments] if user.has_perm("trainings.view_enrolment") else [charges]:
+        rows = queryset.iterator(CHUNK)
+        while chunk := list(islice(rows, CHUNK)):
+            yield from (account for account in accounts_of(chunk) if account.fee or account.payments)
+
+
+def charge_rows(user: User, year: int | None, *, only_arrears: bool) -> Iterator[Row]:
+    amounts = [_("Charged"), _("Received"), _("Refunded"), _("Waived"), _("Not refundable"), _("Refund due")]
+    yield [*subject_heads(), _("Due date"), *map(in_rials, [*amounts, _("Left to pay")])]
+    for one in visible_accounts(user, year):
+        day = due_on(one.subject)
+        if not only_arrears or (one.outstanding and day and day < today()):
+            sums = [one.fee, one.paid + one.refunded, one.refunded, one.waived, one.retained, one.credit]
+            yield [*subject_cells(one.subject), format_day(day, "numeric"), *sums, one.outstanding]
+
+
+def payment_rows(user: User, year: int | None, *, refunds: bool) -> Iterator[Row]:
+    """A reversed entry has its amount in a column of its own, so that the first one adds up to the bank's figure."""
+    heads = [_("Receipt number"), _("Date"), *subject_heads(), _("Bank reference")]
+    yield [*heads, in_rials(_("Amount")), in_rials(_("Reversed")), _("Reason for reversal")]
+    rows = Payment.objects.visible_to(user).filter(is_waiver=False).with_subject().order_by("paid_on", "pk")
+    rows = rows.filter(amount__lt=0) if refunds else rows.filter(amount__gt=0)
+    for one in (rows.filter(paid_on__range=year_bounds(year)) if year else rows).iterator(CHUNK):
+        amounts = [0, one.unsigned_amount, one.reversal.reason] if one.is_reversed else [one.unsigned_amount, 0, ""]
+        yield [one.key, format_day(one.paid_on, "numeric"), *subject_cells(one.subject), one.reference, *amounts]
+
+
+def in_rials(head: str) -> str:
+    return _("%(heading)s (rials)") % {"heading": head}
+
+
+EXPORTS: dict[str, tuple[Any, Callable[[User, int | None], Iterator[Row]]]] = {
+    "charges": (gettext_lazy("Charges"), partial(charge_rows, only_arrears=False)),
+    "payments": (gettext_lazy("Payments"), partial(payment_rows, refunds=False)),
+    "refunds": (gettext_lazy("Refunds"), partial(payment_rows, refunds=True)),
+    "arrears": (gettext_lazy("Arrears"), partial(charge_rows, only_arrears=True)),
+}

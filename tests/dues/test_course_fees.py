@@ -1,0 +1,170 @@
+"""Course fees follow fee changes, withdrawals and cancellations."""
+
+import datetime as dt
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from council.services.modules import switch_modules
+from dues import services
+from dues.balances import course_accounts_of_firms, overpaid_enrolments
+from dues.models import Payment
+from persian.jalali import today
+from post.models import Message
+from tests import build
+from tests.dues.build_dues import pay
+from tests.dues.pages import account, account_page, open_page, use
+from tests.members import build_firms
+from tests.trainings import build_trainings
+from trainings.services import places
+from trainings.services.changes import tell_changes
+
+pytestmark = pytest.mark.usefixtures("english")
+
+
+@pytest.fixture
+def course(firm):
+    return build_trainings.course(fee=900_000, seats=9, city="اهواز")
+
+
+def enrol(course, learner=None, **more):
+    return places.enrol(course=course, learner=learner or build_trainings.learner(language="en"), door="staff", **more)
+
+
+@pytest.fixture
+def paid(course, firm):
+    enrolment = enrol(course, firm=firm)
+    pay(enrolment, 900_000)
+    return enrolment
+
+
+def edit(user, course, **values):
+    return open_page(user, "admin:trainings_course_change", course.pk).form("fee").submit(values)
+
+
+def last_message(enrolment):
+    return Message.objects.filter(to=enrolment.learner.email).latest("pk").body
+
+
+@pytest.mark.parametrize(("answer", "owed", "told"), [("new", 0, 0), ("all", 300_000, 1)])
+def test_a_new_fee_asks_whom_it_applies_to(facilitator, course, paid, answer, owed, told):
+    asked = edit(facilitator, course, fee=1_200_000)
+    course.refresh_from_db()
+    assert ("already enrolled or waiting (1)" in asked.text, course.fee) == (True, 900_000)
+
+    asked.form("fee").submit({"fee_applies_to": answer}).accepted()
+
+    assert (account(paid).balance, account(enrol(course)).balance) == (owed, 1_200_000)
+    assert [tell_changes(course=course, by=facilitator) for _twice in range(2)] == [told, 0]
+
+
+def test_later_messages_state_each_learners_own_fee(facilitator, course, paid):
+    without_stored_fee = build_trainings.enrolment(course)
+    edit(facilitator, course, fee=1_200_000, fee_applies_to="new").accepted()
+    later = enrol(course)
+    edit(facilitator, course, place="Hall 2").accepted()
+
+    assert tell_changes(course=course, by=facilitator) == 3
+    assert ["Fee: 900,000" in last_message(one) for one in (paid, later)] == [True, False]
+    assert account(without_stored_fee).fee == 900_000
+
+
+def test_every_way_to_withdraw_names_the_sum(facilitator, firm, course, paid):
+    paid.learner.user = build.user()
+    paid.learner.save()
+    manage = open_page(facilitator, "admin:trainings_course_desk", course.pk)
+    assert "900,000 rials has been received" in manage.text
+    assert "900,000 rials has been paid" in open_page(paid.learner.user, "trainings:mine", withdraw=paid.pk).text
+    own = open_page(firm.person, "trainings:firm_course", firm.tracking_code, course.slug)
+    assert "900,000 rials has been paid" in own.text
+
+    done = manage.form(button=("act", "withdraw")).submit({"act": "withdraw"})
+
+    assert "Refund due: 900,000 rials" in done.text
+    assert "900,000 rials has been paid" in last_message(paid)
+
+
+def test_cancelling_names_the_sum_and_lists_the_refunds_until_they_are_made(facilitator, treasurer, course, paid):
+    pay(enrol(course), 100_000)
+    page = open_page(facilitator, "admin:trainings_course_act", course.pk, "cancel")
+    assert "1,000,000 rials has been received" in page.text
+    assert "Refund due: 1,000,000 rials" in page.form("why").submit({"why": "No teacher"}).text
+    assert "Total: 1,000,000 rials" in open_page(facilitator, "admin:dues_refunds").text
+    assert "No refund is due" in open_page(treasurer.user, "admin:dues_refunds").text
+
+    use(account_page(facilitator, paid), "refund").accepted()
+
+    assert "Total: 100,000 rials" in open_page(facilitator, "admin:dues_refunds").text
+    assert (account(paid).paid, account(paid).refunded) == (0, 900_000)
+
+
+def test_money_is_not_mentioned_while_dues_are_off(facilitator, course, paid):
+    switch_modules(choices={"dues": False}, by=None)
+
+    assert "900,000" not in open_page(facilitator, "admin:trainings_course_act", course.pk, "cancel").text
+
+
+def test_a_wrong_refund_is_refused(facilitator, paid):
+    def refund(**facts):
+        return services.record_refund(subject=paid, by=facilitator, **{"amount": 100, "paid_on": today()} | facts)
+
+    with pytest.raises(ValidationError, match="No refund is due"):
+        refund()
+    places.withdraw(enrolment=paid)
+    refund(reference="7")
+    days = [("paid_on", today() + dt.timedelta(days=days)) for days in (1, -1)]
+    for field, value in [("amount", 899_901), ("amount", -5), ("reference", "۷"), *days]:
+        with pytest.raises(ValidationError) as refusal:
+            refund(**{field: value})
+        assert list(refusal.value.error_dict) == [field]
+
+
+def test_a_refunded_payment_is_reversed_only_after_its_refund(facilitator, paid):
+    payment = Payment.objects.get()
+    places.withdraw(enrolment=paid)
+    refund = services.record_refund(subject=paid, amount=1, paid_on=today(), by=facilitator)
+    with pytest.raises(ValidationError, match="Reverse the refund first"):
+        services.reverse_payment(payment=payment, reason="Mistake", by=facilitator)
+
+    for entry, due in [(refund, 900_000), (payment, 0)]:
+        services.reverse_payment(payment=entry, reason="Mistake", by=facilitator)
+        assert account(paid).credit == due
+
+
+def test_a_retained_fee_is_not_due_for_a_refund(facilitator, paid):
+    with pytest.raises(ValidationError, match="only after a withdrawal"):
+        services.retain_fee(enrolment=paid, amount=1, reason="Late", by=facilitator)
+    places.withdraw(enrolment=paid)
+    page = account_page(facilitator, paid)
+    assert use(page, "retain", amount=900_001, reason="Late").errors
+
+    for amount in (200_000, 900_000, 0):
+        page = use(page, "retain", amount=amount, reason="Late").accepted()
+        assert (account(paid).credit, overpaid_enrolments().exists()) == (900_000 - amount, amount < 900_000)
+
+
+def test_a_transfer_that_is_noticed_after_the_withdrawal_becomes_a_refund(facilitator, course):
+    enrolment = places.withdraw(enrolment=enrol(course))
+    with pytest.raises(ValidationError, match="Nothing is owed"):
+        services.waive(subject=enrolment, amount=1, reason="Hardship", by=facilitator)
+
+    use(account_page(facilitator, enrolment), "pay", amount=900_000).accepted()
+
+    assert account(enrolment).credit == 900_000
+
+
+def test_enrolling_again_uses_what_the_same_payer_has_paid(firm, course, paid):
+    for _twice in range(2):
+        places.withdraw(enrolment=paid)
+        paid = enrol(course, paid.learner, firm=firm)
+    assert [(one.subject, one.balance) for one in course_accounts_of_firms([firm])] == [(paid, 0)]
+    assert not overpaid_enrolments().exists()
+
+    places.withdraw(enrolment=paid)
+    assert (account(enrol(course, paid.learner)).balance, list(overpaid_enrolments())) == (900_000, [paid])
+
+
+def test_only_the_enrolling_firm_opens_the_receipt(firm, paid, treasurer):
+    users = [firm.person, build_firms.representative().user, treasurer.user]
+
+    assert [open_page(user, "dues:receipt", Payment.objects.get().pk).status for user in users] == [200, 404, 404]
