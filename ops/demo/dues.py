@@ -1,4 +1,4 @@
-"""Dues in the live demo: a fee each year, most of it paid, with a waiver, a reversal and a receipt to confirm."""
+"""Dues in the live demo: a fee each year, most of it paid, with a waiver, a reversal, refunds and a receipt to confirm."""
 
 import datetime as dt
 
@@ -6,13 +6,14 @@ from core import modules
 from council.models import ProgramYear
 from council.services.modules import switch_modules
 from dues import services
-from dues.balances import Account, accounts_of
+from dues.balances import Account, accounts_of, course_accounts
 from dues.models import Charge, FeeSchedule
 from members.models import Network
 from ops.demo import dates
 from ops.demo.context import Demo, pick
 from persian.jalali import year_of
-from trainings.models import Enrolment
+from trainings.models import Course, Enrolment
+from trainings.services.places import withdraw
 
 FEES = {"micro": 12_000_000, "small": 24_000_000, "medium": 48_000_000, "large": 96_000_000}
 
@@ -74,6 +75,20 @@ def collect_course_fees(demo: Demo) -> None:
                 services.record_payment(
                     subject=account.subject, amount=account.fee, paid_on=day, by=demo.user("facilitator")
                 )
+
+
+def refund_course_fees(demo: Demo) -> None:
+    """Two learners withdraw after paying. One has been refunded, and the other's refund is due."""
+    coming = Enrolment.objects.filter(course__is_sample=True, course__state=Course.State.OPEN, learner__user=None)
+    paid = [account for account in course_accounts(coming.holding()) if account.paid][-2:]
+    by = demo.user("facilitator")
+    with demo.on(demo.today):
+        for account in paid:
+            withdraw(enrolment=account.subject, by=by)
+        for account in paid[:1]:
+            services.record_refund(
+                subject=account.subject, amount=account.paid, paid_on=demo.today, reference="730418", by=by
+            )
 
 
 def leave_work_for_the_treasurer(demo: Demo) -> None:

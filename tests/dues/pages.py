@@ -10,7 +10,7 @@ from tests.simulation.browser import Browser
 
 def open_page(user, name, *args, **query):
     with translation.override("en"):
-        return Browser(user).open(reverse(name, args=args), query)
+        return Browser(user, before_request=lambda: None).get(reverse(name, args=args), query)
 
 
 def account_page(user, subject):

@@ -1,6 +1,7 @@
 """Course fees follow fee changes, withdrawals and cancellations."""
 
 import datetime as dt
+from types import SimpleNamespace
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -9,6 +10,8 @@ from council.services.modules import switch_modules
 from dues import services
 from dues.balances import course_accounts_of_firms, overpaid_enrolments
 from dues.models import Payment
+from ops.demo.context import Demo
+from ops.demo.dues import refund_course_fees
 from persian.jalali import today
 from post.models import Message
 from tests import build
@@ -168,3 +171,13 @@ def test_only_the_enrolling_firm_opens_the_receipt(firm, paid, treasurer):
     users = [firm.person, build_firms.representative().user, treasurer.user]
 
     assert [open_page(user, "dues:receipt", Payment.objects.get().pk).status for user in users] == [200, 404, 404]
+
+
+def test_the_demo_shows_one_refund_made_and_one_due(paid, staff):
+    course = build_trainings.course(fee=500, is_sample=True)
+    people = [pay(enrol(course), 500).subject for _learner in range(2)]
+    loading = SimpleNamespace(accounts={"facilitator": staff})
+
+    refund_course_fees(Demo(today=today(), base=None, years=[], content=None, samples=[], loading=loading, texts={}))
+
+    assert [(one.refunded, one.credit) for one in map(account, [paid, *people])] == [(0, 0), (500, 0), (0, 500)]

@@ -5,6 +5,7 @@ from contextlib import closing
 import pytest
 
 from tests.simulation.office.dues import MOST_REMINDERS, Dues
+from tests.simulation.office.money import Money
 from tests.simulation.office.verdict import Verdict
 from tests.simulation.office.visits import Visits
 from tests.simulation.running import simulate
@@ -21,6 +22,14 @@ def test_visits_and_dues(db):
     assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
     assert len(statistics.done) >= 20, "The histories have become too narrow."
     assert {"a new year", "both merged records were charged", "a receipt was sent twice"} <= set(statistics.reached)
+
+
+@pytest.mark.simulation
+def test_money(db):
+    statistics = simulate(Money)
+    assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
+    assert {"withdraw", "change_course_fee", "refund", "merge", "undo_import"} <= set(statistics.done)
+    assert "a learner who had paid enrolled again" in statistics.reached
 
 
 @pytest.mark.simulation

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from django.contrib import admin, messages
 from django.core.exceptions import PermissionDenied, ValidationError
+from django.db import transaction
 from django.db.models import Count, Q
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
@@ -18,14 +19,16 @@ from django.utils.translation import gettext_lazy, ngettext
 
 from core.admin.pages import REFUSED, for_who_may, read_or_write
 from core.forms.errors import refusal_in
-from filing.services import claim_key
+from filing.idempotency import claim_post
 from persian.digits import localised
 from persian.holidays import warn_of_holidays
 from persian.jalali import format_day, today
+from persian.numbers import rial
 from trainings.admin.forms import SeriesForm, WhyForm
 from trainings.admin.hours import hours_fields
 from trainings.admin.untold import remind_to_tell
 from trainings.models import Course, Enrolment
+from trainings.payments import paid_for
 from trainings.recipients import told_of_place
 from trainings.services import courses
 from trainings.services.series import add_series
@@ -40,10 +43,12 @@ def people_of(course):
 
 
 def groups_of(course):
-    """People by what holds of them at this moment: an offer whose time is over has lapsed. One query."""
+    """People by what holds of them at this moment: an offer whose time is over has lapsed."""
     now, groups = timezone.now(), {"placed": [], "offered": [], "waiting": [], "result": [], "gone": []}
-    for row in people_of(course):
-        row.course, row.now = course, row.state_at(now)
+    people = people_of(course)
+    paid = paid_for(people)
+    for row in people:
+        row.course, row.now, row.paid = course, row.state_at(now), paid.get(row.pk)
         groups[group_of(row.now)].append(row)
     for place, row in enumerate(groups["waiting"], start=1):
         row.place = place
@@ -61,7 +66,8 @@ def forecast(course, act):
     """What the act would bring about, in numbers; ``letters``: how many would be sent."""
     if act == "cancel":
         live = list(course.enrolments.live().select_related("learner", "enrolled_by"))
-        return {"people": len(live), "letters": sum(len(told_of_place(row)) for row in live)}
+        paid = sum(paid_for(live).values())
+        return {"people": len(live), "paid": paid, "letters": sum(len(told_of_place(row)) for row in live)}
     if act == "begin":
         offers = list(course.enrolments.filter(state=Standing.OFFERED).select_related("learner", "enrolled_by"))
         waiting = list(course.enrolments.waiting().select_related("learner", "enrolled_by"))
@@ -209,6 +215,8 @@ def take(request, course, act, form):
         messages.success(request, ACTS[act].done)
         if outcome:
             outcome.report(request)
+        if act == "cancel" and (paid := sum(paid_for(course.enrolments.live()).values())):
+            messages.warning(request, _("Refund due: %(amount)s") % {"amount": rial(paid)})
         return to_desk(course)
     return None
 
@@ -226,15 +234,14 @@ def run(act, course, by, why, hours=None):
     return None
 
 
+@transaction.atomic
 def copy(request, course):
     """The page's key makes one copy, however often it is sent."""
-    key = f"copy-{course.pk}-{request.POST.get('key', '')[:32]}"
-    row, is_first = claim_key(key=key, action="copy course", user=request.user)
-    if is_first:
-        row.result = str(courses.copy_course(course=course, by=request.user).pk)
-        row.save(update_fields=["result"])
+    claimed = claim_post(request, "copy course")
+    if claimed.is_first:
+        claimed.save_result(courses.copy_course(course=course, by=request.user).pk)
         messages.success(request, ACTS["copy"].done)
-    return redirect("admin:trainings_course_change", row.result)
+    return redirect("admin:trainings_course_change", claimed.result)
 
 
 def to_desk(course):

@@ -23,12 +23,13 @@ def url(name, *args):
 
 @dataclass(eq=False, repr=False)
 class Member:
-    """``accounts`` holds its dues by year."""
+    """``accounts`` holds its dues by year, and ``periods`` the days on which it joined and left."""
 
     row: Firm
     people: list[User]
     is_active: bool = True
     accounts: dict = field(default_factory=dict)
+    periods: list = field(default_factory=list)
 
     def __repr__(self):
         return self.row.name
@@ -48,7 +49,7 @@ class Office(Simulation):
         row = build_firms.firm(self.unique("Firm"), active_since=since, size=self.pick(Firm.Size.values))
         person = build.user(email=f"{self.unique('mail')}@example.org")
         build_firms.representative(row, person)
-        self.firms.append(Member(row, [person]))
+        self.firms.append(Member(row, [person], periods=[(since, dt.date.max)]))
 
     @property
     def year(self):
@@ -76,6 +77,8 @@ class Office(Simulation):
         self.note(f"{firm}: {act}")
         self.send(self.staff_page("admin:members_firm_standing", firm.row.pk, act).form("reason"), {"reason": "Asked"})
         firm.is_active = not firm.is_active
+        firm.periods = [(start, min(end, self.today)) for start, end in firm.periods]
+        firm.periods += [(self.today, dt.date.max)] if firm.is_active else []
         self.reach(f"a firm chose to {act}")
 
     @action(weight=1.2)
@@ -88,6 +91,7 @@ class Office(Simulation):
         self.send(self.staff_page("admin:members_firm_merge", keep.row.pk, duplicate=duplicate.row.pk).form("seen"))
         self.firms.remove(duplicate)
         keep.people += duplicate.people
+        keep.periods += duplicate.periods
         keep.is_active |= duplicate.is_active
         self.on_merged(keep, duplicate)
 

@@ -1,14 +1,14 @@
-"""Dues are charged, paid, waived and reversed. Every balance must equal the simulation's own ledger."""
+"""Dues are charged, paid, waived, refunded and reversed. Every balance must equal the simulation's own ledger."""
 
 import datetime as dt
 from collections import Counter
 from dataclasses import dataclass, field
 
-from dues.balances import year_totals
+from dues.balances import overpaid_charges, year_totals
 from dues.message_kinds import REMINDER
 from dues.models import Charge, FeeSchedule, Payment, Receipt
 from members.models import Firm
-from persian.jalali import to_gregorian
+from persian.jalali import to_gregorian, to_jalali, year_bounds
 from persian.numbers import rial
 from tests.dues import build_dues
 from tests.simulation.machine import action, invariant
@@ -19,7 +19,7 @@ MOST_REMINDERS = 3
 
 @dataclass(eq=False)
 class Line:
-    """A payment, a waiver, or a receipt that awaits an answer."""
+    """A payment, a refund (negative), a waiver, or a receipt that awaits an answer."""
 
     amount: int
     reference: str
@@ -29,11 +29,12 @@ class Line:
 
 @dataclass(eq=False)
 class Account:
-    """``fees`` is shared by all accounts of the year, and changes when the fee is corrected."""
+    """``months`` is None if the fee was typed."""
 
     year: int
-    fees: dict
-    size: str
+    fee: int
+    size: str = ""
+    months: int | None = None
     lines: list[Line] = field(default_factory=list)
     receipts: list[Line] = field(default_factory=list)
 
@@ -43,7 +44,12 @@ class Account:
 
     @property
     def balance(self):
-        return self.fees[self.size] - sum(line.amount for line in self.lines)
+        return self.fee - sum(line.amount for line in self.lines)
+
+    @property
+    def refund_due(self):
+        waived = sum(line.amount for line in self.lines if line.is_waiver)
+        return max(self.paid - max(self.fee - waived, 0), 0)
 
     @property
     def unannounced(self):
@@ -54,14 +60,23 @@ class Dues(Office):
     def set_up(self):
         self.fees, self.reminders = {}, Counter()
         super().set_up()
-        self.fees[self.year] = dict(build_dues.FEES)
-        build_dues.fees(self.year, due_on=to_gregorian(self.year, 3, 15))
+        self.fees[self.year] = build_dues.FEES | {"newcomers_pay": "months"}
+        build_dues.fees(self.year, due_on=to_gregorian(self.year, 3, 15), newcomers_pay="months")
         self.charge_members()
 
     def charge_members(self):
         for firm in self.firms:
             if firm.is_active and self.year in self.fees:
-                firm.accounts.setdefault(self.year, Account(self.year, self.fees[self.year], firm.row.size))
+                firm.accounts.setdefault(self.year, self.new_account(firm, self.year))
+
+    def new_account(self, firm, year):
+        """None if the firm was no member in that year."""
+        (first, last), fees = year_bounds(year), self.fees[year]
+        joined = [max(start, first) for start, end in firm.periods if start <= last and end > first]
+        if not joined:
+            return None
+        months = 13 - to_jalali(min(joined))[1] if fees["newcomers_pay"] == "months" else 12
+        return Account(year, fees[firm.row.size] * months // 12, firm.row.size, months)
 
     def run_scheduler(self):
         super().run_scheduler()
@@ -72,6 +87,8 @@ class Dues(Office):
         for year, other in duplicate.accounts.items():
             account = keep.accounts.setdefault(year, other)
             if account is not other:
+                if (other.months or 12) > (account.months or 12):
+                    account.fee, account.size, account.months = other.fee, other.size, other.months
                 account.lines += other.lines
                 account.receipts += other.receipts
                 self.reach("both merged records were charged")
@@ -105,6 +122,7 @@ class Dues(Office):
         year = self.pick([year for year in (self.year, self.year + 1) if year not in self.fees])
         self.require(year == self.year or self.chance(0.2))
         fees = {size: self.random.randint(0, 9) * 500_000 for size in Firm.Size.values}
+        fees["newcomers_pay"] = self.pick(["full", "months"])
         due_on = to_gregorian(year, self.pick([1, 3, 12]), 20)
         self.note(f"{year}: {fees}, due on {due_on}")
         self.send(self.staff_page("admin:dues_feeschedule_add").form("due_on"), fees | {"year": year, "due_on": due_on})
@@ -117,12 +135,17 @@ class Dues(Office):
         """Moving the due date must not start the reminders again."""
         self.require(self.year in self.fees)
         schedule = FeeSchedule.objects.get(year=self.year)
-        change = {self.pick(Firm.Size.values): self.random.randint(0, 9) * 500_000}
+        size, fee = self.pick(Firm.Size.values), self.random.randint(0, 9) * 500_000
+        change = {size: fee, "fee_applies_to": self.pick(["new", "all"])}
         due_on = min(schedule.ends_on, self.today + dt.timedelta(days=self.pick([0, 20])))
         self.note(f"{change}, due on {due_on}")
         form = self.staff_page("admin:dues_feeschedule_change", schedule.pk).form("due_on")
         self.send(form, change | {"due_on": due_on})
-        self.fees[self.year].update(change)
+        if change["fee_applies_to"] == "all" and fee != self.fees[self.year][size]:
+            for account in (firm.accounts.get(self.year) for firm in self.firms):
+                if account and account.months and account.size == size:
+                    account.fee = fee * account.months // 12
+        self.fees[self.year][size] = fee
         self.charge_members()
 
     @action(weight=3)
@@ -148,8 +171,12 @@ class Dues(Office):
     def reverse(self):
         firm, account = self.pick_account(lambda _firm, one: one.lines)
         line = self.pick(account.lines)
-        self.act(firm, account, f"reverse{line.pk}", reason="A mistake").accepted()
-        account.lines.remove(line)
+        page = self.act(firm, account, f"reverse{line.pk}", reason="A mistake")
+        if not line.is_waiver and line.amount > account.paid:
+            assert "Reverse the refund first" in page.text
+        else:
+            page.accepted()
+            account.lines.remove(line)
 
     @action(weight=3)
     def send_receipt(self):
@@ -214,6 +241,8 @@ class Dues(Office):
         accounts = {(firm.row.pk, year): one for firm in self.firms for year, one in firm.accounts.items()}
         rows = Charge.objects.with_balance().values_list("firm", "schedule__year", "paid", "balance")
         assert sorted(rows) == sorted((*key, one.paid, one.balance) for key, one in accounts.items())
+        overpaid = overpaid_charges().values_list("firm", "schedule__year")
+        assert set(overpaid) == {key for key, one in accounts.items() if one.refund_due}
         waiting = {receipt.pk for one in accounts.values() for receipt in one.receipts}
         assert set(Receipt.objects.pending().values_list("pk", flat=True)) == waiting
 
