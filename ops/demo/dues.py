@@ -1,4 +1,4 @@
-"""Dues in the live demo: a fee each year, most of it paid, with a waiver, a reversal, refunds and a receipt to confirm."""
+"""Dues in the live demo: yearly fees, mostly paid, with a waiver, a reversal, refunds and a receipt to confirm."""
 
 import datetime as dt
 
