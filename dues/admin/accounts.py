@@ -6,6 +6,7 @@ from typing import Any
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.core.exceptions import PermissionDenied
+from django.db import transaction
 from django.db.models import Count, OuterRef, Q
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -15,11 +16,13 @@ from django.views.decorators.http import require_safe
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from dues import services
+from dues.admin.forms import ChangeFeeForm, RefundForm, RetainForm
 from dues.balances import OWES_COURSE_FEE, Account, Subject, account_of, accounts_of
 from dues.forms import PaymentForm, ReasonForm, WaiverForm
 from dues.models import Charge, Payment, Receipt, sum_of
 from dues.services.payments import may_waive
 from dues.services.receipts import obstacle_to_confirming, question_about
+from filing.idempotency import claim_post, new_key
 from persian.jalali import today
 from trainings.models import Course, Enrolment
 
@@ -44,6 +47,8 @@ class AccountPage:
         pay, waive = partial(services.record_payment, subject=subject), partial(services.waive, subject=subject)
         self.add("pay", PaymentForm, pay, _("The payment was recorded."), amount | {"paid_on": today()})
         self.add("waive", WaiverForm, waive, _("The amount was waived."), amount)
+        refund, due = partial(services.record_refund, subject=subject), {"amount": account.credit, "paid_on": today()}
+        self.add("refund", RefundForm, refund, _("The refund was recorded."), due)
         for payment in account.payments:
             reverse = partial(services.reverse_payment, payment=payment)
             self.add(f"reverse{payment.pk}", ReasonForm, reverse, _("The entry was reversed."))
@@ -57,6 +62,11 @@ class AccountPage:
         if isinstance(subject, Charge):
             resize = partial(services.use_current_size, charge=subject)
             self.actions["resize"] = (None, resize, _("The fee was recalculated."))
+            change = partial(services.change_charge, charge=subject)
+            self.add("fee", ChangeFeeForm, change, _("The fee was changed."), {"amount": account.fee})
+        else:
+            retain, retained = partial(services.retain_fee, enrolment=subject), account.retained or account.paid
+            self.add("retain", RetainForm, retain, _("The non-refundable amount was saved."), {"amount": retained})
 
     def add(self, name: str, form: Any, service: Any, done: str, initial: dict[str, Any] | None = None) -> None:
         data = self.request.POST if name == self.posted else None
@@ -75,9 +85,12 @@ class AccountPage:
         form, service, done = self.actions[self.posted]
         if form is not None and not form.is_valid():
             return False
-        with refusal_told(self.request) if form is None else refusal_in(form, at_fields=True):
-            service(by=self.request.user, **({} if form is None else form.cleaned_data))
-            messages.success(self.request, done)
+        with refusal_told(self.request) if form is None else refusal_in(form, at_fields=True), transaction.atomic():
+            if claim_post(self.request, "dues account").is_first:
+                service(by=self.request.user, **({} if form is None else form.cleaned_data))
+                messages.success(self.request, done)
+            else:
+                messages.info(self.request, _("This has already been done."))
         return form is None or not form.errors
 
     def receipt_row(self, receipt: Receipt) -> tuple[Receipt, Any, str, str, Payment | None]:
@@ -93,7 +106,11 @@ class AccountPage:
         context |= {
             "account": self.account,
             "may_record": bool(self.actions),
-            "pay_form": self.form("pay", is_possible=is_owed),
+            "pay_form": self.form("pay", is_possible=self.account.payable > 0),
+            "refund_form": self.form("refund", is_possible=self.account.credit > 0),
+            "fee_form": self.form("fee", is_possible=can_waive),
+            "retain_form": self.form("retain", is_possible=self.account.is_called_off and self.account.paid > 0),
+            "once_key": new_key(),
             "waiver_form": self.form("waive", is_possible=is_owed and can_waive),
             "needs_other_to_waive": bool(self.actions) and is_owed and not can_waive,
             "payments": [
@@ -110,14 +127,16 @@ def charge_page(request: HttpRequest, object_id: str) -> HttpResponse:
     if not (object_id.isascii() and object_id.isdecimal()):
         raise Http404
     charge = get_object_or_404(Charge.objects.select_related("schedule", "firm"), pk=object_id)
-    if charge.merged_into_id:
+    if charge.merged_into_id and request.method != "POST":
         return redirect("admin:dues_charge_change", charge.merged_into_id)
+    charge = charge.merged_into or charge
     return AccountPage(request, charge).respond(title=charge.firm, charge=charge)
 
 
 @for_who_may(MAY_SEE_COURSE_FEES)
 def enrolment_page(request: HttpRequest, pk: int) -> HttpResponse:
     enrolment = get_object_or_404(Enrolment.objects.select_related("course", "learner"), pk=pk)
+    enrolment = enrolment.replaced_by or enrolment
     return AccountPage(request, enrolment).respond(title=enrolment.learner, enrolment=enrolment)
 
 
@@ -126,6 +145,7 @@ def enrolment_page(request: HttpRequest, pk: int) -> HttpResponse:
 def course_list(request: HttpRequest) -> HttpResponse:
     received = Payment.objects.counting().filter(enrolment__course=OuterRef("pk"), is_waiver=False)
     has_money = Q(fee__gt=0) | Q(pk__in=Payment.objects.values("enrolment__course"))
+    has_money |= Q(pk__in=Enrolment.objects.filter(agreed_fee__gt=0).values("course"))
     courses = Course.objects.filter(has_money).exclude(state=Course.State.DRAFT).order_by("-starts_on", "-pk")
     learners = Count("enrolments", filter=Q(enrolments__state__in=OWES_COURSE_FEE))
     courses = courses.annotate(learners=learners, received=sum_of(received))
@@ -136,6 +156,6 @@ def course_list(request: HttpRequest) -> HttpResponse:
 @permission_required(MAY_SEE_COURSE_FEES, raise_exception=True)
 def course_page(request: HttpRequest, pk: int) -> HttpResponse:
     course = get_object_or_404(Course, pk=pk)
-    enrolments = list(course.enrolments.select_related("course", "learner").order_by("number"))
-    accounts = [account for account in accounts_of(enrolments) if account.fee or account.payments]
+    enrolments = course.enrolments.filter(replaced_by=None).select_related("course", "learner").order_by("number")
+    accounts = [one for one in accounts_of(list(enrolments)) if one.fee or one.payments or one.payable]
     return render(request, "admin/dues/course.html", frame(request, title=course, accounts=accounts))

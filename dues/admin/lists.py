@@ -2,21 +2,23 @@
 
 from typing import Any
 
-from django.contrib import admin
+from django.contrib import admin, messages
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
-from django.urls import path
+from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from core.admin.admin import JalaliModelAdmin, ListedAdmin, choice_filter, column, isolated
 from dues import services
-from dues.admin import accounts
+from dues.admin import accounts, pages
+from dues.admin.forms import FeeScheduleForm
 from dues.balances import year_totals
 from dues.importing import blank_payments, payments_importer
 from dues.models import Charge, FeeSchedule, Payment, Receipt
+from dues.services.charges import missing_charges
 from filing.versions import VersionedAdmin
 from members.models import Firm, Network
 from persian.digits import localised
@@ -24,6 +26,7 @@ from persian.forms import JalaliYearField, RialOrZeroField
 from persian.jalali import format_day, today, year_of
 from persian.numbers import number
 from spreadsheets.importing.admin import ImportingAdmin
+from trainings.fee_change import FeeChangeAdmin
 
 READ_ONLY = ("add", "change", "delete")
 FIRM_SEARCH = ("name", "name_en", "national_id", "licence_number", "contact_phone")
@@ -31,6 +34,11 @@ STATUSES = {
     "overdue": (_("In arrears"), lambda rows: rows.filter(pk__in=Charge.objects.overdue().values("pk"))),
     "open": (_("Not fully paid"), lambda rows: rows.filter(balance__gt=0)),
     "settled": (_("Settled"), lambda rows: rows.filter(balance__lte=0)),
+}
+KINDS = {
+    "payment": (_("Payments"), lambda rows: rows.filter(is_waiver=False, amount__gt=0)),
+    "refund": (_("Refunds"), lambda rows: rows.filter(amount__lt=0)),
+    "waiver": (_("Waived"), lambda rows: rows.filter(is_waiver=True)),
 }
 RECORDERS = {"own": (_("Recorded by own representative"), lambda rows: rows.filter(is_self_recorded=True))}
 
@@ -49,6 +57,8 @@ class YearFilter(admin.SimpleListFilter):
 def status_of(charge: Any) -> str:
     if charge.has_pending_receipt:
         look, word = "run", gettext("Receipt to confirm")
+    elif charge.balance < 0 < charge.paid:
+        look, word = "run", gettext("Refund due")
     elif charge.balance <= 0:
         look, word = "done", gettext("Settled")
     elif charge.due_on < today():
@@ -67,6 +77,9 @@ class ChargeAdmin(ListedAdmin):
     list_filter = (YearFilter, choice_filter(_("status"), "status", STATUSES))
     search_fields = tuple(f"firm__{name}" for name in FIRM_SEARCH)
     own_pages = [
+        path("add-charges/", pages.add_charges, name="dues_add_charges"),
+        path("refunds/", pages.refunds_due, name="dues_refunds"),
+        path("export/", pages.export, name="dues_export"),
         path("courses/", accounts.course_list, name="dues_course_list"),
         path("courses/<int:pk>/", accounts.course_page, name="dues_course"),
         path("enrolments/<int:pk>/", accounts.enrolment_page, name="dues_enrolment"),
@@ -123,12 +136,8 @@ class ReceiptAdmin(OpensAccount):
 @admin.register(Payment)
 class PaymentAdmin(ImportingAdmin, OpensAccount):
     list_display = ("paid_for", "rials", "day", "reference", "status")
-    list_filter = (choice_filter(_("recorded by"), "recorded", RECORDERS),)
+    list_filter = (choice_filter(_("type"), "kind", KINDS), choice_filter(_("recorded by"), "recorded", RECORDERS))
     search_fields = ("reference", *(f"charge__firm__{name}" for name in FIRM_SEARCH))
-    list_select_related = (
-        "reversal", "enrolment__course", "enrolment__learner", "charge__firm", "charge__schedule",
-        "charge__merged_into__firm", "charge__merged_into__schedule",
-    )  # fmt: skip
     import_permission = accounts.MAY_RECORD
     import_title = _("Import dues payments")
     import_about = _(
@@ -143,7 +152,7 @@ class PaymentAdmin(ImportingAdmin, OpensAccount):
     status = column(_("status"), "status", order=None)
 
     def get_queryset(self, request: HttpRequest) -> Any:
-        return Payment.objects.visible_to(request.user).with_self_recorded()
+        return Payment.objects.visible_to(request.user).with_subject().with_self_recorded()
 
     def importer(self, request: HttpRequest) -> Any:
         return payments_importer(request.user)
@@ -153,10 +162,19 @@ class PaymentAdmin(ImportingAdmin, OpensAccount):
 
 
 @admin.register(FeeSchedule)
-class FeeScheduleAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the mixins are untyped
+class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # untyped mixins
+    form = FeeScheduleForm
     never = ("delete",)
     fixed = ("year",)
-    fields = (("year", "due_on"), "network", ("micro", "small"), ("medium", "large"), "instructions", "instructions_en")
+    fields = (
+        ("year", "due_on"),
+        "network",
+        ("micro", "small"),
+        ("medium", "large"),
+        "newcomers_pay",
+        "instructions",
+        "instructions_en",
+    )
     list_display = ("__str__", "network", "due", "is_sample")
     list_select_related = ("network",)
 
@@ -167,6 +185,8 @@ class FeeScheduleAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc] 
             return RialOrZeroField(label=db_field.formfield().label)
         if db_field.name == "year":
             return JalaliYearField(label=db_field.formfield().label)
+        if db_field.name == "newcomers_pay":
+            kwargs["required"] = False
         if db_field.name == "network":
             kwargs["help_text"] = _("The network that receives the dues. Add it under Networks first.")
         return super().formfield_for_dbfield(db_field, request, **kwargs)
@@ -176,9 +196,15 @@ class FeeScheduleAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc] 
         current, latest = year_of(today()), FeeSchedule.objects.first()
         if latest is None:
             return {"year": current, "network": Network.objects.filter(kind=Network.Kind.INCLUSIVE).first()}
-        copied = ("network", *Firm.Size.values, "instructions", "instructions_en")
+        copied = ("network", *Firm.Size.values, "newcomers_pay", "instructions", "instructions_en")
         return {name: getattr(latest, name) for name in copied} | {"year": max(current, latest.year + 1)}
 
     def save_model(self, request: HttpRequest, obj: FeeSchedule, form: Any, change: bool) -> None:
         super().save_model(request, obj, form, change)
-        services.put_fees_in_force(schedule=obj, by=request.user)
+        services.put_fees_in_force(
+            schedule=obj, by=request.user, former=form.former, to_everyone=form.applies_to_everyone
+        )
+        if not change and missing_charges(obj):
+            text = gettext("Some members of that year have left or are suspended, and were not charged.")
+            link = f"{reverse('admin:dues_add_charges')}?year={obj.year}"
+            messages.warning(request, format_html('{} <a href="{}">{}</a>', text, link, gettext("Add charges")))

@@ -62,6 +62,7 @@ def test_a_new_fee_asks_whom_it_applies_to(facilitator, course, paid, answer, ow
 
 
 def test_later_messages_state_each_learners_own_fee(facilitator, course, paid):
+    course.refresh_from_db()
     without_stored_fee = build_trainings.enrolment(course)
     edit(facilitator, course, fee=1_200_000, fee_applies_to="new").accepted()
     later = enrol(course)

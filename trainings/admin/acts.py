@@ -66,8 +66,7 @@ def forecast(course, act):
     """What the act would bring about, in numbers; ``letters``: how many would be sent."""
     if act == "cancel":
         live = list(course.enrolments.live().select_related("learner", "enrolled_by"))
-        paid = sum(paid_for(live).values())
-        return {"people": len(live), "paid": paid, "letters": sum(len(told_of_place(row)) for row in live)}
+        return {"people": len(live), "letters": sum(len(told_of_place(row)) for row in live)}
     if act == "begin":
         offers = list(course.enrolments.filter(state=Standing.OFFERED).select_related("learner", "enrolled_by"))
         waiting = list(course.enrolments.waiting().select_related("learner", "enrolled_by"))
@@ -80,6 +79,10 @@ def forecast(course, act):
         clashes = courses.clashes(course)
         return {"clashes": clashes, "sessions": course.sessions.count(), "letters": 0, "is_payment_unsaid": is_unsaid}
     return {}
+
+
+def to_refund(course, act):
+    return sum(paid_for(course.enrolments.live()).values()) if act == "cancel" else 0
 
 
 def results(course):
@@ -198,6 +201,7 @@ def course_act(request, pk, act):
         "form": form,
         "key": get_random_string(32),
         "forecast": forecast(course, act),
+        "paid": to_refund(course, act),
         "is_possible": ACTS[act].becomes is None or ACTS[act].becomes in Course.TRANSITIONS[course.state],
     }
     return render(request, "admin/trainings/act.html", context, status=REFUSED if form.errors else 200)
@@ -215,7 +219,7 @@ def take(request, course, act, form):
         messages.success(request, ACTS[act].done)
         if outcome:
             outcome.report(request)
-        if act == "cancel" and (paid := sum(paid_for(course.enrolments.live()).values())):
+        if paid := to_refund(course, act):
             messages.warning(request, _("Refund due: %(amount)s") % {"amount": rial(paid)})
         return to_desk(course)
     return None

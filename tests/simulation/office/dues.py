@@ -104,7 +104,8 @@ class Dues(Office):
         return self.staff_page("admin:dues_charge_change", charge.pk)
 
     def act(self, firm, account, name, **values):
-        """Use one form of the treasurer's page."""
+        """Use one form of the treasurer's page. The ledger knows that each payment is a separate one."""
+        values["is_separate"] = "on"
         form = self.account_page(firm, account).form(button=("act", name))
         data = {f"{name}-{key}": value for key, value in values.items()}
         return form.submit(data | {"act": name}, twice=self.chance(0.25))
@@ -186,7 +187,7 @@ class Dues(Office):
         browser, address = self.browser(self.pick(firm.people)), url("dues:firm", firm.row.tracking_code)
         first, second = (browser.open(address).form(button=("form", prefix)) for _tab in range(2))
         values = {"form": prefix, f"{prefix}-amount": receipt.amount, f"{prefix}-reference": receipt.reference}
-        self.send(first, values)
+        self.send(first, values | {f"{prefix}-is_separate": "on"})
         if self.chance(0.5):
             second.submit(values)
             self.reach("a receipt was sent twice")
@@ -199,7 +200,8 @@ class Dues(Office):
         firm, account = self.pick_account(lambda _firm, one: one.receipts)
         known = {line.reference for line in account.lines}
         receipt = self.pick([r for r in account.receipts if r.reference not in known and r.amount <= account.balance])
-        self.act(firm, account, "pay", amount=receipt.amount, reference=receipt.reference).accepted()
+        day = Receipt.objects.get(pk=receipt.pk).paid_on
+        self.act(firm, account, "pay", amount=receipt.amount, reference=receipt.reference, paid_on=day).accepted()
         self.add_line(account, Line(receipt.amount, receipt.reference))
 
     @action(weight=3)
@@ -207,10 +209,13 @@ class Dues(Office):
         firm, account = self.pick_account(lambda _firm, one: one.receipts)
         receipt = self.pick(account.receipts)
         is_recorded = receipt.reference in {line.reference for line in account.lines}
+        page = self.account_page(firm, account)
+        names = [f"{name}{receipt.pk}" for name in ("confirm", "attach" if is_recorded else "separate")]
+        offered = [name for name in names if page.find_form(button=("act", name))]
         if not is_recorded and receipt.amount > account.balance:
-            assert "This receipt cannot be confirmed." in self.account_page(firm, account).text
+            assert not offered
             return
-        self.act(firm, account, f"confirm{receipt.pk}")
+        self.act(firm, account, offered[0]).accepted()
         if is_recorded:
             self.reach("a confirmed transfer was already recorded")
         else:

@@ -120,7 +120,7 @@ class Money(Dues):
     def pay_course_fee(self):
         place = self.pick([one for one in self.places if one.balance > 0])
         line = Line(self.part_of(place.balance), self.unique("ref"), is_waiver=self.chance(0.2))
-        values = {"amount": line.amount, "reference": line.reference, "reason": line.reference, "is_separate": "on"}
+        values = {"amount": line.amount, "reference": line.reference, "reason": line.reference}
         self.act(None, place, "waive" if line.is_waiver else "pay", **values).accepted()
         self.add_line(place, line)
 
