@@ -51,6 +51,7 @@ TODAY: list[Callable[[Demo], None]] = [
     market.settle_findings,
     market.decide_old_cases,
     dues.collect_course_fees,
+    dues.refund_course_fees,
     dues.leave_work_for_the_treasurer,
     handover.move_duties_on,
     results.write_closing_report,
