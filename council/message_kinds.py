@@ -23,8 +23,12 @@ def facts_of(message: Message) -> dict[str, Any]:
 
 
 def rows_invited_by(message: Message) -> list[Invitation]:
-    """The recipient's rows, if the meeting still stands as the message says and this is their address."""
-    meeting = Meeting.objects.filter(pk=message.about_id, state=Meeting.State.CALLED, held_on__gte=today()).first()
+    """The recipient's rows, if the meeting still stands as the message says and this is their address.
+
+    Notice of a change still goes out on the day itself: a meeting that was brought forward begins at once.
+    """
+    states = [Meeting.State.CALLED, *(Meeting.AFTER if facts_of(message)["round"] > 1 else ())]
+    meeting = Meeting.objects.filter(pk=message.about_id, state__in=states, held_on__gte=today()).first()
     rows = [row for row in newest_rows(meeting) if row.round == facts_of(message)["round"]] if meeting else []
     for guest in people_on(row.seat for row in rows):
         if guest.address == message.to and any(seat.pk in facts_of(message)["seats"] for seat in guest.seats):

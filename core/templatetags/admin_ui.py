@@ -15,6 +15,7 @@ ICONS = {
     "bolt": "M13 3L5 13.5h6L10.5 21 19 10.5h-6z",
     "check": "M5 12.5l4.5 4.5L19 7.5",
     "chevron": "M9 5l7 7-7 7",
+    "clip": "M19 11l-7.5 7.5a4.5 4.5 0 01-6.4-6.4L13 4.2a3 3 0 014.3 4.3l-7.8 7.7a1.5 1.5 0 01-2.1-2.1L14 7.5",
     "council": "M3 9l9-5 9 5zM6 12v5M10 12v5M14 12v5M18 12v5M3 20h18",
     "courses": "M2 9l10-5 10 5-10 5zM6 11.5V17c3.5 3 8.5 3 12 0v-5.5",
     "edit": "M4 20l1-4.5L16.5 4 20 7.5 8.5 19zM14 6.5l3.5 3.5",
@@ -38,8 +39,10 @@ ICONS = {
     "reports": "M6 3h8l5 5v13H6zM14 3v5h5M10 17v-3M14.5 17v-5",
     "search": "M11 18a7 7 0 100-14 7 7 0 000 14zM16 16l4.5 4.5",
     "settings": "M4 7h9M17 7h3M4 17h3M11 17h9M15 9a2 2 0 100-4 2 2 0 000 4zM9 19a2 2 0 100-4 2 2 0 000 4z",
+    "undo": "M9 5L4 10l5 5M4 10h11a4.5 4.5 0 010 9h-3",
+    "warning": "M12 4l9.5 16h-19zM12 10v4.5M12 17.2v.1",
 }
-CLASSES = {"chevron": "i chev", "external": "i flip"}  # mirrored in right-to-left pages
+CLASSES = {"chevron": "i chev", "external": "i flip", "undo": "i flip"}  # mirrored in right-to-left pages
 
 
 @register.simple_tag

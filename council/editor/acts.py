@@ -9,6 +9,7 @@ from council.editor.cells import BASE, is_outdated, read_base
 from council.models import AgendaItem, Decision, Meeting, Remark
 from council.services.agendas import next_order
 from council.services.decisions import as_shown, changed_meanwhile
+from council.services.early_start import hold_today
 from council.table_words import report_words
 from persian.text import normalise
 
@@ -65,6 +66,18 @@ def move(board, state, posted, by):
     require(by, MAY_MOVE[state])
     why = normalise(posted.get("why", ""), one_line=True)
     board.outcome = services.move_meeting(meeting=board.meeting, state=state, by=by, why=why).outcome
+    return "desk"
+
+
+def start_now(board, posted, by):
+    require(by, MAY_MOVE[Meeting.State.HELD])
+    board.outcome = hold_today(meeting=board.meeting, by=by).outcome
+    return "desk"
+
+
+def all_present(board, posted, by):
+    """The same as ``rest_present``, from outside the attendance list."""
+    rest_present(board, posted, by)
     return "desk"
 
 
@@ -261,4 +274,11 @@ WRITERS = {
     capture.Kind.NOTE: write_note,
 }
 WRITE_IN = {"take": take_comment, "tell": tell_state, "others": rest_for}
-PLAIN = {"fill": fill_seats, "rest": rest_present, "carry": carry_over, "capture": take_line}
+PLAIN = {
+    "fill": fill_seats,
+    "rest": rest_present,
+    "carry": carry_over,
+    "capture": take_line,
+    "present": all_present,
+    "today": start_now,
+}

@@ -131,7 +131,13 @@ class DecisionLine:
 
     @property
     def has_more(self):
-        return self.asks_the_time or is_typed(self.cells[name] for name in ("at", "until", "supersedes", "text_en"))
+        return self.asks_the_time or any(
+            self.cells[name].shown or self.cells[name].is_held for name in ("at", "until", "supersedes")
+        )
+
+    @property
+    def shows_wording(self):
+        return is_typed([self.cells["text"], self.cells["text_en"]])
 
     @property
     def asks_the_time(self):
@@ -151,6 +157,10 @@ class ItemLine:
     new_action: ActionLine | None = None
     errors: list = field(default_factory=list)
     is_current: bool = False
+
+    @property
+    def to_decide(self):
+        return [one for one in self.decisions if one.decision.state == Decision.State.PROPOSED]
 
     @property
     def speaks(self):
@@ -195,7 +205,7 @@ class ItemLine:
 
     @property
     def has_details(self):
-        return is_typed(cell for name, cell in self.cells.items() if name not in ("text", "said", "why"))
+        return is_typed(cell for name, cell in self.cells.items() if name not in ("text", "said", "why", "notes"))
 
     @property
     def shows_remarks(self):
@@ -285,8 +295,29 @@ class Board:
         return bool(was_held) and not chairs and not self.closing["presider"].value
 
     @property
-    def shows_closing(self):
-        return self.lacks_presider or is_typed(self.closing.values())
+    def to_decide(self):
+        return sum(len(line.to_decide) for line in self.items)
+
+    @property
+    def finished(self):
+        return sum(line.item.state != AgendaItem.State.OPEN for line in self.items)
+
+    @property
+    def unrecorded(self):
+        return sum(line.presence.shown in Choice.UNSAID for line in self.seats)
+
+    @property
+    def unannounced(self):
+        """Whether “Mark the rest present” has anyone to mark: an announced alternate is confirmed one by one."""
+        return any(line.presence.shown in Choice.UNSAID and line.answer != "alternate" for line in self.seats)
+
+    @property
+    def head_counts(self):
+        """(label, count) of those who are away, and of guests."""
+        said = [line.presence.value for line in self.seats]
+        guests = len(self.guests.value.splitlines()) + len(self.online_guests)
+        counts = [(_("Excused"), said.count("apology")), (_("Absent"), said.count("absent")), (_("Guests"), guests)]
+        return [(label, count) for label, count in counts if count]
 
     @property
     def quick(self):

@@ -47,9 +47,10 @@ def meeting_line(request: HttpRequest, object_id: int) -> HttpResponse:
         return JsonResponse({"refusals": refusal.messages}, status=REFUSED)
     current = stays_current("capture", "composer", board, current) or next_open(meeting)
     only = changed_items(board, {current, number(posted.get("was", ""))})
-    fresh = Reader(find_meeting(object_id, user), user, only).read(current)
+    fresh = Reader(find_meeting(object_id, user), user).read(current)
     fresh.fill_loose(drafts.loose(posted))
-    context = context_of(fresh, user) | {"is_whole": only is None}
+    changed = [line for line in fresh.items if only is None or line.item.pk in only]
+    context = context_of(fresh, user) | {"is_whole": only is None, "changed": changed}
     parts = render_to_string("admin/council/editor_parts.html", context, request)
     return JsonResponse({"parts": parts, "base": prints_of(fresh.cells), "current": current})
 

@@ -121,10 +121,10 @@ def kind_marks():
 
 
 class Reader:
-    """Reads a meeting's board and gives every box its name. ``only``: the keys of the items that are read."""
+    """Reads a meeting's board and gives every box its name."""
 
-    def __init__(self, meeting, user, only=None):
-        self.meeting, self.user, self.only = meeting, user, only
+    def __init__(self, meeting, user):
+        self.meeting, self.user = meeting, user
         self.cells, self.owner_kind = [], None
 
     def cell(self, name, row, column, kind, value):
@@ -325,8 +325,9 @@ class Reader:
         kept = MeetingFile.objects.filter(agenda_item=OuterRef("pk")).order_by().values("agenda_item")
         columns["files_kept"] = Subquery(kept.annotate(count=Count("pk")).values("count"))
         items, said = {}, {}
-        agenda = self.meeting.agenda.all() if self.only is None else self.meeting.agenda.filter(pk__in=self.only)
-        for row in agenda.with_confidentiality().annotate(**columns).order_by("order", "pk", "comments__pk"):
+        for row in (
+            self.meeting.agenda.with_confidentiality().annotate(**columns).order_by("order", "pk", "comments__pk")
+        ):
             items.setdefault(row.pk, row)
             if row.said_pk:
                 seat = Seat(person=row.said_by_person, person_en=row.said_by_person_en)

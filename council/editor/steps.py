@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from council.editor.acts import MAY_MOVE
 from council.editor.board import Board
-from council.models import Decision, Meeting
+from council.models import Meeting
 from persian.jalali import today
 
 State = Meeting.State
@@ -23,7 +23,7 @@ EFFECTS = {
     State.CONFIRMED: _("The minutes will be finalised. You can reopen them until they are published."),
     State.PUBLISHED: _("The minutes will be permanently public and will be sent to members."),
 }
-NEEDS = {  # the editor's script watches “agenda” and “attendance”, which can be met without loading the page
+NEEDS = {  # the editor's script watches “attendance”, which can be met without loading the page
     "details": _("Enter the start time and the place first."),
     "agenda": _("Add an agenda item first."),
     "decisions": _("Adopt, reject, defer or withdraw every proposed decision first."),
@@ -66,7 +66,25 @@ def missing_for(board: Board, state: State) -> str:
         return "" if board.items else "agenda"
     if state != State.CONFIRMED:
         return ""
-    if any(one.decision.state == Decision.State.PROPOSED for line in board.items for one in line.decisions):
+    if board.to_decide:
         return "decisions"
-    is_recorded = all(line.presence.shown not in ("", "unknown") for line in board.seats)
-    return "" if is_recorded or meeting.source_id else "attendance"
+    return "attendance" if board.unrecorded and not meeting.source_id else ""
+
+
+def stages_of(meeting: Meeting) -> list[tuple[State, bool]]:
+    """The states that a meeting passes through, each with whether it lies behind it."""
+    states = [State.CANCELLED] if meeting.state == State.CANCELLED else [State.DRAFT, *LABELS]
+    reached = states.index(State(meeting.state))
+    return [(state, place < reached) for place, state in enumerate(states)]
+
+
+def lead_of(board: Board) -> str:
+    """The part of the editor that holds the next action, and so the one filled button."""
+    if not board.items and board.meeting.is_open:
+        return "agenda"
+    if board.meeting.state != State.HELD:
+        return "stage"
+    has_work = board.to_decide or board.finished < len(board.items)
+    if board.unrecorded and not board.meeting.source_id and not (board.quorum.is_met and has_work):
+        return "attendance"
+    return "item" if has_work else "stage"

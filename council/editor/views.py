@@ -25,8 +25,9 @@ from council.editor.cells import BASE, base_of, conflicts, fill, unsaved
 from council.editor.leftovers import leftovers, unsaved_texts
 from council.editor.reading import Reader, owners_of, with_rule
 from council.editor.saving import save_form
-from council.editor.steps import may_take, next_steps
+from council.editor.steps import lead_of, may_take, next_steps, stages_of
 from council.models import AgendaItem, Decision, EditorDraft, Meeting
+from council.services.early_start import can_hold_today
 from council.templatetags.council import meeting_name
 from persian.digits import localised
 from persian.direction import reference
@@ -44,7 +45,6 @@ BACK = {  # what is taken back, and what that does
         gettext_lazy("The meeting will return to draft. Anyone notified of the cancellation will be invited again."),
     ),
 }
-STATUS = {State.DRAFT: "draft", State.CALLED: "run", State.HELD: "run", State.CANCELLED: "stop"}  # CSS classes
 SENT_BACK = 422
 RECEIPT = re.compile(r"[a-z0-9]{1,20}")  # what the script names a form that it sends
 
@@ -68,6 +68,10 @@ def meeting_board(request, object_id):
         may_send = request.user.has_perm("council.adopt_decision")
         return redirect("admin:council_decision_by_mail" if may_send else "admin:council_decision_changelist")
     if request.method == "POST":
+        act = request.POST.get("act", "")
+        is_read_only = meeting.state == State.CANCELLED and "c-text" not in request.POST
+        if is_read_only and act.startswith(("withdraw-", "propose-")):
+            return settle_only(request, meeting, act)
         return save(request, meeting)
     if drafts.unstash(request, meeting):
         meeting = find_meeting(object_id, request.user)
@@ -109,6 +113,8 @@ def act_on(request, board, act):
     meeting, current = board.meeting, number(request.POST.get("c-item", ""))
     if act == "save":
         messages.success(request, _("Saved."))
+        if added := board.new_item["title"].row.instance.pk:
+            return back(meeting, f"item-{added}", added, request.POST.get("sent"))
         return back(meeting, request.POST.get("at") or "desk", current, request.POST.get("sent"))
     try:
         with transaction.atomic():
@@ -142,13 +148,15 @@ def tell(request, act, board):
     verb, _dash, key = act.partition("-")
     if verb == "move":
         messages.success(request, _("The meeting’s status is now “%(state)s”.") % {"state": State(key).label})
-        if board.outcome:
-            board.outcome.report(request)
+    elif act == "today":
+        messages.success(request, _("The meeting was moved to today and marked as held."))
     elif act == "carry":
         tell_carried(request, board.carried)
     elif verb == "adopt":
         adopted = Decision.objects.get(pk=number(key))
         messages.success(request, _("Decision %(number)s was adopted.") % {"number": reference(adopted.number)})
+    if board.outcome:
+        board.outcome.report(request)
 
 
 def tell_carried(request, count):
@@ -210,6 +218,17 @@ def step_only(request, meeting):
     return back(meeting, "desk")
 
 
+def settle_only(request, meeting, act):
+    """Withdraw or restore a proposal of a cancelled meeting, from its read-only page (which has no quick entry)."""
+    board = Reader(meeting, request.user).read()
+    anchor = "desk"
+    with refusal_told(request):
+        anchor = perform(act, board=board, posted=request.POST, by=request.user)
+    for line in board.refused_decisions:
+        messages.error(request, line.wrong)
+    return back(meeting, anchor)
+
+
 def back(meeting, anchor, current=None, sent=None):
     """The same page again at the place where the button was; the item in work stays the one it was.
 
@@ -257,8 +276,15 @@ def context_of(board, user):
         "meeting": board.meeting,
         "is_editable": is_editable,
         "may_decide": is_editable and user.has_perm("council.adopt_decision"),
+        "may_settle": (is_editable or board.meeting.state == State.CANCELLED)
+        and user.has_perm("council.adopt_decision"),
         "is_held": board.meeting.state == State.HELD,
         "is_upcoming": board.meeting.is_open and board.meeting.held_on > today(),
+        "stages": stages_of(board.meeting),
+        "steps": next_steps(board, user),
+        "lead": lead_of(board),
+        "may_hold_today": is_editable and can_hold_today(board.meeting) and user.has_perm("council.call_meeting"),
+        "may_call_second": may_call_second(board, user),
         "item_kinds": AgendaItem.Kind.choices,
     }
 
@@ -269,11 +295,8 @@ def show(request, board, *, refusals=(), status=200):
     context |= {
         "opts": Meeting._meta,
         "base": base_of(board.cells),
-        "steps": next_steps(board, user),
-        "status": STATUS.get(meeting.state, "done"),
         "may_cancel": may_take(meeting, State.CANCELLED, user),
         "back": BACK.get(meeting.state) if user.has_perm("council.publish_meeting") and not meeting.source_id else None,
-        "may_call_second": may_call_second(board, user),
         "on_paper": len(unreached(meeting)),
         "refusals": refusals,
         "conflicts": conflicts(board.cells),

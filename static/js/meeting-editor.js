@@ -24,17 +24,19 @@
   const settle = () => {
     if (document.activeElement && document.activeElement !== document.body) return; /* somebody was faster */
     if (errors && !errors.hidden) errors.focus();
-    else if (location.hash === "#composer") line?.focus();
-    else if (location.hash) document.getElementById(location.hash.slice(1))?.querySelector("textarea, input, button")?.focus();
+    else if (location.hash === "#composer") line?.focus({preventScroll: true});
+    else panels.go(panels.named(location.hash));
   };
   window.addEventListener("load", () => requestAnimationFrame(settle));
-  form.addEventListener("focusin", event => {
-    const part = event.target.closest("[id^=item-], [id^=dec-], #attendance, #composer");
-    if (part) form.elements.at.value = part.id;
-    const item = event.target.closest("details.item");
-    const choice = item && document.getElementById("c-item");
-    if (choice && event.target !== line) choice.value = item.id.slice(5);
-  });
+  const follow = ({target}) => {
+    const part = target.closest("[id^=item-], [id^=dec-], #attendance, #composer");
+    form.elements.at.value = part && !part.id.match(/-(dec|act-\w+|act|why)$/) ? part.id : "";
+    const item = target.closest(".item"), choice = document.getElementById("c-item");
+    if (item && choice) choice.value = item.id.slice(5);
+  };
+  form.addEventListener("focusin", follow);
+  form.addEventListener("pane", follow);
+  if (form.querySelectorAll(".item.shown").length === 1) follow({target: form.querySelector(".item.shown")});
 
   /* Drafts: on the server two seconds after the last key, in this browser when the server is out of reach. What is sent
      stays in this browser under a name until a page comes back that says that it arrived. */
@@ -88,20 +90,15 @@
   document.addEventListener("visibilitychange", comeBack);
   form.addEventListener("input", event => {
     if (event.target.name === "c-kind") { understand(); return; }
-    if (event.target.matches("[name$=-mode][value=n]")) { /* by name: the names open */
-      document.getElementById(event.target.name.slice(0, -"-mode".length)).querySelector("[data-names]").open = true;
-    }
+    if (event.target.name === "c-item") { panels.reveal(chosenItem()); return; }
+    if (event.target.closest(".vote")) showVote(event.target.closest(".vote"));
+    if (event.target.matches(".seats [value=alternate]")) panels.reveal(event.target.closest("li").querySelector(".panel"));
     changed = true;
     saved.textContent = saved.dataset.typed;
     clearTimeout(timer);
     timer = setTimeout(keep, 2000);
     const conflict = event.target.closest(".conflict") ? null : form.querySelector(`[name="mine-${CSS.escape(event.target.name)}"]`);
     if (conflict) conflict.checked = true; /* who goes on writing in a box has seen the other text under it */
-    const votes = event.target.closest(".votes"), tie = votes?.closest(".proposal").querySelector("[data-tie]");
-    if (tie) { /* the chair's vote is asked for once the votes are equal */
-      const [yes, no] = [...votes.querySelectorAll("input")].map(box => digits(box.value.trim()));
-      tie.hidden = !yes || yes !== no;
-    }
     if (event.target === line) understand();
     else if (event.target.closest(".seats")) { count(); offerSteps(); }
   });
@@ -116,7 +113,7 @@
   try { bringIn(); } catch { /* no store, nothing kept */ }
   if (isClosed) return; /* nothing is written there: only what came too late is brought in */
   let pressed; /* Safari names no submitter before 15.4 */
-  form.addEventListener("click", event => { pressed = event.target.closest("button"); });
+  document.addEventListener("click", event => { pressed = event.target.closest("button"); });
   form.addEventListener("submit", event => {
     const button = event.submitter ?? pressed;
     if (button?.value === "capture" && form.dataset.line) { event.preventDefault(); add(); return; }
@@ -131,6 +128,7 @@
       line.value = fields().get("c-text");
       waiting.replaceChildren();
     }
+    if (button?.matches("[data-close]")) form.elements.at.value = "";
     sending = true;
     clearTimeout(timer);
     form.elements.sent.value = Math.random().toString(36).slice(2, 14);
@@ -156,24 +154,34 @@
       names.add(name);
     }
     const met = people.size > 0 && people.size >= Number(quorum.dataset.needed), mark = quorum.querySelector(".mark");
-    shown.textContent = digits(people.size);
+    for (const figure of form.querySelectorAll("[data-present]")) figure.textContent = digits(people.size);
+    quorum.querySelectorAll(".seat-bar i").forEach((seat, place) => seat.classList.toggle("taken", place < people.size));
     mark.className = met ? "mark done" : "mark late";
     mark.textContent = met ? quorum.dataset.met : quorum.dataset.unmet;
   };
 
-  /* A step that waited for an agenda item or for the attendance can be taken as soon as that is there. */
+  /* The minutes can be finalised as soon as the last person's attendance is marked. */
   const offerSteps = () => {
-    const isMet = {
-      agenda: items().length > 0,
-      attendance: [...form.querySelectorAll(".seats > li")].every(seat => seat.querySelector("[type=radio]:checked")),
-    };
-    for (const button of form.querySelectorAll("button[data-needs]")) {
-      if (!isMet[button.dataset.needs]) continue;
-      button.disabled = false;
-      button.classList.add("default");
-      document.getElementById(button.getAttribute("aria-describedby")).querySelector("[data-reason]")?.remove();
-    }
+    const button = form.querySelector("button[data-needs=attendance]");
+    if (!button || ![...form.querySelectorAll(".seats > li")].every(seat => seat.querySelector("[type=radio]:checked"))) return;
+    button.disabled = false;
+    form.querySelector("[data-reason]")?.remove();
   };
+
+  /* Only the fields of the chosen voting method are shown and sent. The chair's vote is asked for at a tie. */
+  const showVote = vote => {
+    const mode = vote.querySelector("[name$=-mode]:checked")?.value, counts = vote.querySelector(".votes");
+    if (!counts) return;
+    const boxes = [...counts.querySelectorAll("input")], tie = vote.querySelector("[data-tie]"), tally = vote.querySelector("[data-tally]");
+    const [yes, no, none] = boxes.map(box => Number(box.value.replace(/[۰-۹٠-٩]/g, digit => digit.charCodeAt(0) % 16)));
+    counts.hidden = mode !== "v";
+    for (const box of boxes) box.disabled = counts.hidden;
+    vote.querySelector("[data-names]")?.classList.toggle("shown", mode === "n");
+    if (tie) tie.hidden = counts.hidden || !yes || yes !== no;
+    const cast = {v: yes + no + none, n: vote.querySelectorAll("[data-names] :checked").length}[mode];
+    if (tally) tally.textContent = cast ? tally.dataset.tally.replace("{n}", digits(cast)) : "";
+  };
+  form.querySelectorAll(".vote").forEach(showVote);
 
   /* What the quick line means, before it is added. */
   let asking = 0;
@@ -215,7 +223,7 @@
   };
   const send = async () => {
     const {row, text, kind, item, sent} = queue[0], body = fields();
-    const was = form.querySelector("details[data-current]")?.id.slice(5) ?? "";
+    const was = form.querySelector(".item[data-current]")?.id.slice(5) ?? "";
     for (const [name, value] of Object.entries({"c-text": text, "c-kind": kind, "c-item": item, sent, was})) body.set(name, value);
     clearTimeout(timer);
     keepHere();
@@ -230,7 +238,7 @@
       queue.length = 0;
       after = null;
       for (const one of waiting.children) one.className = "";
-      press("save", form.querySelector(".livebar"));
+      press("save", document);
       return;
     }
     offline.hidden = true;
@@ -276,14 +284,16 @@
         if (box.matches("[type=radio], [type=checkbox]")) box.checked = typed.includes(box.value);
         else if (box.type !== "hidden") box.value = typed[0];
       }
-      const open = new Set([...old?.querySelectorAll("details[open]") ?? []].map(mark));
-      for (const fold of fresh.querySelectorAll("details")) fold.open ||= open.has(mark(fold));
-      if (old?.open) fresh.open = true;
+      const open = new Set([...old?.querySelectorAll(".panel.shown") ?? []].map(mark));
+      for (const panel of fresh.querySelectorAll(".panel")) if (open.has(mark(panel))) panel.classList.add("shown");
+      const menu = [...old?.querySelectorAll(".menu") ?? []].findIndex(one => one.open);
+      fresh.querySelectorAll(".menu")[menu]?.setAttribute("open", "");
       if (old) old.replaceWith(fresh);
-      else document.getElementById(fresh.matches("details") ? "newitem" : "paper-foot").before(fresh);
+      else document.getElementById(fresh.matches(".item") ? "newitem" : "paper-foot").before(fresh);
     }
     form.elements.base.value = JSON.stringify(known);
     document.getElementById("no-items")?.remove();
+    form.querySelectorAll(".vote").forEach(showVote);
     offerSteps();
     const choice = form.elements["c-item"], chosen = choice.value;
     for (const option of shell.querySelectorAll(":scope > select > option")) {
@@ -294,6 +304,7 @@
     const moved = item => (item === sent.get("c-item") && current ? String(current) : item);
     choice.value = moved(chosen);
     for (const next of queue) next.item = moved(next.item); /* the work went on while they were typed */
+    panels.reveal(document.getElementById(at.closest(".pane")?.id) ?? chosenItem());
     if (document.contains(at)) return;
     const box = at.id ? document.getElementById(at.id) : [...form.querySelectorAll(`[name="${CSS.escape(at.name)}"]`)].find(one => one.value === at.value);
     box?.focus();
@@ -301,15 +312,10 @@
   };
 
   /* Keys. */
-  const items = () => [...form.querySelectorAll("details.item[id]")];
-  const current = () => document.activeElement?.closest("details.item[id]") ?? form.querySelector(`#item-${document.getElementById("c-item")?.value}`);
-  const open = item => {
-    if (!item) return;
-    item.open = true;
-    document.getElementById("c-item").value = item.id.slice(5);
-    item.querySelector("textarea")?.focus();
-    item.scrollIntoView({block: "nearest"});
-  };
+  const items = () => [...form.querySelectorAll(".item")];
+  const chosenItem = () => document.getElementById(`item-${form.elements["c-item"].value}`);
+  const current = () => document.activeElement?.closest(".item") ?? chosenItem();
+  const open = item => panels.go(item && document.getElementById(`${item.id}-text`));
   const seatKeys = {Digit1: "present", Digit2: "alternate", Digit3: "apology", Digit4: "absent", Numpad1: "present", Numpad2: "alternate", Numpad3: "apology", Numpad4: "absent"};
   const go = seat => { (seat?.querySelector("input:checked") ?? seat?.querySelector("input[type=radio]"))?.focus(); };
   const keyed = event => {
@@ -321,25 +327,25 @@
       after = () => keyed(event);
       return;
     }
-    if ((event.ctrlKey || event.metaKey) && code === "KeyS") press("save", form.querySelector(".livebar"));
+    if ((event.ctrlKey || event.metaKey) && code === "KeyS") press("save", document);
     else if ((event.ctrlKey || event.metaKey) && code === "Enter") { if (!press("done-", current() ?? form)) return; }
     else if (event.altKey && code === "KeyA") { if (!press("adopt-", current() ?? form)) return; }
     else if (event.altKey && code === "KeyP") { if (!press("rest")) return; }
-    else if (event.altKey && code === "KeyN") { if (!press("move-", form.querySelector(".livebar > .row"))) return; }
+    else if (event.altKey && code === "KeyN") { if (!press("move-", form.querySelector(".stages"))) panels.go(document.getElementById("today")); }
     else if (event.altKey && code === "KeyT") { const tie = current()?.querySelector("a.tie"); if (!tie) return; tie.click(); }
     else if (event.altKey && (code === "ArrowUp" || code === "ArrowDown")) {
       const up = code === "ArrowUp", item = current();
       if (event.shiftKey) { if (!item || !press(up ? "up-" : "down-", item)) return; }
       else open(items()[Math.max(0, Math.min(items().length - 1, items().indexOf(item) + (up ? -1 : 1)))]);
     }
-    else if (code === "Escape") line?.focus();
-    else if (code === "F9") { const keys = document.getElementById("keys"); keys.open = !keys.open; if (keys.open) keys.scrollIntoView(); }
+    else if (code === "Escape") { if (target.closest(".menu")) return; panels.go(line); }
+    else if (code === "F9") panels.go(form.querySelector("#keys:not([open])") ?? line);
     else if (target === line && code === "Enter" && !event.shiftKey && !event.ctrlKey) press("capture");
     else if (index >= 0 && !typing(target) && seatKeys[code]) {
       const radio = seats[index].querySelector(`input[value=${seatKeys[code]}]`);
       radio.checked = true;
       radio.dispatchEvent(new Event("input", {bubbles: true}));
-      if (seatKeys[code] === "alternate") { const more = seats[index].querySelector("details"); more.open = true; more.querySelector("input").focus(); }
+      if (seatKeys[code] === "alternate") panels.go(seats[index].querySelector(".panel"));
       else go(seats[index + 1] ?? seats[index]);
     }
     else if (index >= 0 && !typing(target) && (code === "ArrowDown" || code === "ArrowUp")) go(seats[index + (code === "ArrowDown" ? 1 : -1)]);
