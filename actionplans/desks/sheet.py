@@ -89,6 +89,11 @@ class Line:
         return self.verified == 100
 
     @property
+    def is_finished(self):
+        """Verified as complete, or reported so and not yet reviewed; and nothing about it awaits a reply."""
+        return self.reported == 100 and (self.is_done or not self.entry["verdict"]) and not (self.returned or self.sent)
+
+    @property
     def rests(self):
         """Nothing is awaited of it on the day of the page."""
         return self.is_done or not self.is_begun
@@ -169,6 +174,7 @@ class Sheet:
         self.year, self.as_of, self.user = year, as_of, user
         self.is_closed = year.state == ProgramYear.State.CLOSED  # only returned reports are corrected then
         self.show = "returned" if self.is_closed else show if show in SHOW else "all"
+        self.later = []  # approved plans that are not yet in force on the day
         self.blocks = list(self._read())
         self.sent, self.stray, rows = sent_in(year), [], {line.pk: line for line in self.lines()}
         for report in self.sent:
@@ -212,6 +218,8 @@ class Sheet:
         entries = self._entries()
         for progress in year_progress(self.year, user=self.user, day=self.as_of).plans:
             if progress.figures is None:
+                if progress.plan.approved_by_id:
+                    self.later.append(progress.plan)
                 continue
             lines = [
                 self._line(progress.plan, figures, entries.get(figures.facts.activity, NOTHING))

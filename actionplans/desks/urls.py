@@ -2,13 +2,18 @@
 
 from django.urls import path
 
-from actionplans.desks import history, live, locks, progress, verify, visits
+from actionplans.desks import history, live, locks, plan_progress, progress, verify, visits
 
 
 def desk_urls(site):
     """The desks' addresses, each behind the site's own door (signed in, with a desk)."""
     return [
         path("actionplans/progress/", site.admin_view(progress.progress_desk), name="actionplans_progress_desk"),
+        path(
+            "actionplans/progress/<int:object_id>/",
+            site.admin_view(plan_progress.record_plan_progress),
+            name="actionplans_actionplan_progress",
+        ),
         path("actionplans/verify/", site.admin_view(verify.verify_desk), name="actionplans_verify_desk"),
         path("actionplans/visits/record/", site.admin_view(visits.visit_record), name="actionplans_visit_record"),
         path("actionplans/counts/", site.admin_view(live.live_counts), name="actionplans_live"),

@@ -21,13 +21,14 @@ SENT_SHOWN = 3  # of an activity, the newest
 @dataclass
 class LedPlan:
     """``due``: activities under way, what is past its last day first; ``later``: those that have not begun; ``done``:
-    how many are complete.
+    how many are complete, which ``finished`` lists.
     """
 
     block: Block
     due: list[Line] = field(default_factory=list)
     later: list[Line] = field(default_factory=list)
     done: int = 0
+    finished: list[Line] = field(default_factory=list)
 
     @property
     def plan(self) -> ActionPlan:
@@ -61,6 +62,7 @@ def led_plan(block: Block) -> LedPlan:
     for line in block.lines:
         if line.is_done or (line.reported == 100 and not line.returned):  # complete, verified or not yet
             led.done += 1
+            led.finished.append(line)
         else:
             (led.due if line.is_begun else led.later).append(line)
     led.due.sort(key=lambda line: (line.facts.finish, line.facts.number))

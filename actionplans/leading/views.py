@@ -30,7 +30,7 @@ from persian.numbers import number
 @never_cache
 @login_required
 def own_plans(request: HttpRequest) -> HttpResponse:
-    """GET lists what is due; POST sends each row that was filled, or takes back what was sent."""
+    """GET lists what is due, of one plan with ``?plan=``; POST sends the filled rows, or withdraws a report."""
     institutions = list(institutions_of(request.user).order_by("sort_text", "pk"))
     if not institutions:
         text = _(
@@ -52,18 +52,18 @@ def own_plans(request: HttpRequest) -> HttpResponse:
     if "withdraw" in request.POST:
         withdraw(request)
         if not forms:
-            return redirect("actionplans:own")
+            return redirect(request.get_full_path())
         plans = led_plans(institutions, request.user)
         for form in forms:
             form.is_checked = False
     elif forms:
         failed = send(request, forms)
         if not failed:
-            return redirect("actionplans:own")
+            return redirect(request.get_full_path())
         plans, forms = led_plans(institutions, request.user), failed
     elif request.method == "POST":
         messages.info(request, _("Nothing was entered, so nothing was sent."))
-        return redirect("actionplans:own")
+        return redirect(request.get_full_path())
     return show(request, institutions, plans, forms)
 
 
@@ -135,9 +135,11 @@ def show(request: HttpRequest, institutions: list[Any], plans: list[Any], refuse
         for line in plan.lines():
             line.form = typed.get(line.pk) or LeadForm(line=line)
             line.kept = [(kept_token(file), file) for file in line.form.kept]
+    chosen = [plan for plan in plans if str(plan.plan.pk) == request.GET.get("plan")]
     context = {
+        "all_plans": plans,
         "institutions": institutions,
-        "plans": plans,
+        "plans": chosen or plans,
         "refused": refused,
         "sample": any(plan.plan.is_sample for plan in plans),
         "key": uuid.uuid4().hex,

@@ -3,6 +3,7 @@
 (() => {
   const form = document.getElementById("desk");
   if (!form) return;
+  const ROW = "tr[id], .report[id]";
   const persian = document.documentElement.lang === "fa";
   const digits = text => persian ? String(text).replace(/\d/g, digit => "۰۱۲۳۴۵۶۷۸۹"[digit]) : String(text);
   const figure = text => {
@@ -17,7 +18,7 @@
   /* What was typed is not lost by a wrong click. */
   const snapshot = () => new URLSearchParams([...new FormData(form)].map(([name, value]) => [name, value.name ?? value])).toString();
   const before = snapshot();
-  const kept = form.querySelector("[aria-invalid], [name$=kept]") !== null;
+  const kept = "unsent" in form.dataset || form.querySelector("[aria-invalid], [name$=kept]") !== null;
   let sending = false;
   const leave = event => { if (!sending && (kept || snapshot() !== before)) event.preventDefault(); };
   window.addEventListener("beforeunload", leave);
@@ -40,8 +41,9 @@
 
     /* Opens what a figure asks for; what only the first digit of a figure asked for is put away again. */
     const look = (box, typed) => {
-      const row = box.closest("tr"), value = figure(box.value);
+      const row = box.closest(ROW), value = figure(box.value);
       const why = row.querySelector("details.why"), fall = row.querySelector(".fall");
+      if (!why) { row.dispatchEvent(new CustomEvent("figure", {bubbles: true, detail: value})); return; } /* plan-progress.js */
       const reported = row.dataset.reported === "" ? null : Number(row.dataset.reported);
       if (value !== null && Number(row.dataset.planned) - value > 10) {
         if (!why.open) why.dataset.asked = "";
@@ -54,11 +56,12 @@
       else if (typed && !fall.querySelector("textarea").value) fall.hidden = true;
     };
     const count = () => {
-      const rows = boxes.filter(box => box.value.trim() || box.closest("tr").querySelector("[name$=-same]").checked).length;
+      const rows = boxes.filter(box => box.value.trim() || box.closest(ROW).querySelector("[name$=-same]:checked")).length;
       tally.textContent = rows ? tally.dataset.typed.replace("{n}", digits(rows)) : tally.dataset.none;
     };
     const go = (box, step) => {
-      const next = boxes[boxes.indexOf(box) + step];
+      const shown = boxes.filter(one => one.offsetParent && !one.closest("details:not([open])"));
+      const next = shown[shown.indexOf(box) + step];
       next?.focus();
       next?.select();
     };
@@ -71,12 +74,13 @@
         return;
       }
       if (!boxes.includes(box) || event.ctrlKey || event.altKey || event.metaKey || event.isComposing) return;
-      const same = box.closest("tr").querySelector("[name$=-same]");
+      const same = box.closest(ROW).querySelector("[name$=-same]");
       if (["Enter", "NumpadEnter", "ArrowDown"].includes(event.code)) go(box, 1);
       else if (event.code === "ArrowUp") go(box, -1);
-      else if (event.key === "=" || event.code === "Equal") {
+      else if (same && (event.key === "=" || event.code === "Equal")) {
         box.value = "";
         same.checked = !same.checked;
+        look(box, false);
         count();
         if (same.checked) go(box, 1);
       } else return;
@@ -86,17 +90,20 @@
     document.addEventListener("keydown", event => {
       if (!(event.ctrlKey || event.metaKey) || !["Enter", "NumpadEnter"].includes(event.code)) return;
       event.preventDefault();
-      const row = event.target.closest?.("tr[id]");
+      const row = event.target.closest?.(ROW);
       if (row) go(row.querySelector("input.num"), 1);
       else (form.querySelector("tr:not(.off) input.num") ?? boxes[0])?.focus();
     });
     form.addEventListener("input", event => {
       const box = event.target;
       if (boxes.includes(box)) {
-        if (box.value.trim()) box.closest("tr").querySelector("[name$=-same]").checked = false;
+        const same = box.closest(ROW).querySelector("[name$=-same]");
+        if (same && box.value.trim()) same.checked = false;
         look(box, true);
-      } else if (box.matches("[name$=-same]") && box.checked) {
-        box.closest("tr").querySelector("input.num").value = "";
+      } else if (box.matches("[name$=-same]")) {
+        const value = box.closest(ROW).querySelector("input.num");
+        if (box.checked) value.value = "";
+        look(value, false);
       }
       count();
     });

@@ -1,0 +1,117 @@
+"""The indicator rows of a plan's progress page."""
+
+import datetime as dt
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Any
+
+from django import forms
+from django.db import transaction
+from django.db.models import OuterRef, Subquery
+from django.utils.translation import gettext_lazy as _
+
+from accounts.models import User
+from actionplans.desks.forms import FigureField, ManyFiles, Refusable, figure_box, one_of_a_kind, row_text
+from actionplans.detail.selectors import share_of_target
+from actionplans.models import ActionPlan, Indicator, IndicatorReading, Verification
+from actionplans.services import record_reading
+from filing.file_types import ACCEPTED
+from filing.models import StoredFile
+from filing.services import claim_key
+from persian.pairs import in_language
+
+
+@dataclass
+class IndicatorLine:
+    """``last``: the newest reading that counts on the day. ``returned``: the last one entered, if it was returned."""
+
+    indicator: Indicator
+    last: dict[str, Any] | None = None
+    returned: dict[str, Any] | None = None
+
+    @property
+    def title(self) -> str:
+        return in_language(self.indicator.title, self.indicator.title_en)
+
+    @property
+    def unit(self) -> str:
+        return in_language(self.indicator.unit, self.indicator.unit_en)
+
+    @property
+    def value(self) -> Decimal | None:
+        return self.last["verified" if self.last["verdict"] else "value"] if self.last else None
+
+    @property
+    def fill(self) -> Decimal | None:
+        row: Any = self.indicator
+        row.verified = self.value
+        return share_of_target(row)
+
+
+def indicator_lines(plan: ActionPlan, day: dt.date) -> list[IndicatorLine]:
+    """All of the plan's indicators, removed ones too. Two queries."""
+    lines = {row.pk: IndicatorLine(row) for row in plan.indicators.order_by("number")}
+    newest = Verification.objects.filter(reading=OuterRef("pk")).order_by("-pk")
+    columns = {"verdict": "verdict", "verified": "value", "why": "reason", "seen_at": "at"}
+    review = {name: Subquery(newest.values(column)[:1]) for name, column in columns.items()}
+    readings = IndicatorReading.objects.filter(indicator__plan=plan).order_by("pk")
+    for found in readings.values("indicator", "as_of", "value", **review):
+        row: dict[str, Any] = dict(found)
+        line = lines[row["indicator"]]
+        line.returned = row if row["verdict"] == Verification.Verdict.RETURNED else None
+        if not line.returned and (line.last or row)["as_of"] <= row["as_of"] <= day:
+            line.last = row
+    return list(lines.values())
+
+
+class ReadingRowForm(Refusable):
+    """One indicator's new value. An empty row means “no report”."""
+
+    data: Any
+    hides_optional = True
+
+    value = FigureField(widget=figure_box(24), error_messages={"required": _("Enter the new value.")})
+    note = row_text("")
+    evidence = forms.Field(required=False, widget=ManyFiles({"accept": ACCEPTED}))
+
+    LABELS = {
+        "value": _("New value for %(title)s"),
+        "note": _("Note on %(title)s"),
+        "evidence": _("Evidence for %(title)s"),
+    }
+
+    def __init__(self, data: Any = None, *, line: IndicatorLine) -> None:
+        super().__init__(data, prefix=f"i{line.indicator.pk}", auto_id="%s", use_required_attribute=False)
+        self.line, self.plan, self.title = line, line.indicator.plan, line.title
+        self.kept: list[StoredFile] = []
+        self.refused_files: list[str] = []
+        for name, label in self.LABELS.items():
+            self.fields[name].label = label % {"title": line.title}
+
+    def is_filled(self, uploads: list[Any]) -> bool:
+        return bool(uploads) or any(
+            self.data.get(self.add_prefix(name), "").strip() for name in ("value", "note", "kept")
+        )
+
+    def clean(self) -> dict[str, Any] | None:
+        for problem in self.refused_files:
+            self.add_error("evidence", problem)
+        return super().clean()
+
+    @property
+    def problems(self) -> list[tuple[str, Any]]:
+        """(id of the field, error) for the summary at the top of the page."""
+        return [
+            (self.add_prefix(name if name in self.fields else "value"), error)
+            for name, errors in self.errors.items()
+            for error in errors
+        ]
+
+    @transaction.atomic
+    def save(self, *, as_of: dt.date, key: str, by: User) -> None:
+        """Idempotent for the same page and values. Raises ValidationError."""
+        value, note = self.cleaned_data["value"], self.cleaned_data["note"]
+        files = sorted(file.sha256 for file in self.kept)
+        fingerprint = one_of_a_kind("reading", by.pk, key, self.prefix, as_of, value, note, *files)
+        if claim_key(key=fingerprint, action="progress_desk", user=by)[1]:
+            record_reading(indicator=self.line.indicator, as_of=as_of, value=value, note=note, by=by, files=self.kept)
