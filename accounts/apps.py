@@ -18,5 +18,4 @@ class AccountsConfig(AppConfig):
         clock.register(morning.JOB, morning.write_letters)
         register_check(data_checks.CHECK)
         start.on_start.register(5, start.waits_at_the_desk)
-        start.on_start.register(15, start.own_pages)
         waiting.register(90, queues.waiting_items)

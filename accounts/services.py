@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy
 from accounts import roles
 from accounts.access import follow_roles
 from accounts.letters import notify
+from accounts.lookups import shared_lookup
 from accounts.models import canonical
 from accounts.proof import proved_addresses, settle_addresses
 from accounts.sessions import end_sessions
@@ -32,6 +33,7 @@ def open_account(*, identifier, full_name, password=None, is_proved=True):
     )
 
 
+@shared_lookup
 def confirmed_addresses(user):
     """The e-mail addresses and the mobile number that this person has proved to be theirs; of a stranger none.
 

@@ -12,6 +12,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from accounts.access import can_open_admin
+from accounts.lookups import sharing_lookups
 from accounts.waiting import Desk, Kind, items_for, own_pages_for
 from core import modules
 from persian.jalali import today
@@ -22,14 +23,18 @@ HASTE = [Kind.PERSON, Kind.LATE, Kind.MEETING, Kind.REST]
 
 @dataclass(frozen=True, kw_only=True)
 class Offer:
-    """One thing with one button. ``facts``: short texts below its title; ``state``: a status and its word."""
+    """A row that links to one thing. ``facts``: short texts below its title; ``button`` stands in for them.
+
+    ``state``: a status and its word. ``icon``: a name in ``core.icons``.
+    """
 
     title: str
     url: str
-    button: str
+    button: str = ""
     facts: Sequence[str] = ()
     state: tuple[str, str] | None = None
     is_sample: bool = False
+    icon: str = "task"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -52,7 +57,8 @@ class Ask(Offer):
 class Panel:
     """What a room has for the person: rows and, below them, links. Nothing without rows is shown.
 
-    A ``template`` with its ``context`` takes the place of the rows. ``is_aside``: beside the others on a wide screen.
+    A ``template`` with its ``context`` takes the place of the rows. ``is_aside``: after the others.
+    ``is_first``: before the tasks. Rows of panels with the same title and place are shown together.
     """
 
     title: str
@@ -62,6 +68,7 @@ class Panel:
     context: Mapping[str, Any] = field(default_factory=dict)
     place: str = ""
     is_aside: bool = False
+    is_first: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -108,17 +115,16 @@ class Group:
     panels: list[Panel] = field(default_factory=list)
 
     @property
+    def first(self) -> list[Panel]:
+        return [panel for panel in self.panels if panel.is_first]
+
+    @property
     def main(self) -> list[Panel]:
-        return [panel for panel in self.panels if not panel.is_aside]
+        return [panel for panel in self.panels if not panel.is_aside and not panel.is_first]
 
     @property
     def aside(self) -> list[Panel]:
         return [panel for panel in self.panels if panel.is_aside]
-
-    @property
-    def is_bare(self) -> bool:
-        """Whether nothing stands beside what is aside."""
-        return not self.asks and not self.main
 
 
 def groups_for(user: Any) -> list[Group]:
@@ -126,10 +132,13 @@ def groups_for(user: Any) -> list[Group]:
 
     The last group stands always: the page puts beside it what everybody finds there.
     """
-    parts = on_start.of(user)
+    with sharing_lookups():
+        parts = on_start.of(user)
     places = [part for part in parts if isinstance(part, Place)]
+    if not any(place.navigation for place in places):  # a firm lists them under “Activity”
+        parts = [*own_pages(user), *parts]
     asks = sorted((part for part in parts if isinstance(part, Ask)), key=urgency)
-    panels = [part for part in parts if isinstance(part, Panel) and (part.rows or part.template)]
+    panels = combined(part for part in parts if isinstance(part, Panel) and (part.rows or part.template))
     if len(places) < 2:
         return [Group(places[0] if places else None, asks, panels)]
     names = {place.key: place.name for place in places}
@@ -137,6 +146,15 @@ def groups_for(user: Any) -> list[Group]:
     own = [panel for panel in panels if panel.place not in names]
     groups = [Group(place, panels=[panel for panel in panels if panel.place == place.key]) for place in places]
     return [*([Group(asks=asks)] if asks else []), *groups, Group(panels=own)]
+
+
+def combined(panels: Iterable[Panel]) -> list[Panel]:
+    found: dict[object, Panel] = {}
+    for panel in panels:
+        key = len(found) if panel.template else (panel.title, panel.place)
+        old = found.get(key)
+        found[key] = replace(old, rows=[*old.rows, *panel.rows], links=[*old.links, *panel.links]) if old else panel
+    return list(found.values())
 
 
 def urgency(ask: Ask) -> tuple[bool, dt.date]:

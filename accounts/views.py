@@ -24,15 +24,20 @@ from core.admin.pages import read_or_write
 from post import printed
 
 
+def second_factors(user):
+    """Lazy, so that a page without the settings does not query them."""
+    return Authenticator.objects.filter(user=user).values_list("type", flat=True)
+
+
 @require_safe
 def account_home(request):
     """Who is not signed in comes back from there as from any sign-in: staff to their desk."""
     if not request.user.is_authenticated:
         return redirect("accounts:login")
-    factors = Authenticator.objects.filter(user=request.user).values_list("type", flat=True)
     groups = groups_for(request.user)
     context = {
-        "factors": set(factors),
+        "factors": second_factors(request.user),
+        "has_tabs": any(group.place and group.place.navigation for group in groups),
         "groups": groups,
         "only_place": groups[0].place if len(groups) == 1 else None,
         "desk": landing_for(request.user) if can_open_admin(request.user) else "",

@@ -10,8 +10,11 @@ class DuesConfig(AppConfig):
     def ready(self) -> None:
         from accounts import waiting
         from actionplans import measures
+        from council.panels import fee_panels
         from dues import erasing, merging, notifications, panels, services
+        from dues.account import amounts_owed
         from dues.balances import paid_for
+        from dues.joining import fee_panel
         from dues.measures import MEASURES
         from dues.models import Receipt
         from filing import access
@@ -29,7 +32,8 @@ class DuesConfig(AppConfig):
         registry.figures.register(60, panels.member_figure)
         registry.actions.register(60, panels.member_action)
         registry.timeline.register(60, panels.member_timeline)
-        firms_on_start.register(12, panels.dues_to_pay)
+        firms_on_start.register(12, amounts_owed)
+        fee_panels.register(10, fee_panel)
         export.register("dues", panels.firm_export)
         access.register("dues", lambda user: Receipt.objects.visible_to(user).exclude(file=None).values("file_id"))
         for measure in MEASURES:

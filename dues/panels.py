@@ -6,7 +6,6 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.start import Ask
 from accounts.waiting import Kind, WaitingItem
 from dues.balances import Account, accounts_of_firms, overpaid_charges, overpaid_enrolments
 from dues.models import Charge, Payment, Receipt
@@ -72,23 +71,6 @@ def member_timeline(firm: Firm, user: Any) -> list[registry.Entry]:
         )
         for account in staff_accounts(firm, user)
         for payment in account.counting
-    ]
-
-
-def dues_to_pay(firms: list[Firm], _user: Any) -> list[Ask]:
-    """Nothing is asked of a firm whose receipt awaits confirmation. One query."""
-    unpaid = Charge.objects.with_balance().filter(firm__in=firms, balance__gt=0, has_pending_receipt=False)
-    return [
-        Ask(
-            title=str(charge.schedule),
-            url=reverse("dues:firm", args=[charge.firm.tracking_code]),
-            button=_("See how to pay"),
-            facts=[_("Left to pay: %(balance)s") % {"balance": rial(charge.balance)}],
-            due=charge.due_on,
-            place=charge.firm.tracking_code,
-            is_sample=charge.schedule.is_sample,
-        )
-        for charge in unpaid.select_related("schedule", "firm")
     ]
 
 

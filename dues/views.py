@@ -14,7 +14,8 @@ from core.admin.pages import REFUSED, read_or_write
 from core.cache.caching import public_page
 from core.forms.errors import refusal_in, refusal_told
 from dues import services
-from dues.balances import Account, accounts_of_firms, public_totals
+from dues.account import by_course
+from dues.balances import Account, accounts_of_firms, course_accounts_of_firms, public_totals
 from dues.forms import ReceiptForm
 from dues.models import Payment, Receipt
 from members.batching import LEAST_CHANGED
@@ -42,8 +43,8 @@ def receipt_form(request: HttpRequest, account: Account, pending: int) -> Receip
 @own_firm
 def firm_dues(request: HttpRequest, firm: Firm) -> HttpResponse:
     receipts = list(Receipt.objects.filter(charge__firm=firm).exclude(state=Receipt.State.WITHDRAWN))
-    years = []
-    for account in accounts_of_firms([firm]):
+    years, dues = [], accounts_of_firms([firm])
+    for account in dues:
         own = [receipt for receipt in receipts if receipt.charge_id == account.subject.pk]
         form = receipt_form(request, account, sum(one.amount for one in own if one.state == Receipt.State.PENDING))
         if form is not None and form.is_valid():
@@ -51,8 +52,18 @@ def firm_dues(request: HttpRequest, firm: Firm) -> HttpResponse:
                 services.send_receipt(charge=account.subject, by=request.user, **form.cleaned_data)
                 messages.success(request, _("Your receipt was sent. It will count once the treasurer confirms it."))
                 return redirect("dues:firm", firm.tracking_code)
-        years.append({"account": account, "receipts": own, "form": form})
-    context = {"room": "members", "firm": firm, "here": "dues", "years": years}
+        if form or account.outstanding or account.credit or any(one.state == Receipt.State.PENDING for one in own):
+            years.append({"account": account, "receipts": own, "form": form})
+    fees = course_accounts_of_firms([firm])
+    payments = [(payment, account.subject) for account in (*dues, *fees) for payment in account.payments]
+    context = {
+        "room": "members",
+        "firm": firm,
+        "here": "dues",
+        "years": years,
+        "courses": by_course([account for account in fees if account.outstanding or account.credit]),
+        "payments": sorted(payments, key=lambda pair: (pair[0].paid_on, pair[0].pk), reverse=True),
+    }
     return render(request, "dues/firm.html", context, status=REFUSED if request.method == "POST" else 200)
 
 

@@ -56,7 +56,7 @@ def register_requests() -> None:
     on_start.register(30, needs_on_start.outcomes_owed)
     clock.register(gettext_noop("needs past their deadline"), close_needs)
     clock.register_work(gettext_noop("letters about needs"), write_letters)
-    desk_panels.register(30, needs_panel)
+    desk_panels.register(15, needs_panel)
     on_start.register(20, questions_to)
     waiting.register(30, needs.waiting_items)
     waiting.register(30, buyer_applications.waiting_items)

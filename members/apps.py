@@ -53,7 +53,7 @@ class MembersConfig(AppConfig):
         waiting.register(15, waiting_items)
         waiting.register(27, return_items)
         on_start.register(10, firm_parts)
-        desk_panels.register(10, desk_panel)
+        desk_panels.register(22, desk_panel)
         data_checks.register(CHECK)
         personal_records.register(erasing.producer_records)
         register_rules()

@@ -1,8 +1,8 @@
-"""Where a firm's people land: their firms, what is asked of each, and what everybody sees of it.
+"""Where a firm's people land: their firms, and what is asked of each.
 
 Rooms above add what they have for a firm: ``firms_on_start.register(order, provider)`` in ``AppConfig.ready()``.
 ``provider(firms, user)`` gives ``Ask`` and ``Panel`` whose ``place`` is the firm's tracking code, for all firms in a
-fixed number of queries. ``firms`` have their sections and capabilities at hand.
+fixed number of queries. ``firms`` have their capabilities at hand.
 """
 
 import datetime as dt
@@ -15,32 +15,35 @@ from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.lookups import shared_lookup
+from accounts.models import User
 from accounts.start import Ask, Offer, Panel, Part, Place, Providers
 from accounts.waiting import Desk
 from core import modules
 from members.confirmation_links import confirmation_token
 from members.models import Enquiry, Firm, FirmReturn, ReturnRound
-from members.services.profile import SWITCHES, has_chosen
 from persian.jalali import today, year_name
 from persian.numbers import number
-from persian.pairs import in_language
 
 firms_on_start = Providers()
 State = Firm.State
-CAPABILITIES_SHOWN = 5
 ASKED_BEFORE = dt.timedelta(days=30)  # the profile's year is over: as the letters say it
 
 
+@shared_lookup
+def own_firms(user: User) -> list[Firm]:
+    return list(Firm.objects.of(user).select_related("entry").prefetch_related("capabilities"))
+
+
 def firm_parts(user: Any) -> list[Part]:
-    """Three queries for the firms, four for what is asked of them, and those of the rooms above."""
-    rows = Firm.objects.of(user).select_related("entry").prefetch_related("sections", "capabilities")
-    firms = list(rows)
+    """Two queries for the firms, up to four for what is asked of them, and those of the apps above."""
+    firms = own_firms(user)
     if not firms:
         return [] if user.is_staff else [joining()]
     parts: list[Part] = [place_of(firm) for firm in firms]
     parts += [*asked_by_reviewers(firms), *profiles_to_confirm(firms, user), *returns_due(firms), *written_to(firms)]
-    parts += [way_back(firm) for firm in firms if firm.state == State.LEFT]
-    return [*parts, *firms_on_start.of(firms, user), *(seen_by_all(firm) for firm in firms if is_active(firm))]
+    parts += [panel for firm in firms if (panel := membership(firm))]
+    return [*parts, *firms_on_start.of(firms, user), *(visibility_hint(firm) for firm in firms if is_active(firm))]
 
 
 def joining() -> Panel:
@@ -56,9 +59,16 @@ def joining() -> Panel:
     return Panel(title=_("Membership"), rows=[register], links=links, is_aside=True)
 
 
-def way_back(firm: Firm) -> Panel:
-    rejoin = Offer(title=_("The firm has left the cluster"), url=at_desk(firm), button=_("Apply to rejoin"))
-    return Panel(title=_("Membership"), rows=[rejoin], place=firm.tracking_code)
+def membership(firm: Firm) -> Panel | None:
+    texts: dict[str, tuple[str, str]] = {
+        State.APPLIED: (_("Your application is under review"), firm.tracking_code),
+        State.SUSPENDED: (_("The membership is suspended"), _("See why")),
+        State.LEFT: (_("The firm has left the cluster"), _("Apply to rejoin")),
+    }
+    if firm.state not in texts:
+        return None
+    row = Offer(title=texts[firm.state][0], url=at_desk(firm), button=texts[firm.state][1], icon="join")
+    return Panel(title=_("Membership"), rows=[row], place=firm.tracking_code)
 
 
 def is_active(firm: Firm) -> bool:
@@ -127,7 +137,7 @@ def returns_due(firms: list[Firm]) -> list[Ask]:
     if not modules.is_on("surveys"):
         return []
     rounds = list(ReturnRound.objects.open().select_related("year"))
-    filed = set(FirmReturn.objects.filter(firm__in=firms).values_list("firm_id", "year_id"))
+    filed = set(FirmReturn.objects.filter(firm__in=firms).values_list("firm_id", "year_id")) if rounds else set()
     return [
         Ask(
             title=_("Annual survey %(year)s") % {"year": year_name(row.year.year)},
@@ -155,6 +165,7 @@ def written_to(firms: list[Firm]) -> list[Ask]:
             url=at_desk(firm, "desk_enquiries"),
             button=_("Read and reply"),
             facts=[rows[0].name],
+            icon="mail",
             since=localdate(rows[0].written_at),
             place=firm.tracking_code,
             is_sample=rows[0].is_sample,
@@ -164,28 +175,22 @@ def written_to(firms: list[Firm]) -> list[Ask]:
     ]
 
 
-def seen_by_all(firm: Firm) -> Panel:
-    """The public page in small, with its switches. Of a firm that nobody finds it stands among the first."""
-    is_found = hasattr(firm, "entry")
-    shown = firm if firm.is_listed or has_chosen(firm) else Firm(**dict.fromkeys(Firm.BY_ONE_CHOICE, True))
-    context = {
-        "firm": firm,
-        "is_found": is_found,
-        "lacks_capabilities": not firm.capabilities.all() and not firm.is_producer,
-        "shown": shown,
-        "about": in_language(firm.about, firm.about_en) if shown.shows_about else "",
-        "sections": list(firm.sections.all()) if shown.shows_sections else [],
-        "capabilities": list(firm.capabilities.all())[:CAPABILITIES_SHOWN] if shown.shows_capabilities else [],
-        "switches": [
-            (name, words, getattr(firm, name))
-            for name, words in SWITCHES.items()
-            if name == "is_listed" or firm.is_listed
-        ],
-    }
-    return Panel(
-        title=_("Public profile"),
-        template="members/start_public.html",
-        context=context,
-        place=firm.tracking_code,
-        is_aside=is_found,
-    )
+def for_firm(firm: Firm, rows: list[Offer]) -> Panel:
+    """Rows for the one card of suggestions."""
+    return Panel(title=_("For your firm"), rows=rows, place=firm.tracking_code)
+
+
+def visibility_hint(firm: Firm) -> Panel:
+    """Not a task: staying hidden is a choice."""
+    if not hasattr(firm, "entry"):
+        title, note, url = (
+            _("Public profile"),
+            _("Not listed in the public directory."),
+            at_desk(firm, "account_profile"),
+        )
+    elif not firm.capabilities.all() and not firm.is_producer:
+        title, note = _("Choose capabilities"), _("Buyers searching for your capabilities cannot find you.")
+        url = f"{at_desk(firm, 'desk_profile')}#id_capabilities"
+    else:
+        return for_firm(firm, [])
+    return for_firm(firm, [Offer(title=title, url=url, facts=[note], icon="search")])

@@ -5,7 +5,7 @@ A tracking code names the firm of a desk. A firm's slug comes last: it matches w
 
 from django.urls import path
 
-from members.desk import colleagues, logo, people, returns, verdict
+from members.desk import colleagues, logo, people, returns, tabs, verdict
 from members.desk import views as desk
 from members.directory import confirming, views, writing
 from members.directory.redirects import following_merges
@@ -26,6 +26,8 @@ urlpatterns = [
     path("desk/join/<str:token>/", people.desk_join, name="desk_join"),
     path("desk/opinion/<str:token>/", verdict.give_verdict, name="verdict"),
     path(DESK, desk.desk_firm, name="desk_firm"),
+    path(f"{DESK}activity/", tabs.activity, name="account_activity"),
+    path(f"{DESK}settings/", tabs.profile, name="account_profile"),
     path(f"{DESK}list/", desk.desk_list, name="desk_list"),
     path(f"{DESK}answer/", desk.desk_answer, name="desk_answer"),
     path(f"{DESK}apply-again/", desk.desk_apply_again, name="desk_apply_again"),

@@ -18,6 +18,7 @@ class NoticesConfig(AppConfig):
         from notices.buying.services import follow_memberships, tell_askers
         from notices.buying.views import purchases_to_note
         from notices.desk.views import own_pages
+        from notices.firm.tasks import replies_due
         from notices.firm.views import firm_panel
         from notices.following import offers, subjects, telling
         from notices.following import services as following
@@ -34,6 +35,7 @@ class NoticesConfig(AppConfig):
         clock.register(gettext_noop("calls to buy together"), tell_askers)
         clock.register(gettext_noop("joint purchases of firms that left"), follow_memberships)
         firms_on_start.register(15, purchases_to_note)
+        firms_on_start.register(16, replies_due)
         desk_panels.register(20, firm_panel)
         waiting.register_own_pages(60, own_pages)
         personal_data.register("answers to notices", erasing.erase_person)

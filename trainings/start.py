@@ -13,6 +13,7 @@ from accounts.services import confirmed_addresses
 from accounts.start import Ask, Offer, Panel, Part
 from accounts.waiting import Desk
 from members.models import Firm
+from members.start import for_firm, own_firms
 from persian.jalali import format_day, format_moment, today
 from persian.numbers import number, rial
 from trainings.asking.views import feedback_token
@@ -39,7 +40,7 @@ def own_parts(user: Any) -> list[Part]:
         parts.append(
             Panel(title=_("Completed courses"), rows=[finished(row) for row in done[:SHOWN]], links=[all_of_mine()])
         )
-    if not user.is_staff and not Firm.objects.of(user).exists():
+    if not user.is_staff and not own_firms(user):
         parts.append(fitting([*coming, *over]))
     return parts
 
@@ -60,6 +61,7 @@ def row_of(row: Any) -> Offer:
     where = row.course.shown_place or (_("online") if row.now == State.CONFIRMED else "")
     return Offer(
         title=str(row.course),
+        icon="learn",
         url=at_mine(row),
         button=_("Dates and venue"),
         facts=[*facts, where] if where else facts,
@@ -73,6 +75,7 @@ def finished(row: Any) -> Offer:
     paper = row.valid[0] if row.valid else None
     return Offer(
         title=str(row.course),
+        icon="learn",
         url=reverse("trainings:certificate_check", args=[paper.code]) if paper else reverse("trainings:mine"),
         button=_("Certificate") if paper else _("View"),
         state=("done", row.now.label),
@@ -85,6 +88,7 @@ def places_offered(coming: list[Any]) -> list[Ask]:
     return [
         Ask(
             title=str(row.course),
+            icon="learn",
             url=at_mine(row),
             button=_("Accept the place"),
             facts=[
@@ -108,6 +112,7 @@ def asked_by_firms(user: Any) -> list[Ask]:
     return [
         Ask(
             title=str(row.course),
+            icon="learn",
             url=reverse("trainings:enrol_invited", args=[invitation_token(row)]),
             button=_("Confirm"),
             facts=[_("%(firm)s has requested a place for you.") % {"firm": row.firm}],
@@ -132,6 +137,7 @@ def opinions_asked(learners: list[Learner]) -> list[Ask]:
     return [
         Ask(
             title=str(row.course),
+            icon="learn",
             url=reverse("trainings:feedback", args=[feedback_token(row, kind)]),
             button=_("Respond"),
             facts=[words[kind]],
@@ -150,7 +156,7 @@ def facts_of(course: Any) -> list[str]:
         "count": number(course.free)
     }
     return [
-        _("starts on %(day)s") % {"day": format_day(course.starts_on)},
+        _("starts on %(day)s") % {"day": format_day(course.starts_on, "daymonth")},
         free if course.free > 0 else _("Full: waiting list only"),
         rial(course.fee) if course.fee else _("free of charge"),
     ]
@@ -164,6 +170,7 @@ def fitting(own: list[Any]) -> Panel:
     rows = [
         Offer(
             title=str(course),
+            icon="learn",
             url=reverse("trainings:course_detail", args=[course.slug]),
             button=_("View and enrol"),
             facts=facts_of(course),
@@ -188,6 +195,7 @@ def firm_parts(firms: list[Firm], user: Any) -> list[Part]:
     parts: list[Part] = [
         Ask(
             title=str(row.course),
+            icon="learn",
             url=at_desk(active[row.firm_id], row.course),
             button=_("Accept the place"),
             facts=[
@@ -213,6 +221,7 @@ def courses_for(firms: list[Firm]) -> Panel:
     rows = [
         Offer(
             title=str(course),
+            icon="learn",
             url=at_desk(only, course) if only else reverse("trainings:course_detail", args=[course.slug]),
             button=_("Enrol colleagues") if only else _("View and enrol"),
             facts=facts_of(course),
@@ -220,8 +229,4 @@ def courses_for(firms: list[Firm]) -> Panel:
         )
         for course in open_now()[:SHOWN]
     ]
-    desk = (
-        [Desk(_("Colleagues’ courses"), reverse("trainings:firm_courses", args=[only.tracking_code]))] if only else []
-    )
-    place = only.tracking_code if only else ""
-    return Panel(title=_("Courses"), rows=rows, links=[*desk, all_of_mine(), all_open()], place=place)
+    return for_firm(only, rows) if only else Panel(title=_("Courses"), rows=rows, links=[all_of_mine(), all_open()])

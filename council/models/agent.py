@@ -5,6 +5,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from accounts.lookups import shared_lookup
 from core.db import periods
 from core.db.constraints import once
 from council.models.institution import Institution
@@ -54,3 +55,9 @@ class InstitutionAgent(models.Model):
     def key(self):
         """How the book names it: the institution, and the person by number."""
         return f"{self.institution.key}/{self.user_id}"
+
+
+@shared_lookup
+def represented_institutions(user: object) -> list[int]:
+    """As a list, so that filtering by it costs no query if it is empty."""
+    return [row["institution_id"] for row in InstitutionAgent.objects.institutions_of(user)]

@@ -1,21 +1,26 @@
-"""What the ideas add to the desk of a firm: its newest ones, and all of them in its own export.
+"""What the ideas add to the desk of a firm: its ideas, which are also in its own export.
 
 That holds neither scores nor the code, which is a key.
 """
 
+from django.utils.translation import gettext as _
+
+from accounts.start import Offer
 from ideas.models import Idea, IdeaAttachment
 from members.desk.export import suffix_of
 from members.models import Firm
-
-SHOWN = 5
+from members.panels import panel_url
+from persian.numbers import number
 
 
 def firm_panel(firm, user):
     """None while the firm is no active member. One query."""
     if firm.state != Firm.State.ACTIVE:
         return None
-    context = {"ideas": list(firm.ideas.all()[:SHOWN]), "firm": firm}
-    return {"template": "ideas/firm_panel.html", "context": context}
+    own = list(firm.ideas.all())
+    note = _("%(count)s submitted") % {"count": number(len(own))} if own else _("Submit an idea")
+    row = Offer(title=_("Ideas"), url=panel_url(firm, "ideas"), facts=[note], icon="idea")
+    return {"template": "ideas/firm_panel.html", "context": {"ideas": own, "firm": firm}, "key": "ideas", "row": row}
 
 
 IDEA = (

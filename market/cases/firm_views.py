@@ -15,6 +15,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts.closed_forms import closed_form
+from accounts.start import Offer
 from accounts.waiting import Desk
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_told
@@ -29,6 +30,7 @@ from market.services.case_corrections import correct_case, require_unseen
 from market.services.cases import add_evidence, file_case
 from members.desk.views import own_firm
 from members.models import Firm
+from persian.digits import localised
 
 
 def new_key():
@@ -146,12 +148,12 @@ ON_A_PAGE = 20
 
 
 def firm_panel(firm, user):
-    """The newest cases on the overview of the firm's desk; None while it is no active member. One query."""
+    """The row under “Activity”; None while the firm is no active member."""
     if firm.state != Firm.State.ACTIVE:
         return None
-    cases = list(reading.listed(firm.cases)[: reading.IN_THE_PANEL])
-    context = {"cases": cases, "firm": firm, "url": reverse("market:firm_cases", args=[firm.tracking_code])}
-    return {"template": "market/cases/firm_panel.html", "context": context}
+    count, url = firm.cases.count(), reverse("market:firm_cases", args=[firm.tracking_code])
+    note = _("%(count)s reported") % {"count": localised(count)} if count else _("Report a purchase")
+    return {"row": Offer(title=_("Outside purchases"), url=url, facts=[note], icon="external")}
 
 
 def show(request, firm, name, *, status=200, **context):

@@ -8,7 +8,6 @@ from filing.models import StateChange
 from market.models import ProcurementCase
 from members.models import Capability, Firm
 
-IN_THE_PANEL = 3
 SUGGESTED = 12
 
 

@@ -3,19 +3,19 @@
 import datetime as dt
 from typing import Any
 
+from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
 from accounts.start import Ask, Offer, Panel, Part
-from accounts.waiting import Desk
-from council.models import InstitutionAgent
+from council.models.agent import represented_institutions
 from market.models import AnswerPartner, Need, NeedAnswer
 from members.capability_tree import line_up
 from members.models import Capability, Firm
-from persian.cities import city_name
-from persian.jalali import format_moment, today
+from members.start import for_firm
+from persian.jalali import format_day, today
 
 MOST, SHOWN = 50, 3  # needs that are read, and of them for each firm
 WON_SHOWN = dt.timedelta(days=30)
@@ -23,13 +23,15 @@ WITH_ANSWER = ("firm", "answer__firm", "answer__need__institution")
 
 
 def firm_parts(firms: list[Firm], user: Any) -> list[Part]:
-    """Six queries, whatever the number of firms and requests."""
+    """Five queries, whatever the number of firms and requests."""
     active = [firm for firm in firms if firm.state == Firm.State.ACTIVE]
     if not active:
         return []
-    own = NeedAnswer.objects.filter(firm__in=active).select_related("need__institution")
-    won = own.filter(state=NeedAnswer.State.CHOSEN, need__decided_on__gte=today() - WON_SHOWN)
-    answered, lines = set(own.standing().values_list("firm_id", "need_id")), lines_of_capabilities()
+    is_won = Q(state=NeedAnswer.State.CHOSEN, need__decided_on__gte=today() - WON_SHOWN)
+    bids = NeedAnswer.objects.standing().filter(is_won | Q(need__state=Need.State.OPEN), firm__in=active)
+    own = list(bids.select_related("need__institution"))
+    won = [row for row in own if row.state == NeedAnswer.State.CHOSEN]
+    answered, lines = {(row.firm_id, row.need_id) for row in own}, lines_of_capabilities()
     needs = open_needs({key for firm in active for key in lines if is_able(firm, key, lines)})
     parts: list[Part] = [won_by(next(firm for firm in active if firm.pk == row.firm_id), row.need) for row in won]
     joint = AnswerPartner.objects.filter(firm__in=active, answer__in=NeedAnswer.objects.standing().values("pk"))
@@ -100,27 +102,22 @@ def needs_for(firm: Firm, needs: list[Need]) -> Panel:
             url=at_desk(firm, need),
             button=_("View") if need.is_state_purchase else _("Submit a bid"),
             facts=facts_of(need),
+            icon="bag",
             is_sample=need.is_sample,
         )
         for need in needs
     ]
-    links = [
-        Desk(_("All open requests"), reverse("market:need_list")),
-        Desk(_("Your bids"), reverse("market:firm_needs", args=[firm.tracking_code])),
-    ]
-    return Panel(title=_("Matching requests"), rows=rows, links=links, place=firm.tracking_code)
+    return for_firm(firm, rows)
 
 
 def facts_of(need: Need) -> list[str]:
-    amount = "" if need.band == Need.Band.UNSAID else need.get_band_display()
-    until = _("bids due %(moment)s") % {"moment": format_moment(need.deadline)}
-    return [fact for fact in (need.buyer, city_name(need.city), amount, until) if fact]
+    return [need.buyer, _("bids due %(moment)s") % {"moment": format_day(need.deadline, "daymonth")}]
 
 
 def outcomes_owed(user: Any) -> list[Part]:
     """Requests of the person's own institutions of which nobody said what came. One query."""
     needs = Need.objects.without_outcome(timezone.now())
-    needs = needs.filter(institution__in=InstitutionAgent.objects.institutions_of(user)).order_by("deadline", "pk")
+    needs = needs.filter(institution__in=represented_institutions(user)).order_by("deadline", "pk")
     return [
         Ask(
             title=str(need),

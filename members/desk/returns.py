@@ -11,12 +11,14 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.start import Offer
 from core.admin.pages import read_or_write
 from core.choice_lists import ListSelect
 from council.forms import WholeNumberField, WholeNumberInput
 from members.desk.verdict import VerdictForm
 from members.desk.views import own_firm
 from members.models import Firm, FirmReturn, ReturnRound
+from members.panels import panel_url
 from members.services.returns import FIGURES, ReturnChangedError, file_return
 from members.services.verdict import ballot_of, record_verdict
 from persian.forms import RialOrZeroField
@@ -181,4 +183,9 @@ def context_of(firm, return_round, filed, form):
 def desk_panel(firm, user):
     """The rounds on the overview of the firm's desk; None before the first round."""
     rows = desk_returns(firm)
-    return {"template": "members/desk/returns_panel.html", "context": {"rows": rows}} if rows else None
+    if not rows:
+        return None
+    note = _("%(year)s submitted") if rows[0].filed else _("%(year)s not submitted")
+    facts = [note % {"year": year_name(rows[0].return_round.year.year)}]
+    row = Offer(title=_("Annual survey"), url=panel_url(firm, "surveys"), facts=facts)
+    return {"template": "members/desk/returns_panel.html", "context": {"rows": rows}, "key": "surveys", "row": row}

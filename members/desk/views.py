@@ -20,7 +20,6 @@ from filing.versions import RowChanged
 from members.desk.forms import AnswerForm, ChangeForm, LeaveForm, MessageForm, ProfileForm, ReviewedNowForm
 from members.differences import diff_rows
 from members.models import Capability, Firm, FirmChange, FirmReview
-from members.panels import desk_panels
 from members.services import answers, changes, leaving, profile, rejoining
 
 
@@ -127,7 +126,7 @@ def desk_firm(request, firm):
 
 
 def overview(request, firm, *, status=200, form=None):
-    """The firm's state, what is asked, its history as it was told, and what the rooms above add."""
+    """The firm's state, what is asked, and its history as it was told."""
     steps = list(firm.reviews.all())
     if form is None and firm.state == Firm.State.MORE_INFORMATION:
         form = AnswerForm(by=request.user)
@@ -143,14 +142,13 @@ def overview(request, firm, *, status=200, form=None):
         steps=steps,
         asked=last_word(firm, steps),
         change=open_change(firm),
-        panels=desk_panels.of(firm, request.user),
     )
 
 
 @require_POST
 @own_firm
 def desk_list(request, firm):
-    """One press lists a firm that nobody finds yet; the page on which people land switches on and off."""
+    """One press lists a firm that nobody finds yet; the Profile tab switches on and off."""
     name, is_on = request.POST.get("consent", "is_listed"), request.POST.get("is_on") != "no"
     if name not in profile.SWITCHES:
         raise Http404
@@ -162,7 +160,7 @@ def desk_list(request, firm):
             else _("Consent withdrawn: %(consent)s") % {"consent": profile.SWITCHES[name]}
         )
         messages.success(request, f"{words}.")
-    return redirect("accounts:home")
+    return redirect("members:account_profile", firm.tracking_code)
 
 
 @require_POST

@@ -48,6 +48,8 @@ def tell_representatives(review: FirmReview, *, survey: ReturnRound | None = Non
     people = recipients_of(firm, Topic.MEMBERSHIP)
     with translation.override(firm.language):
         desk = absolute("members:desk_firm", firm.tracking_code)
+        if review.act in (Act.APPROVED, Act.REJOINED):
+            desk = absolute("accounts:home")
         for person in people:
             context = {
                 "person": person.name,

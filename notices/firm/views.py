@@ -12,10 +12,12 @@ from django.views.decorators.http import require_safe
 
 from accounts.closed_forms import closed_form
 from accounts.links import OpenedLink, link_view
+from accounts.start import Offer
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from members.models import Firm
 from members.neighbours import neighbours_of
+from members.panels import panel_url
 from notices import services
 from notices.audience import notices_for
 from notices.buying.forms import AmountForm
@@ -119,4 +121,7 @@ def firm_panel(firm: Firm, user: Any) -> dict[str, Any] | None:
         return None
     replies = dict(NoticeReply.objects.filter(firm=firm, notice__in=found).values_list("notice", "is_coming"))
     rows = [(notice, read_token(notice, firm, user), replies.get(notice.pk)) for notice in found]
-    return {"template": "notices/panel.html", "context": {"rows": rows, "firm": firm, "may_ask": may_ask}}
+    note = _("Gatherings and joint purchases")
+    row = Offer(title=_("News and invitations"), url=panel_url(firm, "news"), facts=[note], icon="calendar")
+    context = {"rows": rows, "firm": firm, "may_ask": may_ask}
+    return {"template": "notices/panel.html", "context": context, "key": "news", "row": row}

@@ -4,6 +4,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from council.models import Cluster
 from market.models import Finding
 from tests import build
 from tests.market import build_findings, build_needs
@@ -127,3 +128,9 @@ def test_a_buyer_is_asked_for_the_section_only_where_the_capabilities_do_not_say
     assert 'name="sections"' not in client.get("/market/needs/mine/new/").content.decode()
     build_firms.capability("games")
     assert 'name="sections"' in client.get("/market/needs/mine/new/").content.decode()
+
+
+def test_with_the_market_off_a_section_shows_no_requests_or_findings(client, world):
+    Cluster.objects.update(modules={"market": False})
+
+    assert "/market/" not in client.get(PAGE).text

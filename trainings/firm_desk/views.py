@@ -14,16 +14,18 @@ from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.translation import get_language
+from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
+from accounts.start import Offer
 from accounts.waits import too_many, wait_of
 from core.admin.pages import REFUSED, read_or_write
 from filing.idempotency import claim
 from members.desk.views import own_firm
 from members.models import Firm
+from persian.digits import localised
 from persian.jalali import today
 from persian.numbers import rial
 from trainings import throttle
@@ -47,9 +49,6 @@ def active_firm(view):
         return view(request, firm, *args, **kwargs)
 
     return guarded
-
-
-IN_THE_PANEL = 5
 
 
 @dataclass(frozen=True)
@@ -136,10 +135,13 @@ def firm_courses(request, firm):
 @active_firm
 def firm_course(request, firm, slug):
     """One course: POST enrols the rows that were filled in; refused ones come back as they were typed."""
-    course = get_object_or_404(Course.objects.visible_to(request.user), slug=slug)
-    rows = forms.rows()
+    course = get_object_or_404(Course.objects.visible_to(request.user).with_free(timezone.now()), slug=slug)
+    places, used = course.free if course.free > 0 else forms.ROWS, used_by(firm, course)
+    if course.firm_quota:
+        places = min(places, course.firm_quota - used)
+    rows = forms.rows(count=places)
     if request.method == "POST":
-        rows = forms.rows(request.POST)
+        rows = forms.rows(request.POST, places)
         if enrol_rows(request, firm, course, rows):
             return redirect("trainings:firm_course", firm.tracking_code, course.slug)
         if not course.is_open_on(today()):
@@ -155,7 +157,7 @@ def firm_course(request, firm, slug):
         key=uuid.uuid4().hex,
         people=people_in(firm, course),
         invited=list(invited(course, firm)),
-        used=used_by(firm, course),
+        used=used_by(firm, course) if request.method == "POST" else used,
     )
 
 
@@ -173,7 +175,7 @@ def enrol_rows(request, firm, course, rows):
     for place in filled:
         form = rows[place]
         if form.is_valid() and enrol_row(request, firm, course, form):
-            rows[place] = forms.rows()[place]
+            rows[place] = forms.rows(count=place + 1)[place]
     if not filled:
         messages.error(request, _("Enter at least one name."))
     return bool(filled) and not any(rows[place].is_bound for place in filled)
@@ -273,9 +275,11 @@ def act(request, firm, slug, number, service, done):
 
 
 def firm_panel(firm, user):
-    """The firm's newest enrolments with the way to its courses; None while it is no active member. One query."""
+    """The row under “Activity”; None while the firm is no active member."""
     if firm.state != Firm.State.ACTIVE:
         return None
-    context = {"people": standings(people_of(firm)[:IN_THE_PANEL]), "firm": firm}
-    context["url"] = reverse("trainings:firm_courses", args=[firm.tracking_code])
-    return {"template": "trainings/firm_desk/panel.html", "context": context}
+    count = people_of(firm).live().exclude(course__state=Course.State.CANCELLED).count()
+    text = ngettext("%(count)s colleague enrolled", "%(count)s colleagues enrolled", count)
+    note = text % {"count": localised(count)} if count else _("Enrol colleagues")
+    url = reverse("trainings:firm_courses", args=[firm.tracking_code])
+    return {"row": Offer(title=_("Courses"), url=url, facts=[note], icon="learn"), "is_business": True}

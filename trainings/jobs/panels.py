@@ -7,28 +7,35 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from accounts.start import Ask, Offer, Panel, Part
+from accounts.start import Ask, Offer, Part
 from accounts.waiting import Desk
 from council.models import InstitutionAgent
+from council.models.agent import represented_institutions
 from members.desk.export import suffix_of
 from members.models import Firm
 from persian.numbers import number
 from trainings.jobs.mine import counted
 from trainings.models import Application, ApplicationReply, Vacancy
 
-IN_THE_PANEL, MOST = 5, 50
+MOST = 50
 
 
 def firm_panel(firm: Firm, user: Any) -> dict[str, Any] | None:
-    """What the firm offers now, with who applied, and the way to offer more; None while it is no active member.
-
-    One query.
-    """
+    """The row under “Activity”; None while the firm is no active member."""
     if firm.state != Firm.State.ACTIVE:
         return None
-    rows = counted(Vacancy.objects.filter(firm=firm, state=Vacancy.State.OPEN))[:IN_THE_PANEL]
-    url = f"{reverse('trainings:job_new')}?as={firm.tracking_code}"
-    return {"template": "trainings/jobs/mine/panel.html", "context": {"vacancies": list(rows), "new_url": url}}
+    counts = [row.count for row in counted(Vacancy.objects.filter(firm=firm, state=Vacancy.State.OPEN))]
+    facts = [
+        ngettext("%(shown)s vacancy", "%(shown)s vacancies", len(counts)) % {"shown": number(len(counts))},
+        ngettext("%(shown)s application", "%(shown)s applications", sum(counts)) % {"shown": number(sum(counts))},
+    ]
+    row = Offer(
+        title=_("Jobs and internships"),
+        url=reverse("trainings:job_desk_list"),
+        facts=facts if counts else [_("Post a job or internship")],
+        icon="briefcase",
+    )
+    return {"row": row, "is_business": True}
 
 
 def own_pages(user: Any) -> list[Desk]:
@@ -40,7 +47,7 @@ def own_pages(user: Any) -> list[Desk]:
 
 def outcomes_owed(user: Any) -> list[Part]:
     """Of an institution: what is past its last day, until somebody says what came of it. One query."""
-    own = Q(institution__in=InstitutionAgent.objects.institutions_of(user))
+    own = Q(institution__in=represented_institutions(user))
     return [outcome_of(vacancy) for vacancy in Vacancy.objects.over().filter(own).order_by("last_day", "pk")[:MOST]]
 
 
@@ -49,6 +56,7 @@ def outcome_of(vacancy: Vacancy, place: str = "") -> Ask:
         title=_("Did you hire anyone? %(title)s") % {"title": vacancy},
         url=reverse("trainings:job_close", args=[vacancy.number]),
         button=_("Close vacancy"),
+        icon="briefcase",
         since=vacancy.last_day,
         place=place,
         is_sample=vacancy.is_sample,
@@ -56,31 +64,10 @@ def outcome_of(vacancy: Vacancy, place: str = "") -> Ask:
 
 
 def firm_parts(firms: list[Firm], user: Any) -> list[Part]:
-    """Where a firm's people land: what it offers, with how many applied, and what came of it. One query."""
+    """Where a firm's people land: vacancies that are past their last day. One query."""
     places = {firm.pk: firm.tracking_code for firm in firms if firm.state == Firm.State.ACTIVE}
-    rows: dict[str, list[Offer]] = {}
-    parts: list[Part] = []
-    for vacancy in counted(Vacancy.objects.filter(firm__in=places, state=Vacancy.State.OPEN))[:MOST]:
-        place = places[vacancy.firm_id]
-        if vacancy.is_offered:
-            rows.setdefault(place, []).append(offer_of(vacancy))
-        else:
-            parts.append(outcome_of(vacancy, place))
-    for place, offers in rows.items():
-        links = [Desk(_("Post a job or internship"), f"{reverse('trainings:job_new')}?as={place}")]
-        parts.append(Panel(title=_("Jobs and internships"), rows=offers[:IN_THE_PANEL], links=links, place=place))
-    return parts
-
-
-def offer_of(vacancy: Any) -> Offer:
-    applied = ngettext("%(shown)s application", "%(shown)s applications", vacancy.count)
-    return Offer(
-        title=str(vacancy),
-        url=reverse("trainings:job_desk", args=[vacancy.number]),
-        button=_("View"),
-        facts=[applied % {"shown": number(vacancy.count)}],
-        is_sample=vacancy.is_sample,
-    )
+    over = Vacancy.objects.over().filter(firm__in=places).order_by("last_day", "pk")
+    return [outcome_of(vacancy, places[vacancy.firm_id or 0]) for vacancy in over[:MOST]]
 
 
 def application_files(user: Any) -> QuerySet[Any]:

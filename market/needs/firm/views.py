@@ -11,20 +11,20 @@ from django.db import transaction
 from django.db.models import OuterRef, Q, Subquery
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.links import link_view
+from accounts.start import Offer
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from filing.file_types import ACCEPTED
 from filing.idempotency import claim_post
 from market.closed import closed_page
-from market.models import AnswerPartner, Need, NeedAnswer
+from market.models import Need, NeedAnswer
 from market.needs.explaining import QuestionForm, is_too_often, said_of
 from market.needs.firm.partners import asked_in, may_join, partners_of, readable
 from market.needs.links import SUBSCRIBE, find_firm
@@ -35,6 +35,7 @@ from market.services.explaining import ask_question
 from market.uploads import as_upload, retain_bid_file, retained_file
 from members.desk.views import own_firm
 from members.models import Firm
+from persian.digits import localised
 from persian.forms import NormalisedCharField, RialField
 
 
@@ -81,7 +82,7 @@ class AnswerForm(forms.Form):
                     self.add_error("upload", refusal)
 
 
-IN_THE_PANEL, ON_THE_DESK = 5, 50
+ON_THE_DESK = 50
 
 
 def open_needs(firm):
@@ -282,13 +283,10 @@ def choose_letters(request, firm, *, is_on, by=None):
 
 
 def firm_panel(firm, user):
-    """The needs that the firm can supply, the soonest first, and joint answers that wait for its word; None while it
-    is no active member. Three queries.
-    """
+    """The row under “Activity”; None while the firm is no active member."""
     if firm.state != Firm.State.ACTIVE:
         return None
-    asked = AnswerPartner.objects.waiting(timezone.now()).filter(firm=firm).select_related("answer__need")
-    context = {"needs": list(open_needs(firm)[:IN_THE_PANEL]), "firm": firm}
-    context["asked"] = list(asked.select_related("answer__firm", "answer__need__institution"))
-    context["url"] = reverse("market:firm_needs", args=[firm.tracking_code])
-    return {"template": "market/needs/firm/panel.html", "context": context}
+    count, url = open_needs(firm).count(), reverse("market:firm_needs", args=[firm.tracking_code])
+    note = ngettext("%(count)s matching request", "%(count)s matching requests", count) % {"count": localised(count)}
+    row = Offer(title=_("Buyer requests and your bids"), url=url, facts=[note], icon="bag")
+    return {"row": row, "is_business": True}

@@ -7,13 +7,13 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.start import Ask
-from council.models import InstitutionAgent
+from council.models.agent import represented_institutions
 from market.models import Need, NeedQuestion
 
 
 def questions_to(user: Any) -> list[Ask]:
     """One for each open need about which a question waits. One query."""
-    own = Need.objects.filter(institution__in=InstitutionAgent.objects.institutions_of(user))
+    own = Need.objects.filter(institution__in=represented_institutions(user))
     waiting = NeedQuestion.objects.waiting().values("need")
     return [
         Ask(

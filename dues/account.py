@@ -1,0 +1,45 @@
+"""What a firm owes, as its account shows it: dues, and the course fees of the people it enrolled."""
+
+from dataclasses import dataclass
+from itertools import groupby
+
+from django.db.models import OuterRef
+from django.utils.translation import gettext as _
+
+from accounts.models import User
+from accounts.start import Panel
+from dues.balances import Account, course_accounts_of_firms
+from dues.models import Charge, Receipt, sum_of
+from members.models import Firm
+from trainings.models import Course
+
+
+@dataclass(frozen=True)
+class CourseFees:
+    course: Course
+    accounts: list[Account]
+
+    @property
+    def outstanding(self) -> int:
+        return sum(account.outstanding for account in self.accounts)
+
+
+def by_course(accounts: list[Account]) -> list[CourseFees]:
+    """``accounts`` are in the order of their courses."""
+    return [CourseFees(course, list(rows)) for course, rows in groupby(accounts, lambda one: one.subject.course)]
+
+
+def amounts_owed(firms: list[Firm], _user: User) -> list[Panel]:
+    """A card for each firm that owes something. Three queries at most."""
+    unpaid = Charge.objects.with_balance().filter(firm__in=firms, balance__gt=0).select_related("schedule")
+    charges = list(unpaid.annotate(pending=sum_of(Receipt.objects.pending().filter(charge=OuterRef("pk")))))
+    fees = [account for account in course_accounts_of_firms(firms) if account.outstanding]
+    panels = []
+    for firm in firms:
+        dues = [charge for charge in charges if charge.firm_id == firm.pk]
+        courses = by_course([account for account in fees if account.subject.firm_id == firm.pk])
+        if total := sum(charge.balance for charge in dues) + sum(course.outstanding for course in courses):
+            context = {"firm": firm, "charges": dues, "courses": courses, "total": total}
+            place, template = firm.tracking_code, "dues/to_pay.html"
+            panels.append(Panel(title=_("To pay"), template=template, context=context, place=place, is_first=True))
+    return panels
