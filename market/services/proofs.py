@@ -81,4 +81,4 @@ def _ready_to_close():
     up = Q(indicator__direction=Indicator.Direction.UP, verified_value__gte=F("indicator__target"))
     down = Q(indicator__direction=Indicator.Direction.DOWN, verified_value__lte=F("indicator__target"))
     shown = Q(Exists(done.filter(verified_percent=FULL))) | Q(Exists(reached.filter(up | down)))
-    return Finding.objects.filter(shown, state=Finding.State.ADDRESSED)
+    return Finding.objects.closable().filter(shown)

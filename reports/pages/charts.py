@@ -36,11 +36,16 @@ class Axis:
 
 
 def gantt_months(day, words):
-    """The head of a calendar, labelled like the line charts. The month of the page's day is marked."""
+    """The head of a calendar, labelled like the line charts: in English by each month's last day.
+
+    Only Persian marks the month of the page's day, because a marked date would be taken for that day.
+    """
     year, now, _day = to_jalali(day)
     names = [words.month_end(end) for end in month_ends(year)]
     return [
-        {"long": name, "short": name.replace(" ", "\n") if words.is_english else name[:2], "now": number == now}
+        {"long": name, "short": name.replace(" ", "\n"), "now": False}
+        if words.is_english
+        else {"long": name, "short": name[:2], "now": number == now}
         for number, name in enumerate(names, 1)
     ]
 

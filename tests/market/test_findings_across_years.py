@@ -1,0 +1,80 @@
+"""Findings when their plan's year is closed, and when the plan is copied."""
+
+import pytest
+from django.urls import reverse
+
+from actionplans.models import ActionPlan
+from actionplans.planning.dropping import drop_draft
+from actionplans.services.opening import take_along
+from council.models import ProgramYear
+from market.findings.planning import unremedied_gaps
+from market.findings.standing import addressed_as_of, gaps_addressed_in
+from market.models import Finding, FindingPlan
+from market.services.finding_sync import sync_findings
+from market.services.findings import close_finding
+from market.services.proofs import ready_to_close
+from tests import build
+from tests.market import build_findings as make
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def plan():
+    _finding, plan = make.addressed()
+    FindingPlan.objects.update(linked_on=make.FOUND_ON, note="By training")
+    return plan
+
+
+def set_year(state):
+    ProgramYear.objects.filter(year=1403).update(state=state)
+    sync_findings()
+    return Finding.objects.get(number=1)
+
+
+def copy_of(plan, by):
+    return take_along(year=build.year(1404, "planning"), chosen={plan: list(plan.activities.all())}, by=by)[0]
+
+
+def test_a_finding_returns_to_planning_when_its_year_is_closed_but_the_year_still_counts_it(plan):
+    barrier, _plan = make.addressed(plan, kind="threat")
+    make.finding("accepted", kind="strength")
+    assert list(unremedied_gaps()) == []
+
+    gap = set_year("closed")
+
+    assert (gap.state, list(unremedied_gaps())) == ("accepted", [gap, barrier])
+    assert list(gaps_addressed_in(plan.year)) == list(gaps_addressed_in(plan.year, day=plan.year.end)) == [gap]
+    assert list(gaps_addressed_in(plan.year, day=plan.year.start)) == []
+    assert addressed_as_of(gap, plan.year.end) == set_year("running").addressed_on == make.FOUND_ON
+
+
+def test_a_copy_inherits_the_open_findings_and_addresses_them_once_approved(plan, facilitator):
+    make.closed(plan)
+    gap = set_year("closed")
+
+    copy = copy_of(plan, facilitator)
+
+    assert list(copy.finding_links.values_list("finding", "note")) == [(gap.pk, "By training")]
+    assert list(unremedied_gaps()) == []
+    build.approve(copy)
+    assert set_year("closed").state == "addressed"
+
+
+def test_a_result_of_a_closed_year_still_closes_its_finding(plan, facilitator):
+    gap, proof, copy = set_year("closed"), make.reading(plan), copy_of(plan, facilitator)
+    assert list(ready_to_close()) == [gap]
+
+    close_finding(finding=gap, reading=proof, by=facilitator)
+    drop_draft(plan=copy, by=facilitator)
+
+    gap = set_year("closed")
+    assert (gap.state, gap.addressed_on, list(gap.plans.all())) == ("closed", make.FOUND_ON, [plan])
+
+
+def test_a_copy_with_inherited_findings_can_be_deleted(plan, desk, facilitator):
+    copy = copy_of(plan, facilitator)
+
+    desk.post(reverse("admin:actionplans_actionplan_delete", args=[copy.pk]), {"post": "yes"})
+
+    assert list(ActionPlan.objects.all()) == [plan]
