@@ -5,7 +5,6 @@ from typing import Any
 
 from django.template import Context, Library, Node
 from django.template.base import Parser, Token, TokenType
-from django.template.defaultfilters import stringfilter
 from django.templatetags import i18n
 from django.utils.html import conditional_escape
 from django.utils.safestring import SafeData, SafeString
@@ -17,7 +16,6 @@ HINTS = ("ouncil", "upervisor", "شورا", "ناظر")
 register = Library()
 register.tags.update(i18n.register.tags)
 register.filters.update(i18n.register.filters)
-register.filter("renamed", stringfilter(governance.renamed), is_safe=True)  # for ``_("…")`` in the argument of a tag
 
 
 class RenamingNode(Node):

@@ -8,8 +8,8 @@ from functools import cache
 
 from django.db.models import Count, Exists, F, OuterRef, Q, Subquery
 from django.db.models.functions import JSONObject
-from django.utils.translation import gettext_lazy as _
 
+from core.governance import gettext_lazy as _
 from council import effects
 from council.editor import kinds, rows, seldom
 from council.editor.board import ActionLine, Board, DecisionLine, ItemLine, SeatLine

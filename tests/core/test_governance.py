@@ -34,7 +34,7 @@ def test_names_replace_whole_words_only(language, text, expected):
 
 def test_templates_rename_their_own_words_but_not_what_users_wrote(english):
     template = Template(
-        '{% load i18n %}{% translate "Council" as word %}{{ word }}|{{ _("Council seats")|renamed }}|'
+        '{% load i18n %}{% translate "Council" as word %}{{ word }}|{% translate "Council seats" %}|'
         "{% blocktranslate with b=other %}{{ a }}, {{ b }}: stopped by the council{% endblocktranslate %}"
     )
 
@@ -62,3 +62,10 @@ def test_code_that_names_them_uses_the_gettext_of_core_governance():
     assert [
         name for name, text in sources.items() if not FIXED_TEXTS.search(name) and texts_with_fixed_names(text)
     ] == []
+
+
+def test_templates_name_them_in_translation_tags_only():
+    """A ``_("…")`` argument is translated by Django alone."""
+    sources = [path.read_text(encoding="utf-8") for path in (settings.BASE_DIR / "templates").rglob("*.html")]
+
+    assert [text for text in re.findall(r'_\("([^"]*)"\)', "".join(sources)) if governance.has_term(text)] == []
