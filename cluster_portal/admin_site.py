@@ -14,6 +14,7 @@ from django.views.i18n import JavaScriptCatalog
 
 from core.admin.autocomplete import Offering
 from core.admin.django_words import OF_THE_SCRIPTS
+from persian.sample_english import translate_sample_page
 
 
 def without_nul(asked):
@@ -58,12 +59,17 @@ class PortalAdminSite(admin.AdminSite):
         return super().each_context(request) | {"menu": Menu(request)}
 
     def admin_view(self, view, cacheable=False):
+        from cluster_portal.dashboard.checklist import return_to_checklist  # noqa: PLC0415  (needs the models)
+
         inner = super().admin_view(view, cacheable)
 
         @wraps(inner)
         def answer(request, *args, **kwargs):
             request.GET = without_nul(request.GET)
-            return inner(request, *args, **kwargs)
+            response = inner(request, *args, **kwargs)
+            return_to_checklist(request, response)
+            translate_sample_page(response)
+            return response
 
         return answer
 

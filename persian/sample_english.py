@@ -3,13 +3,19 @@
 The translations are applied when a page is rendered. Stored rows, checksums and documents do not change.
 """
 
+import html
+import re
 import tomllib
 from functools import cache
 
 from django.conf import settings
+from django.http import HttpResponse, HttpResponseBase
+from django.template.response import SimpleTemplateResponse
 from django.utils.translation import get_language
 
 from persian.text import search_key
+
+TEXT_NODE = re.compile(r"<(textarea|script)\b.*?</\1>|(?<=>)(?P<text>[^<>]+)(?=<)", re.DOTALL)
 
 
 def sample_english(text: object) -> str:
@@ -18,6 +24,22 @@ def sample_english(text: object) -> str:
         return ""
     lines = [translations().get(search_key(line), "") for line in str(text).splitlines()]
     return "\n".join(lines) if all(lines) else ""
+
+
+def translate_sample_page(response: HttpResponseBase) -> None:
+    """Translate the sample texts of a whole page, as in the admin's lists. Form values stay as they are stored."""
+    if not (settings.DEMO and get_language() == "en"):
+        return
+    if isinstance(response, SimpleTemplateResponse) and not response.is_rendered:
+        response.add_post_render_callback(translate_sample_page)
+    elif isinstance(response, HttpResponse) and response.get("Content-Type", "").startswith("text/html"):
+        response.content = TEXT_NODE.sub(_translated_node, response.content.decode())
+
+
+def _translated_node(found: re.Match[str]) -> str:
+    text = (found["text"] or "").strip()
+    english = "" if text.isascii() else sample_english(html.unescape(text))
+    return found[0].replace(text, html.escape(english)) if english else found[0]
 
 
 @cache

@@ -4,26 +4,29 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from django.db.models import Exists, Q
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponseBase, HttpResponseRedirect
 from django.urls import reverse
 
 from accounts import roles
 from accounts.models import User
-from actionplans.models import ActionPlan
+from actionplans.models import ActionPlan, ProgressEntry, Verification
 from cluster_portal.menu.items import Page, Text, adding, view
 from core.governance import gettext_lazy as _
-from council.models import Cluster, CouncilRule, Seat, Section
+from council.models import Cluster, CouncilRule, Meeting, ProgramYear, Seat, Section
 from members.models import Firm
 from persian.jalali import today, year_of
 
 HIDDEN = "setup_hidden"  # a key of the session
+ACTIVE = "setup_step"  # another: the step that the user started from the checklist
 
 
 @dataclass(frozen=True)
 class Step:
     """Its button leads to the first of ``pages`` that the user may open. ``role`` is named to those who may open none.
 
-    ``review`` is the URL name of the page that shows the step's result.
+    ``review`` is the URL name of the page that shows the step's result. ``find_url`` may give a closer target
+    than the page, such as one meeting. A step ``after`` another waits for it. Submitting the view ``ends_at`` (by
+    default, one of its pages) returns to the checklist once the step is done.
     """
 
     key: str
@@ -33,6 +36,9 @@ class Step:
     pages: list[Page]
     review: str
     role: str = roles.STAFF
+    after: str = ""
+    ends_at: str = ""
+    find_url: Callable[[], str] = str
 
 
 def _has_plans() -> bool:
@@ -45,6 +51,34 @@ def _has_chosen_modules() -> bool:
     """A portal that already has approved plans is not asked."""
     is_running = Exists(ActionPlan.objects.filter(approved_by__isnull=False))
     return Cluster.objects.filter(Q(modules__isnull=False) | is_running).exists()
+
+
+def _meeting_url() -> str:
+    """The meeting that is under way or next; without one, proposing the plans creates it."""
+    meetings = Meeting.objects.filter(state__in=[*Meeting.OPEN, Meeting.State.CONFIRMED])
+    if meeting := meetings.order_by("held_on", "pk").first():
+        return reverse("admin:council_meeting_board", args=[meeting.pk])
+    year = ActionPlan.objects.proposable().order_by("-year__year").values_list("year__year", flat=True).first()
+    return reverse("admin:actionplans_propose", args=[year]) if year else ""
+
+
+def _has_met() -> bool:
+    return ActionPlan.objects.approved().filter(Exists(Meeting.objects.filter(state=Meeting.State.PUBLISHED))).exists()
+
+
+def _year_url() -> str:
+    year = ActionPlan.objects.approved().order_by("-year__year").values_list("year__year", flat=True).first()
+    return reverse("admin:actionplans_year", args=[year]) if year else ""
+
+
+def _has_started() -> bool:
+    started = [ProgramYear.State.RUNNING, ProgramYear.State.CLOSED]
+    return ActionPlan.objects.approved().filter(year__state__in=started).exists()
+
+
+def _progress_url() -> str:
+    plan = ActionPlan.objects.filter(state=ActionPlan.State.RUNNING).order_by("-year__year", "number").first()
+    return reverse("admin:actionplans_actionplan_progress", args=[plan.pk]) if plan else ""
 
 
 STEPS = [
@@ -117,6 +151,53 @@ STEPS = [
         [view(_("Start planning"), "admin:actionplans_planning", "actionplans.add_actionplan")],
         "admin:actionplans_actionplan_changelist",
         roles.FACILITATOR,
+        ends_at="admin:actionplans_propose",
+    ),
+    Step(
+        "meeting",
+        _("Hold the first meeting"),
+        _("Record the vote that approves the plans, then publish the minutes."),
+        _has_met,
+        [view(_("Run the meeting"), "admin:council_meeting_add", "council.call_meeting")],
+        "admin:council_meeting_changelist",
+        roles.FACILITATOR,
+        after="plans",
+        ends_at="admin:council_meeting_board",
+        find_url=_meeting_url,
+    ),
+    Step(
+        "year",
+        _("Approve and start the year"),
+        _("Progress cannot be recorded until then."),
+        _has_started,
+        [view(_("Start the year"), "admin:council_programyear_changelist", "council.approve_year")],
+        "admin:council_programyear_changelist",
+        roles.FACILITATOR,
+        after="meeting",
+        ends_at="admin:actionplans_year_act",
+        find_url=_year_url,
+    ),
+    Step(
+        "report",
+        _("Send the first progress report"),
+        _("Say how far one activity has come, and attach the evidence."),
+        lambda: ProgressEntry.objects.counting().exists(),
+        [view(_("Record progress"), "admin:actionplans_progress_desk", "actionplans.record_progress")],
+        "admin:actionplans_progressentry_changelist",
+        roles.FACILITATOR,
+        after="year",
+        ends_at="admin:actionplans_actionplan_progress",
+        find_url=_progress_url,
+    ),
+    Step(
+        "verified",
+        _("Verify the first report"),
+        _("Once the supervisor verifies it, it counts towards the public figures."),
+        lambda: Verification.objects.exclude(entry=None).filter(verdict=Verification.Verdict.VERIFIED).exists(),
+        [view(_("Review reports"), "admin:actionplans_verify_desk", "actionplans.verify_progress")],
+        "admin:actionplans_verification_changelist",
+        roles.SUPERVISOR,
+        after="report",
     ),
 ]
 # What can be imported, and the URL name of its blank template where it has one of its own.
@@ -134,6 +215,7 @@ class Row:
     is_done: bool
     page: Page | None
     review_url: str
+    is_ready: bool = True
 
     @property
     def role(self) -> Text:
@@ -156,7 +238,7 @@ class Checklist:
     @property
     def next(self) -> Row | None:
         """The first open step that this user can do."""
-        return next((row for row in self.rows if row.page and not row.is_done), None)
+        return next((row for row in self.rows if row.page and row.is_ready and not row.is_done), None)
 
     @property
     def has_council(self) -> bool:
@@ -166,13 +248,30 @@ class Checklist:
 
 def checklist_for(request: HttpRequest, visible: set[str]) -> Checklist:
     """``visible`` holds the URL names of the menu pages that the user may open."""
+    done: set[str] = set()
+    for step in reversed(STEPS):  # a step that is done implies the one it comes after, which saves its query
+        if step.key in done or step.is_done():
+            done |= {step.key, step.after}
     rows = [
         Row(
             step=step,
-            is_done=step.is_done(),
+            is_done=step.key in done,
+            is_ready=not step.after or step.after in done,
             page=next((page for page in step.pages if page.is_open_to(request)), None),
             review_url=reverse(step.review) if step.review in visible else "",
         )
         for step in STEPS
     ]
     return Checklist(rows, [(page, blank) for page, blank in IMPORTS if page.is_open_to(request)])
+
+
+def return_to_checklist(request: HttpRequest, response: HttpResponseBase) -> None:
+    """Redirect to the checklist if this form completed the step that the user started there."""
+    if request.method != "POST" or not isinstance(response, HttpResponseRedirect) or not request.resolver_match:
+        return
+    step = next((step for step in STEPS if step.key == request.session.get(ACTIVE)), None)
+    if step is None or {"_addanother", "_continue"} & set(request.POST) or request.POST.get("act") == "next":
+        return
+    last_views = [step.ends_at] if step.ends_at else [page.view for page in step.pages]
+    if request.resolver_match.view_name in last_views and step.is_done():
+        response["Location"] = reverse("admin:setup")

@@ -42,7 +42,12 @@ def meeting_card(user: Any, waiting: Sequence[WaitingItem] = ()) -> MeetingCard 
 
 
 def no_meeting_card(*, calls: bool) -> MeetingCard:
-    last = Meeting.objects.filter(held_on__lt=today()).exclude(state=State.CANCELLED).order_by("-held_on").first()
+    last = Meeting.objects.filter(state__in=Meeting.AFTER).order_by("-held_on", "-number").first()
+    if calls and last and last.state == State.HELD and last.held_on == today():
+        name = _("Meeting %(number)s") % {"number": localised(last.number)}
+        url = reverse("admin:council_meeting_board", args=[last.pk])
+        state = _("The minutes are not finalised yet.")
+        return MeetingCard(" ".join(day_and_month(last.held_on)), when(last), name, state, url, _("Run the meeting"))
     return MeetingCard(
         day="",
         when=_("No meeting scheduled."),

@@ -4,6 +4,7 @@ import datetime as dt
 from dataclasses import dataclass
 from typing import Any
 
+from django.apps import apps
 from django.conf import settings
 from django.urls import reverse
 
@@ -14,6 +15,20 @@ from filing.models import StateChange
 
 SHOWN = 5
 LOADING_TAKES = dt.timedelta(hours=1)  # at most
+# Models whose audit key is only a number or a code: the column that holds it, then the relations that their name needs.
+KEYED_BY = {
+    "accounts.user": ("pk",),
+    "dues.payment": ("pk", "charge__firm", "charge__schedule", "enrolment__learner", "enrolment__course"),
+    "dues.receipt": ("pk", "charge__firm", "charge__schedule"),
+    "handover.duty": ("number",),
+    "ideas.idea": ("pk",),
+    "market.finding": ("number",),
+    "market.need": ("number",),
+    "members.firm": ("tracking_code",),
+    "notices.notice": ("pk",),
+    "reach.visit": ("pk",),
+    "trainings.vacancy": ("number",),
+}
 
 
 @dataclass(frozen=True)
@@ -35,10 +50,11 @@ def recent_actions(user: Any) -> list[Action]:
         entries = entries.exclude(pk__lt=created.pk, at__gte=created.at - LOADING_TAKES)
     latest = list(exclude_sealed(entries).select_related("by").order_by("-at", "-pk")[:SHOWN])
     objects_in_words(latest)
+    names = _names(latest, user)
     return [
         Action(
             kind=kind_in_words(entry.model),
-            record=entry.shown_object,
+            record=names.get((entry.model, entry.object_key), entry.shown_object),
             state=state_in_words(entry.model, entry.new),
             by=entry.by,
             at=entry.at,
@@ -46,3 +62,18 @@ def recent_actions(user: Any) -> list[Action]:
         )
         for entry in latest
     ]
+
+
+def _names(entries: list[StateChange], user: Any) -> dict[tuple[str, str], str]:
+    """The names of the records that the user may view, by model and audit key. One query for each model."""
+    names = {}
+    for label in {entry.model for entry in entries} & set(KEYED_BY):
+        if not user.has_perm(label.replace(".", ".view_")):
+            continue
+        column, *related = KEYED_BY[label]
+        keys = [entry.object_key for entry in entries if entry.model == label]
+        keys = [key for key in keys if key.isdecimal() or column == "tracking_code"]
+        rows = apps.get_model(label).objects.filter(**{f"{column}__in": keys})
+        for row in rows.select_related(*related) if related else rows:
+            names[label, str(getattr(row, column))] = str(row)
+    return names

@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.contrib import admin
+from django.db.models import Count
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext, pgettext_lazy
@@ -10,7 +11,8 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts import waiting
 from accounts.waiting import Kind
-from cluster_portal.dashboard.checklist import HIDDEN, Checklist, checklist_for
+from actionplans.models import ActionPlan
+from cluster_portal.dashboard.checklist import ACTIVE, HIDDEN, STEPS, Checklist, checklist_for
 from cluster_portal.dashboard.meetings import meeting_card
 from cluster_portal.dashboard.recent import recent_actions
 from cluster_portal.dashboard.years import budget_of, year_summaries
@@ -40,6 +42,7 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
         "daily_work": next((page for page in DAILY_WORK if page.is_open_to(request)), None),
         "own_pages": waiting.desks_for(user),
         "years": years,
+        "approved_plans": None if years else _approved_plans(),
         "budget": budget_of(years[0].year, user) if years else None,
         "meeting": meeting_card(user, items),
         "waiting": items,
@@ -53,7 +56,9 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
 
 @read_or_write
 def setup(request: HttpRequest) -> HttpResponse:
-    """The checklist on a page of its own. POST hides it from the dashboard until the next sign-in."""
+    """The checklist on a page of its own. POST starts a step, or hides the checklist until the next sign-in."""
+    if "step" in request.POST:
+        return _start_step(request)
     if request.method == "POST":
         request.session[HIDDEN] = True
         return redirect("admin:index")
@@ -62,5 +67,22 @@ def setup(request: HttpRequest) -> HttpResponse:
     return render(request, "admin/dashboard/setup.html", context)
 
 
+def _start_step(request: HttpRequest) -> HttpResponse:
+    for step in STEPS:
+        for page in step.pages:
+            if step.key == request.POST["step"] and page.is_open_to(request):
+                request.session[ACTIVE] = step.key
+                return redirect(step.find_url() or page.view)
+    return redirect("admin:setup")
+
+
+def _approved_plans() -> Any:
+    """The year and number of the plans that are approved while their year is not."""
+    return (
+        ActionPlan.objects.approved().values("year__year").annotate(count=Count("pk")).order_by("-year__year").first()
+    )
+
+
 def _checklist(request: HttpRequest, menu: Menu) -> Checklist:
+    request.session.pop(ACTIVE, None)
     return checklist_for(request, {place.tab.page.view for place in menu.places})

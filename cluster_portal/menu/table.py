@@ -38,7 +38,7 @@ PLANS = Group(
             pgettext_lazy("actionplans", "Verification"), "admin:actionplans_verify_desk", "actionplans.verify_progress"
         ),
         rows(
-            _("Verifications"),
+            _("Past reviews"),
             "actionplans.verification",
             _("The supervisor’s reviews of progress reports appear here."),
         ),

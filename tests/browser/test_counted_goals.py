@@ -48,7 +48,7 @@ def test_a_real_meeting_goes_from_new_to_published_in_sixty_interactions(desk_of
             keys.line(f"درباره موضوع {number} گفت‌وگو شد.")
         keys.sends("Control+Enter")
     keys.sends("Alt+n")  # confirmed
-    desk.press("انتشار صورت‌جلسه", ".livebar")
+    desk.press("انتشار صورت‌جلسه", ".stages")
 
     count = desk.count + keys.presses
     print(f"a meeting of 12 people, 7 items, 3 decisions: {count} interactions")  # noqa: T201  (the promised figure)

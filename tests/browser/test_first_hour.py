@@ -67,7 +67,7 @@ def describe_the_cluster(owner):
     owner.write("#id_name", "Fars Carpet Cluster")
     owner.write("#id_province", "Fars")
     owner.save()
-    owner.dashboard("Add sectors")
+    owner.press("Add sectors")
     for name in SECTORS:
         owner.write("#id_name", name)
         owner.save(is_last=name == SECTORS[-1])
@@ -88,13 +88,13 @@ def seat_the_council(owner):
             owner.pick("institution", institution)
         owner.write("#id_mobile", f"0912000000{place}")
         owner.save(is_last=place == len(SEATS))
-    owner.dashboard("Set quorum")
+    owner.press("Set quorum")
     owner.choose("#id_quorum", "at least two thirds")
     owner.save()
 
 
 def invite_colleagues(owner):
-    owner.dashboard("Invite people")
+    owner.press("Invite people")
     for name, email, role in COLLEAGUES:
         owner.write("#id_full_name", name)
         owner.write("#id_email", email)
@@ -129,6 +129,7 @@ def draft_the_plans(facilitator):
 
 
 def hold_the_meeting(facilitator):
+    facilitator.press("Run the meeting")
     facilitator.press("Enter the start time and the place first")
     facilitator.write("#id_starts_at", "10:00")
     facilitator.write("#id_place", "Town hall")
@@ -136,28 +137,30 @@ def hold_the_meeting(facilitator):
     for step in ("Call the meeting", "Mark as held", "Mark the rest present"):
         facilitator.press(step)
     facilitator.tick(".proposal label:has-text('consensus')")
-    for step in ("Adopted", "Finalise the minutes", "Publish the minutes"):
+    for step in ("Record as adopted", "Finalise the minutes", "Publish the minutes"):
         facilitator.press(step)
 
 
 def start_the_year_and_report(facilitator):
-    facilitator.dashboard("Approve the year")
+    facilitator.press("Start the year")
     facilitator.press("Approve the year")
     facilitator.press("Start the year")
-    facilitator.menu("Action plans", "Record progress")
+    facilitator.press("Record progress")
     facilitator.write("[name$=-percent] >> nth=0", "40")
     facilitator.write("[name$=-narrative] >> nth=0", "Twelve suppliers have been listed.")
     if facilitator.page.get_by_text("Both are required").first.is_visible():  # late in the year, 40% is behind plan
         facilitator.write("[name$=-obstacle] >> nth=0", "The plan was approved late.")
         facilitator.write("[name$=-corrective_action] >> nth=0", "A second buyer joins next month.")
-    facilitator.press("Record and send to the supervisor", ".sticky-end")
+    facilitator.press("Send", ".send")
 
 
 def verify(supervisor):
-    supervisor.menu("Action plans", "Verification")
+    supervisor.press("Setup checklist")
+    supervisor.press("Review reports")
     supervisor.tick("[name$=-decision][value=v]")
     supervisor.press("Review and record all decisions", ".sticky-end")
     supervisor.press("Record the decisions")
+    assert supervisor.page.locator("#step-verified .done").is_visible()
 
 
 def test_a_new_cluster_reaches_its_first_verified_figure(visit, record_property):

@@ -28,7 +28,7 @@ def describe_the_cluster(owner):
         "#id_logo_upload", {"name": "logo.png", "mimeType": "image/png", "buffer": image().read()}
     )
     owner.save()
-    owner.dashboard("Choose modules")
+    owner.press("Choose modules")
     for key in UNUSED:
         owner.tick(f"#id_{key}")
     owner.save()
@@ -38,7 +38,7 @@ def describe_the_cluster(owner):
 
 
 def add_the_weavers(owner):
-    owner.dashboard("Add members")
+    owner.press("Add members")
     for place, (name, mobile) in enumerate(WEAVERS.items(), 1):
         owner.write("#id_name", name)
         owner.write("#id_contact_phone", mobile)
@@ -73,7 +73,7 @@ def publish_the_report(facilitator):
     for step in ("Call the meeting", "Mark as held", "Mark the rest present"):
         facilitator.press(step)
     facilitator.tick(".proposal label:has-text('consensus')")
-    facilitator.press("Adopted")
+    facilitator.press("Record as adopted")
 
 
 def test_a_cluster_of_weavers_publishes_its_annual_report(visit):

@@ -84,7 +84,7 @@ def test_a_real_meeting_takes_at_most_sixty_presses_beyond_its_text(visit, stage
 def read_the_minutes(page):
     """Published, the public finds what was said and the nine plans that were approved."""
     for state in ("confirmed", "published"):
-        page.locator(f".livebar button[value=move-{state}]").click()
+        page.locator(f".stages button[value=move-{state}]").click()
         page.wait_for_selector(".messagelist .success")
     page.goto(reverse("council:meeting_detail", args=["1403-01"]))
     text = page.locator("main").inner_text()
@@ -103,6 +103,7 @@ def test_the_editor_fits_a_phone_and_works_without_script(visit, stage, axe, no_
     assert axe(page) == []
 
     plain = open_board(visit, stage["facilitator"], width=360, height=740, script=False).page
+    assert plain.locator("#attendance").is_visible()
     plain.locator("#c-text").fill("صمت: همکاری می‌کنیم")
     plain.locator("button[value=capture]").click()
     plain.wait_for_load_state()
@@ -113,13 +114,15 @@ def test_quick_entry_covers_nothing_and_a_step_opens_once_it_is_possible(visit, 
     Meeting.objects.update(state="held")
     build.agenda_item(Meeting.objects.get())
     page = open_board(visit, stage["facilitator"], height=600).page
-    item, finalise = page.locator("details.item").bounding_box(), page.locator("[value=move-confirmed]")
+    item, finalise = page.locator(".item").bounding_box(), page.locator("[value=move-confirmed]")
 
     assert page.locator("#composer").bounding_box()["y"] >= item["y"] + item["height"]
     assert finalise.is_disabled()
+    page.click("#quorum a.button")
     page.locator(".seats input[type=radio]").first.focus()
     for _seat in range(8):
         page.keyboard.press("1")
+    page.keyboard.press("Escape")
     with page.expect_navigation():
         finalise.click()
 
@@ -171,11 +174,12 @@ def test_the_quorum_is_counted_while_one_marks_who_is_there(visit, stage):
     quorum = page.locator("#quorum")
 
     assert "به حد نصاب نرسیده است" in quorum.inner_text()
+    page.click("#quorum a.button")
     page.locator(".seats input[type=radio]").first.focus()
     for _seat in range(6):
         page.keyboard.press("1")
 
-    assert "حد نصاب ۶ از ۸ رأی‌دهنده" in " ".join(quorum.inner_text().split())
+    assert "حد نصاب برقرار است ۶ از ۸ رأی‌دهنده" in " ".join(quorum.inner_text().split())
 
 
 def test_what_was_typed_is_offered_again_after_the_tab_was_closed(visit, stage):
@@ -204,7 +208,7 @@ def test_an_expired_sign_in_loses_nothing(visit, stage):
     browser.context.clear_cookies(name="sessionid")
 
     page.locator(f"#item-{item.pk}-text").fill("نوشته پیش از خروج")
-    page.locator(".livebar button[value=save]").click()
+    page.locator("#save").click()
     page.wait_for_selector("#id_login")
     browser.sign_in(Client(), stage["facilitator"])
     with page.expect_response(lambda response: response.url.endswith("/draft/")):
@@ -224,10 +228,27 @@ def test_two_editors_at_one_box_see_both_texts(visit, stage):
     box = f"#item-{item.pk}-text"
     for page, text in [(first, "نوشته یکی"), (second, "نوشته دیگری")]:
         page.locator(box).fill(text)
-        page.locator(".livebar button[value=save]").click()
+        page.locator("#save").click()
         page.wait_for_load_state()
 
     assert second.input_value(box) == "نوشته دیگری"
     assert "نوشته یکی" in second.locator(".conflict").inner_text()
     item.refresh_from_db()
     assert (item.text, EditorDraft.objects.filter(user=stage["facilitator"]).count()) == ("نوشته یکی", 0)
+
+
+def test_one_item_is_open_and_what_was_typed_in_another_is_saved_too(visit, stage):
+    first, second = (build.agenda_item(Meeting.objects.get()) for _item in range(2))
+    proposal, page = build.decision(second), open_board(visit, stage["facilitator"]).page
+    board = page.url
+
+    page.fill(f"#item-{first.pk}-text", "One")
+    page.click(f"#agenda [href='#item-{second.pk}']")
+    page.fill(f"#item-{second.pk}-text", "Two")
+    with page.expect_navigation():
+        page.click("#save")
+
+    assert list(AgendaItem.objects.order_by("order").values_list("text", flat=True)) == ["One", "Two"]
+    assert page.locator(".pane:visible").get_attribute("id") == f"item-{second.pk}"
+    page.goto(f"{board}#dec-{proposal.pk}")
+    assert page.locator(".pane:visible").get_attribute("id") == f"item-{second.pk}"

@@ -67,7 +67,7 @@ def new_meeting(page):
 
 
 def step(page, state):
-    page.locator(f".livebar button[value=move-{state}]").click()
+    page.locator(f".stages button[value=move-{state}]").click()
     page.wait_for_selector(".messagelist .success")
 
 
@@ -94,7 +94,7 @@ def decide(page, keys, item, text, words, plan, link, fill=None):
         fill()
     with page.expect_navigation():
         page.locator("main button:is(.primary, .default)").click()
-    assert page.locator(".proposal details.small li").count() >= 1
+    assert page.locator(".proposal .linked:visible").count() == 1
     keys.sends("Alt+a")
     keys.press("Escape")
     keys.sends("Control+Enter")
@@ -107,6 +107,7 @@ def test_a_meeting_from_invitation_to_the_public_story(page, year):
     keys.press("Escape")
     keys.line("بند: گزارش")
     keys.sends("Alt+p")
+    keys.press("Escape")
     step(page, "called")
     assert Invitation.objects.filter(meeting=meeting).count() == 8
     assert Message.objects.filter(attachment__contains="BEGIN:VCALENDAR").count() == 8

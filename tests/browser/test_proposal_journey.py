@@ -47,7 +47,8 @@ def enter_day(page, day):
 
 
 def cancel(page):
-    page.locator("details:has(button[value=move-cancelled]) > summary").click()
+    page.click(".object-tools summary")
+    page.click("[href='#cancel']")
     page.fill("[name=why]", "سیل")
     press(page, "move-cancelled")
 

@@ -67,9 +67,10 @@ def record_who_came(desk, count):
     """The meeting was held; so many came, the others stayed away."""
     keys = Keyboard(desk.page)
     keys.sends("Alt+n")
+    desk.tick("#quorum a.button")
     desk.page.locator("#attendance .seats input[type=radio]").first.focus()
     keys.press(*["1"] * count, *["4"] * (6 - count))
-    desk.press("ذخیره", ".livebar")
+    desk.press("ذخیره", "#attendance")
     return keys
 
 
@@ -88,7 +89,7 @@ def meet_again(desk):
     keys = record_who_came(desk, 3)
     approval = Decision.objects.get(plan_proposals__plan__year__year=NEW, plan_proposals__plan__number=1)
     desk.page.locator(f"#dec-{approval.pk}-mode label").first.click()
-    desk.press("تصویب شد", f"#dec-{approval.pk}")
+    desk.press("ثبت تصویب", f"#dec-{approval.pk}")
     assert ActionPlan.objects.filter(year__year=NEW, approved_by=approval).count() == 3
 
     keys.press("Escape")
@@ -100,10 +101,11 @@ def meet_again(desk):
     desk.press("پیشنهاد توقف", f"tr:has-text('{third.title}')")
     desk.press("ثبت پیشنهاد توقف", "main form")
     wrong = Decision.objects.latest("pk")
-    desk.press("تصویب شد", f"#dec-{wrong.pk}")
+    desk.press("ثبت تصویب", f"#dec-{wrong.pk}")
     third.refresh_from_db()
     assert third.state == "stopped"
 
+    desk.tick(f"#dec-{wrong.pk} .menu > summary")
     desk.press("پس گرفتن", f"#dec-{wrong.pk}")
     desk.write("#why", "شورا درباره برنامه دیگری رأی داده بود.")
     desk.press("پس گرفتن مصوبه", "#content-main form")
@@ -114,7 +116,7 @@ def meet_again(desk):
 def correct_the_day(desk):
     """The minutes are public, and then somebody sees that the day is wrong."""
     for step in ("تأیید صورت‌جلسه", "انتشار صورت‌جلسه"):
-        desk.press(step, ".livebar")
+        desk.press(step, ".stages")
     desk.tick(".object-tools .menu > summary")
     desk.press("دعوت‌ها و اصلاحیه‌ها")
     desk.press("اصلاح روز، ساعت یا مکان")

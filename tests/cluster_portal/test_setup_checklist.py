@@ -6,8 +6,9 @@ import pytest
 from django.contrib.auth.models import Group
 
 from accounts import roles
+from actionplans.models import ActionPlan, Activity, ProgressEntry
 from cluster_portal.dashboard.checklist import STEPS
-from council.models import Section
+from council.models import Meeting, ProgramYear, Section
 from persian.jalali import today, year_of
 from tests import build
 from tests.members import build_firms
@@ -37,7 +38,7 @@ def test_every_button_of_the_checklist_opens_a_page(client, owner):
     links = re.findall(r'href="([^"]+)"', page.partition('class="cols setup"')[2].partition("</main>")[0])
 
     assert WELCOME in page
-    assert len(links) > len(STEPS)
+    links += [client.post("/en/admin/setup/", {"step": step.key}).url for step in STEPS]
     for link in links:
         answer = client.get(link, follow=True)
         assert (answer.status_code, bool(answer.getvalue())) == (200, True), link
@@ -54,6 +55,13 @@ def test_each_step_is_ticked_by_its_own_data(client, owner):
         "colleagues": add_supervisor,
         "members": lambda: build_firms.firm(state="active"),
         "plans": lambda: build.plan(year=build.year(this_year, state="planning", approved_on=None)),
+        "meeting": lambda: (
+            build.approve(build.activity(ActionPlan.objects.get()).plan),
+            Meeting.objects.update(state="published"),
+        ),
+        "year": lambda: ProgramYear.objects.update(state="running", approved_on=today()),
+        "report": lambda: build.entry(Activity.objects.get()),
+        "verified": lambda: build.verification(ProgressEntry.objects.get(), percent=50),
     }
     for key, do in steps.items():
         before = done(client)
@@ -76,7 +84,7 @@ def test_a_step_that_one_cannot_do_names_the_role_that_can(client, facilitator):
     step = client.get("/en/admin/").text.partition('id="step-sectors"')[2].partition("</li>")[0]
 
     assert "Needs the role “industrial parks staff”" in step
-    assert "href" not in step
+    assert "<button" not in step
 
 
 def test_a_role_with_no_step_to_do_gets_the_dashboard(client, supervisor):
@@ -103,3 +111,14 @@ def test_a_portal_with_approved_plans_keeps_its_dashboard(client, owner):
     assert WELCOME not in page
     assert "Setup is not finished." in page
     assert "plans" in done(client)
+
+
+def test_only_finishing_the_started_step_returns_to_the_checklist(client, owner):
+    build.cluster()
+    form = client.post("/en/admin/setup/", {"step": "sectors"}).url
+
+    assert "Back to the setup checklist" in client.get(form).text
+    assert client.post(form, {"name": "Weaving", "order": 1, "_addanother": "1"}).url == form
+    assert client.post("/en/admin/modules/").url != "/en/admin/setup/"
+    assert client.post(form, {"name": "Dyeing", "order": 2}, follow=True).request["PATH_INFO"] == "/en/admin/setup/"
+    assert client.post(form, {"name": "Sales", "order": 3}).url == "/en/admin/council/section/"

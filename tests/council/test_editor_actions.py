@@ -5,6 +5,7 @@ import re
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from actionplans.models import Funding
 from council.models import AgendaItem, Decision, Meeting
@@ -15,7 +16,7 @@ from tests.council.editing import board, post, table_meeting
 
 pytestmark = pytest.mark.django_db
 BUTTON = re.compile(r'<button[^>]*?name="act"\s+value="([a-z]+(?:-[a-z]+)?)[-\d]*"([^>]*)>')
-ALWAYS = {"save", "carry", "capture", "down"}
+ALWAYS = {"save", "carry", "capture", "down", "present"}
 
 
 @pytest.fixture
@@ -34,9 +35,9 @@ def test_the_buttons_follow_the_state(client, meeting, case):
     coming = {"held_on": today() + dt.timedelta(days=7), "starts_at": dt.time(10), "place": "تالار"}
     prepare = {"postpone", "shelve", "defer", "withdraw", "move-cancelled"}
     states = [
-        ({"state": "draft", **coming}, "open", "proposed", prepare | {"move-called"}),
-        ({"state": "draft", **coming, "place": ""}, "open", "proposed", prepare),
-        ({"state": "called", **coming}, "open", "proposed", prepare),
+        ({"state": "draft", **coming}, "open", "proposed", prepare | {"move-called", "today"}),
+        ({"state": "draft", **coming, "place": ""}, "open", "proposed", prepare | {"today"}),
+        ({"state": "called", **coming}, "open", "proposed", prepare | {"today"}),
         ({"state": "called", "held_on": today()}, "open", "proposed", prepare | {"move-held", "rest"}),
         ({}, "open", "proposed", {"rest", "done", "postpone", "shelve", "adopt", "reject", "defer", "withdraw"}),
         ({}, "done", "deferred", {"rest", "reopen", "propose", "withdraw"}),
@@ -67,7 +68,7 @@ def test_the_list_opens_a_meeting_in_the_editor(client, meeting):
 
 def test_every_page_that_links_something_to_a_proposal_leads_back_to_it(client, meeting):
     decision = build.decision(meeting.agenda.get())
-    links = re.findall(r'class="tie [^"]*" href="([^"]+)"', client.get(board(meeting)).text)
+    links = re.findall(r'class="tie" href="([^"]+)"', client.get(board(meeting)).text)
 
     pages = {link: client.get(link).text for link in links}
 
@@ -85,3 +86,31 @@ def test_a_pledge_is_added_for_a_proposal_and_leads_back_to_the_meeting(client, 
     proposed = client.post(offer.url, {"fundings": client.get(offer.url).context["form"]["fundings"].value()})
 
     assert (proposed.url, Funding.objects.get().decision) == (proposal_url(decision), decision)
+
+
+def test_one_filled_button_leads_through_the_meeting(client, meeting):
+    build.rule()
+    decision, pressed = build.decision(meeting.agenda.get(), by_consensus=True), []
+    filled = '//main//button[contains(@class, "default")][not(ancestor::dialog or ancestor::*[@id="newitem"])]/@value'
+
+    for _step in range(5):
+        [act] = html.fromstring(client.get(board(meeting)).text).xpath(filled)
+        post(client, meeting, act)
+        pressed.append(act)
+
+    item = decision.agenda_item_id
+    assert pressed == ["present", f"adopt-{decision.pk}", f"done-{item}", "move-confirmed", "move-published"]
+
+
+def test_a_proposal_of_a_cancelled_meeting_is_withdrawn_and_restored_with_a_reason(client, meeting):
+    key = build.decision(meeting.agenda.get()).pk
+    Meeting.objects.update(state="cancelled")
+
+    for act, why, state in [
+        ("withdraw", "", "withdrawn"),
+        ("propose", "", "withdrawn"),
+        ("propose", "Slip", "proposed"),
+    ]:
+        assert offered(client, meeting) == {act}
+        post(client, meeting, f"{act}-{key}", **{f"dec-{key}-why": why})
+        assert Decision.objects.get().state == state

@@ -17,7 +17,7 @@ from post.delivery import deliver_due
 from post.models import Message
 from post.outcome import Outcome
 from tests import build
-from tests.council.editing import post, send
+from tests.council.editing import clerk, post, send
 from tests.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
@@ -161,3 +161,22 @@ def test_the_editor_says_how_many_were_written_to_and_who_was_not(desk, called):
 
     outcome = Outcome(queued=2, unreachable=("نادر",))
     assert shown_messages(page)[1:] == [outcome.queued_text, outcome.unreachable_text]
+
+
+def test_a_meeting_held_early_moves_in_everyones_calendar_once(desk, called):
+    delivered()
+
+    post(desk, called, act="today")
+    again = send(desk, called, act="today")
+
+    assert (again.status_code, *Meeting.objects.values_list("state", "held_on").get()) == (422, "held", today())
+    assert {to: entry_of(email)[2] for to, email in delivered().items()} == {ZAHRA: today(), ALI: today()}
+
+
+def test_a_meeting_is_not_brought_forward_into_an_earlier_year_or_without_permission(desk, called):
+    type(called.year).objects.update(start=today() + DAY)
+    assert send(desk, called, act="today").status_code == 422
+
+    desk.force_login(clerk("view_meeting", "change_meeting"))
+    assert send(desk, called, act="today").status_code == 403
+    assert Meeting.objects.get().held_on == called.held_on

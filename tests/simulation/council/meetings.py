@@ -7,6 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from council import services
 from council.electorate import quorum_of
 from council.models import ActionItem, AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark, Seat
+from council.services.early_start import hold_today
 from council.services.meeting_dates import correct_meeting_date
 from council.services.second_call import was_called_again
 from council.services.taking_back import take_back_step
@@ -87,6 +88,15 @@ class MeetingActions:
             self.clock.shift(meeting.held_on - self.today)
         self.move(meeting, "held")
         self.record_attendance(meeting, absent=0.7 if meeting.call == 1 and self.chance(0.25) else 0.05)
+
+    @action(weight=2)
+    def hold_meeting_early(self):
+        self.require(Meeting.objects.filter(state="held").count() < 3)
+        planned = Meeting.objects.filter(state__in=["draft", "called"], held_on__gt=self.today, agenda__isnull=False)
+        meeting = self.pick(planned.filter(year__start__lte=self.today).order_by("pk"))
+        held = hold_today(meeting=meeting, by=self.facilitator)
+        assert (held.state, held.held_on) == ("held", self.today)
+        self.record_attendance(held)
 
     def record_attendance(self, meeting, absent=0):
         services.prefill_attendance(meeting=meeting)

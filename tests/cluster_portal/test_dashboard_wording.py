@@ -1,0 +1,81 @@
+"""The admin says what is true, and calls records by their names."""
+
+import datetime as dt
+
+import pytest
+from django.apps import apps
+from django.http import HttpResponse
+from lxml import html
+
+from cluster_portal.dashboard.meetings import no_meeting_card
+from cluster_portal.dashboard.recent import KEYED_BY, recent_actions
+from filing.services import record_change
+from persian.jalali import format_day, today
+from persian.sample_english import translate_sample_page
+from tests import build
+from tests.members import build_firms
+
+pytestmark = pytest.mark.django_db
+NOTE = "کار آغاز شد و زمان‌بندی آن با نهاد مسئول هماهنگ شد."
+
+
+def test_approved_plans_are_counted_before_their_year_is_approved(client, facilitator):
+    build.approve(build.activity(build.plan(year=build.year(1403, state="planning", approved_on=None))).plan)
+    client.force_login(facilitator)
+
+    page = client.get("/en/admin/").text
+
+    assert ("1 plan is approved" in page, "No approved plans yet" in page) == (True, False)
+
+
+def test_the_last_meeting_is_the_last_one_that_took_place(english):
+    build.meeting(held_on=today() - dt.timedelta(days=3), state="draft")
+    assert no_meeting_card(calls=True).about == ""
+
+    build.meeting(held_on=today(), state="published")
+    assert no_meeting_card(calls=True).about == f"The last meeting was on {format_day(today())}."
+
+    under_way = build.meeting(held_on=today(), state="held")
+    assert no_meeting_card(calls=True).url.endswith(f"/{under_way.pk}/board/")
+
+
+def test_a_recent_action_names_its_record_to_those_who_may_view_it(facilitator):
+    firm, former = build_firms.firm(state="active"), build.user(is_staff=True)
+    for user in (facilitator, former):
+        record_change(firm, by=user, old="", new="active")
+
+    assert [recent_actions(user)[0].record == str(firm) for user in (facilitator, former)] == [True, False]
+
+
+def test_the_columns_that_name_records_are_their_audit_keys():
+    for label, (column, *related) in KEYED_BY.items():
+        model = apps.get_model(label)
+        assert model(**{column: "86"}).key == "86"
+        assert not model.objects.select_related(*related).filter(**{column: "0"})
+
+
+def test_the_plan_form_marks_its_required_fields(client, facilitator):
+    client.force_login(facilitator)
+
+    page = html.fromstring(client.get(f"/en/admin/actionplans/actionplan/{build.plan().pk}/edit/").text)
+
+    assert set(page.xpath('//label[span[@aria-label="required"]]/@for')) & {"id_title", "id_contact"} == {"id_title"}
+    assert page.xpath('//*[@id="activities"]//th/span[@aria-label="required"]')
+
+
+def test_only_the_english_demo_translates_sample_notes(client, facilitator, settings):
+    url = f"/admin/actionplans/progressentry/{build.entry(build.activity(build.plan()), narrative=NOTE).pk}/change/"
+    client.force_login(facilitator)
+
+    for is_demo, prefix, shown in [(False, "/en", NOTE), (True, "", NOTE), (True, "/en", "Work has begun")]:
+        settings.DEMO = is_demo
+        assert shown in client.get(prefix + url).text
+
+
+def test_form_values_are_never_translated(english, settings):
+    settings.DEMO, form = True, f'<textarea name="a">{NOTE}</textarea><input value="{NOTE}">'
+    response = HttpResponse(form)
+
+    translate_sample_page(response)
+
+    assert response.text == form
