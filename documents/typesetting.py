@@ -41,9 +41,9 @@ def set_pdf(template, data, text=known_signs, parts=(), brand=DEFAULT_BRAND):
     return set_by_typst(template, data, text, parts, brand, format="pdf", pdf_standards=["ua-1"])
 
 
-def set_picture(template, data, text=known_signs, parts=(), pixels_per_inch=200):
+def set_picture(template, data, text=known_signs, parts=(), pixels_per_inch=200, brand=DEFAULT_BRAND):
     """The bytes of a PNG, as ``set_pdf``."""
-    return set_by_typst(template, data, text, parts, format="png", ppi=pixels_per_inch)
+    return set_by_typst(template, data, text, parts, brand, format="png", ppi=pixels_per_inch)
 
 
 def set_by_typst(template, data, text, parts, brand=DEFAULT_BRAND, **output):

@@ -12,12 +12,13 @@ class EditionsConfig(AppConfig):
         from council import effects, subjects, table_words
         from council.panels import decision_panels, proposal_panels
         from editions import compared, freezing_jobs, kinds, loading, year_editions
+        from editions.closing.checks import OUTDATED
         from editions.closing.views import is_published
         from editions.interim import views
         from editions.models import EditionFile
         from editions.services import publishing
         from editions.subjects import describe_editions, move_editions
-        from filing import access
+        from filing import access, data_checks
         from post.tasks import clock
         from reports import comparing
         from reports.loading import register
@@ -26,6 +27,7 @@ class EditionsConfig(AppConfig):
         from reports.year_counts import register_count
 
         register(loading)
+        data_checks.register(OUTDATED)
         year_guards.register(year_editions.refuse_reopening)
         register_closing_report(is_published)
         comparing.register_frozen(compared.frozen_figures)

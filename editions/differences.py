@@ -4,7 +4,7 @@ Nothing is left out by a list of fields: every value of both documents is compar
 """
 
 from collections import defaultdict
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 # What tells one row of a list from the next, by the name of the list. Other lists are compared as a whole.
 KEYS = {
@@ -29,8 +29,10 @@ KEYS = {
     "institutions": ("key",),
     "verdict": ("question",),
     "series": ("day",),
+    "earlier_years": ("year",),
 }
 APART = {"schema", "chain"}  # of the envelope: these differ between any two editions
+NEW_IN_5 = {"earlier_years", "governance"}  # a version that could not hold them does not differ in them
 ENVELOPE = ("as_of", "is_sample")  # what is a figure of the edition itself
 WHOLE = ({"fa", "en"}, {"key", "name"}, {"seat", "institution"}, {"role"}, {"for", "against", "abstain", "chair"})
 
@@ -60,13 +62,21 @@ class Change:
 
 def differences(old, new):
     """The changes from one document to a later one, in the order of the sections; an empty list for equal documents."""
-    found = []
-    for section in sorted((old.keys() | new.keys()) - APART):
+    found, unknown = [], NEW_IN_5 - old.keys()
+    for section in sorted((old.keys() | new.keys()) - APART - unknown):
         before, after = old.get(section), new.get(section)
         if section == "edition":
             before, after = ({name: row.get(name) for name in ENVELOPE} for row in (before or {}, after or {}))
         found += compare(before, after, (section,))
-    return found
+    return [change for change in map(without_withheld, found) if change]
+
+
+def without_withheld(change):
+    """None for what only the schema changed. Older reports stored money by row, and 0 for a withheld amount."""
+    if change.section == "firms" and change.field in ("exports", "local_sales"):
+        change = replace(change, old=change.old or None, new=change.new or None)
+        return change if change.path[1] == "total" and change.old != change.new else None
+    return None if change.old is None and change.new is False else change
 
 
 def compare(old, new, path, row=None):

@@ -4,15 +4,17 @@ An edition outlives the releases that made it: its page and its files must not f
 was taken out of the portal since.
 """
 
+import datetime as dt
+
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.models import ActionPlan, Funding, Indicator, Verification
-from council.models import Seat
+from core import governance
 from editions.models import EditionNote
 from market.models import Finding
 from members.models import Firm
 from members.verdict import Question
-from reports.pages.status import FINAL_WORDS
+from reports.pages.status import FINAL_WORDS, is_final
 from reports.pages.words import STATUS_WORDS
 from trainings.models import Course
 
@@ -28,14 +30,20 @@ LABELS = {
     "verdict": dict(Verification.Verdict.choices),
     "note": dict(EditionNote.Kind.choices),
     "correction": {"corrected": _("corrected"), "revoked": _("revoked")},
-    "seat": dict(Seat.Role.choices),
     "level": dict(Indicator.Level.choices),
     "direction": dict(Indicator.Direction.choices),
 }
 
 
 def covers_whole_year(document):
-    return document["edition"]["as_of"] >= document["year"]["end"]
+    """A status report (number 0) follows the live pages, for which a year's last day is not over yet."""
+    end, day = map(dt.date.fromisoformat, (document["year"]["end"], document["edition"]["as_of"]))
+    return is_final(end, day) if document["edition"].get("number") == 0 else day >= end
+
+
+def names_of(document):
+    """A context in which the governing body and the verifier are called as they were in the report."""
+    return governance.using(governance.Names(**document.get("governance", {})))
 
 
 def status_label(document, value):

@@ -7,7 +7,7 @@ from council.loading import files
 from council.loading.files import moment, rows_of
 from council.models import ProgramYear
 from editions.book import REMOVED
-from editions.models import ClosingReport, EditionFile, EditionNote, TakenBackEdition, YearEdition
+from editions.models import ClosingReport, ClosingVersion, EditionFile, EditionNote, TakenBackEdition, YearEdition
 from editions.services import begin_edition, freeze_edition, write_note
 from editions.services.publishing import publish
 from filing.services import record_change
@@ -86,6 +86,8 @@ def remove_sample():
     EditionNote.objects.filter(edition__in=editions).delete()
     TakenBackEdition.objects.filter(edition__in=editions).erase_sample()
     editions.delete()
+    if ClosingVersion.objects.filter(is_sample=True).erase_sample()[0] and not ClosingVersion.objects.exists():
+        ClosingReport.objects.update(is_published=False)
     ClosingReport.objects.filter(is_sample=True).delete()
     YearEdition.objects.filter(state=YearEdition.State.DRAFT).delete()  # it was about plans that are gone
     return file_ids

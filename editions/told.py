@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 
 from accounts import roles
 from actionplans.models import Verification
+from council.models import Seat
 from council.models.decision import chair_words
 from editions.labels import label
 from filing.audit.labels import column_in_words
@@ -30,6 +31,13 @@ def not_recorded():
     return _("not recorded here")
 
 
+def year_shares(document):
+    """The year's three percentages. As on the live pages, one that no plan has is unknown, not zero."""
+    progress, plans = document["progress"], document["plans"]
+    known = [kind for kind in ("reported", "verified") if any(plan[kind] is not None for plan in plans)]
+    return {"reported": None, "verified": None} | {kind: progress[kind] for kind in ("planned", *known)}
+
+
 def date_of(iso):
     return dt.date.fromisoformat(iso) if iso else None
 
@@ -48,7 +56,7 @@ def actor(facts, names):
     if not facts.get("seat"):
         return str(roles.WORDS.get(facts.get("role"), _("portal account"))), None
     place = facts["institution"]
-    return label("seat", facts["seat"]), name_of(place, names) if place else None
+    return Seat.role_label(facts["seat"]), name_of(place, names) if place else None
 
 
 SIDES = ("for", "against", "abstain")

@@ -18,13 +18,22 @@ def made(name: str, *children: Element, **attributes: object) -> Element:
 
 
 def paragraph(
-    line: Line, style: str, *, is_rtl: bool, with_next: bool = False, is_cell: bool = False, is_at_end: bool = False
+    line: Line,
+    style: str,
+    *,
+    is_rtl: bool,
+    with_next: bool = False,
+    is_cell: bool = False,
+    is_at_end: bool = False,
+    new_page: bool = False,
 ) -> Element:
     """A wholly Persian one on an English page is read from right to left, too; in a cell it stays at its side."""
     turns = not is_rtl and bool(line) and all(run.is_rtl for run in line)
     facts = made("w:pPr", made("w:pStyle", val=style))
     if with_next:
         facts.append(made("w:keepNext"))
+    if new_page:
+        facts.append(made("w:pageBreakBefore"))
     if is_rtl or turns:
         facts.append(made("w:bidi"))
     if is_at_end or (turns and is_cell):

@@ -2,6 +2,7 @@
 
 from docx.document import Document
 from docx.enum.style import WD_STYLE_TYPE
+from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.oxml.xmlchemy import BaseOxmlElement
@@ -51,6 +52,10 @@ def set_styles(document: Document, accent: str = "") -> None:
         style.base_style = document.styles["Normal"]
         set_size(style, *sizes)
         style.paragraph_format.space_before = style.paragraph_format.space_after = Pt(space)
+    for name in ("Table Text", "Table Head"):
+        document.styles[name].paragraph_format.line_spacing = 1
+    opening = document.styles.add_style("Opening", WD_STYLE_TYPE.PARAGRAPH)
+    opening.base_style, opening.paragraph_format.alignment = document.styles["Normal"], WD_ALIGN_PARAGRAPH.CENTER
     document.styles["Decision"].paragraph_format.left_indent = Pt(14)  # of the side where lines begin
     set_bold(document.styles["Table Head"])
     for name, colour in (("Quiet", MUTED), ("Mark", SUN)):

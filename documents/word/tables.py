@@ -7,6 +7,7 @@ from documents.word.texts import Line
 from documents.word.widths import Cells, column_widths
 
 PLAIN, RULED = "TableNormal", "TableGrid"  # styles
+MOST_ON_ONE_PAGE = 15  # rows with room to sign
 
 
 def table(
@@ -14,31 +15,48 @@ def table(
 ) -> Element:
     """``shares`` and ``total``: see ``widths.py``. Without a head it has no lines either.
 
-    ``height``: of each row at least, in points. Columns of figures stand at their end, their heads with them.
+    ``height``: of each row at least, in points. Such rows are for signatures, and stay together.
+    Columns of figures stand at their end, their heads with them.
     """
     widths = column_widths(shares, head, rows, total)
     ends = [any(is_figure(line) for row in rows for line in row[place]) for place in range(len(widths))]
-    facts = made("w:tblPr", made("w:tblStyle", val=RULED if head else PLAIN))
-    if is_rtl:
-        facts.append(made("w:bidiVisual"))
-    facts.extend([made("w:tblW", w=sum(widths), type="dxa"), made("w:tblLayout", type="fixed")])
-    grid = made("w:tblGrid", *(made("w:gridCol", w=width) for width in widths))
+    tied = range(0 if len(rows) <= MOST_ON_ONE_PAGE else len(rows) - 3, len(rows) - 1) if height else range(0)
 
-    def written(cells: Cells, style: str, *row_facts: Element) -> Element:
+    def written(cells: Cells, style: str, *row_facts: Element, with_next: bool) -> Element:
         """A row stays on one page."""
         row = made("w:tr", made("w:trPr", made("w:cantSplit"), *row_facts))
         for lines, width, is_at_end in zip(cells, widths, ends, strict=True):
-            texts = (paragraph(line, style, is_rtl=is_rtl, is_cell=True, is_at_end=is_at_end) for line in lines)
+            texts = (
+                paragraph(line, style, is_rtl=is_rtl, is_cell=True, is_at_end=is_at_end, with_next=with_next)
+                for line in lines
+            )
             row.append(made("w:tc", made("w:tcPr", made("w:tcW", w=width, type="dxa")), *texts))
         return row
 
     return made(
         "w:tbl",
-        facts,
-        grid,
-        *([written(head, "TableHead", made("w:tblHeader"))] if head else []),
-        *(written(row, "TableText", made("w:trHeight", val=height * 20)) for row in rows),
+        *frame(widths, RULED if head else PLAIN, is_rtl=is_rtl),
+        *([written(head, "TableHead", made("w:tblHeader"), with_next=True)] if head else []),
+        *(
+            written(row, "TableText", made("w:trHeight", val=height * 20), with_next=at in tied)
+            for at, row in enumerate(rows)
+        ),
     )
+
+
+def side_by_side(first: list[Element], second: list[Element], total: int, *, is_rtl: bool) -> Element:
+    """Two lists of paragraphs in equal halves."""
+    cells = (made("w:tc", made("w:tcPr", made("w:tcW", w=total // 2, type="dxa")), *part) for part in (first, second))
+    row = made("w:tr", made("w:trPr", made("w:cantSplit")), *cells)
+    return made("w:tbl", *frame([total // 2] * 2, PLAIN, is_rtl=is_rtl), row)
+
+
+def frame(widths: Sequence[int], style: str, *, is_rtl: bool) -> list[Element]:
+    facts = made("w:tblPr", made("w:tblStyle", val=style))
+    if is_rtl:
+        facts.append(made("w:bidiVisual"))
+    facts.extend([made("w:tblW", w=sum(widths), type="dxa"), made("w:tblLayout", type="fixed")])
+    return [facts, made("w:tblGrid", *(made("w:gridCol", w=width) for width in widths))]
 
 
 def is_figure(line: Line) -> bool:

@@ -1,29 +1,55 @@
-"""Writing the closing report's judgements."""
+"""Writing and publishing the closing report."""
 
-from typing import Any
+from typing import Any, cast
 
-from django.contrib import admin
+from django import forms
+from django.contrib import admin, messages
 from django.http import HttpRequest
+from django.utils.translation import gettext_lazy as _
 
+from accounts.models import User
 from council.admin.base import CouncilAdmin
-from editions.models import ClosingReport, YearEdition
+from editions.closing.document import closing_document, programme_reports
+from editions.models import ClosingReport, ClosingVersion
 from editions.models.closing import CRITERIA
+from editions.services import publish_closing_report
+from filing.data_checks import open_findings
 from filing.services import record_change
+from reports.price_checks import PRICE_BREAKS
+
+
+class ClosingReportForm(forms.ModelForm):
+    new_version = forms.BooleanField(
+        label=_("Publish as a new version"),
+        required=False,
+        help_text=_("With this text and today’s figures. Otherwise your changes are saved as a draft."),
+    )
 
 
 @admin.register(ClosingReport)
 class ClosingReportAdmin(CouncilAdmin):
     is_single = True
     never = ["delete"]
-    fields = [*((name, f"{name}_en") for name in CRITERIA), "is_published"]
+    form = ClosingReportForm
+    fields = [*((name, f"{name}_en") for name in (*CRITERIA, "signatory")), "is_published"]
     change_form_template = "admin/editions/closing_report.html"
 
     def has_add_permission(self, request: HttpRequest) -> bool:
         return super().has_add_permission(request) and not ClosingReport.objects.exists()
 
+    def get_fields(self, request: HttpRequest, obj: ClosingReport | None = None) -> list[Any]:
+        has_version = obj and obj.is_published and ClosingVersion.objects.exists()
+        return [*super().get_fields(request, obj), *(["new_version"] if has_version else [])]
+
     def render_change_form(self, request: HttpRequest, context: dict[str, Any], *args: Any, **kwargs: Any) -> Any:
-        reports = YearEdition.objects.filter(state=YearEdition.State.PUBLISHED).select_related("year")
-        context |= {"annual_reports": reports.defer("document").order_by("year__year")}
+        versions, report = list(ClosingVersion.objects.all()), ClosingReport.objects.first()
+        context |= {
+            "annual_reports": programme_reports(),
+            "versions": versions,
+            "has_changes": report and versions and versions[0].document != closing_document(report),
+            "is_undated": report and report.is_published and not versions,
+            "price_breaks": open_findings(PRICE_BREAKS.name),
+        }
         return super().render_change_form(request, context | {"show_save_and_add_another": False}, *args, **kwargs)
 
     def save_model(self, request: HttpRequest, obj: ClosingReport, form: Any, change: bool) -> None:
@@ -31,3 +57,8 @@ class ClosingReportAdmin(CouncilAdmin):
         states = {True: "public", False: "private"}
         old = states[form.initial["is_published"]] if change else ""
         record_change(obj, by=request.user, old=old, new=states[obj.is_published])
+        latest = ClosingVersion.objects.first()
+        if obj.is_published and (old != "public" or latest is None or form.cleaned_data.get("new_version")):
+            latest = publish_closing_report(by=cast(User, request.user))
+        if obj.is_published:
+            messages.info(request, _("The public now sees: %(version)s.") % {"version": latest})

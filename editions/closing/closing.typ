@@ -24,19 +24,16 @@
   },
 )
 
-#block(fill: deep, width: 100%, inset: (x: 0.8cm, y: 1.1cm), radius: 4pt)[
+#block(fill: deep, width: 100%, inset: (x: 0.8cm, y: 0.8cm), radius: 4pt)[
   #brand-logo(1.6cm)
   #set text(fill: white)
   #text(size: 12pt, data.author)
   #show heading: set text(fill: white, size: 26pt)
   #heading(level: 1, data.title)
+  #v(0.2cm)
+  #text(size: 11pt, data.subtitle)
 ]
 #for (mark, note) in data.marks {
   block(fill: rgb("#fdf3df"), inset: 8pt, radius: 3pt, width: 100%)[#sample(mark) #h(4pt) #text(fill: sun, note)]
 }
-#block(text(size: 11pt, data.introduction.join([ ])))
-// A table with a row for each year or question stays on one page.
-#for it in data.blocks {
-  let is-short = it.kind == "table" and it.rows.len() <= 10 and length-of(it.rows) < longest-unbroken
-  if is-short { block(breakable: false, set-block(it)) } else { set-block(it) }
-}
+#set-chapters(data.blocks)

@@ -1,48 +1,94 @@
 """What the closing report says, as the blocks that both its PDF and its Word file are set from."""
 
+import datetime as dt
+from collections import Counter
 from collections.abc import Callable, Iterator
-from decimal import Decimal
 from typing import Any
 
 from django.utils.text import capfirst
-from django.utils.translation import get_language
+from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
 
+from core.charts.trends import Period, Series
 from documents.cells import Cell, code, figure, quiet, stacked, strong
 from editions.closing import figures
 from editions.closing.figures import Figure, year_of
+from editions.document.results import stored_results
 from editions.labels import status_label
 from editions.models.closing import CRITERIA, ClosingReport
 from editions.outputs.reader import Reader
 from editions.outputs.report import parts
-from editions.outputs.report.parts import heading, nothing, table, words
+from editions.outputs.report.findings import findings, trend
+from editions.outputs.report.parts import chapter, heading, nothing, table, words
 from editions.outputs.report.results import Block, verdict_table
-from editions.result_lines import Document, index_source, verdict_lines
-from reports.prices import change
+from editions.outputs.report.summary import indicator_result, indicators_in_force, targets_met
+from editions.result_lines import Document, index_source
+from persian.numbers import rial_in_words
+from reports.pages.money import in_unit, unit_for
+from reports.pages.year import ORDER
+from reports.results import survey_cards
+from reports.results.figures import AMOUNTS
+from reports.results.wording import Chart, sentences
 
 Write = Callable[[Any], str]
 Column = tuple[str, Figure, Write]
-Proof = tuple[str, str]  # an annual report's SHA-256, and the number of the decision that published it
 
 
 class Content:
-    """``documents``: of the published annual reports, oldest first. ``judgements``: two languages for each heading."""
+    """``documents``: of the annual reports, oldest first. ``stored``: see ``editions.closing.document``."""
 
-    def __init__(self, documents: list[Document], proofs: list[Proof], judgements: dict[str, dict[str, str]]) -> None:
-        self.documents, self.proofs, self.judgements = documents, proofs, judgements
-        self.reader = Reader(documents[-1], get_language())
-        self.words, self.prices = self.reader.words, figures.prices_of(documents)
+    def __init__(self, documents: list[Document], stored: Document, issued_on: dt.date | None = None) -> None:
+        self.documents, self.stored, self.issued_on = documents, stored, issued_on
+        self.reader, self.results = Reader(documents[-1], get_language()), stored_results(stored["results"])
+        self.words, self.prices = self.reader.words, figures.prices_of(self.results)
+        self.funded = [document for document in documents if document["money"]["lines"]]
+        self.unit, self.unit_name = unit_for(figures.total(figures.budget("approved"), self.funded))
+        self.years = sorted({*map(year_of, documents), *(row.year for row in self.results.years)})
 
     def blocks(self) -> Iterator[Block]:
-        yield from self.start_and_end()
-        yield from self.same_firms()
-        yield from self.money_by_year()
-        yield from self.plans()
-        yield from self.reach()
-        yield from self.verdict()
-        yield from self.handover()
+        yield from self.summary()
         yield from self.evaluation()
+        yield chapter(_("What changed for firms"), new_page=len(self.results.years) > 1)
+        yield from findings(self.results)
+        yield chapter(_("The years in detail"))
+        for part in (self.surveys, self.same_firms, self.money_by_year, self.plans, self.reach, self.verdict):
+            yield from part()
+        yield from self.handover()
         yield from self.sources()
+
+    def period(self) -> str:
+        first, last = (str(self.words.year_name(year)) for year in (self.years[0], self.years[-1]))
+        return first if first == last else _("%(first)s to %(last)s") % {"first": first, "last": last}
+
+    def summary(self) -> Iterator[Block]:
+        yield chapter(_("Summary"), new_page=False)
+        if lead := survey_cards.summary(survey_cards.all_cards(self.results), self.words):
+            yield words(lead)
+        plans = [plan for document in self.documents for plan in document["plans"]]
+        statuses = Counter(plan["status"] for plan in plans)
+        if counted := [(status, statuses[status.value]) for status in ORDER if statuses[status.value]]:
+            text = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", len(plans))
+            text %= {"count": self.words.count(len(plans)), "list": self.words.plans_by_status(counted, final=True)}
+            finding = stacked(quiet(_("Action plans")), strong(text), targets_met(plans, self.reader))
+            yield self.charted(finding, _("Verified (%)"), figures.verified, self.words.percent)
+        if self.funded:
+            sums = {
+                name: rial_in_words(figures.total(figures.budget(name), self.funded)) for name in ("approved", "paid")
+            }
+            text = _("Of the %(approved)s approved by the council, %(paid)s has been paid.") % sums
+            finding = stacked(quiet(_("Money")), strong(text), _("Amounts are at current prices."))
+            yield self.charted(finding, f"{_('Paid')} ({self.unit_name})", figures.budget("paid"), self.amount)
+
+    def charted(self, text: Cell, title: str, read: Figure, write: Write) -> Block:
+        periods, values = [Period(self.year(one)) for one in self.documents], Series([*map(read, self.documents)])
+        return {
+            "kind": "finding",
+            "text": text,
+            "chart": trend(Chart(title, periods, values, label=write, has_columns=True)),
+        }
+
+    def amount(self, rials: int) -> str:
+        return str(in_unit(rials, self.unit, self.words))
 
     def year(self, document: Document) -> str:
         return str(self.words.year_name(year_of(document)))
@@ -62,54 +108,41 @@ class Content:
         block: Block = table(head, [0.7, *[1] * len(columns)], rows, foot)
         return block
 
-    def start_and_end(self) -> Iterator[Block]:
-        first, last = self.documents[0], self.documents[-1]
-        local, exports = figures.reported_amount("local_sales"), figures.reported_amount("exports")
-        lines = [
-            (_("Firms that answered the annual survey"), figures.surveyed("firms")),
-            (_("People employed"), figures.surveyed("staff")),
-            (_("Women"), figures.surveyed("women")),
-            (_("Local sales at constant prices (rials)"), figures.at_constant_prices(local, self.prices)),
-            (_("Local sales at current prices (rials)"), local),
-            (_("Exports at constant prices (rials)"), figures.at_constant_prices(exports, self.prices)),
-            (_("Exports at current prices (rials)"), exports),
-            (_("Firms reached"), figures.result("reached")),
-            (_("People trained"), figures.trained),
-        ]
-        yield heading(_("Start and end"))
-        if first is last:
-            yield table([_("Figure"), self.year(last)], [3, 1], [[name, self.cell(read(last))] for name, read in lines])
-        else:
-            rows = [
-                [
-                    name,
-                    self.cell(old := read(first)),
-                    self.cell(new := read(last)),
-                    self.cell(change(old, new), self.signed),
-                ]
-                for name, read in lines
-            ]
-            yield table([_("Figure"), self.year(first), self.year(last), _("Change (%)")], [2.6, 1.5, 1.5, 1], rows)
-        yield words(quiet(f"{self.price_note()} {_('The firms that respond can differ from year to year.')}"))
+    def surveys(self) -> Iterator[Block]:
+        surveyed, rows = self.results.surveyed, []
+        if not surveyed:
+            return
+        unit, unit_name = unit_for(max(survey.amount(name) or 0 for _year, survey in surveyed for name in AMOUNTS))
+        for year, survey in surveyed:
+            current = [survey.amount(name) for name in AMOUNTS]
+            amounts = [one for amount in current for one in (self.results.prices.constant(amount, year), amount)]
+            people = [self.cell(getattr(survey.total, name)) for name in ("firms", "staff", "women")]
+            money = [self.cell(amount, lambda rials: in_unit(rials, unit, self.words)) for amount in amounts]
+            rows.append([self.words.year_name(year), *people, *money])
+        kinds = _("Constant prices"), _("Current prices")
+        head = [_("Year"), _("Firms"), _("People employed"), _("Women")]
+        head += [f"{survey_cards.TOPICS[name]}\n({kind})" for name in AMOUNTS for kind in kinds]
+        yield heading(_("Firms and jobs"))
+        yield table(head, [0, 0, 0.7, 0, 1, 1, 1, 1], rows)
+        yield nothing(sentences(self.unit_note(unit_name), _("The firms that respond can differ from year to year.")))
 
-    def price_note(self) -> str:
-        if self.prices.base is None:
-            return _("Constant prices need a price index in at least two annual reports.")
-        return _("Constant prices are those of %(year)s.") % {"year": self.words.year_name(self.prices.base)}
+    def unit_note(self, unit_name: str) -> str:
+        prices = _("Constant prices need a price index for at least two years.")
+        if self.prices.base:
+            prices = _("Constant prices are those of %(year)s.") % {"year": self.words.year_name(self.prices.base)}
+        return sentences(_("Amounts are in %(unit)s.") % {"unit": unit_name}, prices)
 
     def same_firms(self) -> Iterator[Block]:
-        yield heading(_("Change in the same firms"))
-        yield words(_("Each year is compared with the year before, for the firms that responded in both."))
-        local, exports = "local_sales_change", "exports_change"
-        yield self.by_year(
-            [
-                (_("Jobs added"), figures.result("jobs_added"), self.words.figure),
-                (_("Local sales, real terms (%)"), figures.real_change(local, self.prices), self.signed),
-                (_("Local sales, current prices (%)"), figures.result(local), self.signed),
-                (_("Exports, real terms (%)"), figures.real_change(exports, self.prices), self.signed),
-                (_("Exports, current prices (%)"), figures.result(exports), self.signed),
-            ]
-        )
+        rows = []
+        for year, survey in self.results.surveyed[1:]:
+            pairs = [(self.results.real_growth(year, survey, name), survey.growth.get(name)) for name in AMOUNTS]
+            changes = [self.cell(percent, self.signed) for pair in pairs for percent in pair]
+            rows.append([self.words.year_name(year), self.cell(survey.jobs_added), *changes])
+        head = [_("Year"), _("Jobs added"), _("Local sales, real terms (%)"), _("Local sales, current prices (%)")]
+        if rows:
+            yield heading(_("Change in the same firms"))
+            yield table([*head, _("Exports, real terms (%)"), _("Exports, current prices (%)")], [0, *[1] * 5], rows)
+            yield nothing(_("Each year is compared with the year before, for the firms that responded in both."))
 
     def money_by_year(self) -> Iterator[Block]:
         amounts = [
@@ -117,57 +150,55 @@ class Content:
             (_("Paid"), figures.budget("paid")),
             (_("Approved"), figures.budget("approved")),
         ]
-        funded = [document for document in self.documents if figures.budget("paid")(document) is not None]
-        totals = [self.cell(figures.total(read, funded)) for _title, read in amounts]
+        funded = self.funded
+        totals = [self.cell(figures.total(read, funded), self.amount) for _title, read in amounts]
         foot = [_("All years") if len(funded) == len(self.documents) else _("Years with data"), *totals, "", ""]
-        columns: list[Column] = [(title, read, self.words.figure) for title, read in amounts]
-        columns.append((_("Price index"), figures.result("index"), self.words.figure))
+        columns: list[Column] = [(title, read, self.amount) for title, read in amounts]
+        columns.append(
+            (_("Price index"), lambda document: self.prices.levels.get(year_of(document)), self.words.figure)
+        )
         columns.append((_("Verified (%)"), figures.verified, self.words.percent))
-        yield heading(_("Money (rials) and progress by year"))
+        yield heading(_("Money and progress by year"))
         yield self.by_year(columns, foot if funded else None) | {"widths": [1, 1.3, 1.3, 1.3, 0.8, 0.8]}
+        yield nothing(self.unit_note(self.unit_name))
 
     def plans(self) -> Iterator[Block]:
         yield heading(_("Money and results by plan"))
-        yield words(quiet(_("Amounts are in rials at current prices. Results are the verified indicator readings.")))
-        head = [_("Action plan"), _("Verified (%)"), _("Approved"), _("Paid"), _("Indicators")]
+        head = [_("Action plan"), _("Verified (%)"), *parts.amount_heads(self.unit_name), _("Verified result")]
         for document in self.documents:
             budgets = figures.plan_budgets(document)
             rows = [self.plan_row(plan, budgets.get(plan["key"], {}), document) for plan in document["plans"]]
             yield words(strong(self.year(document)))
-            yield table(head, [2.6, 0.9, 1.4, 1.4, 3], rows) if rows else nothing(_("No data"))
+            yield table(head, [1, 0, 0, 0, 1.1], rows) if rows else nothing(_("No data"))
 
     def plan_row(self, plan: dict[str, Any], budget: dict[str, int], document: Document) -> list[Cell]:
+        results = [indicator_result(row, self.reader) for row in indicators_in_force(plan)]
         return [
             stacked(parts.plan_name(plan, self.reader), ["s", plan["status"], status_label(document, plan["status"])]),
             self.cell(plan["verified"], self.words.percent),
-            self.cell(budget.get("approved")),
-            self.cell(budget.get("paid")),
-            stacked(*map(self.indicator, plan["indicators"])) if plan["indicators"] else self.cell(None),
+            self.cell(budget.get("approved"), self.amount),
+            self.cell(budget.get("paid"), self.amount),
+            stacked(*results) if results else self.cell(None),
         ]
-
-    def indicator(self, row: dict[str, Any]) -> Cell:
-        def shown(value: str | None) -> str:
-            return _("No data") if value is None else str(self.words.figure(Decimal(value)))
-
-        facts = {name: shown(row[name]) for name in ("verified", "target")} | {"unit": self.reader.text(row["unit"])}
-        return stacked(self.reader.said(row["title"]), quiet(_("%(verified)s (target: %(target)s %(unit)s)") % facts))
 
     def reach(self) -> Iterator[Block]:
-        columns = [
-            (_("Firms reached"), figures.result("reached")),
-            (_("Members during the year"), figures.result("members")),
-            (_("People trained"), figures.trained),
-            (_("Firms that answered the annual survey"), figures.surveyed("firms")),
-            (_("People employed"), figures.surveyed("staff")),
+        rows = [
+            [self.words.year_name(row.year), *map(self.cell, (row.reached, row.members, row.trained))]
+            for row in self.results.years
         ]
-        yield heading(_("The cluster’s reach"))
-        yield self.by_year([(title, read, self.words.figure) for title, read in columns])
+        if rows:
+            yield heading(_("The cluster’s reach"))
+            yield table(
+                [_("Year"), _("Firms reached"), _("Members during the year"), _("People trained")], [1] * 4, rows
+            )
 
     def verdict(self) -> Iterator[Block]:
-        yield heading(_("Members’ verdict"))
-        for document in self.documents:
-            yield words(strong(self.year(document)))
-            yield verdict_table(document, self.reader) if verdict_lines(document) else nothing(_("No data"))
+        answered = [row for row in self.stored["results"] if row["verdict"]]
+        if answered:
+            yield heading(_("Members’ verdict"))
+        for row in answered:
+            yield words(strong(self.words.year_name(row["year"])))
+            yield verdict_table({"results": row}, self.reader)
 
     def handover(self) -> Iterator[Block]:
         title, *latest = parts.handover(self.reader)
@@ -183,24 +214,50 @@ class Content:
         yield from latest
 
     def evaluation(self) -> Iterator[Block]:
-        yield heading(_("Evaluation"))
-        yield words(quiet(_("These judgements were written by the cluster’s staff. They are not calculated.")))
-        titles = {field.name: field.verbose_name for field in ClosingReport._meta.fields}
+        yield chapter(_("Evaluation"), new_page=False)
+        titles, texts = {field.name: field.verbose_name for field in ClosingReport._meta.fields}, self.stored["texts"]
         for name in CRITERIA:
-            pair = self.judgements[name]
             yield words(strong(capfirst(str(titles[name]))))
-            yield words(self.reader.said(pair)) if self.reader.text(pair) else nothing(_("Not written yet"))
+            *paragraphs, last = self.reader.text(texts[name]).split("\n")
+            yield from (words(self.reader.in_persian(text)) for text in paragraphs if text)
+            yield words(self.reader.in_persian(last) or quiet(_("Not written yet"))) | {
+                "with_next": name == CRITERIA[-1]
+            }
+        yield {
+            "kind": "signature",
+            "head": [_("Name and position"), _("Date"), _("Signature and stamp")],
+            "row": [self.reader.said(texts["signatory"]), self.words.day(self.issued_on) if self.issued_on else "", ""],
+        }
 
     def sources(self) -> Iterator[Block]:
+        yield chapter(_("About this report"), new_page=False)
+        yield from map(words, self.disclaimers())
         rows = [
             [
                 self.year(document),
                 figure(self.words.figure(document["edition"]["number"])),
-                self.reader.number(decision),
-                stacked(code(sha256), quiet(index_source(document, self.words))),
+                self.reader.number(report["decision"]),
+                code(report["sha256"]),
             ]
-            for document, (sha256, decision) in zip(self.documents, self.proofs, strict=True)
+            for document, report in zip(self.documents, self.stored["reports"], strict=True)
         ]
         yield heading(_("Annual reports used"))
         yield table([_("Year"), _("Version"), _("Decision"), _("SHA-256 of the document")], [1, 1, 1.3, 7], rows)
-        yield words(quiet(_("“No data” means that the year’s annual report does not include that figure.")))
+
+    def disclaimers(self) -> Iterator[str]:
+        yield _(
+            "Plans and money are taken from the annual reports below. Results for firms and the price index are those "
+            "of the results page when this report was issued."
+        )
+        years = [year_of(document) for document in self.documents]
+        began = years[0] - self.documents[0]["year"]["ordinal"] + 1
+        if missing := [self.words.year_name(year) for year in range(began, years[-1]) if year not in years]:
+            yield _("No annual report has been published for %(years)s.") % {"years": self.words.listed(missing)}
+        yield _(
+            "The council approved each annual report. This closing report is issued by staff, without a council vote."
+        )
+        yield _("The evaluation was written by the cluster’s staff. It is not calculated.")
+        yield _("Jobs and sales are self-reported by firms. A change is not proof that the cluster caused it.")
+        yield _("“No data” means that a figure is not known, or is withheld for privacy.")
+        sources = [index_source({"results": row}, self.words) for row in self.stored["results"] if row["price_index"]]
+        yield from dict.fromkeys(sources)

@@ -1,12 +1,14 @@
-"""The closing report's figures, read from the annual reports' documents alone. None is “No data”."""
+"""The closing report's figures on plans and money, read from the annual reports' documents. None is “No data”."""
 
 from collections import defaultdict
 from collections.abc import Callable
 from decimal import Decimal
 from typing import Any
 
-from editions.result_lines import Document, result_figure
+from editions.result_lines import Document
+from editions.told import year_shares
 from reports.prices import Prices
+from reports.results.figures import Results
 
 Figure = Callable[[Document], Any]
 
@@ -16,22 +18,9 @@ def year_of(document: Document) -> int:
     return year
 
 
-def prices_of(documents: list[Document]) -> Prices:
-    levels = {year_of(document): result_figure(document, "index") for document in documents}
-    return Prices({year: level for year, level in levels.items() if level})
-
-
-def surveyed(name: str) -> Figure:
-    return lambda document: ((document["firms"] or {}).get("total") or {}).get(name)
-
-
-def reported_amount(name: str) -> Figure:
-    """A sum of money stays at zero until five firms have reported one."""
-    return lambda document: surveyed(name)(document) or None
-
-
-def result(name: str) -> Figure:
-    return lambda document: result_figure(document, name)
+def prices_of(results: Results) -> Prices:
+    """On the results page's base, with the indices of years that had no survey too."""
+    return Prices({row.year: row.index.value for row in results.years if row.index}, results.prices.base)
 
 
 def budget(name: str) -> Figure:
@@ -42,19 +31,8 @@ def at_constant_prices(figure: Figure, prices: Prices) -> Figure:
     return lambda document: prices.constant(figure(document), year_of(document))
 
 
-def real_change(name: str, prices: Prices) -> Figure:
-    return lambda document: prices.in_real_terms(
-        result_figure(document, name), year_of(document) - 1, year_of(document)
-    )
-
-
-def trained(document: Document) -> int | None:
-    sums = document["trainings"]["sums"]
-    return sums["trained"] if sums["courses"] else None
-
-
 def verified(document: Document) -> Decimal | None:
-    share = document["progress"]["verified"]
+    share = year_shares(document)["verified"]
     return None if share is None else Decimal(share)
 
 

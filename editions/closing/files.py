@@ -5,6 +5,7 @@ import json
 from pathlib import Path
 from typing import Any
 
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from council.services.brand import brand_at
@@ -12,9 +13,7 @@ from documents.cells import beside, quiet
 from documents.typesetting import printable, set_pdf
 from documents.word.file import WordFile
 from editions.closing.content import Content
-from editions.closing.figures import year_of
-from editions.models import ClosingReport, YearEdition
-from editions.models.closing import CRITERIA
+from editions.models import ClosingVersion, YearEdition
 from editions.outputs.pdf import BLOCKS
 from editions.outputs.report.cells import report_text
 from editions.outputs.word import write_blocks
@@ -23,14 +22,14 @@ from editions.told import date_of
 TEMPLATE = Path(__file__).with_name("closing.typ")
 
 
-def closing_pdf(report: ClosingReport, editions: list[YearEdition]) -> bytes:
-    data = closing_data(report, editions, report_text)
-    content: bytes = set_pdf(TEMPLATE, data, text=str, parts=[BLOCKS], brand=brand_at())
+def closing_pdf(version: ClosingVersion, *, is_draft: bool) -> bytes:
+    data = closing_data(version, report_text, is_draft=is_draft)
+    content: bytes = set_pdf(TEMPLATE, data, text=str, parts=[BLOCKS], brand=brand_at(version.published_at))
     return content
 
 
-def closing_word(report: ClosingReport, editions: list[YearEdition]) -> bytes:
-    data = closing_data(report, editions)
+def closing_word(version: ClosingVersion, *, is_draft: bool) -> bytes:
+    data = closing_data(version, is_draft=is_draft)
     file = WordFile(
         language=data["language"],
         title=data["title"],
@@ -38,49 +37,37 @@ def closing_word(report: ClosingReport, editions: list[YearEdition]) -> bytes:
         day=dt.date(*data["date"]),
         marks=[mark for mark, _note in data["marks"]],
         foot=[data["title"]],
-        brand=brand_at(),
+        brand=brand_at(version.published_at),
     )
     file.title(data["title"])
     file.words(quiet(data["author"]))
+    file.words(data["subtitle"])
     for mark, note in data["marks"]:
         file.words(beside(["k", mark], note))
-    for sentence in data["introduction"]:
-        file.words(sentence)
     write_blocks(file, data["blocks"], data["language"])
     return file.content()
 
 
-def closing_data(report: ClosingReport, editions: list[YearEdition], text: Any = str) -> dict[str, Any]:
-    """``editions``: the published annual reports, oldest first. ``text`` prepares each stored text for printing."""
-    documents = [printable(json.loads(edition.document), text) for edition in editions]
-    judgements = {name: {"fa": getattr(report, name), "en": getattr(report, f"{name}_en")} for name in CRITERIA}
-    proofs = [(edition.sha256, edition.decision.number) for edition in editions]
-    content = Content(documents, proofs, printable(judgements, text))
-    cluster, day = documents[-1]["cluster"], date_of(documents[-1]["edition"]["as_of"])
-    marks = [] if report.is_published else [[_("Draft"), _("This report has not been published.")]]
-    if report.is_sample or any(edition.is_sample for edition in editions):
+def closing_data(version: ClosingVersion, text: Any = str, *, is_draft: bool) -> dict[str, Any]:
+    """``text`` prepares each stored text for printing."""
+    stored = version.document
+    hashes = [row["sha256"] for row in stored["reports"]]
+    frozen = dict(YearEdition.objects.filter(sha256__in=hashes).values_list("sha256", "document"))
+    documents = [printable(json.loads(frozen[sha256]), text) for sha256 in hashes]
+    issued_on = timezone.localdate(version.published_at) if version.pk else None
+    content = Content(documents, printable(stored, text) | {"reports": stored["reports"]}, issued_on)
+    cluster, day = documents[-1]["cluster"], issued_on or date_of(documents[-1]["edition"]["as_of"])
+    marks = [[_("Draft"), _("This report has not been published.")]] if is_draft else []
+    if stored["is_sample"]:
         marks.append([_("Sample"), _("This report contains sample data, not real figures.")])
+    issue = [str(version), content.words.day(issued_on)] if issued_on else []
     return {
         "language": content.reader.language,
         "date": [day.year, day.month, day.day],
         "title": _("Closing report"),
+        "subtitle": " | ".join([content.period(), *issue]),
         "author": content.reader.text(cluster["name"]) if cluster else "",
         "marks": marks,
-        "introduction": _introduction(content),
         "blocks": list(content.blocks()),
         "page": _("Page"),
     }
-
-
-def _introduction(content: Content) -> list[str]:
-    words, years = content.words, [year_of(document) for document in content.documents]
-    began = years[0] - content.documents[0]["year"]["ordinal"] + 1
-    covered = _("This report draws all its figures from the published annual reports for %(years)s.")
-    found = [covered % {"years": words.listed([words.year_name(year) for year in years])}]
-    if missing := [words.year_name(year) for year in range(began, years[-1]) if year not in years]:
-        found.append(_("No annual report has been published for %(years)s.") % {"years": words.listed(missing)})
-    return [
-        *found,
-        _("The council approved each annual report. This closing report is issued by staff, without a council vote."),
-        _("Jobs and sales are self-reported by firms. A change is not proof that the cluster caused it."),
-    ]

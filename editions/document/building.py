@@ -5,14 +5,17 @@ clock reading, so that the same data give the same bytes on every machine, in ev
 State, times and the publishing decision of the edition stand outside it.
 """
 
+from dataclasses import asdict
+
 from django.contrib.auth.models import AnonymousUser
 
+from core import cluster_settings, governance
 from council.documents.canonical import in_nfc
-from council.models import Cluster, Meeting
+from council.models import Cluster
 from editions.document.corrections import correction_rows
 from editions.document.plans import approved_targets, far_behind, institution, plan_rows, series, statuses
 from editions.document.records import Records, institution_rows
-from editions.document.results import result_facts
+from editions.document.results import result_facts, year_rows
 from editions.document.values import day, share, texts
 from editions.document.year import (
     decision_rows,
@@ -26,8 +29,9 @@ from editions.document.year import (
 from editions.models import EditionNote
 from reports.reading import read_year, read_years
 
-SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4 = (f"https://schema.cluster-portal.org/edition/{number}" for number in range(1, 5))
-BETWEEN = f"-{Meeting.BETWEEN:02d}"  # how the key ends under which a year's decisions by mail stand
+SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5 = (
+    f"https://schema.cluster-portal.org/edition/{number}" for number in range(1, 6)
+)
 FACTS, SAMPLE = "facts", "sample"
 
 
@@ -42,9 +46,14 @@ def edition_document(edition, tail_of):
     year = next(row for row in years if row.pk == edition.year_id)
     rows = read_year(year, years, user=user, day=edition.as_of)
     records, targets = Records(year, edition.as_of), approved_targets(rows.progress)
+    cluster = Cluster.objects.select_related("host_institution").first()
+    with cluster_settings.read_from(lambda: cluster):
+        names, is_network = governance.names_on(edition.as_of), year.is_network_year
     document = {
-        "cluster": cluster_facts(),
-        "year": year_facts(year),
+        "schema": SCHEMA_5,
+        "cluster": cluster_facts(cluster),
+        "governance": asdict(names),
+        "year": year_facts(year) | {"is_network": is_network},
         "progress": progress_facts(rows.progress),
         "plans": plan_rows(rows.progress, records, targets),
         "entries": records.entry_rows(),
@@ -57,42 +66,20 @@ def edition_document(edition, tail_of):
         "findings": gap_facts(year, edition.as_of, records),
         "handover": readiness_facts(edition.as_of),
         "notes": still_true(note_rows(edition), rows.progress, records),
+        "corrections": correction_rows(year),
+        "results": result_facts(year, years, edition.as_of),
     }
-    if corrections := correction_rows(year):
-        document["corrections"] = corrections
-    results, courses = result_facts(year, years, edition.as_of), document["trainings"]["courses"]
-    if any(results.values()) or any("kind_name" in course for course in courses):
-        document |= {"results": results, "corrections": corrections}
-        document["trainings"]["courses"] = [{"kind_name": None} | course for course in courses]
-    document["schema"] = schema_of(document)
     document["institutions"] = institution_rows(document)
     sample = year.is_sample or holds_sample(document)
+    earlier = year_rows(years, last=year.year - 1)
+    document["earlier_years"] = [row for row in earlier if sample or not holds_sample(row)]
     document["edition"] = edition_facts(edition, sample)
     previous, place = tail_of(sample)
     document["chain"] = {"kind": SAMPLE if sample else FACTS, "place": place + 1, "previous": previous or None}
     return in_nfc(document)
 
 
-def schema_of(document):
-    """The oldest schema with room for all that the document says: whoever reads that one can read it.
-
-    Schema 2 knows how the chair decided a tie and what was decided by mail, schema 3 also what was corrected and taken
-    back, schema 4 also the results for firms and the names of course types.
-    """
-    if "results" in document:
-        return SCHEMA_4
-    if "corrections" in document:
-        return SCHEMA_3
-    decisions = document["decisions"]
-    is_new = any(
-        row["meeting"].endswith(BETWEEN) or (isinstance(row["votes"], dict) and "chair" in row["votes"])
-        for row in decisions
-    )
-    return SCHEMA_2 if is_new else SCHEMA
-
-
-def cluster_facts():
-    cluster = Cluster.objects.select_related("host_institution").first()
+def cluster_facts(cluster):
     return cluster and {
         "name": texts(cluster.name, cluster.name_en),
         "province": texts(cluster.province, cluster.province_en),

@@ -18,11 +18,15 @@ def far_behind(progress):
 
 
 def approved_targets(progress):
-    """The targets in the baselines in force, by indicator; the others are drafts that nobody decided. One query."""
+    """By indicator, its last target up to the baseline in force, and whether it was retired since. One query."""
     in_force = {row.plan.pk: row.figures.baseline.version for row in progress.plans if row.figures is not None}
-    rows = BaselineTarget.objects.filter(baseline__plan__in=in_force)
+    rows = BaselineTarget.objects.filter(baseline__plan__in=in_force).order_by("baseline__version")
     rows = rows.values_list("indicator_id", "baseline__plan_id", "baseline__version", "target")
-    return {indicator: target for indicator, plan, version, target in rows if in_force[plan] == version}
+    return {
+        indicator: (target, version < in_force[plan])
+        for indicator, plan, version, target in rows
+        if version <= in_force[plan]
+    }
 
 
 def plan_rows(progress, records, targets):
@@ -60,7 +64,8 @@ def indicator_rows(row, indicators, targets, records):
             "direction": indicator.direction,
             "start": amount(indicator.baseline_value),
             "start_on": day(indicator.baseline_on),
-            "target": amount(targets[indicator.pk]),
+            "target": amount(targets[indicator.pk][0]),
+            "is_retired": targets[indicator.pk][1],
             **records.reading_of(indicator.pk),
         }
         for indicator in indicators

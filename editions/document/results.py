@@ -1,16 +1,83 @@
-"""What schema 4 adds to an annual report: price index, reach, the same firms' change and the members' verdict."""
+"""The results page's figures as reports store them, and read back into the same classes."""
 
 import datetime as dt
 from dataclasses import asdict
+from decimal import Decimal
 from typing import Any
 
 from editions.document.values import amount, texts
-from reports.results.figures import Survey, results_of
+from members.aggregates import GROWING, Sums
+from members.verdict import Question, Tally
+from reports.models import PriceIndex
+from reports.prices import Prices
+from reports.results.figures import AMOUNTS, Results, Survey, YearResults, results_of
+
+Row = dict[str, Any]
 
 
 def result_facts(year: Any, years: list[Any], upto: dt.date) -> dict[str, Any]:
     """Every value is empty if the year has none of these figures. ``years`` were read with their counts."""
-    found = results_of(year, years, upto)
+    return _facts(results_of(year, years, upto))
+
+
+def year_rows(years: list[Any], *, last: int) -> list[Row]:
+    """Today's results of each year up to ``last`` that has any, so that all price indices are on one base."""
+    rows = []
+    for found in (results_of(year, years, year.end) for year in years if year.year <= last):
+        row = _facts(found) | {
+            "total": survey_total(found.survey.total if found.survey else None),
+            "trained": found.trained,
+        }
+        if any(row.values()):
+            rows.append(row | {"year": found.year, "is_sample": found.is_sample})
+    return rows
+
+
+def survey_row(sums: Sums | None) -> Row | None:
+    """A row has no money: the total less one row can be almost wholly one firm's."""
+    return {name: getattr(sums, name) for name in ("firms", *GROWING)} | dict.fromkeys(AMOUNTS) if sums else None
+
+
+def survey_total(sums: Sums | None) -> Row | None:
+    return (survey_row(sums) or {}) | sums.money() if sums else None
+
+
+def report_results(document: Row) -> Results:
+    """Of an annual report of any schema: its own year, after the earlier ones that it holds."""
+    courses = document["trainings"]["sums"]
+    own = {
+        "year": document["year"]["year"],
+        "total": (document["firms"] or {}).get("total"),
+        "trained": courses["trained"] if courses["courses"] else None,
+    }
+    return stored_results([*document.get("earlier_years", []), document.get("results", {}) | own])
+
+
+def stored_results(rows: list[Row]) -> Results:
+    years = [_year_results(row) for row in rows]
+    return Results(years, Prices({row.year: row.index.value for row in years if row.index and row.survey}))
+
+
+def _year_results(row: Row) -> YearResults:
+    index, same, survey = None, row.get("same_firms") or {}, None
+    if stored := row.get("price_index"):
+        index = PriceIndex(value=Decimal(stored["index"]), is_sample=stored["is_sample"])
+    if row["total"]:
+        growth = {name: Decimal(value) for name in AMOUNTS if (value := same.get(f"{name}_change"))}
+        total = Sums(**{name: value for name, value in row["total"].items() if value is not None})
+        survey = Survey(total, asked=None, is_open=False, jobs_added=same.get("jobs_added"), growth=growth)
+    return YearResults(
+        year=row["year"],
+        is_running=False,
+        index=index,
+        survey=survey,
+        verdict=[Tally(**tally) for tally in row.get("verdict", []) if tally["question"] in Question.values],
+        trained=row["trained"],
+        **(row.get("reach") or {}),
+    )
+
+
+def _facts(found: YearResults) -> Row:
     index = found.index
     facts = {
         "price_index": index

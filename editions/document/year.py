@@ -4,6 +4,7 @@ from actionplans.money import Sums, year_money
 from council.models import Decision, Meeting
 from council.models.decision import is_confidential
 from editions.document.plans import institution
+from editions.document.results import survey_row, survey_total
 from editions.document.values import amount, day, share, texts
 from handover.models import Criterion
 from handover.standing import readiness_of
@@ -16,8 +17,6 @@ from reports.pages.trainings import SUMS
 from reports.reading import ended_courses, read_trainings, round_of
 from trainings.distributions import GRADES
 from trainings.models import Course
-
-FIRM_SUMS = ("firms", "staff", "women", "graduates", "exports", "local_sales")
 
 
 def decision_rows(year, upto):
@@ -73,8 +72,7 @@ def meeting_rows(year, upto):
 
 def money_facts(year, upto, user):
     """Commitments with their decisions, in whole rials. Of a year that is over every payment counts. One query."""
-    lines = [line for line in year_money(year, user=user, day=upto if upto < year.end else today()) if line.approved]
-    lines.sort(key=natural_line)
+    lines = sorted(year_money(year, user=user, day=upto if upto < year.end else today()), key=natural_line)
     return {
         "lines": [
             {
@@ -117,7 +115,7 @@ def training_facts(year):
                 "slug": row.slug,
                 "title": texts(row.title, row.title_en),
                 "kind": row.kind,
-                **({"kind_name": names[row.kind]} if row.kind in names else {}),
+                "kind_name": names.get(row.kind),
                 "provider": institution(row.provider),
                 "plan": row.plan.key if row.plan_id and row.plan.approved_by_id else None,
                 "ended_on": day(row.ends_on),
@@ -141,21 +139,17 @@ def firm_facts(year):
     return {
         "closed_on": day(return_round.closed_on),
         "asked": return_round.asked,
-        "total": cell(found.total),
-        "sizes": [{"size": key, "sums": cell(sums)} for key, sums in found.sizes.items()],
+        "total": survey_total(found.total),
+        "sizes": [{"size": key, "sums": survey_row(sums)} for key, sums in found.sizes.items()],
         "sections": [
             {
                 "section": None if key == NO_SECTION else texts(names[str(key)]["name"], names[str(key)]["name_en"]),
-                "sums": cell(sums),
+                "sums": survey_row(sums),
             }
             for key, sums in found.sections.items()
         ],
         "is_sample": found.has_sample,
     }
-
-
-def cell(sums):
-    return sums and {name: int(getattr(sums, name)) for name in FIRM_SUMS}
 
 
 def gap_facts(year, upto, records):

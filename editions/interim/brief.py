@@ -5,16 +5,16 @@ from collections.abc import Iterator
 from typing import Any
 
 from django.utils.text import Truncator
-from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
+from core.governance import gettext as _
 from council.documents.addresses import absolute
 from documents.cells import Cell, beside, code, figure, quiet, stacked
 from editions.interim.reading import Document
 from editions.outputs.reader import Reader
 from editions.outputs.report.parts import heading, plan_name, table, words
 from editions.outputs.report.plans import KINDS, clipped, percents
-from editions.told import Said, date_of, late_plans
+from editions.told import Said, date_of, late_plans, year_shares
 from persian.jalali import format_day
 from persian.numbers import points_between
 
@@ -39,7 +39,7 @@ def plans(reader: Reader) -> Iterator[Block]:
         ["#", _("Action plan"), _("Progress"), _("Planned"), _("Reported"), _("Verified"), _("Variance")],
         [0, 1, 0, 0, 0, 0, 0],
         [plan_line(plan, reader) for plan in rows],
-        ["", _("Year"), "", *percents(progress, reader), ""] if is_summed else None,
+        ["", _("Year"), "", *percents(year_shares(reader.document), reader), ""] if is_summed else None,
     )
 
 

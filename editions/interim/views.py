@@ -17,6 +17,7 @@ from council.models import Meeting, ProgramYear
 from documents.responses import word_response
 from editions.interim.reading import state_document
 from editions.interim.words import sentences
+from editions.labels import names_of
 from editions.outputs.reader import Reader
 from filing.file_types import XLSX
 from persian.jalali import format_day
@@ -52,7 +53,9 @@ def of_day(request: HttpRequest, number: int, made: Callable[[dict, str], HttpRe
         day = asked_day(year, request.GET.get("as_of")) or default_day(year)
     except DayRefusedError as refusal:
         return day_refused(request, year, refusal)
-    return made(state_document(year, day), f"state-{format_day(day, 'iso')}")
+    document = state_document(year, day)
+    with names_of(document):
+        return made(document, f"state-{format_day(day, 'iso')}")
 
 
 def as_pdf(document: dict, name: str) -> HttpResponse:

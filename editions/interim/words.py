@@ -2,9 +2,8 @@
 
 import re
 
-from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
-
+from core.governance import gettext as _
+from core.governance import ngettext
 from documents.typesetting import TURNING
 from editions.interim.reading import Document
 from editions.outputs.reader import Reader

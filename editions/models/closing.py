@@ -10,6 +10,7 @@ from django.utils.translation import pgettext_lazy
 
 from accounts.models import User
 from core.db.constraints import always
+from council.models import ProgramYear
 from editions.models.edition import YearEdition
 from filing.append_only import AppendOnlyQuerySet
 from persian.digits import localised
@@ -75,7 +76,7 @@ class ClosingReport(models.Model):
         if not self.is_published:
             return
         problems = {name: _("Write this before publishing the report.") for name in CRITERIA if not getattr(self, name)}
-        if not YearEdition.objects.published().exists():
+        if not YearEdition.objects.published().filter(year__in=ProgramYear.objects.of_programme()).exists():
             problems["is_published"] = _("The closing report needs at least one published annual report.")
         if problems:
             raise ValidationError(problems)

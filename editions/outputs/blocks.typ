@@ -83,7 +83,7 @@
     align: block.widths.enumerate().map(((place, _)) => if number-column(place) { end + top } else { start + top }),
     stroke: (x, y) => (bottom: hairline),
     inset: (x: 4pt, y: 4.5pt),
-    table.header(..block.head.map(word => text(weight: "bold", size: 8pt, fill: muted, word))),
+    table.header(..block.head.map(word => text(weight: "bold", size: 8pt, fill: muted, lines(word)))),
     ..block.rows.join(default: ()).map(table-cell),
     ..if block.foot != none { block.foot.map(it => table.cell(breakable: false, strong(cell(it)))) },
   )
@@ -163,21 +163,88 @@
   align(center)[#box(width: 14pt, height: 6pt, fill: rgb("#d5dcdf")) #time #h(14pt) #box(width: 14pt, height: 6pt, fill: karun) #share #h(14pt) #box(polygon(fill: palm, (3.5pt, 0pt), (7pt, 3.5pt), (3.5pt, 7pt), (0pt, 3.5pt))) #mile]
 })
 
+// A few years from left to right, with every value labelled. A second line is dashed; a gap interrupts a line.
+#let trend-chart(it) = chart(it.alt, block(width: 250pt, height: 104pt, {
+  set text(size: 7pt, fill: muted)
+  let (floor, step) = (82pt, 250pt / it.periods.len())
+  let x(at) = (at + 0.5) * step
+  let y(height) = floor - height * 56pt
+  let label(at, dy, body) = place(top + left, dx: at * step, dy: dy, box(width: step, align(center, body)))
+  let column(at, height, fill) = place(
+    top + left, dx: x(at) - 14pt, dy: y(height), rect(width: 28pt, height: floor - y(height), fill: fill),
+  )
+  let strokes = (1.8pt + karun, stroke(paint: slate, thickness: 1pt, dash: "dashed"))
+  place(top + start, it.title)
+  if it.lines.len() > 1 {
+    let key((one, paint)) = box[#box(baseline: -2pt, line(length: 12pt, stroke: paint)) #one.name]
+    place(top + end, it.lines.zip(strokes).map(key).join(h(8pt)))
+  }
+  place(top + left, dy: floor, line(length: 100%, stroke: hairline))
+  for (at, (name, note)) in it.periods.enumerate() {
+    label(at, floor + 4pt, text(fill: ink, name))
+    label(at, floor + 14pt, note)
+  }
+  for (at, height) in it.wholes.enumerate() { column(at, height, faint) }
+  for (number, one) in it.lines.enumerate().rev() {
+    let (paint, other) = (strokes.at(number).paint, it.lines.rev().at(number).heights)
+    for (at, height) in one.heights.enumerate() {
+      if height == none {
+        if number == 0 and other.at(at) == none { label(at, floor - 10pt, one.labels.at(at)) }
+        continue
+      }
+      if it.has_columns { column(at, height, karun) } else {
+        let next = one.heights.at(at + 1, default: none)
+        if next != none {
+          place(top + left, line(start: (x(at), y(height)), end: (x(at + 1), y(next)), stroke: strokes.at(number)))
+        }
+        place(top + left, dx: x(at) - 2pt, dy: y(height) - 2pt, circle(radius: 2pt, fill: paint))
+      }
+      if number == 0 or height != other.at(at) {
+        let is-below = other.at(at) != none and height < other.at(at) and height > 0.2
+        let value = if number == 0 { text(size: 8pt, weight: "bold", fill: ink, one.labels.at(at)) } else { one.labels.at(at) }
+        label(at, y(height) + if is-below { 5pt } else { -11pt }, value)
+      }
+    }
+  }
+}))
+
+#let finding(it) = block(
+  breakable: false, spacing: 6pt, stroke: (top: hairline), inset: (top: 6pt),
+  grid(columns: (1fr, 250pt), column-gutter: 16pt, cell(it.text), trend-chart(it.chart)),
+)
+
+#let signature(it) = block(breakable: false, above: 2em, grid(
+  columns: (1fr,) * it.head.len(), rows: (auto, 2.2cm), inset: 7pt, stroke: hairline,
+  ..it.head.map(word => text(fill: muted, word)), ..it.row.map(cell),
+))
+
 #let set-block(it) = {
   if it.kind == "heading" { heading(level: 2, it.text) } else if it.kind == "plan" {
     heading(level: 3)[#it.number. #cell(it.text)]
-  } else if it.kind == "words" { block(sticky: type(it.text) == array and it.text.first() == "b", cell(it.text)) } else if it.kind == "table" { data-table(it) } else if it.kind == "facts" {
+  } else if it.kind == "words" { block(sticky: it.at("with_next", default: type(it.text) == array and it.text.first() == "b"), cell(it.text)) } else if it.kind == "table" { data-table(it) } else if it.kind == "facts" {
     facts(it)
   } else if it.kind == "rule" {
     grid(columns: (3.6cm, 1fr), column-gutter: 6pt, strong(cell(it.name)), it.text)
-  } else if it.kind == "curve" { curve-chart(it) } else if it.kind == "bars" { bars-chart(it) }
+  } else if it.kind == "curve" { curve-chart(it) } else if it.kind == "bars" { bars-chart(it) } else if it.kind == "trend" {
+    trend-chart(it)
+  } else if it.kind == "finding" { finding(it) } else if it.kind == "signature" { signature(it) }
+}
+
+// A report with chapters. A short table stays on one page.
+#let set-chapters(blocks) = for it in blocks {
+  if it.kind == "chapter" {
+    if it.new_page { pagebreak(weak: true) }
+    heading(level: 2, it.text)
+  } else if it.kind == "heading" { heading(level: 3, it.text) } else if (
+    it.kind == "table" and it.rows.len() <= 6 and length-of(it.rows) < longest-unbroken
+  ) { block(breakable: false, set-block(it)) } else { set-block(it) }
 }
 
 // Headline figures: what, how much, and what belongs to it.
 #let tiles(rows) = grid(
   columns: (1fr,) * 3,
   gutter: 9pt,
-  ..rows.map(((name, value, note)) => block(fill: wash, radius: 4pt, inset: 10pt, width: 100%, height: 2.75cm)[
+  ..rows.map(((name, value, note)) => block(fill: wash, radius: 4pt, inset: 10pt, width: 100%, height: 2.5cm)[
     #text(size: 8.5pt, fill: muted, name) \
     #text(size: if value.len() > 14 { 12.5pt } else { 19pt }, weight: "bold", fill: deep, value) \
     #text(size: 8pt, fill: muted, note)

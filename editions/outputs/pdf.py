@@ -6,12 +6,14 @@ from django.utils.translation import gettext as _
 
 from documents.brand import DEFAULT_BRAND
 from documents.typesetting import printable, set_pdf
+from editions.labels import names_of
 from editions.outputs.checking import title_of
 from editions.outputs.mark import mark_of
 from editions.outputs.reader import Reader
 from editions.outputs.report import cover, parts, plans
 from editions.outputs.report.cells import report_text
 from editions.outputs.report.results import results
+from editions.outputs.report.summary import summary
 from editions.told import date_of
 
 TEMPLATE = Path(__file__).with_name("report.typ")
@@ -28,6 +30,8 @@ def report_data(reader, sha256, seal):
     """All that the template sets: it formats nothing itself. Texts reach it as data, so that none can be markup."""
     day = date_of(reader.document["edition"]["as_of"])
     cluster = reader.document["cluster"]
+    with names_of(reader.document):
+        front, body = cover.cover(reader), [*blocks(reader)]
     return {
         "language": reader.language,
         "date": [day.year, day.month, day.day],
@@ -35,18 +39,36 @@ def report_data(reader, sha256, seal):
         "author": reader.text(cluster["name"]) if cluster else "",
         "mark": mark_of(reader.document, sha256),
         "hash": sha256,
-        "cover": cover.cover(reader),
-        "blocks": [*blocks(reader)],
+        "cover": front,
+        "blocks": body,
         "check": cover.check_part(reader, sha256, seal),
-        "labels": {"page": _("Page"), "contents": _("Contents"), "fingerprint": _("SHA-256 of the document")},
+        "labels": {"page": _("Page"), "contents": _("Contents")},
     }
 
 
 def blocks(reader):
-    yield from cover.figures_part(reader)
-    yield from plans.plan_table(reader)
-    yield from plans.plan_parts(reader)
-    for part in (parts.behind, parts.decisions, parts.meetings, parts.money, parts.trainings, parts.firms):
-        yield from part(reader)
-    for part in (results, parts.gaps, parts.handover, parts.notes, parts.corrections, cover.method):
-        yield from part(reader)
+    yield from summary(reader)
+    chapters = {
+        _("Action plans"): (plans.plan_table, cover.figures_part, parts.behind, plans.plan_parts),
+        _("The year in detail"): (
+            parts.money,
+            parts.trainings,
+            parts.firms,
+            results,
+            parts.gaps,
+            parts.handover,
+            parts.decisions,
+        ),
+        _("Appendix"): (
+            cover.monthly_table,
+            plans.report_tables,
+            parts.meetings,
+            parts.notes,
+            parts.corrections,
+            cover.method,
+        ),
+    }
+    for title, sections in chapters.items():
+        yield parts.chapter(title)
+        for section in sections:
+            yield from section(reader)

@@ -2,6 +2,6 @@
 
 #import "blocks.typ": *
 
-#set page(width: 17cm, height: auto, margin: 4pt)
+#set page(width: if data.block.kind == "trend" { 258pt } else { 17cm }, height: auto, margin: 4pt)
 #show: in-our-letters
 #set-block(data.block)

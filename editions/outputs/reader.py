@@ -8,6 +8,7 @@ from editions.labels import label, status_label
 from editions.told import actor, date_of, institution_names, name_of, report_words, votes
 from persian.jalali import format_day
 from persian.pairs import PERSIAN
+from persian.sample_english import sample_english
 from reports.pages.words import Words
 from spreadsheets.export.labels import export_label
 
@@ -34,10 +35,15 @@ class Reader:
 
     def in_persian(self, text):
         """A Persian text as a cell of the report: in the order of its own script."""
-        return ["p", text] if self.words.is_english and text else text
+        return ["p", text] if self.words.is_english and PERSIAN.search(text or "") else text
+
+    def typed(self, text):
+        """A text that is stored in Persian only. As on the pages, the sample's own have a translation."""
+        return (self.words.is_english and text and sample_english(text)) or text
 
     def persian(self, text):
         """A text that exists in Persian only, as a cell of the report; who reads English is told so."""
+        text = self.typed(text)
         cell = self.in_persian(text)
         return ["+", [cell, ["m", _("(in Persian)")]]] if self.words.is_english and PERSIAN.search(text or "") else cell
 

@@ -14,21 +14,21 @@
 // Cover ---------------------------------------------------------------------------------------------------------------
 #let cover = data.cover
 #page(paper: "a4", margin: (x: 2.2cm, top: 0cm, bottom: 2cm))[
-  #block(fill: deep, width: 100%, outset: (x: 2.2cm), inset: (top: 2.6cm, bottom: 1.6cm))[
+  #block(fill: deep, width: 100%, outset: (x: 2.2cm), inset: (top: 2.6cm, bottom: 1.1cm))[
     #set text(fill: white)
     #brand-logo(1.8cm, dy: -2cm)
     #text(size: 12pt, cell(cover.cluster))
     #if cover.place != "" [ #text(size: 12pt)[· #cover.place]]
     #if cover.host != "" [#linebreak() #text(size: 10pt, cover.host)]
     #v(0.6cm)
-    #show heading: set text(fill: white, size: 30pt)
+    #show heading: set text(fill: white, size: if is-persian { 30pt } else { 24pt })
     #heading(level: 1, outlined: false, cover.heading)
     #v(0.2cm)
     #text(size: 13pt)[#cover.edition · #cover.ordinal]
     #linebreak()
     #text(size: 13pt, cover.day)
   ]
-  #v(0.6cm)
+  #v(0.2cm)
   #if cover.sample != "" [
     #block(fill: rgb("#fdf3df"), inset: 9pt, radius: 3pt, width: 100%)[#sample(cover.sample) #h(4pt) #text(fill: sun, cover.sample_note)]
   ]
@@ -39,8 +39,12 @@
   #v(0.3cm)
   #tiles(cover.tiles)
   #v(1fr)
-  #text(size: 8pt, fill: muted)[#data.labels.fingerprint] \
-  #code(text(size: 8pt, data.hash))
+  #block(text(weight: "bold", fill: karun, data.labels.contents))
+  #show outline.entry: it => link(
+    it.element.location(),
+    it.indented(none, [#it.body() #box(width: 1fr, it.fill) #digits(counter(page).at(it.element.location()).first())]),
+  )
+  #outline(title: none, target: heading.where(level: 2))
 ]
 
 #set page(
@@ -52,25 +56,18 @@
     line(length: 100%, stroke: hairline)
     grid(
       columns: (1fr, auto),
-      code(text(size: 6.5pt, data.hash)),
+      data.author,
       [#data.labels.page #digits(counter(page).get().first()) / #digits(counter(page).final().first())],
     )
   },
 )
 
-#heading(level: 2, outlined: false, data.labels.contents)
-#show outline.entry: it => link(
-  it.element.location(),
-  it.indented(none, [#it.body() #box(width: 1fr, it.fill) #digits(counter(page).at(it.element.location()).first())]),
-)
-#outline(title: none, target: heading.where(level: 2))
-
-#for it in data.blocks { set-block(it) }
+#set-chapters(data.blocks)
 
 // Check ---------------------------------------------------------------------------------------------------------------
-#pagebreak(weak: true)
 #let check = data.check
-#heading(level: 2, check.heading)
+#show: block.with(breakable: false, above: 2em)
+#heading(level: 3, check.heading)
 #for paragraph in check.text [#par(paragraph)]
 #grid(
   columns: (1fr, auto),

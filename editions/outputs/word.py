@@ -44,10 +44,11 @@ def report_word(document: dict[str, Any], sha256: str, language: str, brand: Bra
     file.words(beside(["k", cover["sample"]], cover["sample_note"]) if cover["sample"] else "")
     if cover["erratum"]:
         file.words(stacked(strong(cover["erratum"][0]), cover["erratum"][1]))
-    file.words(copy_note(data["hash"]))
     file.words(cover["summary"])
     write_tiles(file, cover["tiles"])
     write_blocks(file, data["blocks"], language)
+    file.heading(data["check"]["heading"], 2)
+    file.words(copy_note(data["hash"]))
     return file.content()
 
 
@@ -67,14 +68,18 @@ def write_tiles(file: WordFile, tiles: Iterable[list[str]]) -> None:
 
 def write_blocks(file: WordFile, blocks: Iterable[Block], language: str) -> None:
     """What ``blocks.typ`` sets, in the order of the report."""
+    level = 1
     for block in blocks:
         kind = block["kind"]
-        if kind == "heading":
-            file.heading(block["text"], 1)
+        if kind == "chapter":
+            file.heading(block["text"], 1, new_page=block["new_page"])
+            level = 2
+        elif kind == "heading":
+            file.heading(block["text"], level)
         elif kind == "plan":
             file.heading(beside(f"{block['number']}.", block["text"]), 2)
         elif kind == "words":
-            file.words(block["text"], with_next=block["text"][:1] == ["b"])
+            file.words(block["text"], with_next=block.get("with_next", block["text"][:1] == ["b"]))
         elif kind == "rule":
             file.words(beside(strong(block["name"]), block["text"]))
         elif kind == "facts":
@@ -82,7 +87,19 @@ def write_blocks(file: WordFile, blocks: Iterable[Block], language: str) -> None
         elif kind == "table":
             write_table(file, block)
         else:
-            file.picture(set_picture(PICTURE, {"language": language, "block": block}, parts=[BLOCKS]), block["alt"])
+            write_figure(file, block, language)
+
+
+def write_figure(file: WordFile, block: Block, language: str) -> None:
+    if block["kind"] == "signature":
+        file.table(block["head"], [1] * len(block["head"]), [block["row"]], height=60)
+        return
+    chart = block.get("chart", block)
+    picture = set_picture(PICTURE, {"language": language, "block": chart}, parts=[BLOCKS], brand=file.brand)
+    if block["kind"] == "finding":
+        file.text_and_picture(block["text"], picture, chart["alt"])
+    else:
+        file.picture(picture, chart["alt"])
 
 
 def write_table(file: WordFile, block: Block) -> None:

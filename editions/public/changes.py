@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext
 
 from editions.differences import differences
-from editions.labels import label
+from editions.labels import label, status_label
 from editions.public.labels import BY_VALUE, FIELDS, SECTIONS, SUMMARY, UNITS, Unit
 from editions.public.records import who
 from editions.public.values import date, name
@@ -103,7 +103,7 @@ def change_row(change, titles, words):
         old, new = change.old, change.new
         shown = [words.figure(Decimal(value)) for value in (old, new)]
     return row | {
-        "figure": figure_words(change, words),
+        "figure": figure_words(change, titles.document, words),
         "old": shown[0],
         "new": shown[1],
         "by": moved(old, new, unit, words, is_exact=is_tiny),
@@ -111,7 +111,9 @@ def change_row(change, titles, words):
     }
 
 
-def figure_words(change, words):
+def figure_words(change, document, words):
+    if change.path[-2:-1] == ("plans_by_status",):
+        return status_label(document, change.field)
     if change.path[-2:-1] == ("grades",):
         return _("Responses rated %(grade)s out of 5") % {"grade": words.digits(change.field)}
     return FIELDS.get(change.field, change.field)
@@ -160,6 +162,7 @@ class Titles:
 
     def __init__(self, old, new, words):
         self.words, self.institutions = words, institution_names(old, new)
+        self.document = new
         self.plans_of = [{plan["key"]: plan for plan in document["plans"]} for document in (old, new)]
         self.plans = self.plans_of[0] | self.plans_of[1]
         self.parts = {
@@ -189,6 +192,7 @@ class Titles:
             "plans": self.of_plan,
             "entries": self.of_report,
             "readings": self.of_report,
+            "earlier_years": lambda path: self.words.year_name(int(path[0])),
             "notes": self.of_note,
             "decisions": self.of_decision,
             "meetings": self.of_meeting,
@@ -234,6 +238,8 @@ class Titles:
         return format_html_join(pgettext("between the items of a list", ", "), "{}", ((part,) for part in parts)) or "—"
 
     def text(self, value, field):
+        if field == "status":
+            return status_label(self.document, value)
         if field in BY_VALUE:
             return str(BY_VALUE[field].get(value, value)) or "—"
         write = next((write for fields, write in self.written if field in fields), self.words.persian)

@@ -11,7 +11,7 @@ from editions.labels import covers_whole_year, label, status_label
 from editions.public.facts import facts
 from editions.public.records import Reports
 from editions.public.values import anchor, date, decision, exact, name, percent
-from editions.told import late_plans
+from editions.told import late_plans, year_shares
 from reports.pages.progress_chart import ProgressChart
 from reports.pages.year import plans_title
 
@@ -60,7 +60,7 @@ def roll_up(document, words):
     """Headline and curve, which only an approved year has."""
     progress, as_of = document["progress"], date(document["edition"]["as_of"])
     span = Span(document["year"]["year"], date(document["year"]["start"]), date(document["year"]["end"]))
-    shown = {kind: percent(progress[kind], words) for kind in KINDS}
+    shown = {kind: percent(share, words) for kind, share in year_shares(document).items()}
     counts = progress["plans_by_status"]
     return {
         "hero": {
@@ -120,6 +120,7 @@ def indicator_row(row, words):
     return {
         "anchor": f"indicator-{anchor(row['key'])}",
         "name": name(row["title"], words),
+        "is_retired": row.get("is_retired", False),
         "unit": name(row["unit"], words),
         **{kind: words.figure(exact(row[kind])) for kind in ("start", "target", "reported", "verified")},
     }

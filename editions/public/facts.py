@@ -10,6 +10,7 @@ from editions.result_lines import count_words, figure_lines, index_source, verdi
 from editions.told import correction_words, report_words, votes
 from persian.numbers import rial, rial_in_words
 from reports.pages.addresses import decision_url
+from reports.pages.firms import reported_amount
 
 PEOPLE = ("firms", "staff", "women", "graduates")
 MONEY = ("exports", "local_sales")
@@ -106,7 +107,7 @@ def firms(found, words):
     return {
         "state": state_of_returns(found, words),
         "total": total
-        and {key: words.figure(total[key]) for key in PEOPLE} | {key: amount(total[key]) for key in MONEY},
+        and {key: words.figure(total[key]) for key in PEOPLE} | {key: reported_amount(total[key]) for key in MONEY},
         "sections": [
             table_row(_("no sector") if row["section"] is None else name(row["section"], words), row, words)
             for row in found["sections"]

@@ -5,7 +5,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4
+from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5
 from editions.models import YearEdition
 from editions.public.changes import change_rows, first_figures
 from editions.public.content import content
@@ -28,6 +28,7 @@ SCHEMA_PAGES = {
     SCHEMA_2: "editions:schema_2",
     SCHEMA_3: "editions:schema_3",
     SCHEMA_4: "editions:schema_4",
+    SCHEMA_5: "editions:schema_5",
 }
 
 
@@ -58,6 +59,7 @@ def edition_context(rows):
         "corrected": corrected(rows, words),
         "corrects": corrects(rows, words),
         "erratum": erratum(rows, words),
+        "is_before_schema_5": rows.document["schema"] in (SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4),
         "frozen": content(rows.document, words),
     }
 

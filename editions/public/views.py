@@ -1,6 +1,7 @@
 """The pages of editions. A frozen edition's page reads its own row and those of its chain, and nothing that lives."""
 
 import hashlib
+from contextlib import nullcontext
 from dataclasses import dataclass
 from pathlib import Path
 from uuid import UUID
@@ -13,6 +14,7 @@ from django.views.decorators.http import require_safe
 from core.cache.caching import public_page
 from council.models.cluster import in_language
 from editions import document
+from editions.labels import names_of
 from editions.models import YearEdition
 from editions.public.changes import change_rows, grouped
 from editions.public.pages import address, crumbs, edition_context, year_url
@@ -57,7 +59,8 @@ SCHEMAS = Path(document.__file__).parent
 def edition_detail(request, year, number):
     """One edition. Two queries, the frame among them, whatever the size of the year."""
     rows = found(request, year, number)
-    response = render(request, "editions/edition.html", edition_context(rows))
+    with names_of(rows.document) if rows.document else nullcontext():
+        response = render(request, "editions/edition.html", edition_context(rows))
     return tagged(response, rows.edition)
 
 
@@ -87,7 +90,8 @@ def edition_changes(request, year, number):
     if rows.document is None or before is None:
         raise Http404
     words, old = Words(), document_of(before)
-    changes = change_rows(old, rows.document, words)
+    with names_of(rows.document):
+        changes = change_rows(old, rows.document, words)
     erratum = rows.document["edition"]["erratum"]
     context = {
         "room": "progress",

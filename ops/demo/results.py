@@ -5,6 +5,7 @@ from decimal import Decimal
 from council.models import ProgramYear
 from editions.models import ClosingReport, YearEdition
 from editions.models.closing import CRITERIA
+from editions.services import publish_closing_report
 from members.models import Firm, ReturnRound
 from members.services.verdict import record_verdict
 from members.verdict import Answer, Question
@@ -38,4 +39,5 @@ def give_verdict(demo: Demo, firm: Firm, survey: ReturnRound) -> None:
 def write_closing_report(demo: Demo) -> None:
     if YearEdition.objects.published().exists():
         texts = {key: text for name in CRITERIA for key, text in demo.pair(name, f"evaluation: {name}").items()}
-        ClosingReport.objects.create(is_published=True, is_sample=True, **texts)
+        ClosingReport.objects.create(is_sample=True, **texts)
+        publish_closing_report(by=demo.user("staff"))

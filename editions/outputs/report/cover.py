@@ -2,16 +2,16 @@
 
 from decimal import Decimal
 
-from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from actionplans.arithmetic import Status
+from core.governance import gettext as _
 from editions.labels import covers_whole_year
 from editions.outputs.checking import check_address, check_lines
 from editions.outputs.report import drawing
 from editions.outputs.report.cells import code, figure
 from editions.outputs.report.parts import heading, table, words
-from editions.told import not_recorded
+from editions.told import not_recorded, year_shares
 from persian.jalali import titled_year
 from persian.numbers import largest_remainder, rial_in_words, rounded_percent
 from reports.pages.year import ORDER
@@ -30,7 +30,9 @@ def cover(reader):
         "heading": pgettext("editions", "Annual report %(year)s")
         % {"year": titled_year(edition["year"], reader.words.language)},
         "edition": _("Version %(number)s") % {"number": digits(edition["number"])},
-        "ordinal": _("Year %(ordinal)s of the programme") % place,
+        "ordinal": _("Run by the network")
+        if year.get("is_network")
+        else _("Year %(ordinal)s of the programme") % place,
         "day": _("Figures as of %(day)s") % {"day": reader.day(edition["as_of"])},
         "sample": _("Sample") if edition["is_sample"] else "",
         "sample_note": _("This report contains sample data, not real figures.") if edition["is_sample"] else "",
@@ -60,11 +62,13 @@ def summary(reader):
         "verified": shown.percent(progress["verified"]),
         "planned": shown.percent(progress["planned"]),
     }
+    if year_shares(document)["verified"] is None:
+        text = _("Nothing had been verified by %(day)s.") % {"day": reader.day(document["edition"]["as_of"])}
     counted = [(status, count) for status in ORDER if (count := progress["plans_by_status"].get(status.value))]
     if not counted:
         return text
     more = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", len(plans))
-    listed = shown.plans_by_status(counted)
+    listed = shown.plans_by_status(counted, final=covers_whole_year(document))
     return f"{text} " + more % {"count": shown.count(len(plans)), "list": listed}
 
 
@@ -78,8 +82,8 @@ def tiles(reader):
 def work_tiles(reader):
     """Progress, plans, money."""
     document, shown = reader.document, reader.words
-    progress, money = document["progress"], document["money"]["total"]
-    if progress["verified"] is not None:
+    progress, money = document["progress"] | year_shares(document), document["money"]["total"]
+    if progress["planned"] is not None:
         rest = {"planned": shown.percent(progress["planned"]), "reported": shown.percent(progress["reported"])}
         text = _("planned %(planned)s, reported %(reported)s") % rest
         yield [_("Verified percent"), shown.percent(progress["verified"]), text]
@@ -121,12 +125,17 @@ def result_tiles(reader):
 
 
 def figures_part(reader):
-    """Headline figures of progress with the curve, its table and the calendar of the plans."""
+    """The curve and the calendar of the plans."""
+    for title, chart in ((_("Progress curve"), drawing.curve(reader)), (_("Plan timeline"), drawing.bars(reader))):
+        if chart:
+            yield heading(title)
+            yield chart
+
+
+def monthly_table(reader):
     progress = reader.document["progress"]
-    drawn, calendar = drawing.curve(reader), drawing.bars(reader)
-    if drawn:
-        yield heading(_("Progress curve"))
-        yield drawn
+    if progress["series"]:
+        yield heading(_("Progress by month"))
         yield table(
             [_("Date"), _("Planned"), _("Reported"), _("Verified")],
             [2, 1, 1, 1],
@@ -136,9 +145,6 @@ def figures_part(reader):
                 for row in progress["series"]
             ],
         )
-    if calendar:
-        yield heading(_("Plan timeline"))
-        yield calendar
 
 
 def method(reader):

@@ -25,13 +25,14 @@ def span_of(reader):
     return Span(date_of(year["start"]), date_of(year["end"]))
 
 
-def months(axis, reader, letters=None):
+def months(axis, reader):
     """Name, middle and end of each month."""
-    edges = [0.0, *(axis.share(end) for end in month_ends(reader.document["year"]["year"]))]
+    ends = list(month_ends(reader.document["year"]["year"]))
+    edges = [0.0, *map(axis.share, ends)]
     return [
         {
-            "name": reader.words.month(number)[:letters],
-            "at": axis.at((edges[number - 1] + edges[number]) / 2),
+            "name": reader.words.month_end(ends[number - 1]),
+            "at": axis.at(edges[number] if reader.words.is_english else (edges[number - 1] + edges[number]) / 2),
             "end": axis.at(edges[number]),
         }
         for number in range(1, 13)
@@ -48,8 +49,7 @@ def curve(reader):
     return {
         "kind": "curve",
         "alt": _(
-            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the table "
-            "below the chart."
+            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the appendix."
         )
         % shown,
         "months": [
@@ -88,7 +88,7 @@ def bars(reader):
     return {
         "kind": "bars",
         "alt": _("Plan timeline: each plan’s start and end dates and verified share, as shown in the tables."),
-        "months": months(axis, reader, 3 if reader.words.is_english else None),
+        "months": months(axis, reader),
         "rows": [bar(axis, plan, reader) for plan in plans],
         "legend": [_("Planned period"), _("Verified share"), _("Milestone")],
     }

@@ -1,17 +1,24 @@
 """Parts of the report that stand after the plans: what is behind, decisions, money, courses, firms, gaps, hand-over."""
 
-from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from core.governance import gettext as _
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
-from editions.outputs.tables.reach import FIRM_SUMS, firm_lines, firm_sum_titles
+from editions.outputs.tables.reach import firm_lines, firm_sum_titles
 from editions.outputs.tables.summary import training_words
 from editions.told import correction_words, late_plans, plan_words
-from persian.numbers import points_between
+from persian.numbers import points_between, rial_in_words
+from reports.pages.firms import PEOPLE, reported_amount
+from reports.pages.money import in_unit, unit_for
 
 
 def heading(text):
     return {"kind": "heading", "text": text}
+
+
+def chapter(text, *, new_page=True):
+    """A main part of a report, listed in its contents; the headings after it are one level down."""
+    return {"kind": "chapter", "text": text, "new_page": new_page}
 
 
 def words(text):
@@ -112,31 +119,43 @@ def source_words(row, reader):
 
 def money(reader):
     found = reader.document["money"]
-    yield heading(_("Budget (rials)"))
+    yield heading(_("Budget"))
     if not found["lines"]:
         yield nothing(_("No budget is recorded as approved by this year’s decisions."))
         return
     total = found["total"]
-    sums = [figure(reader.words.figure(total[name])) for name in ("pledged", "approved", "paid")]
-    kinds = {"cash": reader.words.figure(total["paid_cash"]), "in_kind": reader.words.figure(total["paid_in_kind"])}
+    unit, unit_name = unit_for(total["approved"])
     yield table(
-        [_("Plan"), _("Institution and purpose"), _("Pledged"), _("Approved"), _("Paid"), _("Decision")],
-        [0, 1, 0, 0, 0, 0],
-        [money_row(row, reader) for row in found["lines"]],
-        ["", pgettext("editions", "Total"), *sums, ""],
+        [_("Action plan"), _("Institution and purpose"), *amount_heads(unit_name), _("Decision")],
+        [1, 1.2, 0, 0, 0],
+        [money_row(row, unit, reader) for row in found["lines"]],
+        ["", pgettext("editions", "Total"), *amount_cells(total, unit, reader), ""],
     )
-    yield words(_("Of the amount paid, %(cash)s rials was in cash and %(in_kind)s rials in kind.") % kinds)
+    kinds = {"cash": rial_in_words(total["paid_cash"]), "in_kind": rial_in_words(total["paid_in_kind"])}
+    yield words(_("Of the amount paid, %(cash)s was in cash and %(in_kind)s in kind.") % kinds)
 
 
-def money_row(row, reader):
+def amount_heads(unit_name):
+    return [f"{title}\n({unit_name})" for title in (_("Approved"), _("Paid"))]
+
+
+def amount_cells(amounts, unit, reader):
+    return [figure(in_unit(amounts[name], unit, reader.words)) for name in ("approved", "paid")]
+
+
+def plan_by_key(key, reader):
+    """Its number and title; a plan of another year has only its key."""
+    return plan_name(reader.plans[key], reader) if key in reader.plans else reader.number(key)
+
+
+def money_row(row, unit, reader):
     return [
-        reader.number(row["plan"]),
+        plan_by_key(row["plan"], reader),
         stacked(
             reader.said(row["institution"]["name"]),
-            reader.said(row["subject"]),
-            quiet(reader.label("money", row["kind"])),
+            beside(reader.said(row["subject"]), quiet(f"({reader.label('money', row['kind'])})")),
         ),
-        *(figure(reader.words.figure(row[name])) for name in ("pledged", "approved", "paid")),
+        *amount_cells(row, unit, reader),
         reader.number(row["decision"]),
     ]
 
@@ -159,7 +178,7 @@ def trainings(reader):
         )
     yield table(
         [_("Course"), _("Ended on"), _("Plan"), _("Trained"), _("Completed"), _("Certificates"), _("Firms")],
-        [3, 1.4, 0, 0, 0, 0, 0],
+        [3, 1.5, 2.4, 0, 0, 0, 0],
         [course_row(row, reader) for row in found["courses"]],
     )
 
@@ -169,7 +188,7 @@ def course_row(row, reader):
     return [
         stacked(beside(reader.said(row["title"]), reader.sample(row)), reader.quietly(row["provider"])),
         reader.day(row["ended_on"]),
-        reader.number(row["plan"]) if row["plan"] else "—",
+        plan_by_key(row["plan"], reader),
         *counts,
     ]
 
@@ -186,16 +205,20 @@ def firms(reader):
         yield words(["k", _("Sample")])
     hidden = quiet(pgettext("figure", "hidden"))
     yield table(
-        [_("Totals"), *firm_sum_titles()],
-        [1, *[0] * len(FIRM_SUMS)],
+        [_("Totals"), *firm_sum_titles()[: len(PEOPLE)]],
+        [1, *[0] * len(PEOPLE)],
         [
             [
-                stacked(quiet(group), reader.said(name)),
-                *(hidden if sums is None else figure(reader.words.figure(sums[key])) for key in FIRM_SUMS),
+                beside(quiet(group), reader.said(name)),
+                *(hidden if sums is None else figure(reader.words.figure(sums[key])) for key in PEOPLE),
             ]
             for group, name, sums in firm_lines(reader)
         ],
     )
+    if total := found["total"]:
+        titles = {"local_sales": _("Sales in the province"), "exports": _("Exports")}
+        rows = [[title, reported_amount(total[name])["words"]] for name, title in titles.items()]
+        yield {"kind": "facts", "rows": rows}
     yield words(quiet(_("A total is hidden when it covers so few firms that it could reveal one firm’s figures.")))
 
 
@@ -210,7 +233,7 @@ def gaps(reader):
     if found["gaps"]:
         yield table(
             [_("Number"), _("Gap"), _("Status"), _("Plans"), _("Closed on"), _("Supporting report")],
-            [0, 3, 1.6, 0, 1.6, 2.4],
+            [0, 3, 1.4, 3, 1.5, 2],
             [gap_row(row, reader) for row in found["gaps"]],
         )
 
@@ -220,7 +243,7 @@ def gap_row(row, reader):
         figure(reader.words.digits(row["number"])),
         beside(reader.said(row["title"]), reader.sample(row)),
         reader.label("gap", row["state"]),
-        stacked(*(plan_words(key, reader.words) for key in row["plans"])),
+        stacked(*(plan_by_key(key, reader) for key in row["plans"])),
         reader.day(row["closed_on"]) or "—",
         reader.report(row["closed_by"]) or "—",
     ]

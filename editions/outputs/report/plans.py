@@ -5,7 +5,7 @@ from django.utils.translation import gettext as _
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.report.drawing import clipped
 from editions.outputs.report.parts import heading, nothing, table, words
-from editions.told import last_verdict, reading_day
+from editions.told import last_verdict, reading_day, year_shares
 from persian.jalali import format_day
 from persian.numbers import points_between
 
@@ -14,13 +14,12 @@ KINDS = ("planned", "reported", "verified")
 
 def plan_table(reader):
     plans, progress = reader.document["plans"], reader.document["progress"]
-    yield heading(_("Action plans"))
     if not plans:
         yield nothing(_("This report contains no plans in force."))
         return
     foot = None
     if progress["planned"] is not None:
-        foot = ["", _("Year"), "", "", *percents(progress, reader), ""]
+        foot = ["", _("Year"), "", "", *percents(year_shares(reader.document), reader), ""]
     yield table(
         ["#", _("Action plan"), _("Weight"), _("Progress"), _("Planned"), _("Reported"), _("Verified"), _("Variance")],
         [0, 1, 0, 0, 0, 0, 0, 0],
@@ -59,7 +58,6 @@ def plan_parts(reader):
             [activity_line(row, reader) for row in plan["activities"]],
             ["", _("Plan"), "", "", *percents(plan, reader)],
         )
-        yield from report_table(plan, reader)
         yield from indicator_table(plan, reader)
 
 
@@ -95,13 +93,20 @@ def activity_line(row, reader):
     ]
 
 
+def report_tables(reader):
+    if reader.document["plans"]:
+        yield heading(_("Reports behind these figures"))
+    for plan in reader.document["plans"]:
+        yield words(["b", f"{reader.words.digits(plan['number'])}. {reader.text(plan['title'])}"])
+        yield from report_table(plan, reader)
+
+
 def report_table(plan, reader):
     """The reports by which the activities stand where they stand, each once."""
     named = {row[name]: row for row in plan["activities"] for name in ("reported_entry", "verified_entry") if row[name]}
     if not named:
         yield nothing(_("No progress was reported for this plan."))
         return
-    yield words(["b", _("Reports behind these figures")])
     yield table(
         [
             _("Report"),
@@ -152,7 +157,7 @@ def indicator_table(plan, reader):
 
 def indicator_line(row, reader):
     return [
-        reader.said(row["title"]),
+        stacked(reader.said(row["title"]), quiet(_("No longer measured") if row.get("is_retired") else "")),
         reader.said(row["unit"]),
         *(figure(reader.words.figure(row[name])) for name in ("start", "target")),
         *(reading_cell(row, name, reader) for name in ("reported", "verified")),

@@ -2,12 +2,13 @@
 
 from django.utils.translation import gettext as _
 
+from editions.labels import names_of
 from editions.outputs.tables.columns import HASH_WIDTH, Column, Table
 from editions.outputs.tables.council import corrections, decisions, meetings, money, notes
 from editions.outputs.tables.plans import activities, baselines, curve, indicators, plans
 from editions.outputs.tables.reach import courses, criteria, firms, gaps
 from editions.outputs.tables.reports import entries, evidence, readings, verdicts
-from editions.outputs.tables.results import results, verdict
+from editions.outputs.tables.results import results, results_by_year, verdict
 from editions.outputs.tables.summary import summary
 
 MAKERS = [
@@ -32,11 +33,13 @@ MAKERS = [
     criteria,
     notes,
     corrections,
+    results_by_year,
 ]
 
 
 def tables_of(reader, check_rows, last=None):
     """Every table of the document; ``check_rows`` are the lines of the last one, which may be called otherwise."""
     columns = [Column(_("What"), width=34), Column(_("Value"), width=HASH_WIDTH)]
-    made = [table for maker in MAKERS if (table := maker(reader))]
+    with names_of(reader.document):
+        made = [table for maker in MAKERS if (table := maker(reader))]
     return [*made, Table(last or _("How to check"), columns, check_rows)]

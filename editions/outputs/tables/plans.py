@@ -39,6 +39,7 @@ def plans(reader):
         *day_columns(_("Stopped on"), "stopped_on"),
         Column(_("Baseline"), "baseline", WHOLE),
         sample_column(),
+        Column(_("Status in the report"), lambda row: reader.status(row["status"]), width=22),
     ]
     return table(_("Action plans"), reader.document["plans"], columns)
 
@@ -86,6 +87,7 @@ def indicators(reader):
         Column(_("Verified"), "verified", AMOUNT),
         key_column(_("Reading behind the reported figure"), "reported_reading"),
         key_column(_("Reading behind the verified figure"), "verified_reading"),
+        Column(_("No longer measured"), lambda row: yes_or_no(row.get("is_retired"))),
     ]
     return table(_("Indicators"), below(reader.document["plans"], "indicators", "plan"), columns)
 

@@ -17,6 +17,7 @@ from editions.outputs.tables.columns import (
     table,
     yes_or_no,
 )
+from reports.results.figures import AMOUNTS
 
 
 def courses(reader):
@@ -66,13 +67,18 @@ def firm_lines(reader):
 
 def firms(reader):
     """A cell that is hidden says so in words: it is neither empty nor zero."""
-    hidden = pgettext("figure", "hidden")
     numbers = [Column(title, kind=ANY, width=20) for title in firm_sum_titles()]
     rows = [
-        [group, name, *((TEXT, hidden) if sums is None else (WHOLE, sums[column]) for column in FIRM_SUMS)]
-        for group, name, sums in firm_lines(reader)
+        [group, name, *(firm_cell(sums, column, is_total=not place) for column in FIRM_SUMS)]
+        for place, (group, name, sums) in enumerate(firm_lines(reader))
     ]
     return Table(_("Firms and jobs"), [Column(_("Sums")), Column(_("Name"), width=LONG), *numbers], rows)
+
+
+def firm_cell(sums, column, *, is_total):
+    """Money is given for the total only."""
+    is_withheld = sums is None or (column in AMOUNTS and not (is_total and sums[column]))
+    return (TEXT, pgettext("figure", "hidden")) if is_withheld else (WHOLE, sums[column])
 
 
 def gaps(reader):

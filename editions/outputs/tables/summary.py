@@ -16,8 +16,8 @@ from editions.outputs.tables.columns import (
     exact,
     yes_or_no,
 )
-from editions.outputs.tables.reach import FIRM_SUMS, firm_sum_titles
-from editions.told import date_of, not_recorded
+from editions.outputs.tables.reach import FIRM_SUMS, firm_cell, firm_sum_titles
+from editions.told import date_of, not_recorded, year_shares
 
 
 def summary(reader):
@@ -51,7 +51,7 @@ def edition_lines(reader):
 
 
 def progress_lines(reader):
-    progress, part = reader.document["progress"], _("Progress")
+    progress, part = reader.document["progress"] | year_shares(reader.document), _("Progress")
     yield part, _("Planned percent"), (SHARE, exact(progress["planned"]))
     yield part, _("Reported percent"), (SHARE, exact(progress["reported"]))
     yield part, _("Verified percent"), (SHARE, exact(progress["verified"]))
@@ -99,7 +99,7 @@ def firm_total_lines(reader):
     if not total:
         return
     for name, word in zip(FIRM_SUMS, firm_sum_titles(), strict=True):
-        yield _("Firms and jobs"), word, (WHOLE, total[name])
+        yield _("Firms and jobs"), word, firm_cell(total, name, is_total=True)
 
 
 def gap_lines(reader):

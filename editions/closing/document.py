@@ -1,0 +1,43 @@
+"""What a version of the closing report fixes.
+
+``reports`` names the annual reports by their hashes; plans and money are read from those. ``results`` holds the results
+page's figures for the same years, because each annual report has its price index on the base of its own day.
+"""
+
+from django.contrib.auth.models import AnonymousUser
+from django.db.models import QuerySet
+
+from core import modules
+from council.models import ProgramYear
+from editions.document.building import holds_sample
+from editions.document.results import year_rows
+from editions.document.values import texts
+from editions.models import ClosingReport, YearEdition
+from editions.models.closing import CRITERIA
+from editions.result_lines import Document
+from reports.reading import read_years
+
+
+def programme_reports() -> QuerySet[YearEdition]:
+    """The published annual reports of the programme's years, oldest first."""
+    rows = YearEdition.objects.filter(state=YearEdition.State.PUBLISHED, year__in=ProgramYear.objects.of_programme())
+    return rows.select_related("year", "decision").defer("document").order_by("year__year")
+
+
+def closing_document(report: ClosingReport) -> Document | None:
+    """As it would be published now; None without an annual report."""
+    editions = list(programme_reports())
+    if not editions:
+        return None
+    results = year_rows(read_years(AnonymousUser(), counted=True), last=editions[-1].year.year)
+    if not modules.is_on("surveys"):
+        results = [row | {"total": None, "same_firms": None, "verdict": []} for row in results]
+    return {
+        "format": 1,
+        "reports": [{"sha256": edition.sha256, "decision": edition.decision.number} for edition in editions],
+        "results": results,
+        "texts": {
+            name: texts(getattr(report, name), getattr(report, f"{name}_en")) for name in (*CRITERIA, "signatory")
+        },
+        "is_sample": report.is_sample or any(edition.is_sample for edition in editions) or holds_sample(results),
+    }

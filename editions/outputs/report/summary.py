@@ -1,0 +1,145 @@
+"""The two pages after an annual report's cover. Lists and texts are cut short; the later parts have them whole."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from decimal import Decimal
+
+from django.utils.text import Truncator
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from actionplans.models import Indicator
+from documents.cells import Cell, beside, figure, quiet, stacked
+from editions.document.results import report_results
+from editions.outputs.reader import Reader
+from editions.outputs.report import parts
+from editions.outputs.report.findings import Block, findings
+from editions.outputs.report.parts import chapter, heading, nothing, table, words
+from editions.result_lines import Document
+from editions.told import late_plans
+from reports.pages.money import unit_for
+from reports.pages.units import unit_for as unit_after
+from reports.results import survey_cards
+
+MOST_PLANS, MOST_FUNDERS = 3, 3
+TITLE, SENTENCE = 60, 130  # characters
+
+
+def summary(reader: Reader) -> Iterator[Block]:
+    yield chapter(_("The year in brief"))
+    for part in (achieved, fell_behind, money):
+        yield from part(reader)
+    results = report_results(reader.document)
+    yield chapter(_("What changed for firms"), new_page=len(results.years) > 1)
+    if lead := survey_cards.summary(survey_cards.all_cards(results), reader.words):
+        yield words(lead)
+    yield from findings(results)
+    if results.surveyed:
+        yield words(
+            quiet(_("Jobs and sales are self-reported by firms. A change is not proof that the cluster caused it."))
+        )
+
+
+def is_met(indicator: Document) -> bool:
+    if indicator["verified"] is None or indicator["target"] is None:
+        return False
+    value, target = Decimal(indicator["verified"]), Decimal(indicator["target"])
+    return value <= target if indicator["direction"] == Indicator.Direction.DOWN else value >= target
+
+
+def indicators_in_force(plan: Document) -> list[Document]:
+    return [row for row in plan["indicators"] if not row.get("is_retired")]
+
+
+def targets_met(plans: list[Document], reader: Reader) -> str:
+    """A sentence; empty without indicators."""
+    rows = [row for plan in plans for row in indicators_in_force(plan)]
+    counts = {"met": reader.words.figure(sum(map(is_met, rows))), "all": reader.words.figure(len(rows))}
+    return _("Indicator targets verified as met: %(met)s of %(all)s.") % counts if rows else ""
+
+
+def indicator_result(row: Document, reader: Reader) -> Cell:
+    facts = {name: reader.words.figure(row[name]) if row[name] else _("No data") for name in ("verified", "target")}
+    facts["unit"] = unit_after(row["target"] and Decimal(row["target"]), reader.text(row["unit"]))
+    return stacked(reader.said(row["title"]), quiet(_("%(verified)s (target: %(target)s %(unit)s)") % facts))
+
+
+def achieved(reader: Reader) -> Iterator[Block]:
+    plans = reader.document["plans"]
+    advanced = [plan for plan in plans if Decimal(plan["verified"] or 0)]
+    advanced.sort(key=lambda plan: (-Decimal(plan["verified"]), -Decimal(plan["weight"])))
+    yield heading(_("What was achieved"))
+    if not advanced:
+        yield nothing(
+            _("Nothing had been verified by %(day)s.") % {"day": reader.day(reader.document["edition"]["as_of"])}
+        )
+        return
+    yield words(beside(targets_met(plans, reader), _("These plans got furthest:")))
+    rows = [[_plan_cell(plan, reader), _main_result(plan, reader)] for plan in advanced[:MOST_PLANS]]
+    yield table([_("Action plan"), _("Verified result")], [1, 1], rows)
+
+
+def _main_result(plan: Document, reader: Reader) -> Cell:
+    """The first indicator with a verified value, whether or not it met its target."""
+    row = next((row for row in indicators_in_force(plan) if row["verified"] is not None), None)
+    return indicator_result(_shortened(row), reader) if row else "—"
+
+
+def fell_behind(reader: Reader) -> Iterator[Block]:
+    late = late_plans(reader.document)
+    yield heading(_("What fell behind, and why"))
+    if not late:
+        yield nothing(_("No plans fell behind.") if reader.document["plans"] else _("No data"))
+        return
+    rows = [
+        [
+            _plan_cell(plan, reader),
+            *(
+                reader.in_persian(_cut(reader.typed(text), SENTENCE)) or quiet(_("not stated"))
+                for text in (said.reason, said.action)
+            ),
+        ]
+        for plan, said in late[:MOST_PLANS]
+    ]
+    yield table([_("Action plan"), _("Reason"), _("Corrective action")], [1, 1, 1], rows)
+    if len(late) > MOST_PLANS:
+        text = _("In all, %(count)s plans fell behind. They are listed under “Action plans”.")
+        yield nothing(text % {"count": reader.words.count(len(late))})
+
+
+def money(reader: Reader) -> Iterator[Block]:
+    found = reader.document["money"]
+    yield heading(_("Money"))
+    if not found["lines"]:
+        yield nothing(_("No budget is recorded as approved by this year’s decisions."))
+        return
+    sums: dict[str, Counter[str]] = defaultdict(Counter)
+    for line in found["lines"]:
+        sums[reader.institution(line["institution"])].update(approved=line["approved"], paid=line["paid"])
+    funders = sorted(sums.items(), key=lambda pair: -pair[1]["approved"])
+    if len(funders) > MOST_FUNDERS + 1:
+        funders[MOST_FUNDERS:] = [(_("Others"), sum((amounts for _name, amounts in funders[MOST_FUNDERS:]), Counter()))]
+    unit, unit_name = unit_for(found["total"]["approved"])
+
+    def row(name: str, amounts: dict[str, int]) -> list[Cell]:
+        share = 100 * amounts["paid"] / amounts["approved"] if amounts["approved"] else None
+        paid = [["bar", 100, 0, min(share or 0, 100)], figure(reader.words.percent(share))]
+        return [_cut(name, TITLE), *parts.amount_cells(amounts, unit, reader), *paid]
+
+    head = [_("Institution"), *parts.amount_heads(unit_name), _("Progress"), _("Paid (%)")]
+    total = row(pgettext("editions", "Total"), found["total"])
+    yield table(head, [1, 0, 0, 0, 0], [row(*funder) for funder in funders], total)
+
+
+def _plan_cell(plan: Document, reader: Reader) -> Cell:
+    share = "" if plan["verified"] is None else quiet(reader.words.share(Decimal(plan["verified"])))
+    status = ["s", plan["status"], reader.status(plan["status"])]
+    return stacked(parts.plan_name(_shortened(plan), reader), beside(status, share))
+
+
+def _shortened(row: Document) -> Document:
+    return row | {"title": {language: _cut(text, TITLE) for language, text in row["title"].items()}}
+
+
+def _cut(text: str, length: int) -> str:
+    return Truncator(" ".join(text.split())).chars(length)
