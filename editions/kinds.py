@@ -2,10 +2,10 @@
 
 from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.waiting import WaitingItem
+from core.governance import gettext as _
 from council.effects import Kind
 from council.models import Decision, ProgramYear
 from editions.models import YearEdition

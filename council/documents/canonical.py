@@ -8,21 +8,25 @@ hash on every machine, and a hash that was printed can be checked a generation l
 import hashlib
 import json
 import unicodedata
+from dataclasses import asdict
 
 from django.db.models import F
 from django.utils import timezone
 
+from core import cluster_settings, governance
 from council import subjects
 from council.electorate import quorum_of
 from council.models import ActionItem, Attendance, Decision, MeetingFile
 
-FORMAT = 2  # 2: the snapshot of an adopted decision lists what it approved
+# 2: the snapshot of an adopted decision lists what it approved.
+# 3: the opening line, the names of governing body and verifier, members' firms, and before-and-after tables.
+FORMAT = 3
 
 
 def minutes_document(meeting):
     """The document of a meeting as its rows stand now.
 
-    At most fourteen queries, whatever the size of the meeting, and a few for each decision that has linked items but no
+    At most fifteen queries, whatever the size of the meeting, and a few for each decision that has linked items but no
     stored list of them.
     """
     decisions = (
@@ -44,6 +48,7 @@ def minutes_document(meeting):
     return in_nfc(
         {
             "format": FORMAT,
+            **heading_facts(meeting),
             "meeting": meeting_facts(meeting),
             "attendance": [attendance_facts(row) for row in attendance_of(meeting)],
             "quorum": None if meeting.source_id else quorum_facts(quorum_of(meeting)),
@@ -52,6 +57,14 @@ def minutes_document(meeting):
             **known(files=files.get(None)),
         }
     )
+
+
+def heading_facts(meeting):
+    cluster = cluster_settings.cluster()
+    with cluster_settings.read_from(lambda: cluster):
+        names = governance.names_on(meeting.held_on)
+    opening = known(opening=cluster.minutes_opening, opening_en=cluster.minutes_opening_en) if cluster else {}
+    return {"governance": asdict(names), **opening}
 
 
 def attendance_of(meeting):
@@ -225,6 +238,7 @@ def seat_facts(seat):
         "person_en": seat.person_en,
         "role": seat.role,
         "institution": institution_facts(seat.institution),
+        **known(firm=seat.firm_name, firm_en=seat.firm_name_en),
     }
 
 

@@ -12,6 +12,7 @@ SETTLED = (Meeting.State.CONFIRMED, Meeting.State.PUBLISHED)
 # derived from the attendance, which is compared, and from seats and rules, which keep their own history.
 # A "reconstructed" list of approved items was read from rows of other apps, which may be renamed or corrected.
 LIVING = {"due_on", "state", "name", "name_en", "person_en", "reconstructed"}
+LIVING |= {"opening", "opening_en", "governance", "firm", "firm_en"}  # settings and names, as they were then
 GONE = "missing"
 
 
@@ -36,8 +37,8 @@ def faults_of(minutes):
     if minutes.meeting.state not in SETTLED:
         yield (f"the meeting is «{minutes.meeting.state}», although its minutes were finalised")
     document = in_nfc(with_corrections(minutes.document, slips_of(minutes.meeting, minutes.document)))
-    # Format 2 only adds the lists of approved items, so the rows still give a document of format 1.
-    as_confirmed = {"format": 1} if document.get("format") == 1 else {}
+    # Later formats only add to the document, so the rows still give one of an earlier format.
+    as_confirmed = {"format": document["format"]} if document.get("format") in (1, 2) else {}
     yield from differences(document, minutes_document(minutes.meeting) | as_confirmed)
 
 

@@ -41,6 +41,16 @@
 
 #let files(rows) = if rows.len() > 0 [#text(size: 9pt)[#text(fill: muted, labels.files) #rows.map(row => name(row.name)).join(" · ")]]
 
+#let changes(rows) = if rows.len() > 0 {
+  set text(size: 9pt)
+  let below(body) = if body != "" { linebreak(); text(fill: muted, name(body)) }
+  table(
+    columns: (1.3fr, 1fr, 1fr),
+    table.header(..labels.changes),
+    ..rows.map(row => (name(row.what) + below(row.where), name(row.before), name(row.after) + below(row.note))).flatten(),
+  )
+}
+
 #set page(
   paper: "a4",
   margin: (x: 2.2cm, top: 2.4cm, bottom: 2.6cm),
@@ -67,9 +77,21 @@
 #set table(stroke: (x, y) => (bottom: hairline), inset: (x: 5pt, y: 5pt), align: start + top)
 #show table.cell.where(y: 0): set text(weight: "bold", size: 9pt, fill: muted)
 
-#brand-logo(1.6cm)
-= #data.heading
-#if data.cluster != "" [#text(fill: muted, data.cluster)]
+// Minutes before format 3 have no letterhead, and keep the layout in which they were signed.
+#let has-letterhead = data.letterhead.len() > 0
+#let title = [
+  = #data.heading
+  #if data.cluster != "" [#text(fill: muted, data.cluster)]
+]
+#if has-letterhead {
+  if data.opening != "" { align(center, strong(name(data.opening))) }
+  block(stroke: (bottom: 1pt + karun), inset: (bottom: 10pt), grid(
+    columns: (auto, 1fr, auto),
+    if "logo" in brand { block(width: 2cm, height: 1.6cm, block(width: 1.6cm, brand-logo(1.6cm))) },
+    title,
+    text(size: 9.5pt, data.letterhead.map(((label, value)) => [#text(fill: muted)[#label:] #name(value)]).join(linebreak())),
+  ))
+} else { brand-logo(1.6cm); title }
 
 #if data.draft != "" [#mark(data.draft, sun) #text(fill: sun, data.draft_note)]
 
@@ -93,7 +115,7 @@
       .map(row => (
         name(row.person),
         if row.role != "" { [#row.role] } else { [#labels.guest#if row.described_as != "" [ · #persian(row.described_as)]] },
-        if row.institution == none { [—] } else { name(row.institution.name) },
+        if row.firm != "" { name(row.firm) } else if row.institution == none { [—] } else { name(row.institution.name) },
         [#row.status#if row.by_alternate != "" [ #text(size: 9pt, fill: muted, row.represented)]#for time in row.times [ #text(size: 9pt, fill: muted, time)]],
       ))
       .flatten(),
@@ -129,7 +151,7 @@
 
       #if decision.approved.len() > 0 [
         #block(sticky: true, text(size: 9pt, fill: muted, labels.approved))
-        #list(..decision.approved.map(line => text(size: 9.5pt, line)))
+        #list(..decision.approved.map(one => text(size: 9.5pt, one.summary) + changes(one.changes)))
       ]
 
       #if decision.vote != "" [#text(size: 9pt, fill: muted, decision.vote)]
@@ -164,13 +186,37 @@
   )
 ]
 
+#if data.attachments.len() > 0 [
+  == #labels.attachments
+  #list(..data.attachments.map(row => [#name(row.name) \ #code(text(size: 6.5pt, fill: muted, "SHA-256 " + row.sha256))]))
+]
+
 #if data.corrections.len() > 0 [
   == #labels.corrections
   #list(..data.corrections.map(row => [#text(fill: muted, row.day): #persian(lines(row.text))]))
 ]
 
 #let present = data.attendances.filter(row => row.is_present and row.role != "")
-#if present.len() > 0 [
+#let address = text(size: 8.5pt, fill: muted, code(link(data.address)))
+#let signer(row) = block(inset: (bottom: 1.1cm), {
+  set text(size: 8.5pt)
+  set par(leading: 0.6em)
+  if row.by_alternate != "" [#strong(name(row.by_alternate)) (#name(row.person))] else { strong(name(row.person)) }
+  let place = if row.firm != "" { row.firm } else if row.institution != none { row.institution.name }
+  text(fill: muted)[\ #row.role#if place != none [\ #name(place)]]
+})
+#if has-letterhead and present.len() > 0 {
+  // The signatures stay together, under a sentence that says what is signed. A large body fills several pages evenly.
+  let groups = present.chunks(calc.ceil(present.len() / calc.ceil(present.len() / 18)))
+  for group in groups {
+    block(breakable: false, above: 1.6em)[
+      == #labels.signatures
+      #text(size: 9.5pt, data.signed)
+      #grid(columns: (1fr,) * 3, stroke: hairline, inset: 6pt, ..group.map(signer))
+      #address
+    ]
+  }
+} else if present.len() > 0 [
   == #labels.signatures
   #table(
     columns: (1.4fr, 1.6fr, 2fr),
@@ -185,5 +231,7 @@
   )
 ]
 
-#v(1fr)
-#text(size: 8.5pt, fill: muted, code(link(data.address)))
+#if not has-letterhead or present.len() == 0 [
+  #v(1fr)
+  #address
+]

@@ -25,21 +25,27 @@ def minutes_word(reading: Reading) -> bytes:
         foot=[foot(reading, data)],
         brand=minutes_brand(reading),
     )
+    file.words(strong(data["opening"]), "Opening")
     file.title(data["heading"])
     file.words(quiet(data["cluster"]))
     for mark, note in ((data["draft"], data["draft_note"]), (data["sample"], data["sample_note"])):
         file.words(beside(["k", mark], note) if mark else "")
-    file.facts(data["facts"])
+    file.facts([*data["letterhead"], *data["facts"]])
     write_attendance(file, data)
     write_agenda(file, data)
     write_files(file, data["files"], data["labels"])
     write_action_items(file, data)
+    if data["attachments"]:
+        file.heading(data["labels"]["attachments"], 1)
+        file.table(
+            [_("Title"), _("SHA-256")], [1, 3], [[row["name"], code(row["sha256"])] for row in data["attachments"]]
+        )
     if data["corrections"]:
         file.heading(data["labels"]["corrections"], 1)
         for row in data["corrections"]:
             file.words(beside(quiet(row["day"]), row["text"]), "ListBullet")
-    write_signatures(file, data)
     file.words(quiet(data["address"]))
+    write_signatures(file, data)
     return file.content()
 
 
@@ -64,12 +70,16 @@ def write_attendance(file: WordFile, data: Words) -> None:
             [
                 row["person"],
                 row["role"] or " · ".join(filter(None, (labels["guest"], row["described_as"]))),
-                row["institution"]["name"] if row["institution"] else "—",
+                affiliation(row) or "—",
                 stacked(row["status"], quiet(row["represented"]), *map(quiet, row["times"])),
             ]
             for row in data["attendances"]
         ],
     )
+
+
+def affiliation(row: Words) -> str:
+    return str(row["firm"] or (row["institution"] or {}).get("name", ""))
 
 
 def write_agenda(file: WordFile, data: Words) -> None:
@@ -118,8 +128,14 @@ def write_decision(file: WordFile, decision: Words, labels: Words) -> None:
     file.words(decision["text"], "Decision")
     if decision["approved"]:
         file.words(quiet(labels["approved"]), "Decision", with_next=True)
-    for line in decision["approved"]:
-        file.words(line, "ListBullet")
+    for item in decision["approved"]:
+        file.words(item["summary"], "ListBullet", with_next=bool(item["changes"]))
+        rows = [
+            [stacked(row["what"], quiet(row["where"])), row["before"], stacked(row["after"], quiet(row["note"]))]
+            for row in item["changes"]
+        ]
+        if rows:
+            file.table(labels["changes"], [1.3, 1, 1], rows)
     file.words(quiet(decision["vote"]), "Decision")
     reason = decision.get("reason")
     file.words(beside(quiet(labels["reason"]), reason) if reason else "", "Decision")
@@ -157,13 +173,14 @@ def write_signatures(file: WordFile, data: Words) -> None:
     if not present:
         return
     file.heading(labels["signatures"], 1)
+    file.words(data["signed"], with_next=True)
     file.table(
         [labels["person"], labels["role"], labels["signature"]],
         [1.4, 1.6, 2],
         [
             [
                 stacked(row["by_alternate"], quiet(f"({row['person']})")) if row["by_alternate"] else row["person"],
-                stacked(row["role"], quiet(row["institution"]["name"]) if row["institution"] else ""),
+                stacked(row["role"], quiet(affiliation(row))),
                 "",
             ]
             for row in present

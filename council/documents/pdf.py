@@ -2,10 +2,10 @@
 
 from pathlib import Path
 
-from django.utils.translation import get_language
+from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
 
-from core import cluster_settings
+from core import cluster_settings, governance
 from council.documents.addresses import absolute
 from council.documents.calendar import titles
 from council.documents.shown import minutes_words
@@ -29,14 +29,19 @@ def minutes_brand(reading):
 def pdf_data(reading):
     """All that the template sets: it formats nothing itself. Texts reach it as data, so that none can be markup."""
     meeting, words = reading.meeting, minutes_words(reading)
-    held = meeting.held_on
+    held, facts, attached = meeting.held_on, head_facts(meeting, words), attachments(words)
+    with reading.names():
+        heading = governance.renamed(_("Steering council minutes"))
     return {
         "language": get_language(),
         "date": [held.year, held.month, held.day],
         "title": titles()(meeting),
         "cluster": str(cluster_settings.cluster() or ""),
-        "heading": _("Steering council minutes"),
-        "facts": head_facts(meeting, words),
+        "heading": heading,
+        "opening": words["opening"],
+        "letterhead": letterhead(meeting, attached) if reading.has_letterhead else [],
+        "attachments": attached if reading.has_letterhead else [],
+        "facts": facts[2:] if reading.has_letterhead else facts,  # the letterhead has the number and the date
         "draft": _("DRAFT") if reading.is_draft else "",
         "draft_note": _("Not finalised; subject to change.") if reading.is_draft else "",
         "sample": _("Sample") if meeting.is_sample else "",
@@ -46,12 +51,43 @@ def pdf_data(reading):
         "attendances": words["attendances"],
         "action_items": words["action_items"],
         "corrections": [{"text": row["text"], "day": row["day"]} for row in words["corrections"]],
-        "files": words["files"],
-        "labels": labels(),
+        "files": [] if reading.has_letterhead else words["files"],
+        "labels": labels() | ({} if reading.has_letterhead else {"action_items": _("Action required")}),
+        "signed": signed_words(meeting, words) if reading.has_letterhead else "",
         "foot": foot(reading),
         "hash": reading.frozen.sha256 if reading.frozen else "",
         "address": absolute("council:meeting_detail", meeting.key),
     }
+
+
+def attachments(words):
+    """The files that this reader may know of, and the annual reports that the meeting published."""
+    found = list(words["files"])
+    for item in words["agenda"]:
+        found += item["files"] + [row for decision in item["decisions"] for row in decision["checksums"]]
+    return found
+
+
+def letterhead(meeting, attached):
+    return [
+        [pgettext("letterhead", "Number"), localised(f"{meeting.year.year}/{meeting.number:02d}")],
+        [_("Date"), format_day(meeting.held_on)],
+        [
+            pgettext("letterhead", "Attachments"),
+            localised(len(attached)) if attached else pgettext("letterhead", "None"),
+        ],
+    ]
+
+
+def signed_words(meeting, words):
+    """Ties the signatures to the minutes when they fall on a page of their own."""
+    text = _(
+        "The undersigned confirm the minutes of meeting %(number)s, held on %(day)s. "
+        "Agenda items: %(items)s; decisions: %(decisions)s."
+    )
+    adopted = sum(one["is_adopted"] for item in words["agenda"] for one in item["decisions"])
+    counts = {"number": meeting.number, "items": len(words["agenda"]), "decisions": adopted}
+    return text % ({name: localised(count) for name, count in counts.items()} | {"day": format_day(meeting.held_on)})
 
 
 def head_facts(meeting, words):
@@ -100,7 +136,9 @@ def labels():
         "status": _("Attendance"),
         "no_attendance": _("No attendance has been recorded."),
         "empty_agenda": _("The agenda is empty."),
-        "action_items": _("Action required"),
+        "action_items": _("Action items"),
+        "attachments": _("Attachments"),
+        "changes": [_("What changes"), _("Before"), _("After")],
         "what": _("Action item"),
         "who": _("Owner"),
         "until": _("Due by"),

@@ -3,6 +3,7 @@
 import datetime as dt
 from dataclasses import dataclass, field
 
+from core import governance
 from council import names
 from council.documents.canonical import minutes_document
 from council.documents.corrected import slips_of, with_corrections
@@ -27,6 +28,15 @@ class Reading:
     @property
     def is_draft(self):
         return self.meeting.is_open
+
+    @property
+    def has_letterhead(self):
+        """Minutes before format 3 keep the layout in which they were signed."""
+        return self.document.get("format", 1) >= 3
+
+    def names(self):
+        """A context in which the governing body and the verifier are called as they were at the meeting."""
+        return governance.using(governance.Names(**self.document.get("governance", {})))
 
 
 def read_minutes(meeting, user):

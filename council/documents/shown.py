@@ -1,5 +1,7 @@
 """Minutes in the words of a page: labels, days and digits in the reader's language. The page and the PDF share them."""
 
+from dataclasses import asdict
+
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
@@ -16,15 +18,21 @@ from persian.numbers import number
 
 def minutes_words(reading):
     """What a page of minutes shows; texts that exist in Persian only are marked with ``is_persian``."""
+    with reading.names():
+        return document_words(reading)
+
+
+def document_words(reading):
     document = reading.document
     facts = document["meeting"]
     return {
+        "opening": in_language(document.get("opening", ""), document.get("opening_en", "")),
         "presider": person_words(facts["presider"]),
         "times": time_words(reading.meeting),
         "next_meeting": next_words(reading.meeting),
         "attendances": [attendance_words(row) for row in document["attendance"]],
         "quorum": quorum_words(document["quorum"]),
-        "agenda": [item_words(item) for item in document["agenda"]],
+        "agenda": [item_words(item, with_hashes=not reading.has_letterhead) for item in document["agenda"]],
         "action_items": [action_item_words(row) for row in document["action_items"]],
         "corrections": correction_words(reading),
         "files": [file_words(row) for row in document.get("files", [])],
@@ -66,7 +74,8 @@ def person_words(seat):
     """Who holds a seat and in which role, or None."""
     return seat and {
         "person": in_language(seat["person"], seat["person_en"]),
-        "role": Seat.Role(seat["role"]).label,
+        "role": Seat.role_label(seat["role"]),
+        "firm": in_language(seat.get("firm", ""), seat.get("firm_en", "")),
         "institution": institution_words(seat["institution"]),
     }
 
@@ -84,6 +93,7 @@ def attendance_words(row):
     return {
         "person": seat["person"] if seat else row["person"],
         "role": seat["role"] if seat else "",
+        "firm": seat["firm"] if seat else "",
         "described_as": row["described_as"],
         "institution": institution_words(row["institution"]) or (seat and seat["institution"]),
         "status": Attendance.Status(row["status"]).label,
@@ -109,7 +119,7 @@ def quorum_words(quorum):
     return text % {name: number(value) for name, value in names.items()}
 
 
-def item_words(item):
+def item_words(item, *, with_hashes):
     return {
         "order": item["order"],
         "number": number(item["order"]),
@@ -129,7 +139,7 @@ def item_words(item):
             {"institution": institution_words(remark["institution"]), "text": remark["text"]}
             for remark in item["remarks"]
         ],
-        "decisions": [decision_words(decision) for decision in item["decisions"]],
+        "decisions": [decision_words(decision, with_hashes=with_hashes) for decision in item["decisions"]],
     }
 
 
@@ -157,7 +167,7 @@ def interest_words(interests):
     return _("Declared an interest in this item and did not vote on it: %(people)s") % {"people": people}
 
 
-def decision_words(decision):
+def decision_words(decision, *, with_hashes):
     until = day_of(decision["confidential_until"])
     words = {
         "number": localised(decision["number"] or ""),
@@ -169,7 +179,13 @@ def decision_words(decision):
     }
     if words["is_closed"]:
         words["vote"] = revoked_words(decision)
-        return words | {"text": closed_words(until), "is_persian": False, "by_name": [], "approved": []}
+        return words | {
+            "text": closed_words(until),
+            "is_persian": False,
+            "by_name": [],
+            "approved": [],
+            "checksums": [],
+        }
     text, snapshot = in_language(decision["text"], decision["text_en"]), decision["snapshot"] or {}
     return words | {
         "text": text,
@@ -177,9 +193,25 @@ def decision_words(decision):
         "vote": _("; ").join(part for part in (vote_words(decision), revoked_words(decision)) if part),
         "reason": decision.get("reason", ""),
         "by_name": named_votes(decision),
-        "approved": [str(item) for item in subjects.display(snapshot.get("approved") or snapshot.get("reconstructed"))],
+        **approved_words(snapshot.get("approved") or snapshot.get("reconstructed") or [], with_hashes=with_hashes),
         "confidential": closed_words(until) if is_confidential(until) else "",
     }
+
+
+def approved_words(items, *, with_hashes):
+    """What a decision approved. An annual report's hash is taken out of it, to be listed with the attachments."""
+    checksums = [
+        {"name": subjects.display([item])[0].heading, "sha256": fact["value"]["en"]}
+        for item in items
+        for fact in item["facts"]
+        if fact["key"] == "sha256"
+    ]
+    if not with_hashes:
+        items = [item | {"facts": [fact for fact in item["facts"] if fact["key"] != "sha256"]} for item in items]
+    approved = [
+        {"summary": item.summary, "changes": list(map(asdict, item.changes))} for item in subjects.display(items)
+    ]
+    return {"approved": approved, "checksums": checksums}
 
 
 def vote_words(decision):

@@ -27,6 +27,7 @@ from documents.word.widths import Cells
 PAGE, MARGIN = (Cm(21), Cm(29.7)), Cm(2)
 TEXT_WIDTH = Emu(PAGE[0] - 2 * MARGIN)
 LOGO_SIDE = Cm(2)
+CURRENT_WORD = "15"  # Word opens a file for any earlier version in compatibility mode
 TWENTIETH = 635  # of a point, in the units of pictures
 
 
@@ -47,7 +48,10 @@ class WordFile:
         self.is_rtl = language == "fa"
         self.moment = dt.datetime.combine(day, dt.time())
         self.document = Document()
+        self.brand = brand
         set_styles(self.document, brand.accent)
+        for setting in self.document.settings.element.xpath("w:compat/w:compatSetting[@w:name='compatibilityMode']"):
+            setting.set(qn("w:val"), CURRENT_WORD)
         facts = self.document.core_properties
         facts.title, facts.author, facts.language, facts.comments = title, author, language, ""
         facts.created = facts.modified = self.moment
@@ -92,8 +96,8 @@ class WordFile:
     def title(self, cell: Cell) -> None:
         self.write(self.paragraphs(cell, "Title"))
 
-    def heading(self, cell: Cell, level: int) -> None:
-        self.write(self.paragraphs(cell, f"Heading{level}"))
+    def heading(self, cell: Cell, level: int, *, new_page: bool = False) -> None:
+        self.write(self.paragraphs(cell, f"Heading{level}", new_page=new_page))
 
     def words(self, cell: Cell, style: str = "Normal", *, with_next: bool = False) -> None:
         """Nothing for an empty cell; ``with_next``: on the same page as what follows."""
@@ -134,6 +138,12 @@ class WordFile:
         paragraph.xpath(".//wp:docPr")[0].set("descr", words)
         if self.is_rtl:
             paragraph.get_or_add_pPr().append(markup.made("w:bidi"))
+
+    def text_and_picture(self, cell: Cell, content: bytes, words: str) -> None:
+        """Side by side, in a table without lines."""
+        self.picture(content, words, Emu(TEXT_WIDTH * 46 // 100))
+        text, picture = self.paragraphs(cell, "TableText"), self.last.getprevious()
+        self.write([tables.side_by_side(text, [picture], TEXT_WIDTH // TWENTIETH, is_rtl=self.is_rtl)])
 
     def content(self) -> bytes:
         """The same words give the same bytes on one machine."""

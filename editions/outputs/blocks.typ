@@ -52,7 +52,7 @@
     top + (if is-persian { right } else { left }), dy: dy, rect(width: share * 1%, height: height, ..style),
   )
   from-start(100, 7pt, 1pt, fill: rgb("#eceff0"))
-  from-start(reported, 7pt, 1pt, stroke: 0.8pt + amber, fill: rgb("#fdf3df"))
+  if reported > 0 { from-start(reported, 7pt, 1pt, stroke: 0.8pt + amber, fill: rgb("#fdf3df")) }
   from-start(verified, 7pt, 1pt, fill: karun)
   at(planned, rect(width: 1.2pt, height: 9pt, fill: ink))
 })

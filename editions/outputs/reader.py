@@ -39,7 +39,7 @@ class Reader:
 
     def typed(self, text):
         """A text that is stored in Persian only. As on the pages, the sample's own have a translation."""
-        return (self.words.is_english and text and sample_english(text)) or text
+        return (self.document["edition"]["is_sample"] and sample_english(text)) or text
 
     def persian(self, text):
         """A text that exists in Persian only, as a cell of the report; who reads English is told so."""

@@ -2,9 +2,9 @@
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils.translation import gettext as _
 
 from actionplans.figures import default_day
+from core.governance import gettext as _
 from council.models import Decision, ProgramYear
 from editions.models import EditionNote, YearEdition
 from filing.services import record_change

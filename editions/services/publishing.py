@@ -2,9 +2,9 @@
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils.translation import gettext as _
 
 from actionplans.models.undecided import is_undecided
+from core.governance import gettext as _
 from council.models import Decision, ProgramYear
 from council.services import lock, raise_version
 from editions.models import TakenBackEdition, YearEdition

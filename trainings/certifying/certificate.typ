@@ -65,6 +65,16 @@
   #block(above: 1.5em, below: 0.4em, text(weight: "bold", fill: karun, sized(data.course, 21pt)))
 ]
 
+#let signing = grid(
+  columns: (1fr, 2.9cm),
+  column-gutter: 0.3cm,
+  align: center + top,
+  text(size: 9pt, data.signatory.enumerate().map(((at, line)) => text(weight: if at == 0 { "bold" } else { "regular" }, name(line))).join(linebreak())),
+  block(
+    width: 100%, height: 2.9cm, radius: 50%, inset: 8pt, stroke: (paint: muted, thickness: 0.4pt, dash: "dotted"),
+    align(horizon, text(size: 8pt, fill: muted, labels.stamp)),
+  ),
+)
 #v(1fr)
 #let fact(label, value) = box(width: 100%)[#text(size: 9pt, fill: muted, label) #linebreak() #name(value)]
 #grid(
@@ -77,7 +87,7 @@
 #v(1fr)
 #line(length: 100%, stroke: hairline)
 #grid(
-  columns: (2.9cm, 1fr),
+  columns: (2.9cm, 1fr) + if data.has_stamp { (8.6cm,) },
   column-gutter: 0.7cm,
   align: start + horizon,
   image(bytes(data.qr), format: "svg", width: 2.9cm, alt: labels.qr),
@@ -88,6 +98,7 @@
     parbreak()
     [#text(fill: muted)[#labels.code:] #h(0.3em) #text(size: 13pt, weight: "bold", tracking: 0.06em, code(data.code))]
     parbreak()
-    text(size: 7.5pt, fill: muted)[#labels.host: #code(data.host) #h(1em) #labels.hash: #code(data.hash)]
+    text(size: 7.5pt, fill: muted)[#labels.host: #code(data.host) #if data.has_stamp { linebreak() } else { h(1em) } #labels.hash: #code(data.hash)]
   },
+  ..if data.has_stamp { (signing,) },
 )

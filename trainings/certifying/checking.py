@@ -79,7 +79,12 @@ def certificate_words(payload):
     """Every printed field, in the language that is active."""
     first, last = (format_day(dt.date.fromisoformat(payload[name])) for name in ("first_day", "last_day"))
     figures = {"attended": number(payload["attended"]), "sessions": number(payload["sessions"])}
+    signed = payload.get("signatory", {})
+    signatory = [
+        in_language(signed.get(name, ""), signed.get(f"{name}_en", "")) for name in ("signatory", "signatory_title")
+    ]
     return {
+        "signatory": [line for line in signatory if line],
         "person": payload["person"],
         "course": in_language(payload["course"]["title"], payload["course"]["title_en"]),
         "kind": kind_label(payload["course"]),
@@ -110,6 +115,7 @@ def fact_rows(words):
         (pgettext("trainings", "Dates"), words["held"]),
         (_("Attendance"), words["attended"]),
         (_("Cluster"), words["cluster"]),
+        *([(_("Signatory"), _(", ").join(words["signatory"]))] if words["signatory"] else []),
         (_("Issued on"), words["issued_on"]),
         (_("Issued by the portal"), words["host"]),
     ]

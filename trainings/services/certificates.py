@@ -19,7 +19,8 @@ from trainings.models import Certificate, Course, Enrolment
 from trainings.notices.places import certificate_key, certificate_letter
 from trainings.services.courses import result_of, with_attended
 
-FORMAT = 1
+FORMAT = 2  # 2: the signatory, and a place for the stamp
+SIGNATORY = ("signatory", "signatory_en", "signatory_title", "signatory_title_en")
 CODE_GROUPS = 5  # twenty letters of thirty: 98 random bits
 ISSUED, REVOKED = "issued", "revoked"
 
@@ -126,6 +127,7 @@ def payload_of(enrolment, *, sessions, code, cluster, day, kind=None):
             "sessions": sessions,
             "issued_on": day.isoformat(),
             "is_sample": course.is_sample or learner.is_sample,
+            "signatory": {name: getattr(cluster, name, "") for name in SIGNATORY},
         }
     )
 
