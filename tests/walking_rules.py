@@ -48,6 +48,7 @@ WITH_MORE_ROWS = {
     "editions:schema_2",
     "editions:schema_3",
     "editions:schema_4",
+    "editions:schema_5",
     "ideas:call_list",
     "mfa_list_webauthn",
     "reports:year_firms_csv",

@@ -71,7 +71,7 @@ def attachments(words):
 def letterhead(meeting, attached):
     return [
         [pgettext("letterhead", "Number"), localised(f"{meeting.year.year}/{meeting.number:02d}")],
-        [_("Date"), format_day(meeting.held_on)],
+        [pgettext("letterhead", "Date"), format_day(meeting.held_on)],
         [
             pgettext("letterhead", "Attachments"),
             localised(len(attached)) if attached else pgettext("letterhead", "None"),

@@ -204,14 +204,19 @@ def approved_words(items, *, with_hashes):
         {"name": subjects.display([item])[0].heading, "sha256": fact["value"]["en"]}
         for item in items
         for fact in item["facts"]
-        if fact["key"] == "sha256"
+        if is_hash(fact)
     ]
     if not with_hashes:
-        items = [item | {"facts": [fact for fact in item["facts"] if fact["key"] != "sha256"]} for item in items]
+        items = [item | {"facts": [fact for fact in item["facts"] if not is_hash(fact)]} for item in items]
     approved = [
         {"summary": item.summary, "changes": list(map(asdict, item.changes))} for item in subjects.display(items)
     ]
     return {"approved": approved, "checksums": checksums}
+
+
+def is_hash(fact):
+    """By its stored label: the minutes hold no keys."""
+    return fact["label"]["en"] == "SHA-256"
 
 
 def vote_words(decision):

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from django.utils.text import capfirst
-from django.utils.translation import get_language, ngettext
+from django.utils.translation import get_language, ngettext, pgettext
 from django.utils.translation import gettext as _
 
 from core.charts.trends import Period, Series
@@ -47,10 +47,10 @@ class Content:
 
     def blocks(self) -> Iterator[Block]:
         yield from self.summary()
-        yield from self.evaluation()
-        yield chapter(_("What changed for firms"), new_page=len(self.results.years) > 1)
+        yield heading(_("What changed for firms"))
         yield from findings(self.results)
-        yield chapter(_("The years in detail"))
+        yield from self.evaluation()
+        yield chapter(_("The years in detail"), new_page=False)
         for part in (self.surveys, self.same_firms, self.money_by_year, self.plans, self.reach, self.verdict):
             yield from part()
         yield from self.handover()
@@ -225,7 +225,7 @@ class Content:
             }
         yield {
             "kind": "signature",
-            "head": [_("Name and position"), _("Date"), _("Signature and stamp")],
+            "head": [_("Name and position"), pgettext("letterhead", "Date"), _("Signature and stamp")],
             "row": [self.reader.said(texts["signatory"]), self.words.day(self.issued_on) if self.issued_on else "", ""],
         }
 

@@ -64,7 +64,7 @@ def edition_document(edition, tail_of):
         "trainings": training_facts(year),
         "firms": firm_facts(year),
         "findings": gap_facts(year, edition.as_of, records),
-        "handover": readiness_facts(edition.as_of),
+        "handover": None if is_network else readiness_facts(edition.as_of),
         "notes": still_true(note_rows(edition), rows.progress, records),
         "corrections": correction_rows(year),
         "results": result_facts(year, years, edition.as_of),

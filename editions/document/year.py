@@ -8,7 +8,7 @@ from editions.document.results import survey_row, survey_total
 from editions.document.values import amount, day, share, texts
 from handover.models import Criterion
 from handover.standing import readiness_of
-from market.findings.standing import gaps_addressed_in, gaps_closed_in
+from market.findings.standing import addressed_as_of, gaps_addressed_in, gaps_closed_in
 from market.models import Finding
 from members.aggregates import NO_SECTION
 from persian.jalali import today
@@ -167,7 +167,7 @@ def gap_row(row, upto, records):
         "number": row.number,
         "title": texts(row.title, row.title_en),
         "state": Finding.State.CLOSED.value if is_closed else Finding.State.ADDRESSED.value,
-        "addressed_on": day(row.addressed_on),
+        "addressed_on": day(addressed_as_of(row, upto)),
         "closed_on": day(row.closed_on) if is_closed else None,
         "closed_by": proof if is_closed else None,
         "plans": [f"{in_year}/{number}" for in_year, number in plans],

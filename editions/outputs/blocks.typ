@@ -209,7 +209,7 @@
 }))
 
 #let finding(it) = block(
-  breakable: false, spacing: 6pt, stroke: (top: hairline), inset: (top: 6pt),
+  breakable: false, above: 8pt, below: 6pt, stroke: (top: hairline), inset: (top: 6pt),
   grid(columns: (1fr, 250pt), column-gutter: 16pt, cell(it.text), trend-chart(it.chart)),
 )
 

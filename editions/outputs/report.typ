@@ -24,7 +24,7 @@
     #show heading: set text(fill: white, size: if is-persian { 30pt } else { 24pt })
     #heading(level: 1, outlined: false, cover.heading)
     #v(0.2cm)
-    #text(size: 13pt)[#cover.edition · #cover.ordinal]
+    #text(size: 13pt)[#cover.edition | #cover.ordinal]
     #linebreak()
     #text(size: 13pt, cover.day)
   ]

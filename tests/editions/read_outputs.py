@@ -81,6 +81,11 @@ def grouped(value):
     return f"{value:,}"
 
 
+def in_billions(row):
+    """What was approved and paid, as the report rounds it."""
+    return [plain(shown(Decimal(row[name]) / 10**9, "0.01")) for name in ("approved", "paid")]
+
+
 def plain(value):
     """A weight without its idle zeros."""
     return f"{Decimal(value):f}".rstrip("0").rstrip(".")

@@ -6,8 +6,9 @@ from django.utils import timezone
 
 from council.documents.canonical import canonical
 from council.models import Decision, ProgramYear
+from editions.closing.document import closing_document
 from editions.document import edition_document
-from editions.models import ClosingReport, EditionFile, YearEdition
+from editions.models import ClosingReport, ClosingVersion, EditionFile, YearEdition
 from editions.services import tail_of
 from editions.sums import sha256_of
 from filing.made import keep_made
@@ -21,8 +22,9 @@ def rows(cast, firm):
     year, decision = ProgramYear.objects.get(year=1403), Decision.objects.adopted().latest("pk")
     for number in (1, 2):
         published(year, number, decision)
-    ClosingReport.objects.create(relevance="به نیاز بنگاه‌ها پاسخ داد.")
+    report = ClosingReport.objects.create(relevance="به نیاز بنگاه‌ها پاسخ داد.")
     PriceIndex.objects.create(year=year, value=100, source="مرکز آمار")
+    ClosingVersion.objects.create(number=1, document=closing_document(report), published_at=timezone.now())
     names = ("edition_detail", "edition_changes", "report_pdf", "report_word", "report_xlsx", "report_csv", "snapshot")
     proposed = Decision.objects.filter(state="proposed").latest("pk")
     return {f"editions:{name} number": 2 for name in names} | {"admin:editions_propose pk": proposed.pk}

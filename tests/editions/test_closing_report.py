@@ -1,4 +1,4 @@
-"""Annual reports hold the results under schema 4, and the closing report takes every figure from them."""
+"""Annual reports hold the results, and publishing the closing report fixes its years, index and text."""
 
 import copy
 import json
@@ -6,22 +6,31 @@ import zipfile
 from io import BytesIO
 
 import pytest
+from django.db import DatabaseError, transaction
 from django.urls import reverse
 from django.utils import translation
 
+from council.models import Cluster
 from editions.closing.content import Content
-from editions.document import SCHEMA_4
-from editions.models import ClosingReport
+from editions.closing.document import closing_document
+from editions.document import SCHEMA_5
+from editions.loading import remove_sample
+from editions.models import ClosingReport, ClosingVersion
 from editions.models.closing import CRITERIA
 from editions.outputs.reader import Reader
 from editions.outputs.tables import tables_of
 from editions.public.changes import change_rows
+from editions.services import publish_closing_report
 from editions.verifying import faults
+from filing.data_checks import open_findings
+from persian.jalali import format_day, today
 from reports.models import PriceIndex
 from reports.pages.words import Words
 from tests import build
-from tests.editions import build_document, build_editions
-from tests.editions.test_schema import FOURTH, THIRD
+from tests.editions import build_editions
+from tests.editions.read_outputs import in_order
+from tests.editions.rows import published
+from tests.editions.test_schema import FIFTH, FOURTH
 from tests.reports.build_results import BILLION, index, members, survey, visit
 
 pytestmark = pytest.mark.django_db
@@ -40,6 +49,7 @@ def edition(shared, shared_media):
     build.funding(made.one, approved=4_321_000, decision=made.decision)
     survey(1402, firms, local_sales=BILLION)
     survey(1403, firms, local_sales=2 * BILLION, staff=12, verdict=["agree"] * 7 + ["neutral"] * 2 + ["disagree"])
+    index(1402, 100)
     index(1403, 145)
     visit(1403, firms[:6])
     return build_editions.publish(build_editions.frozen(made))
@@ -47,6 +57,17 @@ def edition(shared, shared_media):
 
 def word_text(response):
     return zipfile.ZipFile(BytesIO(response.content)).read("word/document.xml").decode()
+
+
+def publish(**fields):
+    ClosingReport.objects.create(**JUDGEMENTS, **fields)
+    return publish_closing_report(by=None)
+
+
+def save(client, **changes):
+    path = "/en/admin/editions/closingreport/1/change/"
+    hidden = {field.name: field.value() or "" for field in client.get(path).context["adminform"].form.hidden_fields()}
+    assert client.post(path, hidden | JUDGEMENTS | {"is_published": "on"} | changes).status_code == 302
 
 
 def plain(cell):
@@ -57,9 +78,10 @@ def plain(cell):
 
 def tables(*documents):
     """Each part's tables as plain rows, by its heading."""
-    found, judgements = {}, {name: {"fa": "", "en": ""} for name in CRITERIA}
+    found, stored = {}, closing_document(ClosingReport())
+    stored["reports"] *= len(documents)
     with translation.override("en"):
-        for block in Content(list(documents), [("0", "1403/1/1")] * len(documents), judgements).blocks():
+        for block in Content(list(documents), stored).blocks():
             if block["kind"] == "heading":
                 rows = found[block["text"]] = []
             elif block["kind"] == "table":
@@ -67,11 +89,11 @@ def tables(*documents):
     return found
 
 
-def test_an_annual_report_holds_and_shows_the_results_under_schema_4(client, edition):
+def test_an_annual_report_holds_and_shows_the_results_under_schema_5(client, edition):
     document = json.loads(edition.document)
 
-    assert (document["schema"], list(FOURTH.iter_errors(document))) == (SCHEMA_4, [])
-    assert not THIRD.is_valid(document)
+    assert (document["schema"], list(FIFTH.iter_errors(document))) == (SCHEMA_5, [])
+    assert not FOURTH.is_valid(document)
     assert document["results"] == {
         "price_index": {"index": "145.00", "source": {"fa": "مرکز آمار", "en": "SCI"}, "is_sample": False},
         "reach": {"reached": 6, "members": 10},
@@ -83,8 +105,8 @@ def test_an_annual_report_holds_and_shows_the_results_under_schema_4(client, edi
         "is_sample": False,
     }
     page = client.get("/en/progress/1403/editions/1/").text
-    assert all(text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-4"))
-    assert client.get("/progress/editions/schema-4.json").json() == FOURTH.schema
+    assert all(text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-5"))
+    assert client.get("/progress/editions/schema-5.json").json() == FIFTH.schema
     with translation.override("en"):
         assert {"Results for firms", "Members’ verdict"} < {one.name for one in tables_of(Reader(document, "en"), [])}
     assert [fault for fault in faults() if "document" in fault] == []
@@ -101,52 +123,29 @@ def test_the_differences_from_a_report_without_results_have_words(edition, caplo
     assert "No words" not in caplog.text
 
 
-def test_every_figure_equals_its_annual_report_and_an_older_schema_has_no_data(edition):
-    last, first = json.loads(edition.document), build_document.document()
-    first["year"]["year"] = 1402
-    old, paid = first["firms"]["total"], first["money"]["total"]
+def test_the_tables_give_rounded_amounts_and_no_data_for_what_is_withheld(edition):
+    found = tables(json.loads(edition.document))
 
-    found = tables(first, last)
-
-    assert [row[:3] for row in found["Start and end"]] == [
-        ["Firms that answered the annual survey", f"{old['firms']:,}", "10"],
-        ["People employed", f"{old['staff']:,}", "120"],
-        ["Women", f"{old['women']:,}", "40"],
-        ["Local sales at constant prices (rials)", "No data", "No data"],
-        ["Local sales at current prices (rials)", f"{old['local_sales']:,}", "20,000,000,000"],
-        ["Exports at constant prices (rials)", "No data", "No data"],
-        ["Exports at current prices (rials)", f"{old['exports']:,}", "No data"],
-        ["Firms reached", "No data", "6"],
-        ["People trained", f"{first['trainings']['sums']['trained']:,}", "No data"],
+    assert [row[:2] + row[4:] for row in found["Firms and jobs"]] == [
+        ["2023/24", "10", "14.5", "10", "No data", "No data"],
+        ["2024/25", "10", "20", "20", "No data", "No data"],
     ]
-    assert found["Change in the same firms"] == [
-        ["2023/24", *["No data"] * 5],
-        ["2024/25", "20", "No data", "+100.0", "No data", "No data"],
-    ]
-    assert [row[2:5] for row in found["Money (rials) and progress by year"]] == [
-        [f"{paid['paid']:,}", f"{paid['approved']:,}", "No data"],
-        ["0", "4,321,000", "145"],
-        [f"{paid['paid']:,}", f"{paid['approved'] + 4_321_000:,}", ""],
-    ]
-    assert [row[1:4] for row in found["Money and results by plan"][-2:]] == [
-        ["40.0", "4,321,000", "0"],
-        ["No data"] * 3,
-    ]
-    assert found["The cluster’s reach"][1] == ["2024/25", "6", "10", "No data", "10", "120"]
+    assert found["Change in the same firms"] == [["2024/25", "20", "+37.9", "+100.0", "No data", "No data"]]
+    assert found["Money and progress by year"][0][2:5] == ["0", "4.32", "145"]
+    assert [row[1:4] for row in found["Money and results by plan"]] == [["40.0", "4.32", "0"], ["No data"] * 3]
+    assert found["The cluster’s reach"][1] == ["2024/25", "6", "10", "No data"]
     assert found["Members’ verdict"][0] == ["Membership is worth our time", "10", "7", "hidden", "hidden"]
-    readiness = first["handover"]
-    assert found["Handover readiness"][0][2:] == [str(readiness["met"]), str(readiness["must_haves"])]
 
 
-def test_constant_prices_come_from_the_reports_own_indices(edition):
-    last = json.loads(edition.document)
-    first = copy.deepcopy(last)
-    first["year"]["year"], first["results"]["price_index"]["index"] = 1402, "100.00"
+def test_after_a_change_of_base_it_still_says_what_the_results_page_says(client, edition):
+    for year, value in ((1402, 20), (1403, 29)):
+        PriceIndex.objects.filter(year__year=year).update(value=value)
+    publish()
 
-    found = tables(first, last)
-
-    assert found["Start and end"][3][1:] == ["29,000,000,000", "20,000,000,000", "−31.0"]
-    assert found["Change in the same firms"][1][2] == "+37.9"
+    finding = "local sales rose 38% in real terms"
+    assert finding in client.get("/en/results/").text
+    assert finding in word_text(client.get(WORD))
+    assert tables(json.loads(edition.document))["Money and progress by year"][0][4] == "29"
 
 
 def test_the_total_says_that_it_leaves_out_a_year_without_a_budget(edition):
@@ -154,23 +153,75 @@ def test_the_total_says_that_it_leaves_out_a_year_without_a_budget(edition):
     first = copy.deepcopy(last)
     first["year"]["year"], first["money"]["lines"] = 1402, []
 
-    rows = tables(first, last)["Money (rials) and progress by year"]
+    rows = tables(first, last)["Money and progress by year"]
 
     assert [[row[0], row[3]] for row in rows] == [
         ["2023/24", "No data"],
-        ["2024/25", "4,321,000"],
-        ["Years with data", "4,321,000"],
+        ["2024/25", "4.32"],
+        ["Years with data", "4.32"],
     ]
 
 
-def test_later_records_do_not_move_it(client, staff, edition):
+def test_nothing_moves_a_published_version_and_a_change_is_a_new_one(client, staff, edition):
+    publish()
+    first = word_text(client.get(WORD))
+    assert f"Version 1 | {format_day(today(), language='en')}" in first
+    assert open_findings("closing-report") == []
     client.force_login(staff)
-    before = word_text(client.get(WORD))
 
     PriceIndex.objects.update(value=999)
-    visit(1403, members(3))
+    published(build.year(1404), 2, edition.decision)
+    save(client, impact_en="Second thoughts")
 
-    assert word_text(client.get(WORD)) == before
+    assert word_text(client.get(WORD)) == first
+    assert "Second thoughts" in word_text(client.get(WORD, {"version": "draft"}))
+    assert len(open_findings("closing-report")) == 1
+
+    for _twice in range(2):
+        save(client, impact_en="Second thoughts", new_version="on")
+    client.logout()
+
+    second = word_text(client.get(WORD))
+    assert all(text in second for text in ("2023/24 to 2025/26 | Version 2", "Second thoughts"))
+    assert word_text(client.get(WORD, {"version": "1"})) == first
+    assert {client.get(WORD, {"version": asked}).status_code for asked in ("draft", "3", "x", "9" * 30)} == {404}
+    ClosingReport.objects.update(is_published=False)
+    assert client.get(WORD, {"version": "1"}).status_code == 404
+
+
+@pytest.mark.engines
+def test_the_database_refuses_to_change_a_version(edition):
+    version = publish()
+
+    with pytest.raises(DatabaseError), transaction.atomic():
+        version.save()
+
+
+def test_the_networks_own_years_are_left_out(edition):
+    Cluster.objects.update(handed_over_on=edition.year.end)
+    published(build.year(1404), 2, edition.decision)
+
+    assert [row["sha256"] for row in publish().document["reports"]] == [edition.sha256]
+
+
+def test_a_report_that_an_earlier_release_published_stays_and_is_listed_for_review(client, staff, edition):
+    ClosingReport.objects.create(is_published=True, **JUDGEMENTS)
+    assert client.get(PDF).status_code == 200
+    assert [finding.key for finding in open_findings("closing-report")] == ["undated"]
+
+    client.force_login(staff)
+    save(client)
+
+    assert (ClosingVersion.objects.count(), open_findings("closing-report")) == (1, [])
+
+
+def test_removing_the_sample_unpublishes_a_report_that_used_it(edition):
+    PriceIndex.objects.update(is_sample=True)
+    publish()
+
+    remove_sample()
+
+    assert (ClosingVersion.objects.count(), ClosingReport.objects.get().is_published) == (0, False)
 
 
 def test_it_is_a_draft_for_staff_until_all_six_judgements_are_written_and_published(client, staff, edition):
@@ -185,11 +236,12 @@ def test_it_is_a_draft_for_staff_until_all_six_judgements_are_written_and_publis
     assert (client.get(PDF).status_code, client.get(WORD).status_code) == (404, 404)
     assert PDF not in client.get("/en/results/").text
 
-    ClosingReport.objects.update(is_published=True)
+    publish_closing_report(by=staff)
 
     text = word_text(client.get(WORD))
     assert all(part in text for part in ("Sustainability", "Unclear &lt;b&gt;", edition.sha256))
     assert "not been published" not in text
+    assert in_order(text, ["Summary", "Evaluation", "Signature and stamp", "without a council vote"]) is None
     assert all(part in text for part in ("issued by staff, without a council vote", edition.decision.number))
     assert PDF in client.get("/en/results/").text
     assert [client.get(path).content[:5] for path in (PDF, PDF.removeprefix("/en"))] == [b"%PDF-"] * 2

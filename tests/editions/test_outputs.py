@@ -25,7 +25,7 @@ from editions.public.content import content
 from editions.public.marks import marks_of
 from reports.pages.words import Words
 from tests.editions import build_document as build_here
-from tests.editions.read_outputs import SHARES, Files, grouped, in_order, moved, plain, shown, turned
+from tests.editions.read_outputs import SHARES, Files, grouped, in_billions, in_order, moved, plain, shown, turned
 
 
 @pytest.fixture(scope="module")
@@ -154,8 +154,8 @@ def test_money_is_the_same_everywhere(either):
     ]
     summary = {row["What"]: row["Value"] for row in either.sheet("Summary") if row["Part"] == "Money, in rials"}
     assert [summary[name.title()] for name in names] == [total[name] for name in names]
-    printed = ["".join(grouped(row[name]) for name in names) + row["decision"] for row in lines]
-    printed += ["Total" + "".join(grouped(total[name]) for name in names)]
+    printed = ["".join(in_billions(row)) + row["decision"] for row in lines]
+    printed += ["Total" + "".join(in_billions(total))]
     assert in_order(either.printed(), printed) is None
 
 
@@ -170,7 +170,7 @@ def test_courses_are_the_same_everywhere(either):
     assert [summary[name] for name in ("Courses", *names[:3])] == [
         found["sums"][name] for name in ("courses", "trained", "completed", "certified")
     ]
-    assert f"5August20241403/2{''.join(map(str, counts))}" in either.printed()
+    assert f"5August20242.Plantwo{''.join(map(str, counts))}" in either.printed()
     sums, grades = found["sums"], "".join(str(found["grades"][grade]) for grade in "12345")
     assert in_order(either.printed(), [f"Courses{sums['courses']}", f"Peopletrained{sums['trained']}"]) is None
     assert f"Responses{grades}Course" in either.printed()
@@ -182,8 +182,9 @@ def test_firms_are_the_same_everywhere_and_a_hidden_cell_says_so(either):
     sums = [found["total"], *(row["sums"] for row in found["sizes"] + found["sections"])]
 
     shown_sums = [[*row.values()][2:] for row in rows]
-    assert shown_sums == [["hidden"] * 6 if row is None else [*row.values()] for row in sums]
-    printed = ["hidden" * 6 if row is None else "".join(map(grouped, row.values())) for row in sums]
+    people = [["hidden"] * 4 if row is None else [*row.values()][:4] for row in sums]
+    assert shown_sums == [[*sums[0].values()], *([*row, "hidden", "hidden"] for row in people[1:])]
+    printed = ["hidden" * 4 if "hidden" in row else "".join(map(grouped, row)) for row in people]
     assert in_order(either.printed(), printed) is None
 
 
@@ -191,9 +192,7 @@ def test_the_persian_report_has_the_same_figures(either):
     """pypdf turns each run of Persian digits around; what stands between the runs keeps its place."""
     printed = either.printed("fa")
     lines = [[shown(plan[kind]) for kind in SHARES] for plan in either.document["plans"]]
-    lines += [
-        [grouped(row[name]) for name in ("pledged", "approved", "paid")] for row in either.document["money"]["lines"]
-    ]
+    lines += [in_billions(row) for row in either.document["money"]["lines"]]
     assert [line for line in lines if "".join(map(turned, line)) not in printed] == []
 
 
@@ -227,7 +226,7 @@ def test_what_is_behind_and_why_is_the_same_on_the_page_and_in_the_report():
     with translation.override("en"):
         page = content(document, Words())["behind"]
         blocks = report_data(Reader(document, "en"), "a" * 64, "")["blocks"]
-    (table,) = (block for block in blocks if block.get("head", [""])[-1] == "Corrective action")
+    _summary, table = (block for block in blocks if block.get("head", [""])[-1] == "Corrective action")
 
     assert [(row["number"], strip_tags(row["reason"]), strip_tags(row["action"]), row["said_on"]) for row in page] == [
         ("1", "قرارداد نبود (in Persian)", "پیگیری (in Persian)", "21 September 2024")

@@ -7,7 +7,7 @@ from django.utils import translation
 
 from editions.outputs.word import report_word
 from tests.editions import build_document as build_here
-from tests.editions.read_outputs import SHARES, grouped, moved, shown
+from tests.editions.read_outputs import SHARES, in_billions, moved, shown
 from tests.editions.rows import published
 from tests.editions.test_outputs import MARKUP, line
 from tests.reports.build_year import small_year
@@ -28,9 +28,9 @@ def test_the_figures_are_those_of_the_document(change):
     plans, money = document["plans"], document["money"]
     lines = [line(plan, "variance") for plan in plans]
     lines += [line(activity) for plan in plans for activity in plan["activities"]]
-    lines += ["".join(grouped(row[name]) for name in ("pledged", "approved", "paid")) for row in money["lines"]]
+    lines += ["".join(in_billions(row)) for row in money["lines"]]
     lines += ["".join(shown(row[kind]) for kind in SHARES) for row in document["progress"]["series"]]
-    lines += ["Total" + "".join(grouped(money["total"][name]) for name in ("pledged", "approved", "paid"))]
+    lines += ["Total" + "".join(in_billions(money["total"]))]
     lines += [f"Verifiedpercent{shown(document['progress']['verified'])}planned"]
     lines += [f"{document['findings']['closed']}of{document['findings']['addressed']}gapsareclosed."]
     assert [line for line in lines if line not in printed] == []

@@ -26,7 +26,7 @@ def findings(results: Results) -> Iterator[Block]:
         has_trend = card.plot and len(card.plot.periods) > 1
         yield {"kind": "finding", "text": text, "chart": trend(card.plot)} if card.plot and has_trend else words(text)
     if verdict:
-        yield words(stacked(quiet(f"{_('Members’ verdict')} · {verdict['year']}"), strong(verdict["heading"])))
+        yield words(stacked(quiet(f"{_('Members’ verdict')} ({verdict['year']})"), strong(verdict["heading"])))
     if results.surveyed:
         yield words(quiet(price_note({row.year: row.index for row in results.years if row.survey})))
     if not cards and not verdict:

@@ -21,7 +21,7 @@ from reports.pages.money import unit_for
 from reports.pages.units import unit_for as unit_after
 from reports.results import survey_cards
 
-MOST_PLANS, MOST_FUNDERS = 3, 3
+MOST_ADVANCED, MOST_LATE, MOST_FUNDERS = 5, 4, 3
 TITLE, SENTENCE = 60, 130  # characters
 
 
@@ -75,7 +75,7 @@ def achieved(reader: Reader) -> Iterator[Block]:
         )
         return
     yield words(beside(targets_met(plans, reader), _("These plans got furthest:")))
-    rows = [[_plan_cell(plan, reader), _main_result(plan, reader)] for plan in advanced[:MOST_PLANS]]
+    rows = [[_plan_cell(plan, reader), _main_result(plan, reader)] for plan in advanced[:MOST_ADVANCED]]
     yield table([_("Action plan"), _("Verified result")], [1, 1], rows)
 
 
@@ -99,10 +99,10 @@ def fell_behind(reader: Reader) -> Iterator[Block]:
                 for text in (said.reason, said.action)
             ),
         ]
-        for plan, said in late[:MOST_PLANS]
+        for plan, said in late[:MOST_LATE]
     ]
     yield table([_("Action plan"), _("Reason"), _("Corrective action")], [1, 1, 1], rows)
-    if len(late) > MOST_PLANS:
+    if len(late) > MOST_LATE:
         text = _("In all, %(count)s plans fell behind. They are listed under “Action plans”.")
         yield nothing(text % {"count": reader.words.count(len(late))})
 

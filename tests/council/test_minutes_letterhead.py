@@ -1,0 +1,70 @@
+"""Minutes of format 3: letterhead, names, attachments and signatures. Earlier formats keep their layout."""
+
+from dataclasses import replace
+from io import BytesIO
+
+import pytest
+from django.contrib.auth.models import AnonymousUser
+from django.utils import translation
+from pypdf import PdfReader
+
+from council.documents.check import faults
+from council.documents.minutes_word import minutes_word
+from council.documents.pdf import minutes_pdf
+from council.documents.reading import read_minutes
+from council.models import Cluster, Seat
+from council.subjects import Item, text
+from tests import build
+from tests.council.build_minutes import rich_meeting
+from tests.council.pdf_text import text_of
+from tests.editions.read_outputs import in_order
+from tests.word_text import Word
+
+pytestmark = pytest.mark.django_db
+HASH = "c" * 64
+
+
+def printed(reading):
+    with translation.override("en"):
+        return [text_of(minutes_pdf(reading)), Word(minutes_word(reading)).text()]
+
+
+def test_the_opening_line_and_the_names_are_fixed_with_the_minutes():
+    build.cluster()
+    names = {"2024-01-01": {"body": "هیئت‌مدیره", "body_en": "board"}}
+    Cluster.objects.update(
+        minutes_opening="بسمه تعالی", minutes_opening_en="In the name of God", governance_names=names
+    )
+    meeting = rich_meeting()
+
+    Cluster.objects.update(minutes_opening="", minutes_opening_en="", governance_names=None)
+    Seat.objects.update(firm_name="بنگاه")
+
+    parts = ["In the name of God", "Board minutes", "Number", "1403/02", "Date", "Attachments", "None", "Action items"]
+    assert [in_order(file, parts) for file in printed(read_minutes(meeting, AnonymousUser()))] == [None, None]
+    assert faults() == []
+
+
+def test_a_decision_shows_its_changes_as_a_table_and_its_hash_among_the_attachments():
+    reading = read_minutes(rich_meeting(), AnonymousUser())
+    decision = next(one for item in reading.document["agenda"] for one in item["decisions"])
+    item = Item("report", "Publish", ("1402", ""), [text("sha256", "SHA-256", HASH)]).stored()
+    change = {"en": {"what": "End date", "where": "Survey", "before": "1 May", "after": "2 June"}}
+    decision["snapshot"]["approved"] = [item | {"changes": [change]}]
+
+    for file in printed(reading):
+        assert in_order(file, ["Publish: 1402", "Before", "After", "1 May", "2 June", "Attachments", HASH]) is None
+        assert file.count(HASH) == 1
+    for file in printed(replace(reading, document=reading.document | {"format": 2})):
+        assert (in_order(file, [HASH, "Action required"]), "Attachments" in file) == (None, False)
+
+
+def test_the_signatures_stay_together_wherever_the_page_ends():
+    reading = read_minutes(rich_meeting(), AnonymousUser())
+    reading.document["attendance"] *= 3
+
+    for lines in range(0, 40, 8):
+        reading.document["agenda"][0]["text"] = "line\n" * lines
+        with translation.override("en"):
+            last = PdfReader(BytesIO(minutes_pdf(reading))).pages[-1].extract_text()
+        assert last.partition("The undersigned")[2].count("Zahra Karimi") == 3
