@@ -17,7 +17,7 @@ import time
 from pathlib import Path
 from typing import Any
 
-ROUNDS = 9
+ROUNDS = 7
 PAGES = {
     "directory": "/members/",
     "home": "/",
@@ -85,7 +85,7 @@ def serve() -> None:
     from accounts.models import User
     from council.models import Cluster, ProgramYear
 
-    call_command("prepare_database", verbosity=0, stdout=sys.stderr)
+    call_command("migrate", verbosity=0, stdout=sys.stderr)
     settings.CACHE_PAGES, year = True, ProgramYear.objects.current().year
     visitor, staff = Client(SERVER_NAME="localhost"), Client(SERVER_NAME="localhost")
     staff.force_login(User.objects.get(email__startswith="facilitator@"))
