@@ -39,7 +39,7 @@ from persian.jalali import year_bounds
 from tests import build
 
 FEW, MANY, PLANS = 1_000, int(os.environ.get("ROWS", "100000")), 50
-ROUNDS, REQUESTS, BUDGET, MEGABYTES = 9, 20, 2.0, 20
+ROUNDS, REQUESTS, BUDGET, MEGABYTES = int(os.environ.get("ROUNDS", "9")), 20, 2.0, 20
 STEADY = "/api/v1/years"
 GROWN = ("entries", "activities", "firms", "findings")
 START, END = year_bounds(1403)
