@@ -44,7 +44,7 @@ def test_a_returned_reading_is_not_the_newest_value(client, facilitator, supervi
         )
     Verification.objects.create(reading=reading, verdict="returned", by=supervisor, reason="فهرست پیوست نیست.")
 
-    row = section(client.get("/progress/1403/plans/1/"), "indicators").all("li")[0]
+    row = section(client.get("/progress/1403/plans/1/"), "indicators").one("li", class_="card")
 
-    assert row.one(class_="figure").text == "هنوز چیزی تأیید نشده است"
-    assert "گزارش‌شده ۳۰ (۳۱ مرداد)" in row.all(class_="legend")[0].text
+    assert row.one(class_="lead").text.startswith("هنوز مقداری تأیید نشده است")
+    assert "گزارش‌شده ۳۰ (۳۱ مرداد)" in row.text
