@@ -24,6 +24,7 @@ from actionplans.arithmetic import (
 from actionplans.facts_kept import KEPT
 from actionplans.facts_read import put_together, read_baselines, read_entries, scope
 from actionplans.models import ActionPlan, Baseline
+from actionplans.past_values import rewind
 from core.cache.view_cache import shared_between_pages
 from council.models import ProgramYear
 from persian import jalali
@@ -83,6 +84,11 @@ class YearProgress:
         """The number of plans for every reader: without the drafts that staff also see."""
         return sum(not row.plan.is_draft for row in self.plans)
 
+    def rewind(self, rows) -> None:
+        """Show these rows of the year as they read on the day. One query, and none unless a plan was amended since."""
+        if any(row.in_force_on > self.day for plan in self.facts.plans for row in plan.baselines[1:]):
+            rewind(rows, self.year, self.day)
+
     def count(self, *statuses) -> int:
         """How many plans in force have one of these statuses."""
         return sum(plan.status in statuses for plan in self.figures.plans)
@@ -102,7 +108,9 @@ def year_progress(year, *, user, day=None) -> YearProgress:
     plans = plans_of_year(user, year.pk)
     for plan in plans:
         plan.year = year
-    return progress_of(year, day, plans, facts_on(year, plans, day))
+    progress = progress_of(year, day, plans, facts_on(year, plans, day))
+    progress.rewind(plans)
+    return progress
 
 
 def progress_of_years(years, *, user) -> list[YearProgress]:

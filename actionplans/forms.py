@@ -8,6 +8,7 @@ from django.db.models import Case, Q, When
 from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
+from actionplans.deferred_form import DeferredChangesForm
 from actionplans.desks.forms import FigureField, PercentField
 from actionplans.models import ActionPlan, Funding, IndicatorReading, ProgressEntry
 from actionplans.models.undecided import undecided
@@ -96,7 +97,7 @@ class FundingProposalForm(forms.Form):
         self.fields["fundings"].label_from_instance = lambda row: of_year(funding_label(row), row.plan.year, year)
 
 
-class WeightsForm(forms.Form):
+class WeightsForm(DeferredChangesForm):
     """New weights for approved plans, by one proposed decision."""
 
     decision = forms.ModelChoiceField(Decision.objects.none(), label=_("decision"))
@@ -127,6 +128,7 @@ class WeightsForm(forms.Form):
         }
         if not self.changes and not self.errors:
             raise ValidationError(_("No weights were changed."))
+        self.require_consent(self.changes)
         return cleaned
 
 

@@ -66,6 +66,8 @@ def amendment_lines(changes: Sequence[Change], retired: Collection[int]) -> list
             left -= {id_of(change.key)}
             note = _("This indicator is retired with its readings, and a new one starts without readings.")
             lines[place] = replace(lines[place], note=note)
+        elif short := change.row.get(f"short_{change.field}"):
+            lines[place] = replace(lines[place], note=_("The short title “%(title)s” is removed.") % {"title": short})
     return lines
 
 

@@ -26,3 +26,10 @@ def of_whole(weights: Sequence[Decimal]) -> list[Decimal]:
     """The same proportions, summing to 100."""
     total = sum_of(weights)
     return largest_remainder([weight * FULL / total for weight in weights], 2, total=FULL) if total else list(weights)
+
+
+def scaled(weights: Sequence[Decimal], total: Decimal) -> list[Decimal]:
+    """The same proportions, summing to ``total``; equal parts if none has a weight."""
+    parts = weights if any(weights) else [FULL] * len(weights)
+    whole = sum_of(parts)
+    return largest_remainder([part * total / whole for part in parts], 2, total=total) if parts else []

@@ -131,6 +131,7 @@ def read_year_page(year, years, *, user, day=None):
     """The same with the year's money. Six queries."""
     rows = read_year(year, years, user=user, day=day)
     rows.money = year_money(year, user=user, day=rows.day)
+    rows.progress.rewind(line.funding.plan for line in rows.money)
     return rows
 
 

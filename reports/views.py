@@ -10,6 +10,7 @@ from django.views.decorators.http import require_safe
 from actionplans import money
 from actionplans.figures import default_day
 from actionplans.money import day_of_money
+from actionplans.past_values import rewind
 from core import governance
 from core.cache.caching import public_page
 from council.models import ProgramYear, Section
@@ -88,7 +89,7 @@ def year_plans(request, year, years, day):
 def year_money(request, year, years, day):
     """Every sum of a year's money, by institution and by plan."""
     rows = reading.read_year_page(year, years, user=request.user, day=day)
-    return render(request, "reports/year_money_page.html", pages.money_context(rows))
+    return render(request, "reports/year_money_page.html", pages.money_context(rows) | pending(request, year, rows.day))
 
 
 @of_a_day_without_counts
@@ -100,6 +101,7 @@ def year_csv(request, year, years, day):
 def year_money_csv(request, year, years, day):
     day = day or default_day(year)
     lines = money.year_money(year, user=request.user, day=day)
+    rewind((line.funding.plan for line in lines), year, day)
     return money_csv_response(year, lines, day_of_money(year, day))
 
 
@@ -152,6 +154,10 @@ def plan_detail(request, year, number):
         raise Http404
     with governance.as_of(rows.day):
         return render(request, "reports/plan_detail.html", pages.plan_context(rows) | {"photos": plan_photos(rows)})
+
+
+def pending(request, year, day, plan=None):
+    return {"pending_money": money.pending_money(year, user=request.user, day=day, plan=plan)}
 
 
 def find_year(request, number, *, counted=False):

@@ -5,6 +5,7 @@ from decimal import Decimal
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.core.exceptions import PermissionDenied
+from django.db import transaction
 from django.db.models import Exists, OuterRef
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
@@ -130,7 +131,8 @@ def weights_propose(request, year):
     year = get_object_or_404(ProgramYear, year=year)
     form = WeightsForm(request.POST or None, year=year, initial={"decision": request.GET.get("decision")})
     if request.method == "POST" and form.is_valid():
-        with refusal_in(form):
+        with refusal_in(form), transaction.atomic():
+            form.discard_deferred(request.user)
             services.propose_weights(decision=form.cleaned_data["decision"], weights=form.changes, by=request.user)
             messages.success(
                 request, _("The weights have been proposed. They take effect when the decision is adopted.")

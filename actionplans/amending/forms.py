@@ -32,6 +32,7 @@ class StopForm(AgendaForm):
         super().__init__(*args, **kwargs)
         self.plan = plan
         self.add_agenda_fields(user, decision)
+        self.ask_about_deferred([plan])
         others = plan.year.plans.approved().exclude(state=ActionPlan.State.COMPLETED).order_by("number")
         self.plans = list(others)
         for one in self.plans:
@@ -68,4 +69,5 @@ class StopForm(AgendaForm):
         if self.plan in changed:
             self.payload["weight"] = str(changed.pop(self.plan))
         self.weights = changed
+        self.require_consent([self.plan, *changed])
         return cleaned

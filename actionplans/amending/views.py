@@ -54,6 +54,7 @@ def plan_stop(request, pk):
 @transaction.atomic
 def propose_stop(form, by):
     decision, reason = form.decision(proposal_texts(form.plan, Act.STOP)), form.cleaned_data["reason"]
+    form.discard_deferred(by)
     services.propose_plans(
         decision=decision, plans=[form.plan], act=Act.STOP, by=by, payload=form.payload, reason=reason
     )
@@ -73,6 +74,6 @@ def plan_withdraw(request, pk):
         with refusal_told(request):
             services.withdraw_with_budget(proposal=proposal, by=request.user)
             messages.success(request, _("The plan was removed from the proposal."))
-            if "weight" in proposal.payload and (warning := weights_asked(plan.year)):
+            if ("weight" in proposal.payload or proposal.act == Act.APPROVE) and (warning := weights_asked(plan.year)):
                 messages.warning(request, warning)
     return redirect("admin:actionplans_actionplan_change", plan.pk)

@@ -48,7 +48,7 @@ class Line:
     @property
     def is_news(self):
         """Whether the count says something else than the newest reading."""
-        return self.indicator.live is not None and self.indicator.live != self.indicator.newest_value
+        return self.indicator.live is not None and round(self.indicator.live, 2) != self.indicator.newest_value
 
     @cached_property
     def made_of(self):

@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
+from actionplans.deferred_form import DeferredChangesForm
 from actionplans.editing.workspace import first_day, last_day, open_meetings
 from actionplans.forms import editable_proposals
 from actionplans.models import ActionPlan
@@ -20,7 +21,7 @@ NEW_MEETING, BY_MAIL = "new", "mail"
 NOTICE = dt.timedelta(days=14)  # how far ahead a new meeting is suggested
 
 
-class AgendaForm(forms.Form):
+class AgendaForm(DeferredChangesForm):
     plan: ActionPlan
     hides_optional = True
 

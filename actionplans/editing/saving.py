@@ -14,7 +14,7 @@ from actionplans.correcting import TRANSLATED, follow_title
 from actionplans.editing.agenda import locked_decision
 from actionplans.editing.review import ReviewForm
 from actionplans.editing.routes import AT_ONCE, Routes
-from actionplans.editing.workspace import Workspace, open_plan
+from actionplans.editing.workspace import Workspace, open_plan, pending_proposal
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.services.amendments import drop_empty_proposal, proposal_texts
 from actionplans.services.baselines import save_changed
@@ -25,6 +25,7 @@ from actionplans.snapshots import (
     MANY_TO_MANY,
     MODELS,
     PLAN,
+    REWORDED,
     Change,
     Row,
     attributes,
@@ -62,18 +63,30 @@ def save_edit(*, workspace: Workspace, routes: Routes, by: Any, review: ReviewFo
     if review and routes.is_revised:
         pending, texts = workspace.pending, proposal_texts(workspace.plan, PlanProposal.Act.AMEND)
         decision = locked_decision(pending.decision_id) if pending else review.decision(texts)
+        review.discard_deferred(by)
+    approval = approval_for_new_lines(workspace.plan, routes)
     plan = hold_unchanged(workspace, by)
     write_changes(plan, routes.at_once, by)
+    if approval:
+        services.propose_budgets(decision=approval, plans=[plan], by=by)
     for key, values in by_row(routes.corrections).items():
         correct(row=stored_row(plan, key), values=values, reason=answers["correction_reason"], by=by)
     if decision is None or review is None:
         return None
-    send_to_council(plan, decision, routes.payload, answers.get("council_reason", ""), by)
+    payload = routes.payload | ({REWORDED: True} if answers.get(REWORDED) else {})
+    send_to_council(plan, decision, payload, answers.get("council_reason", ""), by)
     reweigh(decision, review.weights, by)
     if not routes.payload:
         drop_empty_proposal(decision=decision, plan=plan, by=by)
         return None
     return decision
+
+
+def approval_for_new_lines(plan: ActionPlan, routes: Routes) -> Decision | None:
+    """The locked proposal to approve the plan, if the edit adds budget lines: they join it."""
+    adds_lines = any(change.kind == BUDGET and not change.field and change.after for change in routes.at_once)
+    pending = pending_proposal(plan) if adds_lines and plan.state == ActionPlan.State.PROPOSED else None
+    return locked_decision(pending.decision_id) if pending else None
 
 
 def hold_unchanged(workspace: Workspace, by: Any) -> ActionPlan:

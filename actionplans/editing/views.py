@@ -22,6 +22,7 @@ from actionplans.editing.routes import Routes, sort_changes
 from actionplans.editing.saving import add_plan, save_edit
 from actionplans.editing.workspace import Mode, Workspace, may_edit, merge, open_new_plan, open_plan, reopened
 from actionplans.models import ActionPlan, PlanProposal
+from actionplans.proposal_changes import amendment_changes, amendment_lines
 from actionplans.snapshots import PLAN, Change, Snapshot, diff
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in
@@ -151,6 +152,7 @@ def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, change
         routes=routes,
         user=request.user,
         decision=request.GET.get("decision", ""),
+        again=sent_number(request.GET.get("again", "")),
     )
     if form.is_valid():
         with refusal_in(form):
@@ -166,7 +168,7 @@ def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, change
         form=form,
         at_once=describer.lines(routes.at_once),
         corrections=describer.lines(routes.corrections),
-        council=with_language_notes(routes.council, describer) if routes.is_revised else [],
+        council=council_lines(workspace, routes, form.retired) if routes.is_revised else [],
         effect=progress_effect(workspace, routes) if routes.is_revised else None,
         pending_link=workspace.pending and agenda_link(workspace.pending.decision, request.user),
         changes_meaning=changes_meaning,
@@ -178,15 +180,16 @@ def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, change
     return render(request, "admin/actionplans/plan/review.html", context)
 
 
-def with_language_notes(changes: list[Change], describer: Describer) -> list[Line]:
-    """Point out a text that changes in one language only."""
-    changed, lines = {(change.key, change.field) for change in changes}, describer.lines(changes)
+def council_lines(workspace: Workspace, routes: Routes, retired: set[int]) -> list[Line]:
+    """What the council will be shown, with a note on each text that changes in one language only."""
+    changes = amendment_changes(workspace.plan.pk, workspace.current, routes.payload)
+    changed, lines = {(change.key, change.field) for change in changes}, amendment_lines(changes, retired)
     for place, change in enumerate(changes):
         is_english = change.field.endswith("_en")
         twin = change.field.removesuffix("_en") if is_english else f"{change.field}_en"
         if change.row.get(twin) and (change.key, twin) not in changed:
             note = _("The Persian text stays as it is") if is_english else _("The English text stays as it is")
-            lines[place] = replace(lines[place], note=note)
+            lines[place] = replace(lines[place], note=f"{lines[place].note} {note}".strip())
     return lines
 
 

@@ -15,7 +15,7 @@ from council.models import ProgramYear
 from persian.numbers import number
 
 
-def open_points(year: ProgramYear, plans: Sequence[ActionPlan]) -> list[str]:
+def open_points(year: ProgramYear, plans: Sequence[ActionPlan], *, is_rebalanced: bool = False) -> list[str]:
     """What still stands against approving these drafts together, in words; three queries and two for each plan."""
     said = []
     for plan in plans:
@@ -29,19 +29,22 @@ def open_points(year: ProgramYear, plans: Sequence[ActionPlan]) -> list[str]:
             )
     said += reached_targets(plans)
     total = sum_with(year, plans)
-    if total != FULL:
+    if total == FULL or is_rebalanced:
+        return said
+    if year.state != ProgramYear.State.PLANNING:
+        text = _("With these plans, the year’s weights add up to %(sum)s. The proposal page will rebalance them.")
+    else:
         text = _(
             "With these plans, the year’s weights add up to %(sum)s. The year can be approved only when they add up "
             "to 100."
         )
-        said.append(text % {"sum": number(total, 2)})
-    return said
+    return [*said, text % {"sum": number(total, 2)}]
 
 
 def reached_targets(plans: Sequence[ActionPlan]) -> list[str]:
     """One sentence for each indicator that starts at or beyond its target. One query."""
     text = _("%(plan)s: “%(indicator)s” starts at %(start)s, so its target of %(target)s is already reached.")
-    rows = Indicator.objects.filter(plan__in=[plan.pk for plan in plans]).select_related("plan")
+    rows = Indicator.objects.current().filter(plan__in=[plan.pk for plan in plans]).select_related("plan")
     return [
         text % {"plan": row.plan, "indicator": row, "start": number(row.baseline_value), "target": number(row.target)}
         for row in rows.order_by("plan__number", "number")

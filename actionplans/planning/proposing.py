@@ -1,30 +1,38 @@
 """Plans on their way to the council: to a proposal that is there, to a new one, or to a new meeting."""
 
+from copy import copy
 from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Sum
 from django.http import HttpResponse
 from django.utils import translation
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, ngettext
 
 from actionplans import services
-from actionplans.forms import decision_label, offered_decisions
-from actionplans.models import ActionPlan
+from actionplans.change_lines import share
+from actionplans.editing.saving import reweigh
+from actionplans.editing.year_weights import YearWeightsForm
+from actionplans.forms import decision_label, funding_label, offered_decisions
+from actionplans.models import ActionPlan, Funding
 from actionplans.planning.asking import open_points
+from actionplans.shares import FULL, sum_of
 from council.models import Decision, Meeting, ProgramYear
 from council.proposal_links import back_to_proposal
 from council.services import add_meeting, add_proposal
-from persian.digits import localised
+from persian.digits import localised, sent_number
 from persian.forms import JalaliDateField
 from persian.jalali import format_day, today
+from persian.numbers import rial
 
 
-class ProposalForm(forms.Form):
-    """Which plans go to which proposed decision. ``asks``: what approval would still ask, told once before it is done.
+class ProposalForm(YearWeightsForm):
+    """Which plans go to which proposed decision, with their budgets and, in a full year, the others' weights.
 
+    ``asks``: what approval would still ask, told once before it is done.
     ``may_table``: whether this person may also write a new proposal.
     """
 
@@ -44,16 +52,25 @@ class ProposalForm(forms.Form):
     plans = forms.ModelMultipleChoiceField(
         ActionPlan.objects.none(), label=gettext_lazy("Plans"), widget=forms.CheckboxSelectMultiple
     )
+    fundings = forms.ModelMultipleChoiceField(
+        Funding.objects.none(),
+        label=gettext_lazy("Unproposed budget lines of approved plans"),
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
+    )
+    hides_optional = True
 
     def __init__(self, *args: Any, year: ProgramYear, may_table: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.year = year
+        self.year, self.is_rebalanced = year, False
         self.asks: list[str] = []
         decisions: Any = self.fields["decision"]
         decisions.queryset = offered_decisions(year, with_year_before=year.state == ProgramYear.State.PLANNING)
         decisions.label_from_instance = decision_label
-        plans: Any = self.fields["plans"]
-        plans.queryset = year.plans.proposable().order_by("number")
+        self.offer_plans()
+        approved = sum_of(year.plans.approved().values_list("weight", flat=True))
+        if approved >= FULL:
+            self.offer_weights()
         if not may_table:
             decisions.required, decisions.empty_label = True, "---------"
             del self.fields["meeting"], self.fields["held_on"]
@@ -65,29 +82,73 @@ class ProposalForm(forms.Form):
         if not self.initial.get("decision"):
             self.initial["meeting"] = meetings.queryset.filter(held_on__gte=today()).order_by("held_on").first()
 
+    def offer_plans(self) -> None:
+        plans: Any = self.fields["plans"]
+        lines: Any = self.fields["fundings"]
+        free = Funding.objects.pledged_only().filter(plan__year=self.year)
+        budgets = dict(free.order_by().values_list("plan").annotate(Sum("pledged")))
+        plans.queryset = self.year.plans.proposable().order_by("number")
+        plans.label_from_instance = lambda plan: plan_with_budget(plan, budgets.get(plan.pk))
+        plans.help_text = _("Each plan is proposed with its budget.")
+        plans.required = not self["fundings"].value()
+        lines.queryset = free.unproposed().select_related("plan", "institution")
+        lines.label_from_instance = funding_label
+
+    def offer_weights(self) -> None:
+        """Suggested for the chosen plans when the page opens, when “Rebalance” is pressed, and if none were sent."""
+        ticked = set(map(str, self["plans"].value() or ()))
+        chosen = {plan.pk: plan.weight for plan in self.year.plans.proposable() if str(plan.pk) in ticked}
+        if not chosen:
+            return
+        self.add_weight_fields(self.year, chosen, sent_number(str(self["decision"].value() or "")))
+        suggested = self.balanced()
+        self.initial.update(suggested)
+        if self.is_bound and ("rebalance" in self.data or not set(suggested) <= set(self.data)):
+            data: Any = copy(self.data)
+            data.update({name: str(weight) for name, weight in suggested.items()})
+            self.data, self.is_rebalanced = data, True
+
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
         is_placed = cleaned.get("decision") or cleaned.get("meeting") or cleaned.get("held_on")
         if not is_placed and "held_on" in self.fields and "held_on" not in self.errors:
             self.add_error("held_on", _("Choose a proposal or a meeting, or enter a date for a new meeting."))
-        if cleaned.get("held_on") and cleaned["held_on"] > self.year.end:
+        if cleaned.get("plans") and cleaned.get("held_on") and cleaned["held_on"] > self.year.end:
             text = _(
                 "Plans for %(year)s must be approved by the last day of that year, %(day)s. Choose an earlier meeting."
             )
             self.add_error("held_on", text % {"year": localised(self.year.year), "day": format_day(self.year.end)})
-        if not self.errors and "anyway" not in self.data:
-            self.asks = open_points(self.year, list(cleaned["plans"]))
+        self.require_balance()
+        self.require_consent(self.reweighted)
+        if not self.errors and cleaned["plans"] and "anyway" not in self.data:
+            self.asks = open_points(self.year, list(cleaned["plans"]), is_rebalanced=self.must_balance)
             if self.asks:
                 raise ValidationError(self.asks)
         return cleaned
+
+    def is_ready(self) -> bool:
+        """Valid, and with no suggested weight that the user has yet to see."""
+        return self.is_valid() and "rebalance" not in self.data and not (self.is_rebalanced and self.reweighted)
 
     @transaction.atomic
     def propose(self, by: Any) -> Decision:
         """Gives the decision that takes the plans. Raises ValidationError."""
         said = self.cleaned_data
         decision = said["decision"] or new_proposal(self.year, len(said["plans"]), said.get("meeting"), said["held_on"])
-        services.propose_plans(decision=decision, plans=said["plans"], by=by)
+        self.discard_deferred(by)
+        if plans := list(said["plans"]):
+            services.propose_plans(decision=decision, plans=plans, by=by)
+            services.propose_budgets(decision=decision, plans=plans, by=by)
+            reweigh(decision, self.weights, by)
+        for funding in said["fundings"]:
+            services.propose_funding(funding=funding, decision=decision, by=by)
         return decision
+
+
+def plan_with_budget(plan: ActionPlan, rials: int | None) -> str:
+    words = {"plan": plan, "weight": share(plan.weight), "budget": rial(rials or 0)}
+    text = _("%(plan)s (weight %(weight)s, budget %(budget)s)") if rials else _("%(plan)s (weight %(weight)s)")
+    return text % words
 
 
 def open_meetings(year: ProgramYear) -> Any:
@@ -97,13 +158,21 @@ def open_meetings(year: ProgramYear) -> Any:
 
 
 def new_proposal(year: ProgramYear, count: int, meeting: Meeting | None, held_on: Any) -> Decision:
-    """Its words stand in the minutes, which are read in both languages."""
+    """Its words stand in the minutes, in both languages. They give no count, as plans may be withdrawn."""
     texts = {}
     for language, column in (("fa", ""), ("en", "_en")):
         with translation.override(language):
-            words = {"year": localised(year.year), "count": localised(count)}
-            texts[f"title{column}"] = _("Approval of the action plans for %(year)s") % words
-            texts[f"text{column}"] = _("The %(count)s action plans for %(year)s are approved.") % words
+            title = _("Approval of the action plans for %(year)s")
+            text = ngettext(
+                "The proposed action plan for %(year)s is approved.",
+                "The proposed action plans for %(year)s are approved.",
+                count,
+            )
+            if not count:
+                title = _("Approval of the budget for %(year)s")
+                text = _("The proposed budget lines for %(year)s are approved.")
+            words = {"year": localised(year.year)}
+            texts[f"title{column}"], texts[f"text{column}"] = title % words, text % words
     return add_proposal(meeting=meeting or add_meeting(held_on=held_on), **texts)
 
 

@@ -9,7 +9,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import ngettext
 
-from actionplans.models import ActionPlan
+from actionplans.models import ActionPlan, Funding
 from actionplans.planning.asking import open_points
 from actionplans.planning.beginning import begin, offered
 from actionplans.planning.lines import Sheet
@@ -17,6 +17,7 @@ from actionplans.planning.proposing import ProposalForm, back_to_meeting
 from actionplans.planning.years import default_year, page_of, year_switch
 from actionplans.services.opening import first_year_to_open, open_year
 from actionplans.services.weights import spread_weights
+from actionplans.shares import FULL, sum_of
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from core.governance import gettext as _
@@ -24,6 +25,7 @@ from council.models import Cluster, ProgramYear
 from council.proposal_links import asked_proposal
 from filing.versions import TRIES, RowChanged
 from persian.digits import localised, sent_number
+from persian.numbers import number
 
 frame = framed(ActionPlan)
 
@@ -119,13 +121,28 @@ def next_page(request: HttpRequest, year: ProgramYear) -> str:
     """Everything was saved; now what the person pressed."""
     act = request.POST.get("act")
     if act == "spread":
-        spread_weights(year=year)
-        messages.success(request, _("Saved. The weights were scaled proportionally to add up to 100."))
+        scale_weights(request, year)
     elif act == "propose":
         return reverse("admin:actionplans_propose", args=[year.year]) + "?all=1"
     else:
         messages.success(request, _("Saved."))
     return reverse("admin:actionplans_sheet", args=[year.year])
+
+
+def scale_weights(request: HttpRequest, year: ProgramYear) -> None:
+    changed, total = spread_weights(year=year), sum_of(year.plans.values_list("weight", flat=True))
+    if total == FULL and changed:
+        messages.success(request, _("Saved. The weights were scaled proportionally to add up to 100."))
+    else:
+        messages.info(
+            request, _("Saved. Activity weights were scaled.") if changed else _("Saved. No weight was scaled.")
+        )
+    if total > FULL:
+        text = _(
+            "The plan weights still total %(sum)s, because approved weights change only by a decision. Rebalance "
+            "them when you propose the new plans."
+        )
+        messages.warning(request, text % {"sum": number(total)})
 
 
 @for_who_may("actionplans.propose_plan")
@@ -134,12 +151,14 @@ def plans_propose(request: HttpRequest, year: int) -> HttpResponse:
     of_year = get_object_or_404(ProgramYear, year=year)
     may_table = request.user.has_perms(["council.add_decision", "council.add_agendaitem", "council.add_meeting"])
     form = ProposalForm(request.POST or None, year=of_year, may_table=may_table, initial=asked_plans(request, of_year))
-    if request.method == "POST" and form.is_valid():
+    if form.is_ready():
         with refusal_in(form, at_fields=True):
             decision = form.propose(request.user)
-            messages.success(
-                request, _("The plans have been proposed. They will be approved when the decision is adopted.")
-            )
+            if form.cleaned_data["plans"]:
+                done = _("The plans have been proposed. They will be approved when the decision is adopted.")
+            else:
+                done = _("The pledges have been proposed. They will be approved when the decision is adopted.")
+            messages.success(request, done)
             is_from_year = form.cleaned_data["decision"] and "decision" not in request.GET
             return redirect("admin:actionplans_year", year) if is_from_year else back_to_meeting(decision)
     others = ProgramYear.objects.exclude(pk=of_year.pk).filter(plans__in=ActionPlan.objects.proposable()).distinct()
@@ -153,4 +172,5 @@ def asked_plans(request: HttpRequest, year: ProgramYear) -> dict[str, Any]:
     decision, plans = request.GET.get("decision", ""), request.GET.getlist("plan")
     if (decision or "all" in request.GET) and not plans:
         plans = [str(key) for key in year.plans.proposable().values_list("pk", flat=True)]
-    return {"decision": decision, "plans": plans}
+    lines = Funding.objects.unproposed().filter(plan__year=year).values_list("pk", flat=True)
+    return {"decision": decision, "plans": plans, "fundings": list(lines) if "budget" in request.GET else []}

@@ -58,11 +58,12 @@ def revise_amendment(*, proposal: PlanProposal, payload: dict[str, Any], reason:
 
 @transaction.atomic
 def withdraw_with_budget(*, proposal: PlanProposal, by: Any) -> None:
-    """Take a plan off its proposal, with the budget lines of its amendment. They stay as pledges."""
+    """Take a plan off its proposal, with the budget lines that were proposed with it. They stay as pledges."""
     decision, plan = proposal.decision, proposal.plan
     lines = [line.get("id") for line in proposal.payload.get(BUDGET, [])]
     withdraw_proposal(proposal=proposal, by=by)
-    for funding in decision.fundings.filter(pk__in=lines):
+    own = decision.fundings.filter(plan=plan)
+    for funding in own if proposal.act == PlanProposal.Act.APPROVE else own.filter(pk__in=lines):
         withdraw_funding(funding=funding, by=by)
     drop_empty_proposal(decision=decision, plan=plan, by=by)
 
@@ -74,8 +75,10 @@ def drop_empty_proposal(*, decision: Decision, plan: ActionPlan, by: Any) -> Non
     A text that somebody reworded is theirs to withdraw. From an agenda that nobody was sent yet, the item disappears.
     """
     meeting, decision = lock(decision)
-    is_drafted = any(decision.text == normalise(proposal_texts(plan, act)["text"]) for act in TEXTS)
-    if not (is_drafted and is_undecided(decision) and meeting.is_open) or subjects.snapshot(decision):
+    if not (is_undecided(decision) and meeting.is_open) or subjects.snapshot(decision):
+        return
+    plans = plan.year.plans.all()  # the last to leave may be a plan that was only reweighted
+    if not any(decision.text == normalise(proposal_texts(one, act)["text"]) for one in plans for act in TEXTS):
         return
     settle_decision(decision=decision, state=Decision.State.WITHDRAWN, by=by)
     item = decision.agenda_item

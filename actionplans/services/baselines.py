@@ -15,7 +15,8 @@ proposal, every part of it optional:
 ``activities`` names all that the plan has from now on: by number what stays (what is not said stays as it was), without
 a number what is new; who is not named is dropped. Days are Gregorian. ``stopped_on``: else the day of the decision.
 ``indicators`` works like ``activities``. ``budget`` only records which pledges were proposed with the amendment; the
-decision approves them through their own link to it. ``reductions`` lowers approved budget lines.
+decision approves them through their own link to it. ``reductions`` lowers approved budget lines. An indicator
+with readings is retired and replaced if its unit changes, or its title without ``"reworded": true``.
 """
 
 from django.core.exceptions import ValidationError
@@ -34,10 +35,11 @@ from actionplans.models import (
     Indicator,
     PlanProposal,
 )
+from actionplans.proposal_changes import retired_by
 from actionplans.services.proposals import move_plan
 from actionplans.services.reductions import apply_reductions
 from actionplans.services.weights import check_activity_weights, check_plan_weights
-from actionplans.snapshots import BUDGET, FIELDS, INDICATORS, REDUCTIONS, snapshot_of
+from actionplans.snapshots import BUDGET, FIELDS, INDICATORS, REDUCTIONS, REWORDED, snapshot_of
 from core.db.validation import validate
 from council.models import Decision, ProgramYear
 from filing.services import record_change
@@ -46,7 +48,7 @@ from persian.digits import localised
 State = ActionPlan.State
 ACTIVITY_FIELDS = {"title", "title_en", "weight", "start", "finish", "profile", "done_when", "done_when_en"}
 WORDS = ("title", "title_en", "objective", "objective_en")
-AMEND_PARTS = {"weight", "lead", "activities", "indicators", "targets", BUDGET, REDUCTIONS, *WORDS}
+AMEND_PARTS = {"weight", "lead", "activities", "indicators", "targets", BUDGET, REDUCTIONS, REWORDED, *WORDS}
 STOP_PARTS = {"weight", "stopped_on"}
 
 
@@ -104,14 +106,17 @@ def amend_plan(*, proposal, by):
         apply_reductions(plan, payload[REDUCTIONS], decision, by)
     if payload and set(payload) <= {BUDGET, REDUCTIONS}:
         return None  # baselines hold no budget
-    PlanProposal.objects.filter(pk=proposal.pk).update(before=snapshot_of(plan))
+    before = snapshot_of(plan)
+    PlanProposal.objects.filter(pk=proposal.pk).update(before=before)
     set_weight(plan, payload)
     set_words(plan, payload)
     if "lead" in payload:
         save_changed(plan, {"lead_id": payload["lead"]})
+    targets = payload.get("targets", {})
     if INDICATORS in payload:
-        set_indicators(plan, payload[INDICATORS])
-    set_targets(plan, payload.get("targets", {}))
+        successors = set_indicators(plan, payload[INDICATORS], retired_by(plan.pk, before, payload))
+        targets = {successors.get(str(number), number): target for number, target in targets.items()}
+    set_targets(plan, targets)
     activities = current_activities(plan)
     if "activities" in payload:
         activities = amended_activities(plan, payload["activities"], {row.number: row for row in activities})
@@ -251,8 +256,12 @@ def set_targets(plan, targets):
         save_changed(indicator, {"target": target})
 
 
-def set_indicators(plan, rows):
-    """Change the indicators that the payload names by number, add the new ones, and mark all others as removed."""
+def set_indicators(plan, rows, retired=()):
+    """Change the indicators that the payload names by number, add the new ones, and mark all others as removed.
+
+    Those ``retired`` stay as they are, and a copy takes the changes. Returns the copies' numbers by the former ones.
+    """
+    successors = {}
     current = {row.number: row for row in plan.indicators.current()}
     for row in rows:
         check_parts(row, {*FIELDS[INDICATORS], "number"})
@@ -261,10 +270,16 @@ def set_indicators(plan, rows):
             indicator = Indicator(plan=plan, number=plan.next_number(Indicator))
         elif (indicator := current.pop(row["number"], None)) is None:
             raise ValidationError(_("%(plan)s has no indicator %(number)s.") % {"plan": plan, "number": row["number"]})
+        elif indicator.number in retired:
+            save_changed(indicator, {"is_removed": True})
+            same = {name: getattr(indicator, name) for name in FIELDS[INDICATORS]}
+            indicator = Indicator(plan=plan, number=plan.next_number(Indicator), replaces=indicator, **same)
+            successors[str(row["number"])] = str(indicator.number)
         if values:
             save_changed(indicator, values)
     for indicator in current.values():
         save_changed(indicator, {"is_removed": True})
+    return successors
 
 
 def amended_activities(plan, rows, current):

@@ -8,13 +8,16 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from actionplans.models import Activity, Evidence, Indicator, IndicatorReading, ProgressEntry
+from actionplans.past_values import amendments_after
 from actionplans.services.closing import settle_closed
 from actionplans.services.year_rows import hold_year
+from actionplans.snapshots import redefined
 from core.db.validation import validate
 from filing.models import StoredFile
 from filing.services import record_change
 from filing.uploads import store_file
 from persian import clock
+from persian.jalali import format_day
 
 RECORDED = "recorded"
 
@@ -73,7 +76,18 @@ def record_reading(*, indicator, as_of, value, by, note="", files=()):
     hold_year(indicator.plan.year_id)
     indicator = Indicator.objects.select_related("plan__year").get(pk=indicator.pk)
     reading = IndicatorReading(indicator=indicator, as_of=as_of, value=value, note=note, recorded_by=by)
+    require_same_meaning(indicator, as_of)
     return save_recorded(reading, files, by)
+
+
+def require_same_meaning(indicator, as_of):
+    """The page of an earlier day shows the definition of that day, so a reading must not be dated before its own."""
+    if indicator.is_removed or as_of is None:
+        return
+    for proposal in amendments_after(as_of).filter(plan=indicator.plan_id, before__isnull=False):
+        if indicator.number in redefined(proposal.before, proposal.payload):
+            text = _("This indicator measured something else before %(day)s. Choose that date or a later one.")
+            raise ValidationError({"as_of": text % {"day": format_day(proposal.decision.adopted_on)}})
 
 
 def save_recorded(row, files, by):

@@ -4,8 +4,9 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from actionplans.models import ActionPlan, PlanProposal
+from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import undecided
+from actionplans.services.funding import propose_funding
 from actionplans.services.weights import check_activity_weights
 from actionplans.snapshots import snapshot_of
 from council.models import Decision
@@ -50,6 +51,9 @@ def propose_plan(decision, plan, act, payload, by, reason=""):
         )
     if plan.proposals.filter(undecided()).exists():
         raise ValidationError(_("%(plan)s is already awaiting another decision.") % {"plan": plan})
+    if any((row.act, row.payload) != (act, payload) for row in deferred_changes().filter(plan=plan)):
+        text = _("%(plan)s has a deferred change. Confirm that it is discarded, or have it decided first.")
+        raise ValidationError(text % {"plan": plan}, code="deferred")
     # A deferred or cancelled proposal may be taken up again: it must not bring the plan back with it.
     plan.proposals.exclude(decision__state__in=[Decision.State.ADOPTED, Decision.State.REJECTED]).delete()
     proposal = PlanProposal(decision=decision, plan=plan, act=act, payload=payload, reason=reason)
@@ -61,6 +65,19 @@ def propose_plan(decision, plan, act, payload, by, reason=""):
             move_plan(plan, State.PROPOSED, by=by)
     save_proposal(proposal, by)
     return proposal
+
+
+def deferred_changes():
+    """Amendments and stops that can still be carried over: deferred, or left on a cancelled meeting."""
+    rows = PlanProposal.objects.filter(decision__state__in=[Decision.State.PROPOSED, Decision.State.DEFERRED])
+    return rows.exclude(undecided()).exclude(act=Act.APPROVE)
+
+
+@transaction.atomic
+def propose_budgets(*, decision, plans, by):
+    """Put the plans' budget lines that await no other decision to this one."""
+    for funding in Funding.objects.pledged_only().filter(plan__in=list(plans)).order_by("pk"):
+        propose_funding(funding=funding, decision=decision, by=by)
 
 
 def save_proposal(proposal, by):
@@ -88,6 +105,7 @@ def withdraw_proposal(*, proposal, by):
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=proposal.plan_id)
     if decision.state == Decision.State.ADOPTED:
         raise ValidationError(_("The decision has been adopted and can be changed only by a later decision."))
+    vars(proposal).update(_change_reason="withdrawn")
     proposal.delete()
     if plan.state == State.PROPOSED and not plan.proposals.filter(undecided()).exists():
         move_plan(plan, State.DRAFT, by=by)

@@ -17,12 +17,13 @@ from actionplans.models import (
     ProgressEntry,
 )
 from actionplans.models.plan import right_word
+from actionplans.past_values import TITLES
 from actionplans.services.baselines import WORDS, save_changed
 from actionplans.services.funding import APPROVED, PLEDGED, held_all
 from actionplans.services.redating import redate
 from actionplans.services.reductions import refuse_reduced, undo_reductions
 from actionplans.services.weights import check_plan_weights
-from actionplans.snapshots import ACTIVITIES, INDICATORS, PLAN, REDUCTIONS, Row, Snapshot, values_of
+from actionplans.snapshots import ACTIVITIES, INDICATORS, PLAN, REDUCTIONS, Row, Snapshot, redefined, values_of
 from council import subjects
 from council.models import Decision, ProgramYear
 from filing.services import move_row, record_change
@@ -116,6 +117,7 @@ def undo_change(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None
     if "lead" in payload and replaced:
         save_changed(plan, {"lead_id": replaced[PLAN]["lead"]})
     if INDICATORS in payload and replaced:
+        refuse_new_readings(plan, decision, redefined(replaced, payload))
         restore_indicators(plan, payload[INDICATORS], replaced)
     for values in payload.get("activities", []):
         for activity in plan.activities.filter(pk__in=before, number=values.get("number") or 0):
@@ -137,9 +139,20 @@ def restore_plan(plan: ActionPlan, decision: Decision, payload: dict[str, Any], 
     names = [name for name in WORDS if name in payload and payload[name] != getattr(then, name)]
     for name in names:
         setattr(plan, name, getattr(then, name))
+    for short in [f"short_{name}" for name in names if name in TITLES]:
+        setattr(plan, short, getattr(then, short, ""))
+        names.append(short)
     plan.weight = baseline.weight
     plan.row_version += 1
     plan.save(update_fields=["weight", "row_version", *names])
+
+
+def refuse_new_readings(plan: ActionPlan, decision: Decision, numbers: set[int]) -> None:
+    """A reading that was taken under an indicator's new definition must not get the former one."""
+    rows = plan.indicators.current().filter(number__in=numbers, readings__recorded_at__gte=decision.recorded_at)
+    if indicator := rows.first():
+        text = _("A reading of “%(indicator)s” has been recorded since this decision changed what it measures.")
+        raise ValidationError(text % {"indicator": indicator}, code="reported")
 
 
 def restore_indicators(plan: ActionPlan, rows: list[Row], replaced: Snapshot) -> None:
@@ -151,8 +164,12 @@ def restore_indicators(plan: ActionPlan, rows: list[Row], replaced: Snapshot) ->
             text = _("A reading of “%(indicator)s”, which this decision added, is already recorded.")
             raise ValidationError(text % {"indicator": indicator}, code="reported")
         values = {name: was[name] for name in changed.get(indicator.number, {}) if was and name != "number"}
-        if values or indicator.is_removed != (was is None):
-            save_changed(indicator, values | {"is_removed": was is None})
+        if was is None and not indicator.is_removed:
+            save_changed(indicator, {"is_removed": True, "replaces": None})
+        elif was and indicator.is_removed:
+            save_changed(indicator, {"is_removed": False})
+        elif values:
+            save_changed(indicator, values)
 
 
 def restore_activity(activity: Activity, decision: Decision, changed: Row, frozen: Any, replaced: Snapshot) -> None:

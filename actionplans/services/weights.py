@@ -7,10 +7,10 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from actionplans import arithmetic, figures
-from actionplans.shares import FULL, equal, of_whole, sum_of
+from actionplans.shares import FULL, scaled, sum_of
 from core.db.validation import validate
 from persian.jalali import format_day
-from persian.numbers import largest_remainder, number
+from persian.numbers import number
 
 
 def check_activity_weights(plan, activities):
@@ -43,28 +43,31 @@ def check_plan_weights(year, *, approved_on, since):
 
 @transaction.atomic
 def spread_weights(*, year):
-    """The year's drafts, and the activities of each, keep their proportions and sum to 100 with what is decided."""
+    """The year's drafts, and the activities of each, keep their proportions and sum to 100 with what is decided.
+
+    Returns the number of weights that changed.
+    """
     plans = list(year.plans.select_for_update(of=("self",)).order_by("number"))
     locked = set(year.plans.under_ballot().values_list("pk", flat=True))
     drafts = [plan for plan in plans if plan.is_draft and plan.pk not in locked]
     left = FULL - sum_of([plan.weight for plan in plans if plan not in drafts])
-    if drafts and left > 0:
-        save_weights(drafts, largest_remainder([share * left / FULL for share in shares_of(drafts)], 2, total=left))
+    changed = save_weights(drafts, scaled([plan.weight for plan in drafts], left)) if left > 0 else 0
     for plan in drafts:
         activities = list(plan.activities.order_by("number"))
-        save_weights(activities, shares_of(activities))
+        changed += save_weights(activities, shares_of(activities))
+    return changed
 
 
 def shares_of(rows):
     """In percent; the same for each where none has a weight."""
-    weights = [row.weight for row in rows]
-    return of_whole(weights) if any(weights) else equal(len(rows))
+    return scaled([row.weight for row in rows], FULL)
 
 
 def save_weights(rows, weights):
     """Whoever edits such a row meanwhile sees that it changed."""
-    for row, weight in zip(rows, weights, strict=True):
-        if row.weight != weight:
-            row.weight = weight
-            row.row_version += 1
-            row.save(update_fields=["weight", "row_version"])
+    changed = [(row, weight) for row, weight in zip(rows, weights, strict=True) if row.weight != weight]
+    for row, weight in changed:
+        row.weight = weight
+        row.row_version += 1
+        row.save(update_fields=["weight", "row_version"])
+    return len(changed)

@@ -12,15 +12,21 @@ from reports.plan_years import Result
 
 
 def indicator_rows(rows, people, words):
-    """One dict per indicator; the newest reading up to the day stands in the table, all of them below it."""
+    """One dict per indicator in force on the day, then those that were retired with readings before it."""
     targets = targets_in_force(rows)
     readings = defaultdict(list)
     for reading in rows.readings:
         readings[reading.indicator_id].append(reading)
+    if rows.progress.figures is None:
+        targets = {row.pk: row.target for row in rows.indicators if not row.is_removed}
+    begun = {row.pk for row in rows.baselines if row.in_force_on <= rows.day}
+    earlier = {row.indicator_id for row in rows.targets if row.baseline_id in begun}
+    in_force = [row for row in rows.indicators if row.pk in targets]
+    retired = [row for row in rows.indicators if row.pk in earlier - targets.keys() and readings[row.pk]]
     return [
         indicator_row(row, targets.get(row.pk, row.target), readings[row.pk], rows, people, words)
-        for row in rows.indicators
-        if row.pk in targets or not row.is_removed
+        | {"is_retired": row.pk not in targets}
+        for row in in_force + retired
     ]
 
 

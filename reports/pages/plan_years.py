@@ -25,7 +25,7 @@ Block = dict[str, Any]
 
 def across_years(rows: PlanRows, indicators: list[Block], words: Words) -> Block:
     """The strip, and the rows of ``indicator_rows`` with their charts."""
-    results = [row["result"] for row in indicators]
+    results = [row["result"] for row in indicators if not row["is_retired"]]
     this = PlanYear(rows.plan, rows.day, rows.progress.figures, Sums.of(rows.money[0]).paid, results)
     years = sorted([*rows.other_years.years, this], key=lambda year: year.plan.year.year)
     strip = [year_card(year, year.figures, words) | {"is_current": year is this} for year in years if year.figures]
@@ -76,7 +76,7 @@ def lead(row: Block, year: PlanYear) -> str:
         text = _("Nothing verified yet. Target: {target} {target_unit}")
     elif result.indicator.direction == Indicator.Direction.DOWN:
         text = _("{verified} {unit}, against a target of at most {target}")
-    elif is_over(year) or result.is_met:
+    elif is_over(year) or result.is_met or row["is_retired"]:
         text = _("{verified} of {target} {target_unit}")
     else:
         text = _("{verified} of {target} {target_unit} so far this year")
@@ -85,7 +85,7 @@ def lead(row: Block, year: PlanYear) -> str:
 
 def trend(row: Block, rows: PlanRows, years: list[PlanYear], words: Words) -> Block:
     """The chart and table of one indicator; nothing for a plan of one year."""
-    if len(years) == 1:
+    if len(years) == 1 or row["is_retired"]:
         return {}
     ids, is_cut = rows.other_years.series(row["result"].indicator)
     points = [(year, next((one for one in year.results if one.indicator.pk in ids), None)) for year in years]

@@ -35,6 +35,7 @@ def progress_rows(page, url):
 # How long the list is on pages that are not Django's own change lists. A queue that links elsewhere must be added here.
 LENGTHS = {
     "admin:actionplans_progress_desk": progress_rows,
+    "admin:actionplans_propose": lambda page, url: len(page["form"].fields["fundings"].queryset),
     "admin:actionplans_verify_desk": lambda page, url: page["items"].paginator.count,
     "admin:data_review": lambda page, url: sum(len(findings) for _check, findings in page["groups"]),
     "admin:editions_years": lambda page, url: len(page["years"]),

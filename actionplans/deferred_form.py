@@ -1,0 +1,46 @@
+"""The question that every proposal form asks before it replaces a deferred change."""
+
+from collections.abc import Iterable
+
+from django import forms
+from django.utils.translation import gettext as _
+
+from accounts.models import User
+from actionplans.models import ActionPlan, PlanProposal
+from actionplans.services.amendments import withdraw_with_budget
+from actionplans.services.proposals import deferred_changes
+
+
+class DeferredChangesForm(forms.Form):
+    """Its page includes ``admin/actionplans/deferred.html``."""
+
+    deferred: tuple[PlanProposal, ...] = ()
+
+    def ask_about_deferred(self, plans: Iterable[ActionPlan], *, agreed: int | None = None) -> None:
+        """Add a checkbox for each deferred change of these plans. ``agreed``: the one that is being proposed again."""
+        rows = deferred_changes().filter(plan__in=list(plans))
+        self.deferred = tuple(rows.select_related("plan__year", "decision__agenda_item__meeting__year"))
+        for row in self.deferred:
+            label = _("Discard the change to %(plan)s that was left undecided at %(meeting)s")
+            self.fields[f"discard_{row.pk}"] = forms.BooleanField(
+                label=label % {"plan": row.plan, "meeting": row.decision.agenda_item.meeting},
+                required=False,
+                initial=row.pk == agreed,
+            )
+
+    def require_consent(self, plans: Iterable[ActionPlan]) -> None:
+        """Called in ``clean()``, once it is known which plans the proposal changes."""
+        self.ask_about_deferred(plans)
+        for row, box in self.deferred_boxes:
+            if not box.data:
+                text = _("%(plan)s has a deferred change. Confirm that it is discarded, or have it decided first.")
+                self.add_error(None, text % {"plan": row.plan})
+
+    @property
+    def deferred_boxes(self) -> list[tuple[PlanProposal, forms.BoundField]]:
+        return [(row, self[f"discard_{row.pk}"]) for row in self.deferred]
+
+    def discard_deferred(self, by: User) -> None:
+        """Call it in the transaction that saves the new proposal, before any plan is locked."""
+        for row in deferred_changes().filter(pk__in=[row.pk for row in self.deferred]):
+            withdraw_with_budget(proposal=row, by=by)
