@@ -10,7 +10,7 @@ class ActionplansConfig(AppConfig):
     def ready(self):
         from accounts import waiting
         from accounts.start import on_start
-        from actionplans import correcting, data_checks, kinds, stale_indicators, visits
+        from actionplans import amendment_checks, correcting, data_checks, kinds, stale_indicators, visits
         from actionplans import subjects as linked
         from actionplans.leading import letters, reading
         from actionplans.leading.start import word_awaited
@@ -44,6 +44,7 @@ class ActionplansConfig(AppConfig):
             order=20,
         )
         data_checks.register_checks()
+        amendment_checks.register_checks()
         redating.register("plans", follow_date)
         access.register("evidence", lambda user: Evidence.objects.visible_to(user).values("file_id"))
         access.register(

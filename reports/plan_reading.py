@@ -20,6 +20,7 @@ from actionplans.models import (
     Verification,
 )
 from actionplans.money import day_of_money, plan_money
+from actionplans.past_values import rewind
 from council import names
 from council.models import AgendaItem, Institution, Seat, Section, Statement
 from filing.corrections import Shown, corrections_of
@@ -93,9 +94,11 @@ def read_plan(year, number, *, user, day=None, everything=False):
     visits = SupervisionVisit.objects.visible_to(user).filter(pk__in=plan.visits.values("pk")).select_related("file")
     agenda, statements = read_origin(plan)
     is_continued = plan.copied_from_id or plan.has_copies
+    siblings, indicators = read_siblings(plan), list(plan.indicators.order_by("number"))
+    rewind([plan, *siblings, *indicators, *(entry.activity for entry in entries)], year, progress.day)
     return PlanRows(
         progress=progress,
-        siblings=read_siblings(year, user),
+        siblings=[(row.number, row.title, row.title_en) for row in siblings],
         sections=list(plan.sections.all()),
         partners=list(plan.partners.all()),
         corrections=corrections_of(plan, plan.activities.all(), plan.indicators.all()),
@@ -105,7 +108,7 @@ def read_plan(year, number, *, user, day=None, everything=False):
         targets=list(BaselineTarget.objects.filter(baseline__plan=plan).select_related("indicator")),
         entries=entries,
         entry_count=entry_count,
-        indicators=list(plan.indicators.order_by("number")),
+        indicators=indicators,
         readings=readings,
         verdicts=verdicts,
         evidence=evidence,
@@ -159,10 +162,10 @@ def find_plan(year, number, user):
     return plan
 
 
-def read_siblings(year, user):
-    """(number, title, English title) of the year's plans in order. One query."""
-    plans = ActionPlan.objects.visible_to(user).filter(year=year)
-    return list(plans.order_by("number").values_list("number", "title", "title_en"))
+def read_siblings(plan):
+    """The year's plans in order; drafts only beside a draft, so that a public page is the same for all. One query."""
+    plans = plan.year.plans.all() if plan.is_draft else plan.year.plans.approved()
+    return list(plans.order_by("number").only("year", "number", "title", "title_en"))
 
 
 def read_findings(plan, user):

@@ -122,7 +122,7 @@ def read_year(year, years, *, user, day=None):
     return YearRows(
         progress=progress,
         years=years,
-        decisions=read_decisions(year, user),
+        decisions=read_decisions(year, user, progress.day),
         obstacles=read_obstacles([row.plan.pk for row in late], progress.day),
     )
 
@@ -140,13 +140,13 @@ def is_late(figures):
     return figures is not None and figures.status in LATE and figures.variance < 0
 
 
-def read_decisions(year, user):
-    """The newest adopted decisions of a year, and every reported one. One query."""
-    return newest_decisions(user, year.pk)
+def read_decisions(year, user, day=None):
+    """The newest adopted decisions of a year up to a day, and every reported one. One query."""
+    return newest_decisions(user, year.pk, dt.date.max if day in (None, default_day(year)) else day)
 
 
 @shared_between_pages
-def newest_decisions(user, year):
+def newest_decisions(user, year, until=dt.date.max):
     """The same by the year's key.
 
     The reported one is there however old it is, because the year's reported facts rest on its source.
@@ -157,8 +157,9 @@ def newest_decisions(user, year):
         .filter(agenda_item__meeting__year=year)
         .order_by("-adopted_on", "-number")
     )
+    newest = adopted.filter(adopted_on__lte=until).values("pk")[:DECISIONS_SHOWN]
     rows = (
-        adopted.filter(Q(pk__in=adopted.values("pk")[: DECISIONS_SHOWN]) | Q(source__isnull=False))
+        adopted.filter(Q(pk__in=newest) | Q(source__isnull=False))
         .select_related("agenda_item__meeting", "source")
         .only(
             "number", "text", "text_en", "state", "adopted_on", "confidential_until", "is_sample",

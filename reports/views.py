@@ -74,7 +74,7 @@ of_a_day_without_counts = partial(of_a_day, counted=False)
 def year_detail(request, year, years, day):
     rows = reading.read_year_page(year, years, user=request.user, day=day)
     context = pages.year_context(rows) | {"photos": year_photos(rows), "run_by": run_by(rows.day)}
-    return render(request, "reports/year_detail.html", context)
+    return render(request, "reports/year_detail.html", context | pending(request, year, rows.day))
 
 
 @of_a_day_without_counts
@@ -153,7 +153,8 @@ def plan_detail(request, year, number):
     if rows is None:
         raise Http404
     with governance.as_of(rows.day):
-        return render(request, "reports/plan_detail.html", pages.plan_context(rows) | {"photos": plan_photos(rows)})
+        context = pages.plan_context(rows) | pending(request, programme_year, rows.day, rows.plan)
+        return render(request, "reports/plan_detail.html", context | {"photos": plan_photos(rows)})
 
 
 def pending(request, year, day, plan=None):

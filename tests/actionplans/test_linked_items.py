@@ -70,12 +70,13 @@ def test_an_amendment_shows_its_new_values_and_what_it_drops(staff):
     with translation.override("en"):
         [item] = subjects.display(subjects.snapshot(decision))
 
-    assert [str(fact) for fact in item.facts] == [
-        "number: 1403/1", "new title: Markets", "new target of “Jobs”: 120", "activities after the change: 2",
-    ]  # fmt: skip
-    assert [(part.action, [str(fact) for fact in part.facts[:1]]) for part in item.parts] == [
-        ("Changed activity", ["weight: 40%"]), ("New activity", ["weight: 60%"]), ("Removed activity", []),
-    ]  # fmt: skip
+    assert [(row.what, row.after) for row in item.changes] == [
+        ("Title in English", "Markets"),
+        ("Weight", "40%"),
+        ("Removed activity", "—"),
+        ("New activity", "Fair (1 November 2024 – 19 January 2025 · Weight: 60%)"),
+        ("Target", "120"),
+    ]
 
 
 def test_a_pledge_cannot_be_raised_during_a_ballot(admin, draft, staff):

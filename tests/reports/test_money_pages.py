@@ -28,7 +28,7 @@ from tests.reports.shown import bar_of, section, shown, texts
 
 pytestmark = pytest.mark.django_db
 YEAR, PLAN, MONEY = "/progress/1403/", "/progress/1403/plans/1/", "/progress/1403/money/"
-HEAD = ["تعهدشده", "تصویب‌شده", "پرداخت‌شده", "سهم پرداخت از مصوب (درصد)"]
+HEAD = ["تصویب‌شده", "پرداخت‌شده", "سهم پرداخت از مصوب (درصد)"]
 NOW = "2024-12-20T12:00+03:30"  # 30 Azar 1403
 
 
@@ -76,29 +76,29 @@ def headline(part):
 def test_the_year_sums_what_was_approved_and_paid_by_institution_and_by_plan(client, paid):
     part = section(client.get(MONEY), "money")
 
-    assert headline(part) == ["۴٬۰۰۰ ریال", "۴٬۰۰۰ ریال", "۱٬۲۰۰ ریال"]
+    assert headline(part) == ["۴٬۰۰۰ ریال", "۱٬۲۰۰ ریال"]
     assert "۳۰٫۰ درصد مبلغ مصوب" in part.text
     assert "نقدی: ۷۰۰ ریال غیرنقدی: ۵۰۰ ریال" in part.text
     assert tables(part) == [
         [
             ["نهاد", *HEAD],
-            ["آموزشگاه", "۳٬۰۰۰", "۳٬۰۰۰", "۵۰۰", "۱۶٫۷"],
-            ["شرکت", "۱٬۰۰۰", "۱٬۰۰۰", "۷۰۰", "۷۰٫۰"],
-            ["جمع", "۴٬۰۰۰", "۴٬۰۰۰", "۱٬۲۰۰", "۳۰٫۰"],
+            ["آموزشگاه", "۳٬۰۰۰", "۵۰۰", "۱۶٫۷"],
+            ["شرکت", "۱٬۰۰۰", "۷۰۰", "۷۰٫۰"],
+            ["جمع", "۴٬۰۰۰", "۱٬۲۰۰", "۳۰٫۰"],
         ],
         [
             ["برنامه عمل", *HEAD],
-            ["۱. برنامه یکم", "۱٬۵۰۰", "۱٬۵۰۰", "۱٬۲۰۰", "۸۰٫۰"],
-            ["۲. برنامه دوم", "۲٬۵۰۰", "۲٬۵۰۰", "۰", "۰٫۰"],
-            ["جمع", "۴٬۰۰۰", "۴٬۰۰۰", "۱٬۲۰۰", "۳۰٫۰"],
+            ["۱. برنامه یکم", "۱٬۵۰۰", "۱٬۲۰۰", "۸۰٫۰"],
+            ["۲. برنامه دوم", "۲٬۵۰۰", "۰", "۰٫۰"],
+            ["جمع", "۴٬۰۰۰", "۱٬۲۰۰", "۳۰٫۰"],
         ],
     ]
 
 
-def test_the_yearly_page_says_what_was_paid_of_what_was_pledged_and_leads_to_the_rest(client, paid):
+def test_the_yearly_page_says_what_was_paid_of_the_budget_and_leads_to_the_rest(client, paid):
     part = section(client.get(YEAR), "money")
 
-    assert texts(part, "p") == ["۱٬۲۰۰ ریال پرداخت شده است", "۳۰٫۰٪ از ۴٬۰۰۰ ریال تعهد"]
+    assert texts(part, "p") == ["۱٬۲۰۰ ریال پرداخت شده است", "۳۰٫۰٪ از ۴٬۰۰۰ ریال مصوب"]
     assert texts(part, "li") == ["شرکت ۷۰۰ از ۱٬۰۰۰", "آموزشگاه ۵۰۰ از ۳٬۰۰۰"]
     assert [bar_of(bar) for bar in part.one("ul").all(class_="meter")] == [
         {"track": "33.3%", "fill": "23.3%"}, {"track": "100%", "fill": "16.7%"},
@@ -109,37 +109,26 @@ def test_the_yearly_page_says_what_was_paid_of_what_was_pledged_and_leads_to_the
 def test_a_page_of_an_earlier_day_counts_what_was_decided_and_paid_by_then(client, paid):
     part = section(client.get(f"{MONEY}?as_of=1403-06-31"), "money")
 
-    assert headline(part) == ["۱٬۵۰۰ ریال", "۱٬۵۰۰ ریال", "۳۰۰ ریال"]
+    assert headline(part) == ["۱٬۵۰۰ ریال", "۳۰۰ ریال"]
     assert tables(part)[1][1:] == [
-        ["۱. برنامه یکم", "۱٬۵۰۰", "۱٬۵۰۰", "۳۰۰", "۲۰٫۰"],
-        ["جمع", "۱٬۵۰۰", "۱٬۵۰۰", "۳۰۰", "۲۰٫۰"],
+        ["۱. برنامه یکم", "۱٬۵۰۰", "۳۰۰", "۲۰٫۰"],
+        ["جمع", "۱٬۵۰۰", "۳۰۰", "۲۰٫۰"],
     ]
     assert part.links()[-1] == ("برنامه یکم", f"{PLAN}?as_of=1403-06-31#money")
     assert "صفحه نهادها جمع آن‌ها را تا امروز نشان می‌دهد." in part.text
 
 
-def test_the_bars_have_three_parts_against_the_largest_pledge(client, paid, council_member):
+def test_the_bars_are_scaled_to_the_largest_budget(client, paid, council_member):
     client.force_login(council_member)
 
     bars = section(client.get(MONEY), "money").all("svg", class_="meter")
 
     drawn = [bar_of(bar) for bar in bars]
     assert drawn == [
-        {"track": "100%", "pending": "85.1%", "fill": "25.5%"},  # 4,700: 4,000 and 1,200 of it
+        {"track": "100%", "pending": "100%", "fill": "30%"},
         {"track": "100%", "pending": "100%", "fill": "16.7%"},
-        {"track": "56.7%", "pending": "33.3%", "fill": "23.3%"},  # 1,700 of 3,000
+        {"track": "33.3%", "pending": "33.3%", "fill": "23.3%"},  # 1,000 of 3,000
     ]
-
-
-def test_a_pledge_is_for_those_who_may_read_pledges(client, paid, council_member):
-    public = section(client.get(MONEY), "money").text
-    client.force_login(council_member)
-    part = section(client.get(MONEY), "money")
-    plan = section(client.get("/progress/1403/plans/2/"), "money")
-
-    assert "۷۰۰" not in public.replace("نقدی: ۷۰۰ ریال", "").replace("شرکت ۱٬۰۰۰ ۱٬۰۰۰ ۷۰۰", "")
-    assert headline(part) == ["۴٬۷۰۰ ریال", "۴٬۰۰۰ ریال", "۱٬۲۰۰ ریال"]
-    assert tables(plan)[0][2] == ["شرکت", "نقدی", "۷۰۰", "—", "—", "هنوز تصویب نشده"]
 
 
 def test_a_year_and_a_plan_without_money_have_no_such_block(client):
@@ -157,10 +146,10 @@ def test_the_plan_shows_its_commitments_with_their_decisions_and_every_payment(c
 
     assert tables(part) == [
         [
-            ["نهاد", "نوع", "تعهدشده", "تصویب‌شده", "پرداخت‌شده", "مصوبه"],
+            ["نهاد", "نوع", "تعهد اولیه", "تصویب‌شده", "پرداخت‌شده", "مصوبه"],
             ["شرکت خرید تجهیزات", "نقدی", "۱٬۰۰۰", "۱٬۰۰۰", "۷۰۰", "۱۴۰۳/۰۱-۰۱"],
             ["آموزشگاه", "غیرنقدی", "۵۰۰", "۵۰۰", "۵۰۰", "۱۴۰۳/۰۱-۰۱"],
-            ["جمع", "", "۱٬۵۰۰", "۱٬۵۰۰", "۱٬۲۰۰", ""],
+            ["جمع", "", "", "۱٬۵۰۰", "۱٬۲۰۰", ""],
         ],
         [
             ["روز و نهاد", "نوع", "مبلغ", "جمع تا این پرداخت", "یادداشت"],
@@ -180,7 +169,7 @@ def test_the_plan_shows_its_commitments_with_their_decisions_and_every_payment(c
 def test_the_plan_page_of_an_earlier_day_stops_there(client, paid):
     part = section(client.get(f"{PLAN}?as_of=1403-06-31"), "money")
 
-    assert tables(part)[0][-1] == ["جمع", "", "۱٬۵۰۰", "۱٬۵۰۰", "۳۰۰", ""]
+    assert tables(part)[0][-1] == ["جمع", "", "", "۱٬۵۰۰", "۳۰۰", ""]
     assert [row[2] for row in tables(part)[1][1:]] == ["۳۰۰"]
     assert part.links()[0] == ("منابع مالی سال", "/progress/1403/?as_of=1403-06-31#money")
 
@@ -203,15 +192,15 @@ def test_an_institution_shows_its_commitments_year_by_year_with_the_years_number
 
     assert tables(part) == [
         [
-            ["برنامه عمل", "نوع", "تعهدشده", "تصویب‌شده", "پرداخت‌شده", "مصوبه"],
+            ["برنامه عمل", "نوع", "تعهد اولیه", "تصویب‌شده", "پرداخت‌شده", "مصوبه"],
             ["۱. برنامه یکم", "غیرنقدی", "۵۰۰", "۵۰۰", "۵۰۰", "۱۴۰۳/۰۱-۰۱"],
             ["۲. برنامه دوم", "نقدی", "۲٬۵۰۰", "۲٬۵۰۰", "۰", "۱۴۰۳/۰۲-۰۱"],
-            ["جمع", "", "۳٬۰۰۰", "۳٬۰۰۰", "۵۰۰", ""],
+            ["جمع", "", "", "۳٬۰۰۰", "۵۰۰", ""],
         ],
         [
-            ["برنامه عمل", "نوع", "تعهدشده", "تصویب‌شده", "پرداخت‌شده", "مصوبه"],
+            ["برنامه عمل", "نوع", "تعهد اولیه", "تصویب‌شده", "پرداخت‌شده", "مصوبه"],
             ["۱. برنامه سال پیش", "نقدی", "۹۰", "۹۰", "۰", "۱۴۰۲/۰۱-۰۱"],
-            ["جمع", "", "۹۰", "۹۰", "۰", ""],
+            ["جمع", "", "", "۹۰", "۰", ""],
         ],
     ]
 
@@ -223,10 +212,10 @@ def test_each_number_leads_to_where_the_same_number_is_made(client, paid):
 
     path, _hash, anchor = links["آموزشگاه"].partition("#")
     there = shown(client.get(path)).one("table", id=anchor)
-    assert [cell.text for cell in there.all("tr")[-1].all("td")][1:4] == institutions[1][1:4]
+    assert [cell.text for cell in there.all("tr")[-1].all("td")][2:4] == institutions[1][1:3]
     path, _hash, anchor = links["برنامه یکم"].partition("#")
     plan = section(client.get(path), anchor)
-    assert tables(plan)[0][-1][2:5] == plans[1][1:4]
+    assert tables(plan)[0][-1][3:5] == plans[1][1:3]
     decision = section(client.get(dict(plan.links())["۱۴۰۳/۰۱-۰۱"]), "money")
     assert "شرکت: ۱٬۰۰۰ ریال نقدی" in decision.text
     assert "جمع: ۱٬۵۰۰ ریال." in decision.text
@@ -267,7 +256,7 @@ def test_the_file_has_a_row_for_each_commitment(client, paid, council_member):
     response = client.get("/progress/1403/money.csv?as_of=1403-06-31")
     english = client.get("/en/progress/1403/money.csv")
     client.force_login(council_member)
-    with_pledges = rows(client.get("/en/progress/1403/money.csv"))
+    for_members = rows(client.get("/en/progress/1403/money.csv"))
 
     assert response.headers["Content-Disposition"] == 'attachment; filename="money-1403-1403-06-31.csv"'
     assert rows(response) == [
@@ -279,7 +268,7 @@ def test_the_file_has_a_row_for_each_commitment(client, paid, council_member):
     assert rows(english)[1] == [
         "1", "Plan one", "Company", "in cash", "خرید تجهیزات", "1000", "1000", "700", "1403/01-01", "2024-12-20",
     ]  # fmt: skip
-    assert (len(rows(english)), with_pledges[-1][5:9]) == (4, ["700", "", "", ""])
+    assert (len(rows(english)), for_members) == (4, rows(english))
 
 
 def rows(response):

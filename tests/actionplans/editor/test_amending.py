@@ -166,9 +166,9 @@ def test_nothing_is_public_until_adoption_and_then_the_baseline_holds_lead_and_d
     before = Client().get(public).content
     amend(editor, plan, **everything())
     assert Client().get(public).content == before
-    [item, _money] = subjects.display(subjects.snapshot(pending()))
-    assert "new lead institution: Chamber" in str(item)
-    assert [part.action for part in item.parts][-2:] == ["New indicator", "Removed indicator"]
+    [item] = subjects.display(subjects.snapshot(pending()))
+    assert "Lead institution: from Science Park to Chamber" in str(item)
+    assert [row.what for row in item.changes][-3:] == ["Removed indicator", "New indicator", "New budget line"]
 
     decision = adopt(staff)
 
@@ -178,7 +178,7 @@ def test_nothing_is_public_until_adoption_and_then_the_baseline_holds_lead_and_d
     assert list(second.targets.values_list("indicator__number", "target")) == [(2, 8)]
     assert (fresh(plan).lead, Funding.objects.get().approved) == (chamber(), 5_000_000)
     told = editor.get(reverse("council:decision_detail", args=[decision.slug]))
-    assert "Lead institution: from Science Park to Chamber" in text_of(told, "#main").replace(" :", ":")
+    assert "Lead institution Science Park Chamber" in text_of(told, ".diff")
     with pytest.raises(ValidationError, match="removed this indicator"):
         services.record_reading(indicator=plan.indicators.get(number=1), as_of=dt.date(2024, 11, 1), value=1, by=staff)
 

@@ -19,7 +19,7 @@ from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 DAY = dt.timedelta(days=1)
-LOWERED = ("Amount (rials) Budget: Chamber", "1,000,000", "600,000")
+LOWERED = ("Amount (rials) Budget: Chamber", "1,000,000", "600,000 · 400,000 less")
 
 
 @pytest.fixture
@@ -83,9 +83,9 @@ def test_the_history_the_decision_and_the_public_page_show_the_reduction(editor,
 
     assert events["Amended by the council"] == [LOWERED]
     assert "1,000,000" in events["Approved by the council"][0][2]
-    assert "Budget: Chamber · Amount (rials): from 1,000,000 to 600,000" in told
+    assert "Budget: Chamber 1,000,000 600,000" in told
     [item] = subjects.display(decision.snapshot["approved"])
-    assert "lowered amount (Chamber): 600,000" in str(item)
+    assert "Budget: Chamber · Amount (rials): from 1,000,000 to 600,000" in str(item)
     assert row[2:4] == ("1,000,000", "600,000")
     assert row[5].endswith(f"Lowered by {decision.number}")
 

@@ -104,7 +104,7 @@ def test_history_shows_a_drafts_rows_partners_and_budget(editor, plan, clock):
     assert history(editor, draft)[0][2] == [
         ("Partner institutions", "—", "Chamber"),
         ("Weight Activity 1: فعالیت آزمایشی 1", "100%", "70%"),
-        ("Amount (rials) Budget: Chamber", "1,000,000", "2,000"),
+        ("Amount (rials) Budget: Chamber", "1,000,000", "2,000 · 998,000 less"),
     ]
 
 

@@ -9,7 +9,7 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 
 from actionplans import services
-from actionplans.models import Funding, PlanProposal
+from actionplans.models import PlanProposal
 from council import subjects
 from council.models import Decision, Institution, Meeting
 from council.services import move_to_meeting, send_ballot, settle_decision
@@ -17,7 +17,7 @@ from filing import data_checks
 from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.approved_plan import MEETING_DAY, adopt, hold, pending
-from tests.actionplans.editing import amend, confirm, edit, elements, groups, rows_in, text_of, url
+from tests.actionplans.editing import amend, confirm, edit, elements, groups, rows_in, url
 from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
@@ -123,7 +123,9 @@ def test_every_form_asks_before_it_discards_a_deferred_change(editor, plan, defe
     shifted["decision"] = build.decision(build.agenda_item(later)).pk
     forms = {
         "amend": lambda **more: confirm(editor, edit(editor, plan, lead=""), **more),
-        "reweight": lambda **more: confirm(editor, edit(editor, other, weight="60"), **{f"weight_{plan.pk}": 40} | more),
+        "reweight": lambda **more: confirm(
+            editor, edit(editor, other, weight="60"), **{f"weight_{plan.pk}": 40} | more
+        ),
         "stop": lambda **more: send(editor, editor.get(url(plan, "stop")), "agenda", **more),
         "weights": lambda **more: send(editor, editor.get(year_url("weights")), "decision", **shifted | more),
         "add": lambda **more: send(editor, editor.get(year_url("propose"), {"all": 1}), **more),

@@ -15,6 +15,8 @@ from tests.simulation.council.records import Matter, admin_url, changes, decided
 from tests.simulation.machine import action
 
 BY_MAIL = {"agenda_item__meeting__number": Meeting.BETWEEN}
+CONSENSUS = {"votes_for": None, "votes_against": None, "votes_abstain": None, "by_consensus": True}
+EDITED = {"in the editor": True}  # in place of a payload; the invariants of amendments.py check its effect
 
 
 class DecisionActions:
@@ -43,12 +45,21 @@ class DecisionActions:
         self.note(f"{title} at {decision.agenda_item.meeting.key}" + (f", confidential until {until}" if until else ""))
         return Decision.objects.get(pk=decision.pk)
 
-    def link(self, decision, act, key, payload=None):
+    def link(self, decision, act, key, payload=None, *, may_discard=False):
         """A plan or a pledge waits for one decision at a time."""
         for matter in self.matters.values():
             for other in ["pledge"] if act == "pledge" else ["approve", "amend", "stop"] if act != "elect" else []:
-                matter.links.pop((other, key), None)
+                dropped = matter.links.pop((other, key), None)
+                if other in ("amend", "stop") and dropped is not None and self.is_undecided(matter):
+                    is_same = (other, dropped) == (act, payload) and payload is not EDITED
+                    assert may_discard or is_same, f"The change under {matter.title} was dropped without asking"
+        self.matter_of(decision).had_links = True
         self.matter_of(decision).links[act, key] = payload
+
+    def is_undecided(self, matter):
+        return (
+            Decision.objects.undecided().filter(agenda_item__title=matter.title, agenda_item__carried_to=None).exists()
+        )
 
     def show(self, decision, text):
         """The voters read the proposal with everything that is linked to it."""
@@ -178,6 +189,7 @@ class DecisionActions:
             assert not changed, f"Nothing was adopted, but this changed: {changed}"
             return False
         matter = self.matter_of(decision)
+        assert matter.shown or not matter.had_links, "It was adopted although it had lost its linked items"
         in_force = {(act, key): self.in_force(decision, act, key, value) for (act, key), value in matter.shown.items()}
         assert in_force == matter.shown, f"The voters saw {matter.shown}, but this is in force: {in_force}"
         linked = decision.plan_proposals.count() + decision.fundings.count() + decision.seat_elections.count()
@@ -198,6 +210,8 @@ class DecisionActions:
             return Funding.objects.filter(pk=key, decision=decision).values_list("approved", flat=True).first()
         if act == "elect":
             return shown if Seat.objects.filter(person=key, elected_by=decision).exists() else "no seat"
+        if shown is EDITED:
+            return shown
         plan = ActionPlan.objects.get(pk=key)
         baseline = Baseline.objects.filter(plan=plan, decision=decision).first()
         if act == "stop":
@@ -209,10 +223,11 @@ class DecisionActions:
 
     def amended(self, baseline, shown):
         activities = baseline.activities.order_by("activity__number")
+        targets = baseline.targets.filter(indicator__number__in=list(shown.get("targets", ())))
         values = {
             "title": baseline.plan.title,
             "weight": str(baseline.weight),
-            "targets": {str(row.indicator.number): str(int(row.target)) for row in baseline.targets.all()},
+            "targets": {str(row.indicator.number): str(int(row.target)) for row in targets},
             "activities": [
                 {"number": row.activity.number, "weight": str(row.weight), "finish": str(row.finish)}
                 for row in activities
@@ -230,8 +245,11 @@ class DecisionActions:
         after, effects = decided_values(), self.effects[decision.pk]
         others = {key: change for key, change in changes(before, after).items() if key not in effects}
         others = {key: change for key, change in others.items() if key[:2] not in self.created_by(decision)}
+        others = {key: change for key, change in others.items() if key[2] != "short_title"}  # it goes with the title
         assert not others, f"The revocation changed what the decision had not: {others}"
         left = {key: new for key, (old, new) in effects.items() if before.get(key) == new and after.get(key) != old}
+        added = {key[:2] for key, (old, _new) in effects.items() if key[2] == "title" and old is None}
+        left = {key: new for key, new in left.items() if key[:2] not in added}  # they stay stored, out of force
         assert not left, f"The revocation left these in force: {left}"
         for act in sorted({act for act, _key in self.adopted_terms[decision.pk]}):
             self.reach(f"revoked: {act}")

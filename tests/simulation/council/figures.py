@@ -126,7 +126,8 @@ class FigureInvariants:
             day, fundings = min(self.today, year.end), Funding.objects.filter(plan__year=year, approved__isnull=False)
             for funding in fundings:
                 assert sum(one.amount for one in funding.payments.filter(reversal=None)) <= funding.approved
-                assert (funding.approved, funding.decision.is_in_force) == (funding.pledged, True)
+                assert funding.approved <= funding.pledged
+                assert funding.decision.is_in_force
             until = self.today if day == year.end else day  # money that comes after a year's end belongs to that year
             fundings = fundings.filter(decision__adopted_on__lte=until, plan__approved_by__isnull=False)
             approved = sum(funding.approved for funding in fundings)

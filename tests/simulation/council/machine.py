@@ -12,7 +12,8 @@ from council.models import Meeting
 from tests import build
 from tests.conftest import make_person
 from tests.simulation.council.access import AccessInvariants
-from tests.simulation.council.decisions import DecisionActions
+from tests.simulation.council.amendments import Amendments
+from tests.simulation.council.decisions import CONSENSUS, DecisionActions
 from tests.simulation.council.figures import FigureInvariants
 from tests.simulation.council.meetings import MeetingActions
 from tests.simulation.council.next_steps import NextStepInvariants
@@ -21,7 +22,6 @@ from tests.simulation.council.plans import PlanActions
 from tests.simulation.council.records import Matter
 from tests.simulation.machine import Simulation, action
 
-CONSENSUS = {"votes_for": None, "votes_against": None, "votes_abstain": None, "by_consensus": True}
 AFTER_A_DECISION = ["correct_meeting_date", "correct_title", "rename_seat"]
 TO_PEOPLE = ["end_seat", "join", "change_address", "hold_messages"]
 TO_LINKED_ITEMS = ["edit_draft", "edit_pledge"]
@@ -31,6 +31,7 @@ class Council(
     MeetingActions,
     DecisionActions,
     PlanActions,
+    Amendments,
     PeopleActions,
     FigureInvariants,
     AccessInvariants,
@@ -45,6 +46,7 @@ class Council(
         "send_ballot": [*TO_PEOPLE, *TO_LINKED_ITEMS, "withdraw_ballot"],
         "call_meeting": [*TO_PEOPLE, "cancel_meeting", "postpone_and_call_again", "answer_invitation"],
         "leave_editor_open": TO_LINKED_ITEMS,
+        "defer_reject_or_withdraw": ["change_deferred_plan"],
         "copy_plans": ["copy_plans", "verify", "draft_plan"],
         "propose_year": ["withdraw_plan", "edit_draft"],
     }
@@ -86,6 +88,9 @@ class Council(
         self.matters["Plans"], self.adopted_terms[decision.pk] = Matter("Plans"), {}
         plans = [self.new_plan(year, Decimal(weight)) for weight in (50, 30, 20)]
         plan_services.propose_plans(decision=decision, plans=plans, by=by)
+        for plan in plans:
+            build.funding(plan, institution=self.institutions[0], pledged=7_500_000_000)
+        plan_services.propose_budgets(decision=decision, plans=plans, by=by)
         self.move(meeting, Meeting.State.HELD)
         self.record_attendance(meeting)
         services.adopt_decision(decision=decision, by=by, votes=CONSENSUS)
@@ -93,6 +98,8 @@ class Council(
         self.move(meeting, Meeting.State.PUBLISHED)
         plan_services.approve_year(year=year, by=by)
         plan_services.start_year(year=year, by=by)
+        for plan in plans[1:]:
+            plan_services.record_reading(indicator=plan.indicators.get(), as_of=meeting.held_on, value=25, by=by)
 
     def pick(self, choices):
         """Of rows, the newest half of the time: faults need several things to happen to the same one."""

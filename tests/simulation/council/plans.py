@@ -4,7 +4,7 @@ import datetime as dt
 from decimal import Decimal
 
 from actionplans import services
-from actionplans.models import ActionPlan, Activity, Funding, Indicator, IndicatorReading, Payment, ProgressEntry
+from actionplans.models import ActionPlan, Activity, Funding, IndicatorReading, Payment, ProgressEntry
 from actionplans.services import opening, taking_back
 from council.models import Decision, Meeting, ProgramYear
 from editions import services as editions
@@ -133,7 +133,7 @@ class PlanActions:
 
     # Changing approved plans
 
-    @action(weight=5)
+    @action(weight=2)
     def propose_amendment(self):
         plan = self.plan(self.changeable_plans())
         kept = self.some(plan.activities.in_newest_baseline(), self.pick([1, 2, 2]))
@@ -147,7 +147,7 @@ class PlanActions:
         ]
         parts = [
             ("title", self.unique("Plan")),
-            ("targets", {"1": str(self.random.randint(100, 400))}),
+            ("targets", {str(self.pick(plan.indicators.current()).number): str(self.random.randint(100, 400))}),
             ("activities", activities),
         ]
         self.propose(self.new_proposal(), [plan], "amend", dict(self.some(parts, self.pick([1, 1, 2]))))
@@ -159,6 +159,13 @@ class PlanActions:
         decision, moved = self.new_proposal(), min(first.weight, Decimal(self.random.randint(1, 9)))
         self.propose(decision, [first], "amend", {"weight": str(first.weight - moved)})
         self.propose(decision, [second], "amend", {"weight": str(second.weight + moved)})
+
+    @action(weight=4)
+    def change_deferred_plan(self):
+        """Nobody has agreed to discard the deferred change, so this is to be refused."""
+        shelved = Decision.objects.undecided().filter(plan_proposals__act="amend")
+        plan = self.plan(self.changeable_plans().filter(proposals__decision__in=shelved))
+        self.propose(self.new_proposal(), [plan], "amend", {"title": self.unique("Plan")})
 
     @action(weight=2)
     def propose_stop(self):
@@ -192,8 +199,8 @@ class PlanActions:
             services.record_entry(
                 activity=activity, as_of=day, percent=percent, by=by, narrative="Done", fall_reason="Recount"
             )
-        value = Decimal(self.random.randint(1, 250))
-        services.record_reading(indicator=self.pick(Indicator.objects.filter(plan=plan)), as_of=day, value=value, by=by)
+        value = Decimal(self.random.randint(10, 2500)) / 10
+        services.record_reading(indicator=self.pick(plan.indicators.current()), as_of=day, value=value, by=by)
 
     @action(weight=4)
     def verify(self):
@@ -260,7 +267,9 @@ class PlanActions:
         funding = self.pick(Funding.objects.unpaid())
         count, amount = funding.payments.count(), funding.approved // self.pick([4, 10])
         self.submit(
-            admin_url("actionplans_funding_payments", funding.pk), "amount", {"amount": amount, "paid_on": self.today}
+            admin_url("actionplans_funding_payments", funding.pk),
+            "amount",
+            {"amount": amount, "paid_on": self.today, "is_separate": "on"},
         )
         assert funding.payments.count() == count + 1
 

@@ -11,9 +11,18 @@ from actionplans.models import ActionPlan, Activity, Baseline, Funding, Indicato
 from council.models import Seat
 
 DECIDED_FIELDS = {
-    ActionPlan: ["title", "objective", "weight", "approved_by_id", "stopped_by_id", "stopped_on"],
-    Activity: ["title", "weight", "start", "finish"],
-    Indicator: ["title", "target", "baseline_value"],
+    ActionPlan: [
+        "title",
+        "short_title",
+        "objective",
+        "lead_id",
+        "weight",
+        "approved_by_id",
+        "stopped_by_id",
+        "stopped_on",
+    ],
+    Activity: ["title", "weight", "start", "finish", "profile", "done_when"],
+    Indicator: ["title", "target", "baseline_value", "unit", "level", "direction", "is_removed"],
     Funding: ["pledged", "approved"],
     Seat: ["person", "valid_from", "valid_to"],
 }
@@ -33,6 +42,7 @@ class Matter:
     secrets: list = field(default_factory=list)
     shown: dict | None = None
     editor: object = None
+    had_links: bool = False
 
 
 def admin_url(name, *args):
@@ -68,7 +78,7 @@ def terms_of(matter):
 
 def plan_terms(plan):
     activities = sorted(plan.activities.values_list("title", "weight", "start", "finish"))
-    return plan.title, plan.weight, activities, sorted(plan.indicators.values_list("target", flat=True))
+    return plan.title, plan.weight, activities, sorted(plan.indicators.current().values_list("target", flat=True))
 
 
 def frozen_terms(baseline):
@@ -110,6 +120,7 @@ def progress_of(plan, day):
         entries = list(row.activity.entries.prefetch_related("verifications"))
         share = Fraction(row.weight) / 100
         elapsed = Fraction((day - row.start).days + 1, (row.finish - row.start).days + 1)
+        elapsed = int(day >= row.finish) if row.profile == "milestone" else elapsed
         planned += share * 100 * min(1, max(0, elapsed))
         entry, _verdict = counting(entries, last_day, verified=False)
         reported += share * Fraction(entry.percent if entry else 0)
