@@ -1,5 +1,6 @@
 """Template tags of admin pages: icons, progress bars, badges and read-only fields."""
 
+import datetime as dt
 from decimal import Decimal
 from typing import Any
 
@@ -7,6 +8,8 @@ from django.db.models import Model
 from django.template import Context, Library
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
+
+from persian.jalali import day_and_month
 
 register = Library()
 
@@ -56,12 +59,17 @@ def icon(name: str) -> SafeString:
 
 
 @register.simple_tag
-def meter(value: Decimal | float | None, planned: Decimal | float | None = None) -> SafeString:
-    """A bar filled to ``value`` percent, with a tick at ``planned``. The figure must also be written beside it."""
+def meter(
+    value: Decimal | float | None, planned: Decimal | float | None = None, pending: Decimal | None = None
+) -> SafeString:
+    """A bar filled to ``value`` percent, paler up to ``pending``, with a tick at ``planned``. Write the figure too."""
     tick = format_html('<line class="tick" x1="{0}" x2="{0}" y2="14"/>', _length(planned)) if planned else ""
     return format_html(
         '<svg class="bar" aria-hidden="true"><rect class="track" y="4" width="100%" height="6" rx="3"/>'
-        '<rect class="fill" y="4" width="{}" height="6" rx="3"/>{}</svg>',
+        '{}<rect class="fill" y="4" width="{}" height="6" rx="3"/>{}</svg>',
+        format_html('<rect class="fill pending" y="4" width="{}" height="6" rx="3"/>', _length(pending))
+        if pending
+        else "",
         _length(value or 0),
         tick,
     )
@@ -86,6 +94,12 @@ def readonly_contents(context: Context, field: Any) -> str:
         if not owner.has_view_or_change_permission(context["request"], related):
             return str(related)
     return field.contents()
+
+
+@register.filter
+def short_day(day: dt.date) -> str:
+    """“9 Feb”, for a page that is about one programme year."""
+    return " ".join(day_and_month(day))
 
 
 def _length(percent: Decimal | float) -> str:

@@ -30,10 +30,10 @@ class SeatLine:
 
     @property
     def office(self):
-        """What the page says of the seat: the role, for whom one supports the council, and who has no vote."""
+        """What the page says of the seat: the role or for whom one supports the council, and who has no vote."""
         place = self.seat.institution if self.seat.role == Seat.Role.SUPPORT else None
         return [
-            one for one in (self.seat.get_role_display(), place, not self.seat.is_voting and _("non-voting")) if one
+            one for one in (place or self.seat.get_role_display(), not self.seat.is_voting and _("non-voting")) if one
         ]
 
     @property

@@ -52,7 +52,8 @@ def meeting_line(request: HttpRequest, object_id: int) -> HttpResponse:
     changed = [line for line in fresh.items if only is None or line.item.pk in only]
     context = context_of(fresh, user) | {"is_whole": only is None, "changed": changed}
     parts = render_to_string("admin/council/editor_parts.html", context, request)
-    return JsonResponse({"parts": parts, "base": prints_of(fresh.cells), "current": current})
+    cells = fresh.cells if only is None else [cell for line in changed for cell in line.own_cells]
+    return JsonResponse({"parts": parts, "base": prints_of(cells), "current": current})
 
 
 def changed_items(board: Board, in_work: set[int | None]) -> set[int | None] | None:

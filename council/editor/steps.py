@@ -87,4 +87,6 @@ def lead_of(board: Board) -> str:
     has_work = board.to_decide or board.finished < len(board.items)
     if board.unrecorded and not board.meeting.source_id and not (board.quorum.is_met and has_work):
         return "attendance"
+    if board.to_decide and board.meeting.call == 1 and not board.quorum.is_met:
+        return "second call"
     return "item" if has_work else "stage"

@@ -23,6 +23,7 @@
     const first = target.matches(".panel, dialog, fieldset") && [...target.querySelectorAll(CONTROLS)].find(one => one.offsetParent);
     if (!first && !target.matches(CONTROLS)) target.tabIndex = -1;
     (first || target).focus();
+    if (target.matches(".pane")) target.scrollIntoView();
   };
   const named = hash => hash.length > 1 ? document.getElementById(hash.slice(1)) : null;
 

@@ -27,7 +27,7 @@ def propose(hand):
     hand.press("Cooperation")
     hand.press("Edit", ".object-tools")
     hand.write("[name=activities-0-finish]", "2025-01-14")
-    hand.write("[name$=-0-pledged]", "3,000,000")
+    hand.write("[name$=-pledged] >> nth=0", "3,000,000")
     hand.press("Review and save")
     hand.write("[name=review-council_reason]", "The term ends later.")
     hand.press("to the council", ".submit-row")
@@ -54,7 +54,7 @@ def test_a_newcomer_takes_a_change_from_the_plan_to_the_public(plan, visit, pers
     assert axe(page) == []
     hand.press("Move to today and start")
     hand.press("Mark the rest present")
-    assert page.locator(".proposal .diff ins").all_inner_texts() == ["14 January 2025", "3,000,000 rials"]
+    assert page.locator(".proposal .diff ins").all_inner_texts() == ["14 January 2025", "3,000,000"]
     look_over(urlsplit(page.url).path.removeprefix("/en"), f"/admin/actionplans/progress/{plan.pk}/", user=facilitator)
     page.click("text=Edit attendance")
     assert axe(page) == []

@@ -70,7 +70,7 @@ def test_a_refused_adoption_is_named_above_and_its_item_stands_open(desk):
 
     page = response.content.decode()
     assert f'<li><a href="#dec-{decision.pk}">نشست به حد نصاب نرسیده است' in page
-    assert re.search(rf'id="item-{decision.agenda_item_id}"\s+open', page)
+    assert re.search(rf'shown"\s+id="item-{decision.agenda_item_id}"', page)
     assert response.context["quick"] == "صمت: نیمه‌کاره"
 
 

@@ -133,7 +133,10 @@ def send_line(desk, meeting, text, sent="a1", **boxes):
 
 
 def parts_of(response):
-    return re.findall(r'<(?=[^>]*\sdata-part)[^>]*\sid="([\w-]+)"', response.json()["parts"])
+    """The parts besides the stage, the quorum and the agenda, which always come back."""
+    parts = re.findall(r'<(?=[^>]*\sdata-part)[^>]*\sid="([\w-]+)"', response.json()["parts"])
+    assert parts[:3] == ["desk", "quorum", "agenda"]
+    return parts[3:]
 
 
 def test_a_line_beside_the_page_is_answered_with_its_item_alone(desk, table):
@@ -163,7 +166,7 @@ def test_with_the_attendance_typed_before_it_the_line_brings_back_the_whole_page
     answer = send_line(desk, table, "متن", **{seat: "present"})
 
     item = table.agenda.get()
-    around = ["quorum", "attendance", "earlier", "newitem", f"item-{item.pk}", "paper-head", f"paper-{item.pk}"]
+    around = ["closing-fields", "roll", "earlier", "newitem", f"item-{item.pk}", "paper-head", f"paper-{item.pk}"]
     assert parts_of(answer) == [*around, "paper-foot"]
     assert (Attendance.objects.get().status, item.text) == ("present", "متن")
 
