@@ -189,6 +189,7 @@ def budget(plan: ActionPlan, user: Any) -> dict[str, Any]:
     unit = next((unit for unit in (BILLION, MILLION) if totals["amount"] >= unit), 1)
     return totals | {
         "lines": lines,
+        "is_approved": any(not line.is_open for line in lines),
         "paid_in_unit": number(round(Decimal(totals["paid"]) / unit, 2)),
         "amount_in_words": rial_in_words(totals["amount"]),
         "outstanding_in_words": rial_in_words(totals["outstanding"]),

@@ -106,7 +106,10 @@ class ProposalForm(YearWeightsForm):
         if self.is_bound and ("rebalance" in self.data or not set(suggested) <= set(self.data)):
             data: Any = copy(self.data)
             data.update({name: str(weight) for name, weight in suggested.items()})
-            self.data, self.is_rebalanced = data, True
+            self.data = data
+            self.is_rebalanced = "rebalance" in data or any(
+                weight != self.fields[name].initial for name, weight in suggested.items()
+            )
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
@@ -128,7 +131,7 @@ class ProposalForm(YearWeightsForm):
 
     def is_ready(self) -> bool:
         """Valid, and with no suggested weight that the user has yet to see."""
-        return self.is_valid() and "rebalance" not in self.data and not (self.is_rebalanced and self.reweighted)
+        return self.is_valid() and not self.is_rebalanced
 
     @transaction.atomic
     def propose(self, by: Any) -> Decision:

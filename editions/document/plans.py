@@ -36,6 +36,7 @@ def plan_rows(progress, records, targets):
     more = {plan.pk: plan for plan in plans.prefetch_related("sections", "partners")}
     versions = baselines(keys)
     indicators = grouped(Indicator.objects.filter(pk__in=targets).order_by("number"))
+    progress.rewind([*more.values(), *(row for rows in indicators.values() for row in rows)])
     return [
         plan_row(row, more[row.plan.pk], versions.get(row.plan.pk, []), records)
         | {"indicators": indicator_rows(row, indicators.get(row.plan.pk, []), targets, records)}

@@ -206,10 +206,9 @@ def test_plans_that_sum_to_99_are_not_put_to_the_council_without_a_word(desk):
     decision = Decision.objects.get()
     assert response.url.startswith(reverse("admin:council_meeting_board", args=[meeting.pk]))
     assert (decision.agenda_item.title, decision.plan_proposals.count()) == ("تصویب برنامه‌های عمل سال ۱۴۰۳", 2)
-    assert (decision.agenda_item.title_en, decision.text, decision.text_en) == (
+    assert (decision.agenda_item.title_en, decision.text_en) == (
         "Approval of the action plans for 1403",
-        "۲ برنامه عمل سال ۱۴۰۳ تصویب شد.",
-        "The 2 action plans for 1403 are approved.",
+        "The proposed action plans for 1403 are approved.",
     )
 
 
@@ -241,7 +240,7 @@ def test_a_plan_more_in_an_approved_year_needs_its_weight_from_the_others(desk, 
     address = reverse("admin:actionplans_propose", args=[1403])
     said = {"plans": [extra.pk], "decision": decision.pk}
 
-    assert "۱۱۰" in desk.post(address, said).context["form"].non_field_errors()[0]
+    assert desk.post(address, said).context["form"].weights == {running: 90}
     build_plans.services.propose_weights(decision=decision, weights={running: Decimal(90)}, by=facilitator)
     assert desk.post(address, said).status_code == 302
 

@@ -7,6 +7,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.template.loader import render_to_string
 from django.urls import reverse
+from django.utils import translation
 
 from actionplans import services
 from actionplans.models import PlanProposal
@@ -132,7 +133,7 @@ def test_every_form_asks_before_it_discards_a_deferred_change(editor, plan, defe
     }
     stored = PlanProposal.objects.filter(pk=deferred.pk)
     for name, submit in forms.items():
-        with case(form=name):
+        with case(form=name), translation.override("en"):
             asked = submit().text
             assert (HAS_DEFERRED in asked, box in asked, stored.exists()) == (True, True, True)
             assert (submit(**{box: "on"}).status_code, stored.exists()) == (302, False)
