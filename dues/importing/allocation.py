@@ -1,5 +1,6 @@
 """Which debts a transfer pays: the years that the file names, else the one debt that it equals, else the oldest."""
 
+import datetime as dt
 import re
 from collections import defaultdict
 from typing import Any
@@ -31,6 +32,7 @@ OTHER_PURPOSE = re.compile(
     r"|ورودیه|فاکتور|تبلیغات|course|tuition|training|workshop|rent|loan|donation)\b"
 )
 NO_PURPOSE = re.compile(r"(?:[\W\d]|و|سال|بدهی|مانده|تسویه|قسط|اول|دوم|سوم|اخر)*")
+LONG_AGO = dt.timedelta(days=365)  # such a course's fee was probably paid without being recorded
 ALL_COURSES = "courses"
 
 
@@ -99,7 +101,10 @@ class Debts:
         offered = self.course_choices(unpaid, amount) if self.sees_courses else {}
         choices = {IMPORT: _("Dues"), **{pk: one[0] for pk, one in offered.items()}, SKIP: _("Not dues: skip it")}
         hint = _("This could be a course fee or another payment. What is it for?")
-        answer = line.decide("purpose", str(transfer), choices, f"{hint} {text[:200]}".strip())
+        day = transfer.entry.paid_on
+        are_old = all(day - (account.subject.course.starts_on or day) > LONG_AGO for account in unpaid)
+        proposed = IMPORT if are_old and not (names_other or fits_only_fees) else ""
+        answer = line.decide("purpose", str(transfer), choices, f"{hint} {text[:200]}".strip(), proposed=proposed)
         if answer == SKIP:
             line.skip(_("You chose to skip it."))
         return None if answer == IMPORT else offered[answer][1] if answer in offered else []

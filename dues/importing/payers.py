@@ -21,7 +21,8 @@ BANK_WORDS = FORMS | set(
     words_of(
         "واریز واریزی دریافت پرداخت انتقال انتقالی وجه حواله پایا ساتنا پل شتاب شتابی شاپرک کارت چک نقد نقدی فیش سپرده "
         "حساب شبا بانک بانکی اینترنت اینترنتی همراه خودپرداز شعبه از به بنام نام توسط طرف بابت حق عضویت سال شماره کد "
-        "پیگیری آقای خانم مهندس دکتر ناشناس متفرقه مشتری transfer deposit payment cash from by dues"
+        "پیگیری آقای خانم مهندس دکتر ناشناس متفرقه مشتری کاربر دستگاه سیستم "
+        "transfer deposit payment cash from by dues"
     )
 )
 BANK_NAME = re.compile(r"(?<!اینترنت )(?<!همراه )\b(?:بانک|شعبه) \w+")
@@ -30,6 +31,8 @@ NAMED = re.compile(
     r"(?P<name>[^\d:|/،,؛·–-]{3,80}?)(?= (?:بابت|جهت|شماره|کد|با|از|به|نزد|شناسه)\b|[\d:|/،,؛·–-]|\Z)",
     re.IGNORECASE,
 )
+RECIPIENT = re.compile(r"\bبه (?:حساب|سپرده|کارت|شبا)\W*\w*\W*به?[ \u200c]?نام")
+ON_BEHALF = re.compile(r"\b(?:بابت|از طرف|برای|عضویت|on behalf of)\b(.*)")
 LONGEST_NAME, MOST_WORDS, SHORTEST_CODE = 8, 80, 7  # words, words, digits
 
 
@@ -85,12 +88,14 @@ class Payers:
             line.refuse("member", _("Give the member’s name, national ID or mobile number."))
             return None
         matches = list(filter(None, (self.exact.get(name_key(one)) or self.names.get(match_key(one)) for one in said)))
+        description = description_of(line)
+        if matches and (behalf := ON_BEHALF.search(description)):  # one member may pay for another
+            others = self.mentioned(behalf[1])
+            said, matches = [*said, *others], [*matches, *others.values()]
         if matches and len(fitting := set.intersection(*matches)) == 1:
             return fitting.pop()
         name = " · ".join(said)
-        clue = (
-            Clue(name, "", set.union(*matches), is_strong=False) if matches else self.clue(name, description_of(line))
-        )
+        clue = Clue(name, "", set.union(*matches), is_strong=False) if matches else self.clue(name, description)
         earlier = self.remembered.get(digest(clue.key)) if clue.key else None
         if earlier and clue.name and (clue.firms <= {earlier} or not (clue.is_strong or earlier in clue.firms)):
             text = _("“%(payer)s” is read as “%(member)s”, as confirmed in an earlier import.")
@@ -99,16 +104,20 @@ class Payers:
         return self.ask(line, clue, earlier, is_from_bank=is_from_bank)
 
     def clue(self, said: str, description: str) -> Clue:
-        found = self.mentioned(f"{said} · {description}")
-        labelled = NAMED.search(f"{said} · {description}")
+        text = BANK_NAME.sub(" ", f"{said} · {description}")
+        found, labelled = self.mentioned(text), NAMED.search(RECIPIENT.sub(" ", text))
+        firms = {firm for named in found.values() for firm in named}
         name = said if telling_part(said) or plain(said).lstrip("0").isdecimal() else ""
         if not name and labelled and telling_part(labelled["name"]):
             name = labelled["name"].strip()
-        name = name or " · ".join(found)
-        own = telling_part(name)
-        is_part_of_name = any((part := telling_part(text)) and part != own and part in own for text in found)
-        key = match_key(name) if name else telling_part(description)
-        return Clue(name, key, {firm for firms in found.values() for firm in firms}, not is_part_of_name)
+        if not name:
+            codes = [code for code in found if code.isdecimal()]
+            name = " ".join([*re.sub(r"\S*\d\S*", " ", description).split(), *codes]) if found else ""
+            return Clue(name, telling_part(text) + "".join(codes), firms, is_strong=True)
+        own, key = telling_part(name), match_key(name)
+        is_part_of_name = any((part := telling_part(one)) and part != own and part in own for one in found)
+        name = " · ".join([name, *(one for one in found if match_key(one) not in key)])
+        return Clue(name, match_key(name), firms, is_strong=not is_part_of_name)
 
     def mentioned(self, text: str) -> dict[str, set[Firm]]:
         """The names of members and their people, and the identifiers, in a text. The longest name wins."""
@@ -127,10 +136,8 @@ class Payers:
 
     def ask(self, line: Line, clue: Clue, earlier: Firm | None, *, is_from_bank: bool) -> Firm | None:
         """Rows that name the same payer share a question. A row that names nobody gets its own."""
-        if clue.name:
-            others = sorted(str(firm) for firm in clue.firms if match_key(firm.name) in match_key(description_of(line)))
-            text = " · ".join([clue.name, *(other for other in others if match_key(other) not in clue.key)])
-        else:
+        text = clue.name
+        if not text:
             facts = (line.quiet().text(name) for name in ("paid_on", "amount", "member"))
             text = " · ".join(filter(None, [place_of(line.sheet.name, [line.row]), *facts, description_of(line)]))
         firm = self.firms.get(line.known("member", text, {}, self.choices, _("skip these rows")))

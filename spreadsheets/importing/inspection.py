@@ -21,7 +21,7 @@ from spreadsheets.reading.table import Table
 
 INCLUDE, OMIT = "include", "omit"
 DITTO = re.compile(
-    r"""(?:["“”„«»″〃] ?){1,3}|(?:['’/,،\\] ?){2,3}|همان|ایضا|(?:مانند|مثل|همان) (?:بالا|قبلی?|فوق)|ditto"""
+    r"""(?:["'“”„«»″〃] ?){1,3}|(?:[’/,،\\] ?){2,3}|همان|ایضا|(?:مانند|مثل|همان) (?:بالا|قبلی?|فوق)|ditto"""
 )
 LONGEST_DITTO = 10
 DEFAULT_SHEET_NAME = re.compile(r"(?:sheet|table|برگه?|کاربرگ|ورق|شیت|جدول) ?\d*|(?:سال )?1[34]\d\d")

@@ -81,7 +81,16 @@ class Line:
         line.is_quiet = True
         return line
 
-    def decide(self, subject: str, title: str, choices: Mapping[str, Any], hint: str = "", *, for_all: str = "") -> str:
+    def decide(
+        self,
+        subject: str,
+        title: str,
+        choices: Mapping[str, Any],
+        hint: str = "",
+        *,
+        for_all: str = "",
+        proposed: str = "",
+    ) -> str:
         """The answer to a question about this row; '' while it is being asked.
 
         ``for_all``: the title of a question that answers all of this ``subject``, which is offered if there are many.
@@ -96,7 +105,7 @@ class Line:
             if for_all and len(alike) == ASKED_SINGLY:
                 missing.insert(alike[0], Missing(shared, for_all, tuple(choices.items())))
             place = place_of(self.sheet.name, [self.row])
-            self.checked.ask(Missing(key, f"{place}: {title}", tuple(choices.items()), hint))
+            self.checked.ask(Missing(key, f"{place}: {title}", tuple(choices.items()), hint, said=proposed))
         return ""
 
     def refuse_merged(self, name: str) -> bool:

@@ -81,6 +81,8 @@ MEANINGS = (
         pattern="(?:شرح|توضیح|جزییات|ملاحظات|یادداشت).{0,12}|description|details|narrative|memo|notes?|remarks?",
     ),
 )
+PAYING = re.compile("پرداخت|واریز|دریافت|وصول|تسویه|paid|received")
+PERIOD = re.compile(r"(?:سال|دوره|year|period)\b(?!.*(?:تاسیس|ثبت|تولد|ورود|شروع|founded|joined))")
 SIGNED = re.compile(r"\((?P<bracketed>.*)\)|(?P<before>[-−–+]?)(?P<figure>.*?)(?P<after>(?<![/.])[-−–+]|[CD]R|بد|بس)?")
 
 
@@ -115,12 +117,12 @@ def refine_columns(table: Table, suggested: list[str | None]) -> list[str | None
     names = [by_content(table, at, name) for at, name in enumerate(suggested)]
     amounts = [at for at, name in enumerate(names) if name == "amount"]
     paid = [at for at in amounts if is_headed(PAID, table.heads[at])]
-    paid = paid or [at for at in amounts if not is_headed(FEE, table.heads[at])]
+    is_clear, paid = bool(paid), paid or [at for at in amounts if not is_headed(FEE, table.heads[at])]
     for at, name in enumerate(names):
         if paid and name == "amount" and at not in paid:
             names[at] = "owed"
-        elif amounts and not paid and name is None and holds_money(table.column(at)):
-            names[at] = "amount"
+        elif name is None and amounts and not is_clear and (not paid or PAYING.search(search_key(table.heads[at]))):
+            names[at] = "amount" if holds_money(table.column(at)) else None
     for name in ("owed", "balance"):  # of an opening and a closing figure the last counts
         for at in [at for at, other in enumerate(names) if other == name][:-1]:
             names[at] = PASSED
@@ -128,13 +130,15 @@ def refine_columns(table: Table, suggested: list[str | None]) -> list[str | None
 
 
 def by_content(table: Table, place: int, name: str | None) -> str | None:
-    """A status or a direction is recognised under any heading."""
+    """A status, a direction or the year is recognised under any heading."""
     if name not in (None, "amount"):
         return name
     texts = {search_key(cell_text(cell)) for cell in table.column(place)}
     if name == "amount":
         is_mark = texts and not any(re.search(r"\d|ریال|تومان|میلیون", text) for text in texts)
         return "status" if is_mark and is_headed(PAID, table.heads[place]) else name
+    if texts and PERIOD.match(search_key(table.heads[place])) and all(map(words.years_in, texts)):
+        return "year"
     if any(words.DIRECTION.fullmatch(text) for text in texts) or texts == {"دریافت", "پرداخت"}:
         return "direction"
     if any(words.SUCCEEDED.fullmatch(text) for text in texts):

@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Hashable
+from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
@@ -20,6 +21,7 @@ from spreadsheets.payments import words
 from spreadsheets.payments.columns import figure_of, unsigned
 from spreadsheets.payments.duplicates import IMPORT, SKIP, Transfer, without_duplicates
 from spreadsheets.payments.statement import Statement, description_of
+from spreadsheets.reading.cells import Fault
 from spreadsheets.reading.sheets import Sheet
 
 # What their words mean is not remembered: 1 is a success in one bank's file and a failure in another's.
@@ -68,7 +70,8 @@ class PaymentRecords(Records):
             self.amount_of(quiet)  # for the file's total
             raise PassedOver(_("Interest, a balance or a row without a date."))
         if failure := statement.failure(line):
-            self.failed += filter(None, [self.transfer_of(quiet)])
+            if failed := self.transfer_of(quiet):
+                self.failed.append(replace(failed, line=line))
             raise PassedOver(_("The money was not received (%(status)s).") % {"status": failure})
         statement.require_known_words(line)
         if transfer := self.transfer_of(line):
@@ -89,8 +92,8 @@ class PaymentRecords(Records):
             line.refuse("paid_on", _("Enter the date of the payment."))
         if payer is None or amount is None or day is None:
             return None
-        reference, years = line.text("reference"), self.years_of(line, payer)
-        entry = Entry(amount, day, reference if reference_key(reference) else "", self.debt_of(years))
+        reference, years = reference_of(line), self.years_of(line, payer)
+        entry = Entry(amount, day, reference, self.debt_of(years))
         return Transfer(line, payer, entry, years)
 
     def amount_of(self, line: Line) -> int | None:
@@ -147,6 +150,8 @@ class PaymentRecords(Records):
         line = transfer.line
         if text := mentions_return(line):
             return _("The row says: “%(text)s”.") % {"text": text[:200]}
+        if text := self.statement(line).returned_section(line):
+            return _("The row is listed under “%(text)s”.") % {"text": text[:200]}
         for clue in (transfer.entry.code, transfer.payer, None):
             if row := self.returns.get((self.statement(line).figures[line.row], clue)):
                 return _("Row %(row)s may take this payment back.") % {"row": localised(row)}
@@ -187,6 +192,15 @@ class PaymentRecords(Records):
 
     def totals(self, records: list[Transfer]) -> list[tuple[Any, str]]:
         return [(_("Total, in rials"), number(sum(record.entry.amount for record in records)))]
+
+
+def reference_of(line: Line) -> str:
+    """Banks export numbers that are too long for a spreadsheet. The payment is good without one."""
+    if isinstance(line.cell("reference"), Fault):
+        line.warn(_("The bank reference cannot be read, so it will not be saved."))
+        return ""
+    text = line.text("reference")
+    return text if reference_key(text) else ""
 
 
 def mentions_return(line: Line) -> str:

@@ -2,6 +2,7 @@
 
 from bisect import bisect_left
 from collections import defaultdict
+from collections.abc import Iterator
 from decimal import Decimal
 from functools import cached_property
 
@@ -30,6 +31,18 @@ def values_of(line: Line, name: str) -> list[str]:
     return line.text(name, one_line=False).split("\n") if line.has(name) else []
 
 
+def lone_texts(lines: list[Line]) -> Iterator[tuple[int, str]]:
+    """Subheadings that are not merged across the table."""
+    for line in lines:
+        if len(names := list(filter(line.has, line.cells))) == 1:
+            yield line.row, line.text(names[0])
+
+
+def text_above(texts: list[tuple[int, str]], line: Line) -> str:
+    count = bisect_left(texts, (line.row, ""))
+    return texts[count - 1][1] if count else ""
+
+
 def require_received(line: Line, name: str, text: str) -> None:
     """Ask once what an unknown word means. Raises PassedOver unless its rows are payments."""
     if not line.known(name, text, {}, [(RECEIVED, _("the money was received"))], _("skip these rows")):
@@ -46,16 +59,17 @@ class Statement:
         self.figures = {line.row: figure_of(line.cell("amount")) for line in self.lines}
         self.is_signed = any(figure and figure < 0 for figure in self.figures.values())
         self.has_statuses = any(
-            words.SUCCEEDED.fullmatch(one) or words.YES.fullmatch(one) for one in self.all("status")
+            words.SUCCEEDED.fullmatch(one) or words.YES.fullmatch(one) for one in self.distinct("status")
         )
-        self.has_deposits = any(map(words.INCOMING.search, self.all("direction")))
+        self.has_deposits = any(map(words.INCOMING.search, self.distinct("direction")))
         self.is_from_bank = self.is_signed or bool(
             self.names & {"debit", "direction", "balance", "status", "narration"}
         )
         self.head = sheet.table.heads[sheet.table.names.index("amount")]
-        self.bands = [(row, years) for row, text in sheet.table.bands if (years := words.years_in(text))]
+        self.subheadings = sorted([*sheet.table.bands, *lone_texts(self.lines)])
+        self.year_headings = [(row, text) for row, text in self.subheadings if words.years_in(text)]
 
-    def all(self, name: str) -> set[str]:
+    def distinct(self, name: str) -> set[str]:
         return {search_key(text) for line in self.lines for text in values_of(line, name)}
 
     @cached_property
@@ -133,8 +147,12 @@ class Statement:
         key = search_key(text)
         if (line.has("purpose") or "سال" in key or words.FOR_YEAR.search(key)) and (years := words.years_in(text)):
             return years
-        above = bisect_left(self.bands, line.row, key=lambda band: band[0])
-        return self.bands[above - 1][1] if above else self.stated_years
+        return words.years_in(text_above(self.year_headings, line)) or self.stated_years
+
+    def returned_section(self, line: Line) -> str:
+        """A subheading, title or sheet name such as «چک‌های برگشتی», where rows have no status of their own."""
+        texts = () if self.names & {"status", "debit"} else (text_above(self.subheadings, line), *self.titles)
+        return next((text for text in texts if words.RETURNED.search(search_key(text))), "")
 
     @cached_property
     def titles(self) -> list[str]:

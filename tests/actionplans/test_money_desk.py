@@ -214,9 +214,12 @@ def test_the_same_payment_sent_twice_is_paid_once(desk, funding):
     assert Payment.objects.count() == 1
 
 
-def test_an_equal_payment_of_a_fresh_page_is_a_payment_of_its_own(desk, funding):
+def test_an_equal_payment_of_a_fresh_page_is_asked_about(desk, funding):
     pay(desk, funding, key="one")
-    pay(desk, funding, key="two")
+    assert 'name="is_separate"' in pay(desk, funding, key="two").text
+    assert Payment.objects.count() == 1
+
+    pay(desk, funding, key="two", is_separate="on")
 
     assert Payment.objects.count() == 2
 

@@ -1,4 +1,4 @@
-"""All seven importers through their pages, as a browser uses them, in one small cluster."""
+"""All importers through their pages, as a browser uses them, in one small cluster."""
 
 import datetime as dt
 import re
@@ -53,6 +53,7 @@ def build_cluster():
 def address_of(importer):
     return {
         "payments": lambda: reverse("admin:actionplans_payment_import"),
+        "dues": lambda: reverse("admin:dues_payment_import"),
         "readings": lambda: reverse("admin:actionplans_indicatorreading_import"),
         "plans": lambda: reverse("admin:actionplans_import", args=[1404]),
         "firms": lambda: reverse("admin:members_importjob_add"),

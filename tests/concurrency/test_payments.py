@@ -26,7 +26,7 @@ def test_payments_at_once_never_exceed_what_was_approved(portal, facilitator):
     for _round in range(3):
         Payment.objects.all().erase_sample()
         funding = build_money.approved_funding(1_000)
-        form = {"amount": "300", "paid_on": "1403/04/31", "note": ""}
+        form = {"amount": "300", "paid_on": "1403/04/31", "note": "", "is_separate": "on"}
         posts = [(portal.session(facilitator), page(funding), form | {"key": f"k{n}"}) for n in range(AT_ONCE)]
 
         answers = post_at_once(posts)
