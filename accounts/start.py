@@ -33,7 +33,7 @@ class Offer:
     button: str = ""
     facts: Sequence[str] = ()
     state: tuple[str, str] | None = None
-    is_sample: bool = False
+    is_sample: bool | None = None  # None: a plain link, which is neither sample nor real content
     icon: str = "task"
 
 

@@ -38,6 +38,7 @@ def account_home(request):
     context = {
         "factors": second_factors(request.user),
         "has_tabs": any(group.place and group.place.navigation for group in groups),
+        "sample": any(group.place and group.place.is_sample for group in groups),
         "groups": groups,
         "only_place": groups[0].place if len(groups) == 1 else None,
         "desk": landing_for(request.user) if can_open_admin(request.user) else "",

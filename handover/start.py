@@ -12,13 +12,13 @@ from persian.jalali import today
 
 def duties_to_accept(user: Any) -> list[Ask]:
     """One query."""
-    duties = Duty.objects.of_receiver(user, today()).filter(state=Duty.State.TRANSFERRED).select_related("receiver")
+    duties = Duty.objects.of_receiver(user, today()).filter(state=Duty.State.TRANSFERRED)
     return [
         Ask(
-            title=_("Accept task: %(duty)s") % {"duty": duty},
+            title=_("Accept a handover task"),
             url=reverse("handover:desk"),
             button=_("Respond"),
-            facts=[str(duty.receiver)],
+            facts=[str(duty)],
             due=duty.due_on,
             is_sample=duty.is_sample,
         )

@@ -81,7 +81,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
             else:
                 warn_of_holidays(request, [form.cleaned_data["due_on"]])
                 messages.success(
-                    request, _("The survey is open. Firms will see it in “My firm” and receive reminders.")
+                    request, _("The survey is open. Firms will see it in “My account” and receive reminders.")
                 )
                 return redirect("admin:members_returnround_change", opened.pk)
         context = self.frame(request, title=_("Open an annual survey"), form=form)

@@ -27,7 +27,7 @@ def activity(request: HttpRequest, firm: Firm) -> HttpResponse:
         shown = [panel for panel in panels if "row" not in panel]
         business = [panel["row"] for panel in panels if panel.get("is_business")]
         others = [panel["row"] for panel in panels if "row" in panel and not panel.get("is_business")]
-        others += [Offer(title=page.title, url=page.url, icon="join") for page in own_pages_for(request.user)]
+        others += [Offer(title=page.title, url=page.url, icon="government") for page in own_pages_for(request.user)]
         cards = [(_("Business"), [messages_row(firm), *business]), (_("In the cluster"), others)]
     response: HttpResponse = show(request, firm, "activity", cards=cards, panels=shown)
     return response

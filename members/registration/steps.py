@@ -61,6 +61,8 @@ def parts_of(step):
 
 def beside(step, distance):
     """The page before or after; the first and the last stay where they are."""
+    if step.page and distance < 0:
+        return page_of(step)
     place = PAGES.index(page_of(step)) + distance
     return PAGES[max(0, min(place, len(PAGES) - 1))]
 

@@ -63,7 +63,7 @@ class ReviewForm(forms.Form):
     message = NormalisedCharField(
         label=_("Message to the firm"), max_length=2000, required=False,
         help_text=_(
-            "A greeting, subject and link to “My firm” are added automatically. If left empty, the message is built "
+            "A greeting, subject and link to “My account” are added automatically. If left empty, the message is built "
             "from the ticked reasons."
         ),
         widget=forms.Textarea({"rows": 7, "class": "tall"}),

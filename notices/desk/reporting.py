@@ -40,7 +40,7 @@ def report_new(request: Any, notice: Notice) -> None:
         text = ngettext("Sending to %(count)s firm.", "Sending to %(count)s firms.", reach["count"])
         messages.success(request, text % {"count": localised(reach["count"])})
     else:
-        messages.warning(request, _("No messages will be sent. Members can see it in “My firm”."))
+        messages.warning(request, _("No messages will be sent. Members can see it in “My account”."))
     if reach["unreachable"]:
         messages.warning(request, reach["unreachable"])
 

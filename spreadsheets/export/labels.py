@@ -21,7 +21,7 @@ RELEASED_LABELS = {
     "offer expired": "offer not taken up in time",
     "no place became available": "no place became free",
     "did not attend": "never came",
-    "My firm": "firm's desk",
+    "firm’s account": "firm's desk",
     "admin": "desk",
 }
 

@@ -35,7 +35,7 @@ def offer(monkeypatch):
 
 def titles(page):
     """The headings and the links of rows, as they follow each other."""
-    main = page.partition("<main")[2].partition("</main>")[0]
+    main = page.partition("<main")[2].partition("</main>")[0].partition('id="settings"')[0]
     texts = re.findall(r"<h[123]>(.*?)</h[123]>", main, re.DOTALL)
     return [" ".join(re.sub("<[^>]+>", " ", text).split()) for text in texts]
 
@@ -95,10 +95,10 @@ def test_one_place_names_the_page_and_several_have_a_heading_each(client, firm_a
         "حساب من", "از شما خواسته شده", "اظهارنامه", "بنگاه الف", "نیاز الف", "سامانه", "بنگاه ب", "نیاز ب", "شبکه",
         "دوره‌های من", "پایتون", OFFICE,
     ]  # fmt: skip
-    assert "بنگاه ب</bdi> </p>" in " ".join(page.split())  # whose request it is
+    assert "بنگاه ب</bdi></span> </p>" in " ".join(page.split())  # whose request it is
 
 
-def test_the_settings_are_the_last_fold_and_staff_open_their_desk(client, firm_a, staff, offer):
+def test_the_settings_are_the_last_card_and_staff_open_their_desk(client, firm_a, staff, offer):
     offer()
     pages = {}
     for person in (firm_a, staff):
@@ -106,9 +106,8 @@ def test_the_settings_are_the_last_fold_and_staff_open_their_desk(client, firm_a
         pages[person] = client.get(HOME).text.partition("<main")[2].partition("</main>")[0]
 
     for page in pages.values():
-        last = page.rpartition("<details")[2]
+        last = page.rpartition("<section")[2]
         assert all(f'href="{reverse(name)}"' in last for name in ("accounts:name", "account_email", "mfa_index"))
-        assert last.partition("</details>")[2].split() == ["</div>"]
     assert [reverse("admin:index") in page for page in pages.values()] == [False, True]
 
 

@@ -70,7 +70,6 @@ def test_a_person_signs_up_adds_a_passkey_and_comes_back_with_it_alone(open_brow
     look()
     look(prefix + "/accounts/2fa/webauthn/")
     page.goto(prefix + "/accounts/")
-    page.click("#settings summary")
     page.click("#settings form button")
     page.goto(prefix + "/accounts/login/")
     page.click("#passkey_button")

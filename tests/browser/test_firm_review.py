@@ -21,7 +21,8 @@ def desk(firm, name="desk_firm"):
     return reverse(f"members:{name}", args=[firm.tracking_code])
 
 
-PAGES = ["desk_firm", "desk_profile", "desk_change", "desk_documents", "desk_people", "desk_leave"]
+PAGES = ["account_activity", "account_profile"]
+PAGES += ["desk_firm", "desk_profile", "desk_change", "desk_documents", "desk_people", "desk_leave"]
 
 
 def test_the_pages_of_the_desk_fit_and_are_accessible(look_over, firm, firm_a):

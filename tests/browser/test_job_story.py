@@ -56,8 +56,9 @@ def test_an_internship_is_filled_by_somebody_from_a_course_and_the_plan_counts_i
 
     desk = as_person(owner)
     desk.goto("/members/desk/")
-    press(desk, ".tabs a:last-child")
-    press(desk, "#jobs .btn")
+    press(desk, ".tabs a[href$='/activity/']")
+    press(desk, ".lines a[href$='/jobs/mine/']")
+    press(desk, ".hero__do .btn")
     desk.get_by_label("کارآموزی", exact=True).check()
     desk.fill("#id_title", "کارآموز طراحی وب")
     desk.select_option("#id_capability", label="طراحی وب")

@@ -53,7 +53,7 @@ def test_two_firms_answer_a_hospital_together_and_it_calls_both(as_person, group
     need = post_need(as_person(agent))
 
     desk = as_person(leader.person)
-    desk.goto(f"/members/desk/{leader.tracking_code}/")
+    desk.goto("/accounts/")
     press(desk, f"a[href$='/{need.number}/']")
     desk.fill("#id_text", OFFER)
     press(desk, "#answer button")
@@ -106,7 +106,7 @@ def test_members_of_a_network_buy_together(as_person, groups, look_over):
     NetworkMember.objects.filter(firm=stranger).delete()
 
     desk = as_person(asker.person)
-    desk.goto(f"/members/desk/{asker.tracking_code}/")
+    desk.goto(f"/members/desk/{asker.tracking_code}/activity/?show=news")
     press(desk, "a[href*='/buying/new/']")
     desk.fill("#id_title", "پروانه آنتی‌ویروس")
     desk.fill("#id_text", "یک‌ساله")

@@ -159,6 +159,7 @@ def test_one_monday_a_state_purchase_reaches_a_shop_and_a_buyer_finds_it(as_pers
 
     desk = as_person(owner, 360)
     desk.goto("/members/desk/")
+    press(desk, ".tabs a:last-child")
     press(desk, "[role=switch][aria-checked=false]")
 
     agent = build.user("مینا راد", email="union@example.org")

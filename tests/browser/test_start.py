@@ -39,10 +39,11 @@ def test_a_firm_s_person_comes_to_the_oldest_thing_that_is_asked(visit, firm_a, 
     page = visit(width=width, language={"fa": "fa-IR", "en": "en-GB"}[language]).page
     enter(page, PREFIXES[language], firm_a.email)
 
-    page.locator(".asks .btn").first.click()
+    page.locator(".lines a").first.click()
 
     assert re.search(r"/members/desk/[\w-]+/returns/1403/$", page.url)
     page.go_back()
+    page.locator(".tabs a").last.click()
     page.get_by_role("switch").first.click()
     assert page.get_by_role("switch").first.get_attribute("aria-checked") == "false"
     assert not Firm.objects.filter(entry__isnull=False).exists()
@@ -55,7 +56,7 @@ def test_a_learner_comes_by_a_code_to_courses_and_all_pages_hold(visit, firm_a, 
     person = build.user("سارا کریمی", email=learner.email)
     page = visit(width=360).page
     enter(page, "", learner.email)
-    page.locator(".asks .btn").first.click()
+    page.locator(".lines a").first.click()
     assert "/trainings/mine/#c-" in page.url
 
     web = build_firms.capability()

@@ -65,6 +65,7 @@ def test_a_year_of_dues(visit, person_in):
     owner.goto("/en/accounts/")
     follow(owner, "See how to pay")
     for _twice in range(2):
+        owner.click(".reveal summary")
         submit(owner, "Send receipt", amount="500000", reference="4711")
     assert "You have already sent this receipt." in owner.inner_text("main")
 
@@ -81,6 +82,6 @@ def test_a_year_of_dues(visit, person_in):
     set_fee(treasurer, year + 1, small="3000000")
     with time_machine.travel(dt.datetime.combine(to_gregorian(year + 1, 1, 1), dt.time(9), dt.UTC)):
         charge_new_members()
-    follow(owner, "Dues")
+    follow(owner, "Payments")
     text = owner.inner_text("main")
     assert ("3,000,000" in text, "1,500,000" in text, "Wrong member" in text) == (True, True, True)

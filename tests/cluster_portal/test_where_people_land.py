@@ -46,8 +46,7 @@ def test_a_firm_finds_what_fits_it_and_the_offer_that_won(client, firm_a, web):
     build_trainings.course(title="امنیت شبکه")
 
     assert lands(client, firm_a) == [
-        "کارون داده", ASKED, "سایت بندر", "نیازهایی که به کار شما می‌خورد", "سایت بیمارستان", "دوره‌ها", "امنیت شبکه",
-        "آنچه همه می‌بینند", OFFICE,
+        "کارون داده", ASKED, "سایت بندر", "فرصت‌های مناسب شما", "سایت بیمارستان", "امنیت شبکه", OFFICE,
     ]  # fmt: skip
 
 
@@ -126,18 +125,18 @@ def test_who_speaks_for_an_institution_finds_its_plans_cases_and_what_is_owed(cl
 
     found = lands(client, person)
 
-    assert found[:4] == ["حساب من", ASKED, "پذیرش وظیفه: خبرنامه", "سامانه نوبت‌دهی"]
+    assert found[:4] == ["حساب من", ASKED, "قبول مسئولیت واگذارشده", "سامانه نوبت‌دهی"]
     assert found[4].startswith("فعالیت‌های نهاد شما")
-    ways = client.get(HOME).text.partition('class="ways"')[2].partition("</ul>")[0]
+    ways = client.get(HOME).text.partition('class="lines ways"')[2].partition("</ul>")[0]
     pages = ["نیازهای نهاد من", "خریدهای برون‌استانی", "برنامه‌های نهاد شما", "وظیفه‌های شبکه من"]
-    assert [name for name in re.findall(r"<a [^>]+>(.*?)</a>", ways) if name in pages] == pages
+    assert [name for name in re.findall(r"<b>(.*?)</b>", ways) if name in pages] == pages
 
 
 def test_staff_see_what_waits_at_their_desk_and_come_there_by_one_press(client, staff, council_member):
     build_cases.case()
     client.force_login(staff)
     page = client.get(HOME).text
-    waits = page.partition('class="ways"')[2].partition("</ul>")[0]
+    waits = page.partition('class="lines ways"')[2].partition("</ul>")[0]
     assert "<b>۱</b>" in waits
     assert 'href="/admin/market/' in waits
     assert re.search(r'<a class="btn" href="/admin/">', page)
@@ -169,5 +168,5 @@ def test_the_page_costs_the_same_whatever_stands_on_it(client, firm_a, web, coun
     client.force_login(firm_a)
     client.get(HOME)
 
-    with django_assert_num_queries(42):
+    with django_assert_num_queries(34):
         client.get(HOME)

@@ -284,7 +284,7 @@ def test_the_firms_desk_shows_its_ideas(client, firm_a):
     build_ideas.idea(firm=firm, title="ایده بنگاه")
     build_ideas.idea(firm=build_firms.firm(), title="ایده رقیب")
     client.force_login(firm_a)
-    page = client.get(f"/members/desk/{firm.tracking_code}/").text
+    page = client.get(f"/members/desk/{firm.tracking_code}/activity/?show=ideas").text
 
     assert ("ایده بنگاه" in page, "ایده رقیب" in page) == (True, False)
 

@@ -31,7 +31,7 @@ def test_the_firm_s_desk_shows_what_it_can_supply_and_what_it_answered(client, f
     other = build_needs.need(title="ناسازگار", capabilities=[build_firms.capability("networks", "شبکه")])
     build_needs.answer(other, firm)
 
-    overview = shown(client.get(reverse("members:desk_firm", args=[firm.tracking_code]))).text
+    overview = shown(client.get(reverse("accounts:home"))).text
     assert ("سازگار" in overview, "ناسازگار" in overview) == (True, False)
     page = client.get(desk(firm))
     assert [need.pk for need in page.context["needs"]] == [match.pk]

@@ -231,7 +231,7 @@ def choice(*rows, **ticked):
 def test_a_firm_chooses_who_gets_which_messages(client, firm, owner, leaver):
     client.force_login(owner.user)
     address = account_url(firm, "desk_notifications")
-    assert address in client.get(account_url(firm, "desk_firm")).text
+    assert address in client.get(account_url(firm, "account_profile")).text
     assert client.post(address, choice(owner, leaver, enquiries=[])).status_code == 422
     newcomer = build_firms.representative(firm, build.user(email="new@example.org"))
 

@@ -30,7 +30,7 @@ def test_a_firm_s_people_have_one_home_page_for_all_their_firms(client, firm, fi
     response = client.get(reverse("members:desk"), follow=True)
 
     assert response.redirect_chain == [(reverse("accounts:home"), 302)]
-    assert [f'href="{account_url(one)}"' in response.text for one in (firm, other)] == [True, True]
+    assert [account_url(one, "account_profile") in response.text for one in (firm, other)] == [True, True]
 
 
 def test_who_acts_for_no_firm_or_no_longer_sees_none(client, firm, firm_a):
@@ -45,7 +45,7 @@ def test_the_page_of_the_account_leads_to_the_desk_of_who_acts_for_a_firm(client
     found = {}
     for person in (firm_a, firm_b):
         client.force_login(person)
-        found[person] = f'href="{account_url(firm)}"' in client.get(reverse("accounts:home")).content.decode()
+        found[person] = account_url(firm, "account_profile") in client.get(reverse("accounts:home")).content.decode()
 
     assert found == {firm_a: True, firm_b: False}
 
@@ -151,7 +151,7 @@ def test_a_room_above_adds_a_panel_and_sees_whose_desk_it_is(client, firm, firm_
     )
     client.force_login(firm_a)
 
-    client.get(account_url(firm))
+    client.get(account_url(firm, "account_activity"))
 
     assert seen == [(firm, firm_a)]
 
@@ -179,5 +179,5 @@ def test_the_overview_costs_the_same_whatever_happened_before(
     client.force_login(firm_a)
     client.get(account_url(firm))
 
-    with django_assert_num_queries(16):
+    with django_assert_num_queries(6):
         client.get(account_url(firm))

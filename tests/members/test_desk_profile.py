@@ -214,7 +214,7 @@ def test_a_website_is_an_address_of_the_web(client, firm, case):
 
 def test_a_firm_that_nobody_finds_is_listed_with_one_press(client, firm):
     client.post(path(firm, "desk_profile"), profile(firm, **dict.fromkeys(("is_listed", *Firm.CONSENTS))))
-    overview = reverse("accounts:home")
+    overview = path(firm, "account_profile")
     assert path(firm, "desk_list") in client.get(overview).content.decode()
 
     assert client.post(path(firm, "desk_list")).url == overview

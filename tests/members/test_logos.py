@@ -99,7 +99,7 @@ def test_a_firm_s_page_leads_with_how_to_reach_it(client, firm):
 
 
 def test_the_home_page_and_the_firm_s_other_pages_share_one_menu(client, firm):
-    paths = ("/accounts/", page(firm, "desk_firm"), page(firm, "desk_profile"))
+    paths = ("/accounts/", page(firm, "account_activity"), page(firm, "account_profile"))
     menus = [shown(client.get(path)).one("nav", class_="tabs") for path in paths]
 
     assert menus[0].links() == menus[1].links() == menus[2].links()

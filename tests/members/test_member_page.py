@@ -186,7 +186,7 @@ def test_an_invited_producer_takes_over_the_page_and_a_corrected_number_revokes_
     page = browser_of(None).open(invite()).form("position").submit().accepted()
 
     assert page.url == "/accounts/"
-    assert f"/members/desk/{firm.tracking_code}/profile/" in page.links
+    assert f"/members/desk/{firm.tracking_code}/settings/" in page.links
     assert list(firm.representatives.values_list("user__full_name", "user__mobile")) == [
         ("زهرا بافنده", "+989139998877")
     ]

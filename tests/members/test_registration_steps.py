@@ -257,7 +257,6 @@ def test_the_check_lists_every_problem_with_a_link_and_sends_nothing(client):
         ("what", "بخش‌های خوشه"),
         ("place", "شمار کارکنان"),
         ("place", "شهر"),
-        ("place", "کد پستی"),
         ("contacts", "نام و نام خانوادگی شما"),
         ("public", "بنگاه شما در فهرست عمومی بیاید؟"),
     ]

@@ -3,13 +3,14 @@
 import pytest
 
 from filing.data_checks import open_findings
-from members.models import DirectoryEntry, FirmReview
+from members.models import DirectoryEntry, Firm, FirmReview
 from members.services.leaving import leave_cluster
 from members.services.merging import merge_firms
 from members.services.profile import switch
 from members.services.review import suspend_firm
+from reports.loading import remove_sample
 from tests import build
-from tests.members import build_firms, build_review
+from tests.members import build_firms, build_review, registering
 from tests.members.staff_pages import browser_of, messages_of, url
 
 pytestmark = pytest.mark.django_db
@@ -153,3 +154,12 @@ def test_whoever_readmits_a_firm_reads_of_its_suspension(staff):
 
     assert "Forged licence" in browser_of(staff).open(url("admin:members_firm_standing", firm.pk, "rejoin")).text
     assert "Forged licence" in review_page(staff, apply()).text
+
+
+def test_an_application_that_joined_a_sample_firm_goes_with_the_sample(client, staff):
+    firm = build_firms.firm(national_id="10380284790", is_sample=True)
+    join(staff, registering.applied(client), firm).accepted()
+
+    remove_sample()
+
+    assert not Firm.objects.exists()

@@ -68,7 +68,7 @@ def test_an_application_asks_only_when_the_firm_has_the_next_word(firm_a, staff,
     step = FirmReview.objects.create(firm=firm, round=1, act="asked", by=staff)
 
     assert asked(firm_a) == ({title: (timezone.localdate(step.at), account_url(firm, "desk_firm"))} if title else {})
-    assert [type(part) for part in firm_parts(firm_a)].count(Panel) == 0  # nothing of it is public
+    assert [type(part) for part in firm_parts(firm_a)].count(Panel) == (title is None)  # “under review”
 
 
 def test_who_acts_for_no_firm_is_told_how_one_joins(firm_a):
@@ -101,10 +101,10 @@ def press(client, firm, consent, is_on):
 def test_one_press_lists_the_firm_and_one_takes_it_back(client, firm_a):
     firm = own(firm_a, about="سامانه می‌سازیم", **HIDDEN)
     client.force_login(firm_a)
-    page = client.get("/accounts/").text
+    page = client.get(account_url(firm, "account_profile")).text
     assert page.index("هیچ‌کس بنگاه را نمی‌یابد") < page.index("سامانه می‌سازیم")  # what would be read
 
-    assert press(client, firm, "is_listed", "yes").url == "/accounts/"
+    assert press(client, firm, "is_listed", "yes").url == account_url(firm, "account_profile")
     assert (firm.is_listed, firm.shows_about, firm.entry.about) == (True, True, "سامانه می‌سازیم")
     press(client, firm, "shows_capabilities", "no")
     assert (firm.is_listed, firm.shows_capabilities) == (True, False)

@@ -48,7 +48,7 @@ def test_its_own_people_read_it_at_their_desk_and_nobody_else(client, shop, staf
 
     client.force_login(shop.representatives.get().user)
     assert SENT["text"] in client.get(desk).content.decode()
-    assert desk in client.get(reverse("members:desk_firm", args=[shop.tracking_code])).content.decode()
+    assert desk in client.get(reverse("members:account_activity", args=[shop.tracking_code])).content.decode()
 
 
 def test_a_firm_that_is_not_listed_is_unknown_here(client, shop):

@@ -9,6 +9,7 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 
 from handover.models import NetworkOfficer
+from members.panels import panel_url
 from notices import services
 from notices.buying import services as buying
 from notices.links import read_token
@@ -71,7 +72,7 @@ def test_the_members_of_the_network_are_asked_once_and_nobody_else_hears_of_it(c
     shown = []
     for firm in firms:
         client.force_login(firm.person)
-        shown.append("آنتی‌ویروس" in client.get(reverse("members:desk_firm", args=[firm.tracking_code])).text)
+        shown.append("آنتی‌ویروس" in client.get(panel_url(firm, "news")).text)
     assert shown == [True, True, True, False]
     assert client.get(reverse("notices:buying", args=[call.pk])).status_code == 404
     client.force_login(firms[1].person)

@@ -196,14 +196,14 @@ def test_another_firm_s_desk_and_a_draft_are_not_found(client, firm, firm_b):
     assert met == [404, 404, 404]
 
 
-def test_the_overview_leads_to_the_courses_and_names_the_newest(client, firm):
+def test_the_activity_tab_leads_to_the_courses_and_counts_colleagues(client, firm, english):
     course = make.course(title="دوره شبکه")
     make.enrolment(course, make.learner("علی رضایی"), firm=firm)
 
-    page = client.get(reverse("members:desk_firm", args=[firm.tracking_code])).content.decode()
+    page = client.get(reverse("members:account_activity", args=[firm.tracking_code])).content.decode()
 
     assert path(firm) in page
-    assert page.index("علی رضایی") < page.index("دوره شبکه")
+    assert "1 colleague enrolled" in page
 
 
 def test_the_page_shows_free_places_and_the_quota(client, firm):

@@ -51,8 +51,7 @@ def test_the_firm_gets_one_answer_for_known_and_unknown_and_for_who_is_in_the_co
         contact = f"{len(answers)}@example.org"
         if known != "nobody":
             learner = learner_of(full_name="نام پنهان", contact=contact)
-        if known == "in the course":
-            make.enrolment(course, learner)
+        make.enrolment(course, learner if known == "in the course" else make.learner())  # equally many free places
         response = name(client, firm, course, contact)
         main = response.text.split("<main")[1].split("</main")[0]
         for own in (course.slug, contact, str(EnrolmentRequest.objects.get(contact=contact).pk)):

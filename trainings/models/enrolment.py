@@ -73,7 +73,7 @@ class Enrolment(models.Model):
 
     class Door(models.TextChoices):
         PUBLIC = "public", _("public form")
-        FIRM = "firm", _("My firm")
+        FIRM = "firm", _("firm’s account")
         STAFF = "staff", _("admin")
         IMPORT = "import", _("import")
 

@@ -382,7 +382,7 @@ def require_firm(course, firm, *, besides=0):
     """
     if firm is None:
         if course.eligibility == Course.Eligibility.MEMBERS:
-            text = _("This course is for staff of member firms. Your firm can enrol you from its My firm page.")
+            text = _("This course is for staff of member firms. Your firm can enrol you from its account.")
             raise EnrolmentRefused(text, code="members")
         return
     if firm.state != Firm.State.ACTIVE:

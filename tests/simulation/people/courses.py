@@ -5,6 +5,7 @@ import datetime as dt
 from django.db.models import F
 
 from tests.accounts.codes import code_sent_to
+from tests.simulation.browser import RefusedError
 from tests.simulation.machine import action
 from tests.simulation.people.base import typed, url
 from tests.simulation.people.market import attachment
@@ -68,6 +69,8 @@ class CourseActions:
         name, before = person.name if person else self.unique("Trainee"), course.fresh().last_number
         self.note(f"{firm} sends {name} to {course.title}")
         page = self.as_person(self.pick(firm.staff)).open(url("trainings:firm_course", firm.code, course.row.slug))
+        if "used all its places" in page.text:
+            raise RefusedError("The firm has used all its places.")
         values = {"row-1-full_name": name, "row-1-contact": person.address if person else ""}
         self.send(page.form("row-1-full_name"), values)
         if person is None:
