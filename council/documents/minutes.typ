@@ -108,7 +108,7 @@
 
 #if data.attendances.len() == 0 [#labels.no_attendance] else {
   table(
-    columns: (1.3fr, 1.2fr, 1.5fr, 1.2fr),
+    columns: if has-letterhead { (1.4fr, 1.3fr, 2.3fr, 0.9fr) } else { (1.3fr, 1.2fr, 1.5fr, 1.2fr) },
     table.header(labels.person, labels.role, labels.institution, labels.status),
     ..data
       .attendances

@@ -76,7 +76,10 @@ class Content:
                 name: rial_in_words(figures.total(figures.budget(name), self.funded)) for name in ("approved", "paid")
             }
             text = _("Of the %(approved)s approved by the council, %(paid)s has been paid.") % sums
-            finding = stacked(quiet(_("Money")), strong(text), _("Amounts are at current prices."))
+            partial = (
+                _("Years without a recorded budget are left out.") if len(self.funded) < len(self.documents) else ""
+            )
+            finding = stacked(quiet(_("Money")), strong(text), _("Amounts are at current prices."), partial)
             yield self.charted(finding, f"{_('Paid')} ({self.unit_name})", figures.budget("paid"), self.amount)
 
     def charted(self, text: Cell, title: str, read: Figure, write: Write) -> Block:

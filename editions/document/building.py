@@ -27,6 +27,7 @@ from editions.document.year import (
     training_facts,
 )
 from editions.models import EditionNote
+from editions.told import year_shares
 from reports.reading import read_year, read_years
 
 SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5 = (
@@ -69,6 +70,7 @@ def edition_document(edition, tail_of):
         "corrections": correction_rows(year),
         "results": result_facts(year, years, edition.as_of),
     }
+    document["progress"] |= year_shares(document)
     document["institutions"] = institution_rows(document)
     sample = year.is_sample or holds_sample(document)
     earlier = year_rows(years, last=year.year - 1)

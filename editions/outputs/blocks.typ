@@ -130,16 +130,16 @@
 })
 
 #let bars-chart(it) = chart(it.alt, {
-  let row-height = 17pt
-  let label = 26pt
+  let row-height = 24pt
+  let label = 0pt
   let result = 34pt
   let at-start = if is-persian { right } else { left }
   let at-end = if is-persian { left } else { right }
   block(width: 100%, height: row-height * it.rows.len() + 16pt, {
     for (place-of, row) in it.rows.enumerate() {
       let top-of = 14pt + place-of * row-height
-      place(top + at-start, dy: top-of + 3pt, text(size: 8pt, weight: "bold", row.name))
-      place(top + at-end, dy: top-of + 3pt, text(size: 8pt, ltr-run(row.word)))
+      place(top + at-start, dy: top-of + 3pt, text(size: 7.5pt, cell(row.name)))
+      place(top + at-end, dy: top-of + 14pt, text(size: 8pt, ltr-run(row.word)))
     }
     place(top + left, dx: if is-persian { result } else { label }, block(width: 100% - label - result, height: 100%, layout(size => {
       let x(share) = share / 100 * size.width
@@ -148,7 +148,7 @@
         place(top + left, dx: x(month.at) - 25pt, box(width: 50pt, align(center, text(size: 6.5pt, fill: muted, month.name))))
       }
       for (place-of, row) in it.rows.enumerate() {
-        let middle = 14pt + place-of * row-height + row-height / 2
+        let middle = 14pt + place-of * row-height + 17pt
         place(top + left, dx: x(row.x), dy: middle - 4pt, rect(width: x(row.width), height: 8pt, radius: 2pt, fill: rgb("#d5dcdf")))
         if row.done_width > 0 { place(top + left, dx: x(row.done_x), dy: middle - 4pt, rect(width: x(row.done_width), height: 8pt, radius: 2pt, fill: karun)) }
         for one in row.milestones {
@@ -244,7 +244,7 @@
 #let tiles(rows) = grid(
   columns: (1fr,) * 3,
   gutter: 9pt,
-  ..rows.map(((name, value, note)) => block(fill: wash, radius: 4pt, inset: 10pt, width: 100%, height: 2.5cm)[
+  ..rows.map(((name, value, note)) => block(fill: wash, radius: 4pt, inset: 10pt, width: 100%, height: 2.75cm)[
     #text(size: 8.5pt, fill: muted, name) \
     #text(size: if value.len() > 14 { 12.5pt } else { 19pt }, weight: "bold", fill: deep, value) \
     #text(size: 8pt, fill: muted, note)

@@ -21,7 +21,7 @@
     #if cover.place != "" [ #text(size: 12pt)[· #cover.place]]
     #if cover.host != "" [#linebreak() #text(size: 10pt, cover.host)]
     #v(0.6cm)
-    #show heading: set text(fill: white, size: if is-persian { 30pt } else { 24pt })
+    #show heading: set text(fill: white, size: if is-persian { 30pt } else { 20pt })
     #heading(level: 1, outlined: false, cover.heading)
     #v(0.2cm)
     #text(size: 13pt)[#cover.edition | #cover.ordinal]

@@ -79,7 +79,11 @@ def write_blocks(file: WordFile, blocks: Iterable[Block], language: str) -> None
         elif kind == "plan":
             file.heading(beside(f"{block['number']}.", block["text"]), 2)
         elif kind == "words":
-            file.words(block["text"], with_next=block.get("with_next", block["text"][:1] == ["b"]))
+            file.words(
+                block["text"],
+                "TableText" if block["text"][:1] in (["m"], ["+"]) else "Normal",
+                with_next=block.get("with_next", block["text"][:1] == ["b"]),
+            )
         elif kind == "rule":
             file.words(beside(strong(block["name"]), block["text"]))
         elif kind == "facts":

@@ -50,7 +50,7 @@ def test_the_document_says_everything_without_ids():
     seat = {"institution": None, "person": "سارا امینی", "person_en": "Sara Amini", "role": "actor"}
     host = {"key": "host", "name": "شرکت شهرک‌ها", "name_en": "Towns Company"}
 
-    assert sorted(document) == ["action_items", "agenda", "attendance", "format", "meeting", "quorum"]
+    assert sorted(document) == ["action_items", "agenda", "attendance", "format", "governance", "meeting", "quorum"]
     assert document["meeting"] == {
         "key": "1403-02", "year": 1403, "number": 2, "held_on": "2024-05-15", "starts_at": "10:30", "place": "سالن یک",
         "call": 1, "source": None, "is_sample": False,
@@ -102,7 +102,7 @@ def test_the_document_takes_the_same_queries_for_a_small_and_a_large_meeting(dja
     large = rich_meeting(state=Meeting.State.HELD)
     small = build.meeting(5)
     rows = Meeting.objects.select_related("year", "source", "presider__institution")
-    for pk, queries in ((small.pk, 8), (large.pk, 12)):
+    for pk, queries in ((small.pk, 9), (large.pk, 13)):
         meeting = rows.get(pk=pk)
         with django_assert_num_queries(queries):
             minutes_document(meeting)
@@ -191,14 +191,14 @@ def test_a_document_that_was_changed_is_named_with_both_hashes():
     rich_meeting()
     minutes = Minutes.objects.get()
     unlocked("council_minutes")
-    document = minutes.document | {"format": 3}
+    document = minutes.document | {"format": 4}
 
     sql("UPDATE council_minutes SET document = %s", json.dumps(document))
 
     assert check() == (
         [
             f"1403-02: the document was changed: its hash is {digest(document)}, but {minutes.sha256} was recorded",
-            "1403-02: format: finalised as 3, now 2",
+            "1403-02: format: finalised as 4, now 3",
         ],
         1,
     )

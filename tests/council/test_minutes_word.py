@@ -40,7 +40,7 @@ def test_the_english_file_says_what_the_minutes_say(client):
         ("Heading 1", "Agenda and minutes"),
         ("Heading 2", "Item 1: Report"),
         ("Heading 2", "Item 2: Budget"),
-        ("Heading 1", "Action required"),
+        ("Heading 1", "Action items"),
         ("Heading 1", "Signatures of those present"),
     ]
     facts, attendance, to_do, signatures = (word.rows(place) for place in range(4))

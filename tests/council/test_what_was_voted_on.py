@@ -200,7 +200,7 @@ def test_the_minutes_list_what_was_approved_unless_it_is_confidential(desk, faci
     assert (named_in(page), named_in(word), named_in(pdf)[:2]) == ([is_open] * 3, [is_open] * 3, [is_open] * 2)
     assert named_in(minutes_of(desk, meeting)[0]) == [True] * 3
     document = Minutes.objects.get().document
-    assert (document["format"], "نام بعدی" in json.dumps(document, ensure_ascii=False), faults()) == (2, False, [])
+    assert (document["format"], "نام بعدی" in json.dumps(document, ensure_ascii=False), faults()) == (3, False, [])
 
 
 @pytest.mark.parametrize("until", [None, FAR])
@@ -221,13 +221,15 @@ def test_minutes_confirmed_after_the_upgrade_list_what_was_adopted_before_it(des
     assert [(item.title, "۵۰" in str(item)) for item in in_editor[:2]] == [(title, True) for title in PLANS]
 
 
-def test_minutes_of_the_first_format_still_pass_the_check_and_open(monkeypatch):
+@pytest.mark.parametrize("number", [1, 2])
+def test_minutes_of_earlier_formats_still_pass_the_check_and_open(monkeypatch, number):
     Seat.objects.all().delete()
     with monkeypatch.context() as patch:
-        patch.setattr("council.documents.canonical.FORMAT", 1)
+        patch.setattr("council.documents.canonical.FORMAT", number)
+        patch.setattr("council.documents.canonical.heading_facts", lambda _meeting: {})
         meeting = rich_meeting(Meeting.State.PUBLISHED)
 
-    assert (Minutes.objects.get().document["format"], faults()) == (1, [])
+    assert (Minutes.objects.get().document["format"], faults()) == (number, [])
     assert all("بودجه" in text for text in minutes_of(Client(), meeting))
 
 

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from council.services import revoke_decision
-from editions.document import SCHEMA, SCHEMA_5
+from editions.document import SCHEMA_5
 from editions.models import YearEdition
 from editions.services import begin_edition, propose_edition, run_publication, take_back_edition
 from editions.services.publishing import undo_publication
@@ -46,7 +46,7 @@ def test_an_edition_tells_what_was_corrected_and_taken_back(client):
         ("corrected", plan.key, before, "عنوان درست"),
     ]
     assert wrong.number not in [row["number"] for row in frozen["decisions"]]
-    assert all(text in page for text in (before, "غلط تایپی", "اشتباه ثبت شد", "schema-3.json"))
+    assert all(text in page for text in (before, "غلط تایپی", "اشتباه ثبت شد", "schema-5.json"))
     assert list(faults()) == []
 
 
@@ -58,7 +58,7 @@ def test_what_is_corrected_after_the_freezing_leaves_the_edition_whole(monkeypat
 
     correct(row=plan, values={"title": "عنوان درست"}, reason="غلط تایپی", by=made.facilitator)
 
-    assert document(edition)["schema"] == SCHEMA
+    assert document(edition)["corrections"] == []
     assert [fault for fault in faults() if "title" in str(fault)] == []
     type(plan).objects.filter(pk=plan.pk).update(title="عنوانی که کسی اصلاح نکرد")
 

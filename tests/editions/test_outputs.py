@@ -170,7 +170,7 @@ def test_courses_are_the_same_everywhere(either):
     assert [summary[name] for name in ("Courses", *names[:3])] == [
         found["sums"][name] for name in ("courses", "trained", "completed", "certified")
     ]
-    assert f"5August20242.Plantwo{''.join(map(str, counts))}" in either.printed()
+    assert re.search(rf"5August20242\.\D+{''.join(map(str, counts))}", either.printed())
     sums, grades = found["sums"], "".join(str(found["grades"][grade]) for grade in "12345")
     assert in_order(either.printed(), [f"Courses{sums['courses']}", f"Peopletrained{sums['trained']}"]) is None
     assert f"Responses{grades}Course" in either.printed()
@@ -264,7 +264,7 @@ def test_the_report_tells_notes_and_closed_gaps_in_words(files):
     )
 
     assert [row[-1] for row in gaps] == ["Report on indicator 1 of plan 1, 21 September 2024", "—"]
-    assert gaps[0][3] == ["+", ["plan 1", "plan 2"]]
+    assert gaps[0][3][1][0] == ["j", [["b", "1."], "Plan of work 1"]]
     assert [row[0][1][1] for row in notes] == [
         ["m", "plan 1"],
         ["m", "Report on activity 1 of plan 1, 21 July 2024 (2)"],

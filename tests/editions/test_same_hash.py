@@ -22,7 +22,7 @@ from tests.reports.build_year import at, day, evidence, small_year
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: it is done on purpose, and SCHEMA says so.
-PINNED = "0e4ed74f6f4bb10de6b2973666d2399ffaa85b485c093779a00cd9d7c2f4ff6c"
+PINNED = "4523a9bc41bdad4e577b97c257524a095f2b6fa612e3eb69065622303d197d79"
 
 
 def full_year(*, backwards=False):

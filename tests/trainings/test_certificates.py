@@ -5,15 +5,19 @@ import re
 import pytest
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import IntegrityError, connection, transaction
+from django.utils import translation
 
 from council.documents.canonical import digest
+from council.models import Cluster
 from filing.models import StateChange
 from persian.codes import ALPHABET, canonical_code
 from post.models import Message
 from tests import build
+from tests.council.pdf_text import text_of
 from tests.members import build_firms
 from tests.trainings import build_trainings
 from tests.trainings.certifying import certificate, ended_course, taught
+from trainings.certifying.pdf import certificate_pdf
 from trainings.models import Certificate, Course, Enrolment, SessionAttendance
 from trainings.services.certificates import issue_certificate, revoke_certificate
 from trainings.services.learners import erase_learner
@@ -35,7 +39,8 @@ def test_who_completed_gets_a_certificate_that_says_what_was_true():
     made = issue_certificate(enrolment=taught(course, attended=3), by=build.user())
 
     assert made.payload == {
-        "format": 1,
+        "format": 2,
+        "signatory": dict.fromkeys(("signatory", "signatory_en", "signatory_title", "signatory_title_en"), ""),
         "host": "portal.example",
         "code": made.code,
         "cluster": {"name": "خوشه آزمایشی", "name_en": "Test cluster"},
@@ -54,6 +59,20 @@ def test_who_completed_gets_a_certificate_that_says_what_was_true():
     assert made.sha256 == digest(made.payload)
     line = StateChange.objects.get(model="trainings.certificate")
     assert (line.object_key, line.new, line.why) == (made.code, "issued", made.sha256)
+
+
+def test_a_certificate_keeps_its_signatory_and_an_older_one_gets_no_stamp(client):
+    enrolment = taught(ended_course())
+    Cluster.objects.update(signatory="امضاکننده", signatory_en="First Signatory", signatory_title_en="Director")
+    made = issue_certificate(enrolment=enrolment, by=build.user())
+    Cluster.objects.update(signatory_en="Second Signatory")
+    older = {name: value for name, value in made.payload.items() if name != "signatory"}
+
+    with translation.override("en"):
+        new, old = (text_of(certificate_pdf(payload, made.sha256)) for payload in (made.payload, older))
+
+    assert [(text in new, text in old) for text in ("First Signatory", "Director", "stamp")] == [(True, False)] * 3
+    assert "First Signatory, Director" in client.get(f"/en/certificates/{made.code}/").text
 
 
 def test_the_code_has_twenty_letters_of_thirty_that_none_can_mix_up():

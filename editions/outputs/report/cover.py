@@ -52,7 +52,7 @@ def summary(reader):
     """One sentence of progress and one of the plans, made from the figures of the document."""
     document, shown = reader.document, reader.words
     progress, plans = document["progress"], document["plans"]
-    if progress["verified"] is None or not plans:
+    if progress["planned"] is None or not plans:
         return _("There is no total for the year because its plans were not approved as a whole.")
     text = _(
         "By %(day)s, the technical supervisor had verified %(verified)s%% of the year’s work, against a planned "

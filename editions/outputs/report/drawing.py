@@ -5,6 +5,8 @@ from datetime import date
 
 from django.utils.translation import gettext as _
 
+from editions.outputs.report.parts import plan_name
+from editions.outputs.report.summary import shortened
 from editions.told import date_of
 from persian.jalali import month_ends
 from reports.pages.charts import DIAMOND, Axis
@@ -100,7 +102,7 @@ def bar(axis, plan, reader):
     x, width = axis.span(first, last)
     done_x, done_width = axis.span(first, last, clipped(plan["verified"]) / 100)
     return {
-        "name": reader.words.digits(plan["number"]),
+        "name": plan_name(shortened(plan), reader),
         "x": x,
         "width": width,
         "done_x": done_x,

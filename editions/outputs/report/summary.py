@@ -22,7 +22,7 @@ from reports.pages.units import unit_for as unit_after
 from reports.results import survey_cards
 
 MOST_ADVANCED, MOST_LATE, MOST_FUNDERS = 5, 4, 3
-TITLE, SENTENCE = 60, 130  # characters
+TITLE, SENTENCE = 80, 130  # characters
 
 
 def summary(reader: Reader) -> Iterator[Block]:
@@ -82,7 +82,7 @@ def achieved(reader: Reader) -> Iterator[Block]:
 def _main_result(plan: Document, reader: Reader) -> Cell:
     """The first indicator with a verified value, whether or not it met its target."""
     row = next((row for row in indicators_in_force(plan) if row["verified"] is not None), None)
-    return indicator_result(_shortened(row), reader) if row else "—"
+    return indicator_result(shortened(row), reader) if row else "—"
 
 
 def fell_behind(reader: Reader) -> Iterator[Block]:
@@ -134,10 +134,10 @@ def money(reader: Reader) -> Iterator[Block]:
 def _plan_cell(plan: Document, reader: Reader) -> Cell:
     share = "" if plan["verified"] is None else quiet(reader.words.share(Decimal(plan["verified"])))
     status = ["s", plan["status"], reader.status(plan["status"])]
-    return stacked(parts.plan_name(_shortened(plan), reader), beside(status, share))
+    return stacked(parts.plan_name(shortened(plan), reader), beside(status, share))
 
 
-def _shortened(row: Document) -> Document:
+def shortened(row: Document) -> Document:
     return row | {"title": {language: _cut(text, TITLE) for language, text in row["title"].items()}}
 
 

@@ -1,14 +1,19 @@
 """The project's own sample, continued to a day in the middle of a year."""
 
 import datetime as dt
+import re
 import shutil
 from collections import Counter
+from html import unescape
 
 import pytest
 import time_machine
 from django.contrib.auth.models import AnonymousUser
 from django.core.management import call_command
+from django.db.models import F
 from django.test import override_settings
+from django.utils import translation
+from django.utils.html import strip_tags
 
 from accounts import waiting
 from accounts.loading import load_accounts
@@ -20,14 +25,19 @@ from council import services
 from council.loading import Context
 from council.models import AgendaItem, Decision, Meeting, ProgramYear
 from editions.models import YearEdition
+from editions.services import publish_closing_report
 from filing import data_checks
 from handover.models import Duty
 from members.models import Firm, ReturnRound
 from ops.demo import loading
 from persian.jalali import to_gregorian
+from persian.numbers import rial_in_words
 from reports.loading import read_all, remove_sample
+from reports.models import PriceIndex
 from tests.conftest import taken_back
+from tests.editions.read_outputs import book_of, shown, words_of
 from tests.reports.counted import rows
+from tests.word_text import Word
 
 pytestmark = [pytest.mark.django_db, pytest.mark.long]
 TODAY = to_gregorian(1405, 8, 10)
@@ -76,6 +86,56 @@ def test_closed_years_have_a_published_report_and_a_closed_survey(settings, live
     for found in (published, surveys):
         assert sorted(found.values_list("year__year", "is_sample")) == [(1403, True), (1404, True)]
     call_command("verify_editions")
+
+
+def text_at(client, path):
+    """Of an English page, PDF or Word file, without white space."""
+    content = client.get(f"/en{path}").getvalue()
+    if path.endswith(".pdf"):
+        assert b"<pdfuaid:part>1" in content
+        return words_of(content)
+    return "".join((Word(content).text() if path.endswith(".docx") else unescape(strip_tags(content.decode()))).split())
+
+
+def missing(texts, printed):
+    return [text for text in texts if "".join(str(text).split()) not in printed]
+
+
+def test_pages_api_and_files_give_the_same_figures(client, settings, live_media):
+    settings.MEDIA_ROOT = live_media
+    (year, *plans), (firms,), funding = (
+        client.get(f"/api/v1/{name}", {"year": 1404}).json()["results"] for name in ("progress", "results", "funding")
+    )
+    amounts = [
+        *(sum(row[name] for row in funding) for name in ("approved", "paid")),
+        firms["exports"],
+        firms["local_sales"],
+    ]
+    report = "/progress/1404/editions/1/"
+
+    book = book_of(client.get(f"/en{report}report.xlsx").getvalue())
+    cells, rows = {what: value for _part, what, value in book["Summary"].values}, [*book["Action plans"].values][1:]
+    names = ("Approved", "Paid", "Exports, in rials", "Sales to buyers of the province, in rials", "People employed")
+    assert [cells[name] for name in names] == [*amounts, firms["staff"]]
+    verified = [str(share) for share in (cells["Verified percent"], *(row[11] for row in rows))]
+    assert [shown(share, "0.01") for share in verified] == [row["verified"] for row in (year, *plans)]
+    assert {row[-2:] for row in [*book["Firms and jobs"].values][2:]} == {("hidden", "hidden")}
+
+    with translation.override("en"):
+        shared = [rial_in_words(amount).split()[0] for amount in amounts]
+    shared += [*map(shown, verified), firms["staff"], *(row[-1] for row in rows)]
+    live = "".join(text_at(client, f"/progress/1404/{page}") for page in ("", "plans/", "money/", "firms/"))
+    page, pdf, word = (text_at(client, report + name) for name in ("", "report.pdf", "report.docx"))
+    assert [missing(shared, text) for text in (live, page, pdf, word)] == [[]] * 4
+    assert not re.search("ontrack|atrisk", pdf + word, re.IGNORECASE)
+
+    PriceIndex.objects.update(value=F("value") * 3)
+    assert publish_closing_report(by=None).number == 2
+    results = client.get("/en/results/").context
+    findings = [results["lead"], results["prices"], results["verdict"]["heading"]]
+    findings += [text for card in (*results["cards"], *results["records"]) for text in (card.heading, card.note)]
+    closing = [text_at(client, f"/progress/closing-report.{ending}") for ending in ("pdf", "docx")]
+    assert [missing(findings, text) for text in (*closing, pdf, word)] == [[]] * 4
 
 
 def test_something_waits_for_each_role_and_the_data_checks_find_nothing():
