@@ -39,7 +39,7 @@ class Step:
 def has_own_people(since: dt.date) -> bool:
     """The network's people: its officers, and whoever got a role by transfer, or a seat or an account since."""
     own = (
-        Q(date_joined__date__gte=since)
+        Q(joined_at__date__gte=since)
         | Q(pk__in=NetworkOfficer.objects.in_force(today()).values("user"))
         | Q(pk__in=RoleTransfer.objects.values("arriving"))
         | Q(pk__in=Seat.objects.filter(valid_from__gte=since).values("user"))

@@ -66,7 +66,7 @@ def year_card(year: PlanYear, figures: PlanFigures, words: Words) -> Block:
         "verified": words.share(figures.verified if figures.has_verification else None),
         "when": _("at the end of the year") if final else so_far,
         "bar": meter(figures.verified, target=None if final else figures.planned),
-        "facts": " · ".join(facts),
+        "facts": (" · " if words.is_english else "؛ ").join(facts),  # beside Persian digits, a dot reads as a zero
     }
 
 

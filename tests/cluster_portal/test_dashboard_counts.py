@@ -36,6 +36,8 @@ def progress_rows(page, url):
 LENGTHS = {
     "admin:actionplans_progress_desk": progress_rows,
     "admin:actionplans_propose": lambda page, url: len(page["form"].fields["fundings"].queryset),
+    "admin:actionplans_stale_indicators": lambda page, url: len(page["indicators"]),
+    "admin:handover_next_steps": lambda page, url: sum(not row["is_done"] for row in page["rows"] if row["url"]),
     "admin:actionplans_verify_desk": lambda page, url: page["items"].paginator.count,
     "admin:data_review": lambda page, url: sum(len(findings) for _check, findings in page["groups"]),
     "admin:editions_years": lambda page, url: len(page["years"]),

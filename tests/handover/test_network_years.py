@@ -10,6 +10,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from accounts import waiting
+from accounts.models import User
 from actionplans.message_kinds import visit_is_still_due
 from actionplans.services.opening import open_year
 from actionplans.visits import remind_of_visits
@@ -145,3 +146,22 @@ def test_a_name_cannot_hold_markup_or_placeholders(staff_client):
     for name in ("<b>board", "100%", "{board}", 'a"b', ""):
         assert save_names(staff_client, body_en=name).status_code == 422
     assert Cluster.objects.get().governance_names is None
+
+
+def test_the_checklist_is_ticked_by_what_happens_after_the_sign_off(staff_client, staff, supervisor, administrator):
+    build.cluster(host_institution=build.institution())
+    User.objects.update(joined_at=dt.datetime(2023, 1, 1, tzinfo=dt.UTC))
+    sign_off(staff)
+
+    def ticks():
+        return {row["is_done"] for row in staff_client.get(reverse("admin:handover_next_steps")).context["rows"]}
+
+    assert ticks() == {False}
+    for user in (staff, administrator):
+        build_handover.officer(build_handover.network(), user)
+    build.seat(user=supervisor, valid_from=build.LAST_DAY_1403)
+    build.rule(valid_from=build.LAST_DAY_1403)
+    save_names(staff_client)
+    Cluster.objects.update(host_institution=build.institution(kind="network"))
+    build.year(1404)
+    assert ticks() == {True}

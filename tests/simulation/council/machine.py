@@ -13,6 +13,7 @@ from tests import build
 from tests.conftest import make_person
 from tests.simulation.council.access import AccessInvariants
 from tests.simulation.council.amendments import Amendments
+from tests.simulation.council.continuity import ContinuityInvariants
 from tests.simulation.council.decisions import CONSENSUS, DecisionActions
 from tests.simulation.council.figures import FigureInvariants
 from tests.simulation.council.meetings import MeetingActions
@@ -34,6 +35,7 @@ class Council(
     Amendments,
     PeopleActions,
     FigureInvariants,
+    ContinuityInvariants,
     AccessInvariants,
     NextStepInvariants,
     Simulation,
