@@ -125,7 +125,13 @@ class AccessInvariants:
             assert Ballot.objects.get(pk=sent.message.about_id).decision.state == "proposed", said
         if sent.kind in {"council.invitation", "council.reminder"}:
             meeting = Meeting.objects.get(pk=sent.message.about_id)
-            assert (self.is_invited(sent), meeting.state, meeting.held_on >= self.today) == (True, "called", True), said
+            is_brought_forward = (sent.kind, meeting.state, meeting.held_on) == (
+                "council.invitation",
+                "held",
+                self.today,
+            )
+            assert self.is_invited(sent), said
+            assert is_brought_forward or (meeting.state == "called" and meeting.held_on >= self.today), said
         if sent.kind == "council.action_item":
             assert is_member, said
 
