@@ -1,5 +1,6 @@
 """A price index that is far out of line with its neighbours gets a question."""
 
+import re
 from decimal import Decimal
 
 import pytest
@@ -28,7 +29,7 @@ def test_only_the_questioned_value_is_confirmed_and_it_is_listed_until_the_serie
 
     asked = client.post(ADD, typed)
     assert "from 100 in 2023/24 to 45 in 2024/25. Are both on the same base?" in asked.text
-    typed["questioned"] = asked.context["adminform"].form["questioned"].value()
+    typed["questioned"] = re.search('name="questioned" value="(.*?)"', asked.text)[1]
     assert client.post(ADD, typed | {"value": "1450"}).status_code == 200
     assert client.post(ADD, typed).status_code == 302
 

@@ -104,7 +104,7 @@ def missing(texts, printed):
 def test_pages_api_and_files_give_the_same_figures(client, settings, live_media):
     settings.MEDIA_ROOT = live_media
     (year, *plans), (firms,), funding = (
-        client.get(f"/api/v1/{name}", {"year": 1404}).json()["results"] for name in ("progress", "results", "funding")
+        client.get(f"/api/v1/{name}", {"year": 1404}).json()["rows"] for name in ("progress", "results", "funding")
     )
     amounts = [
         *(sum(row[name] for row in funding) for name in ("approved", "paid")),
