@@ -1,7 +1,6 @@
 """The shape of what the desks send. What may be written is decided by the services; these only read it."""
 
 import hashlib
-import json
 from fractions import Fraction
 
 from django import forms
@@ -9,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext_lazy as _
 
 from filing.file_types import ACCEPTED
+from filing.idempotency import digest
 from persian.amounts import read_percent
 from persian.forms import JalaliDateField, NormalisedCharField
 from persian.numbers import number
@@ -231,9 +231,8 @@ def mark_of(text):
 
 
 def one_of_a_kind(*facts):
-    """A key of 64 characters for ``filing.services.claim_key``, whatever the browser sent as the page's own key."""
-    text = json.dumps([str(fact) for fact in facts])
-    return hashlib.sha256(text.encode()).hexdigest()
+    """The released name of ``filing.idempotency.digest()``."""
+    return digest(*facts)
 
 
 class DecisionForm(Refusable):

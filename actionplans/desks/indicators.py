@@ -11,13 +11,13 @@ from django.db.models import OuterRef, Subquery
 from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
-from actionplans.desks.forms import FigureField, ManyFiles, Refusable, figure_box, one_of_a_kind, row_text
+from actionplans.desks.forms import FigureField, ManyFiles, Refusable, figure_box, row_text
 from actionplans.detail.selectors import share_of_target
 from actionplans.models import ActionPlan, Indicator, IndicatorReading, Verification
 from actionplans.services import record_reading
 from filing.file_types import ACCEPTED
+from filing.idempotency import claim
 from filing.models import StoredFile
-from filing.services import claim_key
 from persian.pairs import in_language
 
 
@@ -112,6 +112,5 @@ class ReadingRowForm(Refusable):
         """Idempotent for the same page and values. Raises ValidationError."""
         value, note = self.cleaned_data["value"], self.cleaned_data["note"]
         files = sorted(file.sha256 for file in self.kept)
-        fingerprint = one_of_a_kind("reading", by.pk, key, self.prefix, as_of, value, note, *files)
-        if claim_key(key=fingerprint, action="progress_desk", user=by)[1]:
+        if claim("record reading", key, self.prefix, as_of, value, note, *files, user=by).is_first:
             record_reading(indicator=self.line.indicator, as_of=as_of, value=value, note=note, by=by, files=self.kept)

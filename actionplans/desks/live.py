@@ -22,7 +22,7 @@ from actionplans.models import Indicator, IndicatorReading
 from actionplans.services import take_reading
 from core.admin.pages import for_who_may
 from core.governance import ngettext
-from filing.services import claim_key
+from filing.idempotency import claim
 from persian.forms import JalaliDateField
 from persian.jalali import format_day
 from persian.numbers import number
@@ -101,7 +101,7 @@ def take(lines, last, request):
         messages.info(request, _("Nothing was selected, so nothing was recorded."))
         return True
     with transaction.atomic():
-        _row, is_first = claim_key(key=request.POST.get("key", "")[:64], action="live_counts", user=request.user)
+        is_first = claim("live_counts", request.POST.get("key", ""), user=request.user).is_first
         for line in chosen if is_first else []:
             try:
                 with transaction.atomic():

@@ -23,7 +23,7 @@ from core.governance import gettext as _
 from council import subjects
 from council.models import Decision
 from council.proposal_links import back_to_proposal
-from filing.services import claim_key
+from filing.idempotency import claim
 from persian.numbers import rial
 
 PAYMENTS = "admin:actionplans_funding_payments"
@@ -125,7 +125,7 @@ def pay(request, funding, form):
     data = {name: form.cleaned_data[name] for name in ("amount", "paid_on", "note")}
     try:
         with transaction.atomic():
-            _row, is_first = claim_key(key=fingerprint, action="record_payment", user=request.user)
+            is_first = claim("record_payment", fingerprint, user=request.user).is_first
             if is_first:
                 if not form.cleaned_data["is_separate"]:
                     ask_about_similar(funding, amount=data["amount"], paid_on=data["paid_on"])

@@ -21,7 +21,7 @@ from actionplans.working_years import year_choices
 from core.admin.pages import for_who_may
 from core.governance import ngettext
 from council.models import ProgramYear
-from filing.services import claim_key
+from filing.idempotency import claim
 from persian.jalali import asked_year, format_day, today
 from persian.numbers import number
 
@@ -154,7 +154,7 @@ def record_row(form, *, as_of, key, by):
     """
     activity = Activity.objects.select_for_update(of=("self",)).select_related("plan__year").get(pk=form.line.pk)
     fingerprint = form.fingerprint(key=key, as_of=as_of, by=by)
-    _row, is_first = claim_key(key=fingerprint, action="progress_desk", user=by)
+    is_first = claim("progress_desk", fingerprint, user=by).is_first
     if not is_first:
         return
     newest = ProgressEntry.objects.filter(activity=activity).select_related("recorded_by").order_by("-pk").first()

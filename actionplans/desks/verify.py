@@ -14,14 +14,14 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext_lazy
 
 from actionplans import services
-from actionplans.desks.forms import DecisionForm, one_of_a_kind
+from actionplans.desks.forms import DecisionForm
 from actionplans.desks.progress import chosen_year, frame
 from actionplans.desks.queue import Queue, decided_meanwhile
 from actionplans.models import IndicatorReading, ProgressEntry
 from actionplans.queues import oldest_waiting
 from actionplans.services.progress import hold_year
 from core.admin.pages import for_who_may
-from filing.services import claim_key
+from filing.idempotency import claim
 from persian.numbers import number
 
 TITLE = pgettext_lazy("actionplans", "Verification")
@@ -88,11 +88,10 @@ def confirm(request, queue):
     chosen = [item for item in queue.decided() if item.prefix in request.POST.getlist("chosen")]
     facts = sorted(f"{name}={value}" for name, value in request.POST.items() if name[:1] in "er")
     visit = str(queue.visit.pk) if queue.visit else ""
-    fingerprint = one_of_a_kind("verify", request.user.pk, request.POST.get("key", ""), visit, *facts)
     gone = gone_meanwhile(request.POST, queue)
     try:
         with transaction.atomic():
-            _row, is_first = claim_key(key=fingerprint, action="verify_desk", user=request.user)
+            is_first = claim("verify_desk", request.POST.get("key", ""), visit, *facts, user=request.user).is_first
             if not is_first:
                 messages.info(request, _("These decisions have already been recorded."))
             else:

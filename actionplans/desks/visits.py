@@ -18,7 +18,7 @@ from actionplans.desks.progress import chosen_year, frame
 from actionplans.visits import last_visit, next_due
 from core.admin.pages import for_who_may
 from council.models import ProgramYear
-from filing.services import claim_key
+from filing.idempotency import claim
 from persian.jalali import format_day, today
 
 TITLE = gettext_lazy("Record a supervision visit")
@@ -57,7 +57,7 @@ def record(request, form):
     data = {name: form.cleaned_data[name] for name in names}
     try:
         with transaction.atomic():
-            _row, is_first = claim_key(key=fingerprint, action="record_visit", user=request.user)
+            is_first = claim("record_visit", fingerprint, user=request.user).is_first
             if not is_first:
                 messages.info(request, _("This visit has already been recorded."))
                 return reverse("admin:actionplans_supervisionvisit_changelist")

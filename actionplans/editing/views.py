@@ -30,7 +30,6 @@ from core.governance import ngettext
 from council.models import Decision, ProgramYear
 from council.proposal_links import back_to_proposal
 from filing import idempotency
-from filing.services import claim_key
 from filing.versions import TRIES, RowChanged
 from persian.digits import sent_number
 from persian.jalali import today
@@ -71,14 +70,12 @@ def plan_add(request: HttpRequest) -> HttpResponse:
 @transaction.atomic
 def add_once(request: HttpRequest, editor: Editor) -> str:
     """The primary key of the new plan; of the same plan if this form was sent before."""
-    action = "add actionplans.actionplan"
-    claim, is_first = claim_key(key=idempotency.one_post(request, action), action=action, user=request.user)
-    if is_first:
+    claim = idempotency.claim_post(request, "add actionplans.actionplan")
+    if claim.is_first:
         values = editor.values()
         changes = diff(editor.seen.snapshot, values)
-        claim.result = str(add_plan(year=editor.form.year, values=values[PLAN], changes=changes, by=request.user).pk)
-        claim.save(update_fields=["result"])
-    return str(claim.result)
+        claim.save_result(add_plan(year=editor.form.year, values=values[PLAN], changes=changes, by=request.user).pk)
+    return claim.result
 
 
 @for_who_may("actionplans.change_actionplan")

@@ -22,7 +22,7 @@ from actionplans.leading.reading import led_plans
 from actionplans.models import Activity, LeadReport, institutions_of
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_told
-from filing.services import claim_key
+from filing.idempotency import claim
 from persian.numbers import number
 
 
@@ -105,7 +105,7 @@ def send_row(request: HttpRequest, form: LeadForm) -> bool:
     facts = {name: form.cleaned_data[name] for name in ("text", "percent")}
     try:
         with transaction.atomic():
-            _row, is_first = claim_key(key=key, action="lead_report", user=request.user)
+            is_first = claim("lead_report", key, user=request.user).is_first
             if is_first:
                 activity = Activity.objects.select_related("plan").get(pk=form.line.pk)
                 services.send_lead_report(activity=activity, by=request.user, file=form.kept_file, **facts)

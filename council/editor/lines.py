@@ -15,7 +15,7 @@ from council.editor.reading import Reader
 from council.editor.saving import save_form
 from council.editor.views import RECEIPT, context_of, find_meeting, stays_current
 from council.models import AgendaItem, Meeting
-from filing.services import claim_key
+from filing.idempotency import claim
 
 REFUSED = 422
 
@@ -39,7 +39,7 @@ def meeting_line(request: HttpRequest, object_id: int) -> HttpResponse:
             if not board.is_saved:
                 transaction.set_rollback(True)
                 return JsonResponse({}, status=REFUSED)
-            _key, is_first = claim_key(key=f"line-{object_id}-{receipt}", action="council.line", user=user)
+            is_first = claim("council.line", object_id, receipt, user=user).is_first
             if is_first:
                 perform("capture", board=board, posted=posted, by=user)
             drafts.settle(meeting=meeting, user=user, posted=posted, used={"c-text"})

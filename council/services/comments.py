@@ -11,7 +11,8 @@ from council.calling.links import find_invited, takes_answers
 from council.models import Comment, Invitation, Meeting, Remark, Seat
 from council.services.invitations import last_round
 from council.services.locks import hold_meeting, raise_version, require_open
-from filing.services import claim_key, record_change
+from filing.idempotency import claim
+from filing.services import record_change
 from persian.jalali import today
 from persian.text import normalise
 
@@ -97,7 +98,7 @@ def write_comment(*, agenda_item, seat, text, by, key=""):
         raise ValidationError(
             _("Only those who hold a seat on the date of the meeting can comment on its agenda."), code="seat"
         )
-    if key and not claim_key(key=key_for(key, by, agenda_item), action="comment", user=by)[1]:
+    if key and not claim("comment", key_for(key, by, agenda_item), user=by).is_first:
         return None
     comment = Comment(agenda_item=agenda_item, seat=seat, text=text)
     comment.full_clean()

@@ -15,9 +15,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from actionplans.desks.attachments import keep_files, kept_token
-from actionplans.desks.forms import one_of_a_kind
 from core.admin.pages import REFUSED, for_who_may
-from filing.services import claim_key
+from filing.idempotency import claim
 from handover import services
 from handover.admin.forms import AssessForm
 from handover.models import Assessment, Criterion
@@ -112,10 +111,9 @@ def confirm(request: HttpRequest, scored: list[Any], day: DayForm) -> HttpRespon
     """Write the scores that were looked at, all or none; None when one is refused. The same press twice writes once."""
     typed = sorted(f"{name}={values}" for name, values in request.POST.lists() if name.startswith(("c", "as_of")))
     typed = [line for line in typed if not line.startswith("csrf")]
-    key = one_of_a_kind("assess all", request.user.pk, request.POST.get("key", ""), *typed)
     try:
         with transaction.atomic():
-            _row, is_first = claim_key(key=key, action="assess", user=request.user)
+            is_first = claim("assess", request.POST.get("key", ""), *typed, user=request.user).is_first
             if is_first:
                 write(scored, day.cleaned_data["as_of"], by=request.user)
     except RefusedError:

@@ -1,6 +1,5 @@
 """Who acts for a firm, invited by a link and gone when they leave; its documents; all that is kept of it in a file."""
 
-import hashlib
 import uuid
 
 from django.contrib import messages
@@ -16,7 +15,7 @@ from accounts.proof import opens
 from accounts.sessions import begin_session
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_told
-from filing.services import claim_key
+from filing.idempotency import claim
 from members.desk.export import stream_export
 from members.desk.forms import DocumentForm, InviteForm, JoinForm
 from members.desk.views import done, own_firm, posted, show
@@ -142,10 +141,8 @@ def desk_documents(request, firm):
 def add(request, firm, form):
     """False, with the reason in the form, when it was refused."""
     file = form.cleaned_data["file"]
-    parts = [request.POST.get("key", ""), str(request.user.pk), firm.tracking_code, file.sha256]
-    fingerprint = hashlib.sha256("\n".join(parts).encode()).hexdigest()
     with transaction.atomic():
-        _row, is_first = claim_key(key=fingerprint, action="firm_document", user=request.user)
+        is_first = claim("firm_document", request.POST.get("key", ""), firm.pk, file.sha256, user=request.user).is_first
         if is_first:
             facts = {"kind": form.cleaned_data["kind"], "file": file, "by": request.user}
             if not done(form, documents.add_document, firm=firm, **facts):

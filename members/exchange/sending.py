@@ -11,7 +11,8 @@ from django.views.decorators.cache import never_cache
 
 from core.admin.pages import framed, read_or_write
 from core.forms.errors import refusal_told
-from filing.services import claim_key, record_change
+from filing.idempotency import claim
+from filing.services import record_change
 from members.exchange.lists import keys_of, open_list, texts_of
 from members.exchange.sheets import CONTENT_TYPES, csv_lines, xlsx_file
 from members.models import ExportJob
@@ -79,9 +80,9 @@ def order_once(request, order):
         key = uuid.UUID(request.POST.get("key", "")).hex
     except ValueError:  # no key of ours: an order that runs is still not given twice
         return order_export(**order, by=request.user)
-    claimed, is_first = claim_key(key=f"export-{key}", action="export", user=request.user)
-    orders = ExportJob.objects.visible_to(request.user).filter(**order, at__gte=claimed.claimed_at)
-    job = None if is_first else orders.order_by("at").first()
+    claimed = claim("export", key, user=request.user)
+    orders = ExportJob.objects.visible_to(request.user).filter(**order, at__gte=claimed.row.claimed_at)
+    job = None if claimed.is_first else orders.order_by("at").first()
     return job or order_export(**order, by=request.user)
 
 

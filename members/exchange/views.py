@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from core.admin.pages import for_who_may, framed
-from filing.services import claim_key
+from filing.idempotency import claim
 from members.exchange.columns import COLUMNS
 from members.exchange.matching import answer, shown_job
 from members.exchange.undo import UndoFirms
@@ -61,9 +61,9 @@ def sending(form):
 
 def begin(request, upload):
     """The file's import; on the second post of one page the first one's."""
-    key, is_first = claim_key(key=f"import-{request.POST.get('key', '')[:40]}", action="import", user=request.user)
-    newest = ImportJob.objects.filter(by=request.user, at__gte=key.claimed_at).order_by("at").first()
-    return newest if newest and not is_first else begin_import(upload=upload, by=request.user)
+    claimed = claim("import", request.POST.get("key", ""), user=request.user)
+    newest = ImportJob.objects.filter(by=request.user, at__gte=claimed.row.claimed_at).order_by("at").first()
+    return newest if newest and not claimed.is_first else begin_import(upload=upload, by=request.user)
 
 
 @for_who_may("members.import_firm")

@@ -19,7 +19,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from core.forms.errors import refusal_in
-from filing.services import claim_key
+from filing.idempotency import claim
 from persian.digits import localised
 from spreadsheets.importing.answers import take_answers
 from spreadsheets.importing.history import history_context, requested_batch, undo_step, with_undo_link
@@ -161,7 +161,7 @@ def written(request: HttpRequest, importer: Importer, sent: Sent, checked: Check
     """All or nothing; of the same page sent twice the first one writes. False, with the reason told, when refused."""
     try:
         with transaction.atomic():
-            _key, is_first = claim_key(key=f"import-{sent.key}", action=f"import {importer.key}", user=request.user)
+            is_first = claim(f"import {importer.key}", sent.key, user=request.user).is_first
             if is_first:
                 messages.success(request, recorded(request, importer.undo, sent, importer.write(checked)))
     except ValidationError as refusal:

@@ -110,7 +110,7 @@ def test_what_is_decided_between_list_and_lock_is_seen_under_the_lock(client, su
         build.verification(entry, percent=Decimal("50"), by=build.user("رضایی"))
         return None, True
 
-    monkeypatch.setattr("actionplans.desks.verify.claim_key", overtaken)
+    monkeypatch.setattr("filing.idempotency.claim_key", overtaken)
 
     response = confirm(client, (f"e{entry.pk}", "v"))
 

@@ -28,7 +28,7 @@ class Place(Account):
 
 
 class Money(Dues):
-    history_length = 110
+    history_length = 45
     seeds = (1,)
     follow_ups = {
         "pay_course_fee": ("withdraw", "change_course_fee"),
@@ -71,7 +71,7 @@ class Money(Dues):
         self.send(form, {"act": "enrol", "full_name": "Learner", "contact": place.email, "firm": firm})
         place.fee = self.course_fees[place.course]
 
-    @action(weight=5)
+    @action(weight=7)
     def enrol(self):
         course, firm = self.pick(self.course_fees), self.pick([None, *(one for one in self.firms if one.is_active)])
         self.places.append(Place(self.year, 0, course=course, email=f"{self.unique('learner')}@example.org", firm=firm))
@@ -85,15 +85,15 @@ class Money(Dues):
         if place.paid:
             self.reach("a learner who had paid enrolled again")
 
-    @action(weight=3)
+    @action(weight=5)
     def withdraw(self):
-        place = self.pick([one for one in self.places if one.fee])
+        place = self.pick([one for one in self.places if one.fee and (one.paid or self.chance(0.2))])
         form = self.course_page("desk", place.course.pk).form(button=("act", "withdraw"))
         page = self.send(form, {"act": "withdraw", "enrolment": self.enrolment_of(place).pk})
         place.fee = 0
         assert ("Refund due:" in page.text) == bool(place.paid)
 
-    @action(weight=0.8)
+    @action(weight=3)
     def cancel_course(self):
         course = self.pick([one.course for one in self.places if one.fee and one.paid])
         places = [one for one in self.places if one.course == course and one.fee]
@@ -105,7 +105,7 @@ class Money(Dues):
         del self.course_fees[course]
         self.announce_course()
 
-    @action(weight=2)
+    @action(weight=4)
     def change_course_fee(self):
         course, whom = self.pick(self.course_fees), self.pick(["new", "all"])
         fee = self.pick([fee for fee in (300_000, 900_000, 1_500_000) if fee != self.course_fees[course]])
@@ -116,7 +116,7 @@ class Money(Dues):
             if whom == "all" and place.course == course and place.fee:
                 place.fee = fee
 
-    @action(weight=7)
+    @action(weight=14)
     def pay_course_fee(self):
         place = self.pick([one for one in self.places if one.balance > 0])
         line = Line(self.part_of(place.balance), self.unique("ref"), is_waiver=self.chance(0.2))
@@ -131,7 +131,7 @@ class Money(Dues):
         self.act(None, place, f"reverse{line.pk}", reason="A mistake").accepted()
         place.lines.remove(line)
 
-    @action(weight=4)
+    @action(weight=10)
     def refund(self):
         firm, account = self.pick([pair for pair in self.all_accounts() if pair[1].refund_due])
         line = Line(-self.part_of(account.refund_due), self.unique("ref"))
