@@ -97,12 +97,14 @@ def test_a_command_in_another_process_changes_it_even_with_debug_on(settings):
 
 
 @commits
-def test_a_restored_database_does_not_repeat_a_version_for_other_content():
+def test_a_restored_database_does_not_repeat_a_version_for_other_content(settings):
     backed_up = data_version()
     Group.objects.create(name="lost")
     lost = data_version()
 
+    settings.CACHE_PAGES = False  # a restore does not pass through the tracker
     first_rows.put_back()
+    settings.CACHE_PAGES = True
     assert data_version() == backed_up
     Group.objects.create(name="new")
     assert data_version() not in (backed_up, lost)
