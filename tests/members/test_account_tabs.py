@@ -48,5 +48,5 @@ def test_the_approval_and_the_tracking_page_lead_to_the_account(staff, firm_a):
 
     approve_firm(firm=firm, by=staff, seen=0, checklist=build_review.ALL_RIGHT)
 
-    assert "https://portal.example/accounts/\n" in messages_of()[0][1]
+    assert "https://portal.example/accounts/" in messages_of()[0][1].split()
     assert url("accounts:login") in browser_of(None).open(url("members:register_track", firm.tracking_code)).links

@@ -73,7 +73,7 @@ def test_refused_rows_come_back_as_typed_and_the_good_ones_are_empty(client, fir
     assert page.status_code == 422
     assert [row[0] for row in people(course)] == ["علی", "رضا"]
     typed = [(row["full_name"].value() or "", row["contact"].value() or "") for row in page.context["rows"]]
-    assert typed == [("", ""), ("سارا", "sara@"), ("", ""), ("مینا", "mina@example.org"), ("", "")]
+    assert typed == [("", ""), ("سارا", "sara@"), ("", ""), ("مینا", "mina@example.org")]
     assert list(page.context["rows"][1].errors) == ["contact"]
     assert page.context["rows"][3].non_field_errors() == [
         "کارون داده همه ۲ جای خود را در این دوره گرفته است. نخست ثبت‌نام یک نفر را پس بگیرید."

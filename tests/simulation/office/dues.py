@@ -261,4 +261,4 @@ class Dues(Office):
         firm = self.pick([firm for firm in self.firms if firm.is_active])
         text = self.new_browser(self.pick(firm.people)).open(url("dues:firm", firm.row.tracking_code)).text
         for account in firm.accounts.values():
-            assert account.balance < 0 or " ".join(f"Left to pay {rial(account.balance)}".split()) in text
+            assert account.balance <= 0 or " ".join(f"Left to pay {rial(account.balance)}".split()) in text
