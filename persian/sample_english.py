@@ -11,10 +11,12 @@ from functools import cache
 from django.conf import settings
 from django.http import HttpResponse, HttpResponseBase
 from django.template.response import SimpleTemplateResponse
+from django.utils.text import Truncator
 from django.utils.translation import get_language
 
 from persian.text import search_key
 
+SHORTEST_EXCERPT = 30  # characters that identify a text which a list has cut short
 TEXT_NODE = re.compile(r"<(textarea|script)\b.*?</\1>|(?<=>)(?P<text>[^<>]+)(?=<)", re.DOTALL)
 
 
@@ -39,6 +41,9 @@ def translate_sample_page(response: HttpResponseBase) -> None:
 def _translated_node(found: re.Match[str]) -> str:
     text = (found["text"] or "").strip()
     english = "" if text.isascii() else sample_english(html.unescape(text))
+    if text.endswith("…") and len(start := search_key(text[:-1])) >= SHORTEST_EXCERPT:
+        whole = next((english for key, english in translations().items() if key.startswith(start)), "")
+        english = Truncator(whole).chars(len(text))
     return found[0].replace(text, html.escape(english)) if english else found[0]
 
 

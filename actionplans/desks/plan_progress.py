@@ -67,6 +67,7 @@ class PlanDayForm(DayForm):
         self.plan, self.spans = plan, open_spans(plan)
         latest = self.spans[-1][1] if self.spans else default_day(plan.year)
         super().__init__(data if "as_of" in data else None)
+        self.fields["as_of"].label = _("Progress date")
         try:
             shown_on = dt.date.fromisoformat(data.get("shown_on", ""))
         except ValueError:

@@ -73,7 +73,7 @@ def test_a_plan_approved_today_opens_on_today_and_refuses_other_dates_without_lo
 
     assert client.get(url(activity.plan)).context["dates"].spans == [(TODAY, TODAY)]
     assert url(activity.plan) in client.get("/en/admin/actionplans/progress/").text
-    for day, error in [("2024-11-09", "not in progress on this date"), ("2024-11-11", "future"), ("", "required")]:
+    for day, error in [("2024-11-09", "not in progress on this date"), ("2024-11-11", "future"), ("", "Fill in")]:
         page = send(client, activity.plan, row(activity, "70", narrative="Typed"), as_of=day)
         assert error in page.context["dates"].errors["as_of"][0]
         assert "Typed</textarea>" in page.text

@@ -79,3 +79,11 @@ def test_form_values_are_never_translated(english, settings):
     translate_sample_page(response)
 
     assert response.text == form
+
+
+def test_a_sample_note_that_a_list_cut_short_is_translated(english, settings):
+    settings.DEMO, response = True, HttpResponse(f"<td>{NOTE[:40]}…</td>")
+
+    translate_sample_page(response)
+
+    assert response.text.startswith("<td>Work has begun")

@@ -18,7 +18,7 @@ from tests import build
 from tests.members import build_firms
 
 pytestmark = pytest.mark.django_db
-ROW = re.compile(r'<a href="([^"]*)"[^>]*>\s*<span class="count">(.*?)</span>\s*<span>(.*?)</span>')
+ROW = re.compile(r'<a href="([^"]*)"[^>]*>\s*<span>(.*?)</span>\s*<span class="count">(.*?)</span>')
 
 
 def first_page(client, user):
@@ -49,7 +49,7 @@ def test_queues_stand_by_why_they_matter_and_an_empty_one_does_not_show(client, 
 
     page = first_page(client, facilitator)
 
-    assert ROW.findall(page.text) == [
+    assert [(url, count, title) for url, title, count in ROW.findall(page.text)] == [
         ("/admin/ideas/", "۷", "ideas to screen"),
         ("/admin/late/", "۲", "late duties"),
         ("/admin/minutes/", "۴", "minutes"),
@@ -98,7 +98,7 @@ def test_minutes_that_wait_are_a_task_beside_the_meeting_to_come(client, facilit
     page = first_page(client, facilitator)
 
     assert page.context["meeting"].url == reverse("admin:council_meeting_board", args=[coming.pk])
-    [url] = [url for url, _count, _title in ROW.findall(page.text) if url.endswith("state__exact=held")]
+    [url] = [url for url, _title, _count in ROW.findall(page.text) if url.endswith("state__exact=held")]
     assert list(client.get(url).context["cl"].result_list) == [held]
 
 
