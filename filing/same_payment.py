@@ -42,7 +42,7 @@ class Entry:
     row: Any = None
 
     def __str__(self) -> str:
-        return " · ".join(filter(None, [rial(self.amount), format_day(self.paid_on), self.reference]))
+        return _(", ").join(filter(None, [rial(self.amount), format_day(self.paid_on), self.reference]))
 
     @cached_property
     def code(self) -> str:
@@ -94,7 +94,7 @@ class Ledger:
 
     def find(self, entry: Entry) -> Match | None:
         coded = [one for one in self.by_code[entry.code] if one not in self.taken] if entry.code else []
-        near = None
+        near: list[Entry] = []
         for parts in (*([one] for one in coded if one.amount == entry.amount), *self.by_sum.get(entry.amount, ())):
             if self.taken.isdisjoint(parts) and abs(parts[0].paid_on - entry.paid_on) <= CLOSE:
                 if is_same(entry, parts):
@@ -117,7 +117,7 @@ def ask_if_separate(match: Match | None) -> None:
 class SeparatePaymentForm(forms.Form):
     """Adds the checkbox ``is_separate``, which is hidden until a service asks for it."""
 
-    is_separate = forms.BooleanField(label=gettext_lazy("This is a separate payment"), required=False)
+    is_separate = forms.BooleanField(label=gettext_lazy("Separate payment"), required=False)
 
     def __iter__(self) -> Iterator[forms.BoundField]:
         box = self["is_separate"]

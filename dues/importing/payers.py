@@ -139,7 +139,7 @@ class Payers:
         text = clue.name
         if not text:
             facts = (line.quiet().text(name) for name in ("paid_on", "amount", "member"))
-            text = " · ".join(filter(None, [place_of(line.sheet.name, [line.row]), *facts, description_of(line)]))
+            text = _(", ").join(filter(None, [place_of(line.sheet.name, [line.row]), *facts, description_of(line)]))
         firm = self.firms.get(line.known("member", text, {}, self.choices, _("skip these rows")))
         if firm and clue.key:
             self.confirmed[line.sheet.name, line.row] = clue.key

@@ -23,7 +23,7 @@ from persian.jalali import format_day
 from persian.numbers import number, rial
 from spreadsheets.importing.records import importer_of
 from spreadsheets.importing.rows import Line
-from spreadsheets.importing.spec import Answers, Checked, Importer
+from spreadsheets.importing.spec import Answers, Checked, Importer, Missing
 from spreadsheets.importing.undo import Undo
 from spreadsheets.payments.columns import AMOUNT, PAID_ON
 from spreadsheets.payments.duplicates import Transfer
@@ -68,6 +68,11 @@ class DuesPayments(PaymentRecords):
             self.ledgers[firm] = ledger_of([*accounts, *self.debts.courses[firm]])
         if not self.debts.accounts:
             checked.refuse("", 0, "", [_("No member has been charged yet. Set a yearly fee first.")])
+
+    def questions(self) -> tuple[Missing, ...]:
+        if all(one.names & {"member", "identifier", "narration", "purpose"} for one in self.statements.values()):
+            return super().questions()
+        return (*super().questions(), Missing("member", MEMBER.title, is_column=True))
 
     def payer_of(self, line: Line) -> Firm | None:
         return self.payers.of(line, is_from_bank=self.statement(line).is_from_bank)

@@ -25,7 +25,7 @@ class Transfer:
     payments: list[Any] = field(default_factory=list)
 
     def __str__(self) -> str:
-        return f"{self.payer} · {self.entry}"
+        return _(", ").join([str(self.payer), str(self.entry)])
 
     def is_wanted(self, subject: str, hint: str, *, skip: str, keep: str, for_all: str = "") -> bool:
         """Ask whether to import it. False until the answer is yes."""

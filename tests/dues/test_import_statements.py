@@ -254,6 +254,7 @@ def test_refusals_name_their_cause(upload, treasurer):
     assert upload(LIST + "مبلغ", ROW).problems == [(3, "مبلغ", "Enter the amount of the payment.")]
     rows = [["نام", "تاریخ", "مبلغ (ریال)", "سال"], ["کارون", DAY, 5000, 1402]]
     assert Wizard(treasurer, "dues", rows).problems == [(2, "سال", "This member has no dues for 1402.")]
+    assert "Member: choose its column" in upload("مودی|تاریخ|واریز|برداشت", ROW + "5|").text()
     assert "at most 2000 rows" in upload("x\n" * 90_000).problems[0]
 
 
