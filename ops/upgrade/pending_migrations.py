@@ -16,6 +16,7 @@ NEEDS_REST = {
     "council.0013_decisions_take_corrections",
     "council.0014_what_minutes_hold",
     "council.0020_decisions_by_mail",
+    "dues.0004_stored_fees_and_refunds",
     "handover.0006_closing_follows_its_decision",
     "market.0007_state_purchases",
     "market.0012_former_members_and_corrections",

@@ -147,7 +147,7 @@ class Enrolment(models.Model):
 
     @property
     def fee(self) -> int:
-        """A row that the previous release wrote during an upgrade has no fee of its own."""
+        """A row that was created without an agreed fee follows the course."""
         return self.course.fee if self.agreed_fee is None else self.agreed_fee
 
     def state_at(self, now):
