@@ -6,9 +6,9 @@ from functools import cache
 from django.db.models import Max
 from django.utils import timezone
 from django.utils.translation import get_language, pgettext
-from django.utils.translation import gettext as _
 
 from core import cluster_settings
+from core.governance import gettext as _
 from council.documents.addresses import absolute, host
 from council.models import Meeting
 from persian.digits import localised

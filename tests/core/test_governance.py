@@ -5,10 +5,12 @@ import re
 
 import pytest
 from django.conf import settings
+from django.core.management import call_command
 from django.template import Context, Template
 from django.utils import translation
 
 from core import governance
+from tests import build
 
 BOARD = governance.Names("هیئت‌مدیره", "board", "بازرس", "inspector", is_network=True)
 APPS = ("accounts", "actionplans", "cluster_portal", "council", "ideas", "market", "reports")
@@ -42,6 +44,18 @@ def test_templates_rename_their_own_words_but_not_what_users_wrote(english):
         text = template.render(Context({"a": "City council & <us>", "other": "Supervisor training"}))
 
     assert text == "Board|Board seats|City council &amp; &lt;us&gt;, Supervisor training: stopped by the board"
+
+
+@pytest.mark.django_db
+def test_scheduled_jobs_use_todays_names(monkeypatch, english):
+    build.cluster(governance_names={"2024-01-01": {"body": "board"}, "2090-01-01": {"body": "assembly"}})
+    said = []
+    jobs = {"reminder": lambda: said.append(governance.gettext("Council"))}
+    monkeypatch.setattr("post.management.commands.tick.jobs", lambda: jobs)
+
+    call_command("tick")
+
+    assert said == ["Board"]
 
 
 def texts_with_fixed_names(source):

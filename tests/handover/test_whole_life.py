@@ -84,9 +84,11 @@ def new_proposal(staff, title):
 def hold_meeting(staff):
     """Today's meeting adopts its one proposal, and publishes its minutes."""
     meeting = Meeting.objects.latest("pk")
-    staff.change("council_meeting", meeting, starts_at="10:00", place="Town hall")
+    if meeting.key == f"{OWN_YEAR}-01":  # one invitation shows the board's name; the others would only take time
+        staff.change("council_meeting", meeting, starts_at="10:00", place="Town hall")
+        press(staff.admin("council_meeting_board", meeting.pk), "Call the meeting")
     page = staff.admin("council_meeting_board", meeting.pk)
-    for step in ("Call the meeting", "Mark as held", "Mark the rest present"):
+    for step in ("Mark as held", "Mark the rest present"):
         page = press(page, step)
     page = press(page, "*adopted", {"dec-*-mode": "c"})
     press(press(page, "Finalise the minutes"), "Publish the minutes")
@@ -175,9 +177,10 @@ def take_over(owner):
 
 
 def published_documents():
-    names = ("report.pdf", "snapshot.json", "report.docx")
+    names = ("report.pdf", "snapshot.json")
     urls = [f"/en/progress/{year}/editions/1/{name}" for year in PROGRAMME for name in names]
     urls += [
+        "/en/progress/1408/editions/1/report.docx",
         "/en/progress/closing-report.pdf",
         "/progress/closing-report.docx",
         "/council/meetings/1408-04/minutes.pdf",

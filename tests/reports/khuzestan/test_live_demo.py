@@ -28,6 +28,7 @@ from editions.models import YearEdition
 from editions.services import publish_closing_report
 from filing import data_checks
 from handover.models import Duty
+from market.models import Finding
 from members.models import Firm, ReturnRound
 from ops.demo import loading
 from persian.jalali import to_gregorian
@@ -37,6 +38,7 @@ from reports.models import PriceIndex
 from tests.conftest import taken_back
 from tests.editions.read_outputs import book_of, shown, words_of
 from tests.reports.counted import rows
+from tests.reports.shown import section
 from tests.word_text import Word
 
 pytestmark = [pytest.mark.django_db, pytest.mark.long]
@@ -76,6 +78,14 @@ def test_nine_plans_run_and_two_of_them_are_late():
     statuses = Counter(plan.status.value for plan in figures(1405).plans)
 
     assert (statuses["on_track"], statuses["at_risk"] + statuses["behind"]) == (7, 2)
+
+
+def test_plans_continue_with_their_findings_and_photos(client):
+    page, addressed = client.get("/en/progress/1405/plans/3/"), Finding.objects.filter(state="addressed")
+
+    assert section(page, "h-years").text == "This plan over three years"
+    assert len(section(page, "photos").all("img")) >= 2
+    assert 0 < addressed.count() == addressed.with_live_plan().count()
 
 
 def test_closed_years_have_a_published_report_and_a_closed_survey(settings, live_media):
