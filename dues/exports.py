@@ -26,9 +26,9 @@ def subject_heads() -> Row:
 def subject_cells(subject: Subject) -> Row:
     firm = subject.firm
     payer = [str(firm), firm.national_id or firm.licence_number or ""] if firm else ["", ""]
-    if isinstance(subject, Charge):
-        return [*payer, "", str(subject.schedule)]
-    return [*payer, str(subject.learner), str(subject.course)]
+    item = subject.schedule if isinstance(subject, Charge) else subject.course
+    title = f"{item} ({_('sample')})" if item.is_sample or (firm and firm.is_sample) else str(item)
+    return [*payer, "" if isinstance(subject, Charge) else str(subject.learner), title]
 
 
 def due_on(subject: Subject) -> dt.date | None:

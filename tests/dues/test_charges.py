@@ -19,7 +19,7 @@ from members.models import Firm, MembershipGap
 from members.services.merging import merge_firms
 from persian.jalali import to_gregorian, today
 from post.models import Message
-from tests.dues.build_dues import charge_of, fees, pay
+from tests.dues.build_dues import FEES, charge_of, fees, network, pay
 from tests.dues.pages import account, account_page, open_page, use
 from tests.members import build_firms
 from tests.trainings import build_trainings
@@ -84,7 +84,8 @@ def test_former_members_are_charged_after_a_preview_and_never_reminded(firm, sta
     for one, year in [(earlier, 1402), (unticked, 1403), (firm, 1404)]:
         go_to(1, 20, year=year)
         open_page(staff, "admin:members_firm_standing", one.pk, "leave").form("reason").submit({"reason": "Asked"})
-    fees(1403)
+    values = FEES | {"year": 1403, "due_on": "1403/04/31", "network": network().pk}
+    assert "were not charged" in open_page(staff, "admin:dues_feeschedule_add").form("year").submit(values).text
 
     form = open_page(staff, "admin:dues_add_charges", year=1403).form("firm")
     assert (set(form.values["firm"]), Charge.objects.count()) == ({str(firm.pk), str(unticked.pk)}, 0)
@@ -173,13 +174,14 @@ def test_the_exports_have_amounts_as_numbers_and_typed_text_as_text(facilitator,
     pay(charge, 1000, reference="=1+1")
     services.change_charge(charge=charge, amount=600, reason="Board", by=facilitator)
     services.record_refund(subject=charge, amount=300, paid_on=today(), reference="007", by=facilitator)
-    pay(build_trainings.enrolment(build_trainings.course(fee=900)), 50)
+    pay(build_trainings.enrolment(build_trainings.course(fee=900, is_sample=True)), 50)
     dues, course_fee = (600, 1000, 300, 0, 0, 100, 0), (900, 50, 0, 0, 0, 0, 850)
 
     assert (cells("charges", 5), cells("charges", 5, treasurer.user)) == ([dues, course_fee], [dues])
     assert cells("payments", 6, treasurer.user) == [(None, 0, 7, "Mistake"), ("=1+1", 1000, 0, None)]
     assert cells("payments", 7, year=1404) == [(1000, 0, None), (50, 0, None)]
     assert (cells("refunds", 6), cells("arrears", 5)) == ([("007", 300, 0, None)], [])
+    assert [row[0].endswith("(sample)") for row in cells("charges", 3)] == [False, True]
     go_to(6, 1)
     assert (cells("arrears", 5), cells("arrears", 5, year=1403)) == ([course_fee], [])
     for year in ("x", "9999", "0"):

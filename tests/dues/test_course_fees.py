@@ -5,11 +5,13 @@ from types import SimpleNamespace
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from council.services.modules import switch_modules
 from dues import services
 from dues.balances import course_accounts_of_firms, overpaid_enrolments
 from dues.models import Payment
+from filing.models import ImportBatch
 from ops.demo.context import Demo
 from ops.demo.dues import refund_course_fees
 from persian.jalali import today
@@ -19,7 +21,8 @@ from tests.dues.build_dues import pay
 from tests.dues.pages import account, account_page, open_page, use
 from tests.members import build_firms
 from tests.trainings import build_trainings
-from trainings.services import places
+from trainings.importing.undo import UndoEnrolments
+from trainings.services import batches, places
 from trainings.services.changes import tell_changes
 
 pytestmark = pytest.mark.usefixtures("english")
@@ -166,6 +169,18 @@ def test_enrolling_again_uses_what_the_same_payer_has_paid(firm, course, paid):
 
     places.withdraw(enrolment=paid)
     assert (account(enrol(course, paid.learner)).balance, list(overpaid_enrolments())) == (900_000, [paid])
+
+
+def test_a_payment_survives_an_import_of_its_learner_and_the_undoing_of_it(staff, firm, course, paid):
+    course = places.withdraw(enrolment=paid).course
+    (imported,) = batches.write(course, [(paid.learner, firm)], door="import", by=staff, now=timezone.now())
+    assert (imported.agreed_fee, account(imported).balance) == (900_000, 0)
+
+    undo, batch = UndoEnrolments(course), ImportBatch(created=[imported.pk])
+    assert list(undo.obstacles(batch)) == []
+    undo.undo(batch, by=staff, reason="Wrong file")
+
+    assert account(imported).credit == 900_000
 
 
 def test_only_the_enrolling_firm_opens_the_receipt(firm, paid, treasurer):

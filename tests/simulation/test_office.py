@@ -33,6 +33,16 @@ def test_money(db):
 
 
 @pytest.mark.simulation
+def test_the_ledger_holds_through_a_cancellation_and_the_undoing_of_an_import(db):
+    steps = ["enrol", "pay_course_fee", "cancel_course", "refund", "reverse_course_entry", "import_payments"]
+    with closing(Money()) as machine:
+        for name in [*steps, "correct_fees", "change_one_members_fee", "undo_import"]:
+            assert machine.perform(name, 1)
+        machine.check_all()
+        assert machine.statistics.done.total() == machine.statistics.steps
+
+
+@pytest.mark.simulation
 def test_verdict(db):
     statistics = simulate(Verdict)
     assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
