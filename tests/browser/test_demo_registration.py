@@ -34,7 +34,7 @@ def newest_code(page, no_horizontal_scroll):
     page.click(".banner summary")
     with page.expect_popup() as opened:
         page.click(".banner a")
-    text = opened.value.locator("article [dir=auto]").first.inner_text()
+    text = opened.value.inner_text("main")
     no_horizontal_scroll(opened.value)
     opened.value.close()
     return re.search(r"(?<!\S)\d{6}\b", text)[0]

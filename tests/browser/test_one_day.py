@@ -101,7 +101,8 @@ def test_one_day(visit, firm, course, meeting, firm_a, facilitator, staff):
 def invite_a_colleague(person, user, colleague):
     person.begins()
     person.signs_in(user)
-    person.follows("نمایندگان")
+    person.follows("مشخصات")
+    person.page.click(".lines a[href$='/people/']")
     person.page.fill("#id_contact", SARA)
     person.presses("ارسال دعوت")
 
@@ -145,13 +146,14 @@ def file_the_return(person, firm):
     """By the colleague who joined in the morning: she has no password yet."""
     person.begins()
     person.signs_in_by_code(SARA)
-    person.follows("اظهارنامه سال ۱۴۰۳")
+    person.page.click(".lines a[href*='/returns/']")
     for name, typed in FIGURES.items():
         person.page.fill(f"[name={name}]", typed)
     person.page.select_option("[name=sales_band]", "1_to_10")
     person.presses("فرستادن اظهارنامه")
-    person.follows("میز کار بنگاه")
-    assert "اظهارنامه سال ۱۴۰۳ فرستاده‌شده" in person.reads()
+    person.follows("حساب من")
+    person.follows("فعالیت‌ها")
+    assert "۱۴۰۳ ارسال شده است" in person.reads()
     assert firm.returns.get().staff == 15
 
 
