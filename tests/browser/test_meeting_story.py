@@ -133,7 +133,7 @@ def read_the_story(page, year, meeting, changed, stopped):
     assert page.locator("#curve .former polyline").count() >= 1
     page.locator("#curve a[href*='/council/decisions/']").first.click()
     page.wait_for_url(re.compile(rf"/council/decisions/{meeting.key}-\d\d/"))
-    assert "پایان از" in page.locator("#plans").inner_text()
+    assert page.locator("#plans .diff ins").count() == 1
     page.goto(reverse("reports:plan_detail", args=[year.year, stopped.number]))
     assert "متوقف" in page.locator("main").inner_text()
     page.goto(reverse("reports:year_detail", args=[year.year]))
