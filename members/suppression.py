@@ -7,9 +7,10 @@ cells they are counted in. A reader who knows all memberships (the directory sho
 combination of the published sums and nothing else; the check below looks at all of them at once, over both tables.
 """
 
-from fractions import Fraction
+from collections import defaultdict
 from functools import lru_cache
 from itertools import combinations
+from math import gcd, lcm
 
 LEAST_FIRMS = 3  # a cell under three firms is hidden
 LEAST_TOTAL = 5  # every public total, and every change in one, needs this many firms, people or cases
@@ -74,34 +75,46 @@ def vector(groups, cell):
 
 
 def reduced(rows):
-    """The reduced echelon form: a list of (pivot place, row), each pivot zero in all other rows."""
+    """The reduced echelon form: a list of (pivot place, row), each pivot zero in all other rows.
+
+    Rows are scaled to whole numbers, which are many times faster than fractions.
+    """
     basis = []
     for row in rows:
-        rest = remainder(basis, [Fraction(value) for value in row])
+        rest = remainder(basis, row)
         pivot = next((place for place, value in enumerate(rest) if value), None)
         if pivot is None:
             continue
-        rest = [value / rest[pivot] for value in rest]
-        basis = [(place, minus(other, rest, other[pivot])) for place, other in basis]
+        basis = [(place, minus(other, rest, pivot)) for place, other in basis]
         basis.append((pivot, rest))
     return basis
 
 
 def remainder(basis, row):
+    scale = lcm(*(value.denominator for value in row))
+    row = [int(value * scale) for value in row]
     for pivot, other in basis:
-        row = minus(row, other, row[pivot])
+        row = minus(row, other, pivot)
     return row
 
 
-def minus(row, other, times):
+def minus(row, other, pivot):
+    """A combination of both rows that is zero at the pivot."""
+    times, scale = row[pivot], other[pivot]
     if not times:
         return row
-    return [value - times * less if less else value for value, less in zip(row, other, strict=True)]
+    return lowest_terms([value * scale - times * less for value, less in zip(row, other, strict=True)])
+
+
+def lowest_terms(row):
+    """The same list for all rows that are multiples of each other."""
+    divisor = gcd(*row) * (-1 if next(filter(None, row), 0) < 0 else 1)
+    return row if divisor in (0, 1) else [value // divisor for value in row]
 
 
 def follows(basis, row):
     """Whether a sum over these firms is a combination of the published ones."""
-    return not any(remainder(basis, [Fraction(value) for value in row]))
+    return not any(remainder(basis, row))
 
 
 def narrowest(basis):
@@ -110,17 +123,12 @@ def narrowest(basis):
     One or two firms are at most two groups. A combination that is about one or two groups is a row of the reduced form,
     or two rows that are equal but for a factor outside their pivots.
     """
-    for _pivot, row in basis:
+    alike = defaultdict(list)
+    for pivot, row in basis:
         places = [place for place, value in enumerate(row) if value]
         if len(places) <= 2:
             yield places
-    for (one, first), (two, second) in combinations(basis, 2):
-        if parallel(first, second, {one, two}):
-            yield [one, two]
-
-
-def parallel(first, second, pivots):
-    """Whether two rows are multiples of each other outside their pivots."""
-    pairs = [(a, b) for place, (a, b) in enumerate(zip(first, second, strict=True)) if place not in pivots]
-    factor = next((a / b for a, b in pairs if a and b), None)
-    return factor is not None and all(a == factor * b for a, b in pairs)
+        if len(places) > 1:
+            alike[tuple(lowest_terms([*row[:pivot], 0, *row[pivot + 1 :]]))].append(pivot)
+    for pivots in alike.values():
+        yield from map(list, combinations(pivots, 2))
