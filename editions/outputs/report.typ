@@ -37,7 +37,8 @@
   ]
   #block(text(size: 12.5pt, cover.summary))
   #v(0.3cm)
-  #tiles(cover.tiles)
+  // An erratum takes the room of the third row.
+  #tiles(if cover.erratum == none { cover.tiles } else { cover.tiles.chunks(6).first() })
   #v(1fr)
   #block(text(weight: "bold", fill: karun, data.labels.contents))
   #show outline.entry: it => link(

@@ -17,6 +17,8 @@ from persian.numbers import largest_remainder, rial_in_words, rounded_percent
 from reports.pages.year import ORDER
 from trainings.certifying.pdf import qr_code
 
+PLANS_ON_A_PAGE = 22
+
 
 def cover(reader):
     document = reader.document
@@ -126,10 +128,13 @@ def result_tiles(reader):
 
 def figures_part(reader):
     """The curve and the calendar of the plans."""
-    for title, chart in ((_("Progress curve"), drawing.curve(reader)), (_("Plan timeline"), drawing.bars(reader))):
-        if chart:
-            yield heading(title)
-            yield chart
+    if curve := drawing.curve(reader):
+        yield heading(_("Progress curve"))
+        yield curve
+    if calendar := drawing.bars(reader):
+        yield heading(_("Plan timeline"))
+        for start in range(0, len(calendar["rows"]), PLANS_ON_A_PAGE):
+            yield calendar | {"rows": calendar["rows"][start : start + PLANS_ON_A_PAGE]}
 
 
 def monthly_table(reader):

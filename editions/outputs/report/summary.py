@@ -21,7 +21,7 @@ from reports.pages.money import unit_for
 from reports.pages.units import unit_for as unit_after
 from reports.results import survey_cards
 
-MOST_ADVANCED, MOST_LATE, MOST_FUNDERS = 5, 4, 3
+MOST_ADVANCED, MOST_LATE, MOST_FUNDERS = 4, 4, 3
 TITLE, SENTENCE = 80, 130  # characters
 
 
@@ -128,7 +128,7 @@ def money(reader: Reader) -> Iterator[Block]:
 
     head = [_("Institution"), *parts.amount_heads(unit_name), _("Progress"), _("Paid (%)")]
     total = row(pgettext("editions", "Total"), found["total"])
-    yield table(head, [1, 0, 0, 0, 0], [row(*funder) for funder in funders], total)
+    yield table(head, [3, 1, 1, 0, 0.8], [row(*funder) for funder in funders], total)
 
 
 def _plan_cell(plan: Document, reader: Reader) -> Cell:
