@@ -36,14 +36,15 @@ def plausible(attrs):
     return BY_TYPE.get(attrs.get("type")) or BY_NAME.get(name) or WORDS[: int(attrs.get("maxlength") or 100)]
 
 
-def is_required(attrs):
-    return "required" in attrs or attrs.get("aria-required") == "true" or attrs.get("name") in {"why", "reason"}
-
-
 class Filler(HTMLParser):
-    def __init__(self):
+    def __init__(self, *, as_prefilled):
         super().__init__()
+        self.as_prefilled = as_prefilled
         self.forms, self.form, self.open, self.content = [], None, None, []
+
+    def must_fill(self, attrs):
+        is_marked = "required" in attrs or attrs.get("aria-required") == "true"
+        return not self.as_prefilled and (is_marked or attrs.get("name") in {"why", "reason"})
 
     def handle_starttag(self, tag, attrs):
         attrs = dict(attrs)
@@ -65,10 +66,12 @@ class Filler(HTMLParser):
         name, kind = attrs["name"], attrs.get("type")
         if kind in {"checkbox", "radio"}:
             is_first = name not in dict(self.form.values)
-            if "checked" in attrs or (is_first and (kind == "radio" or is_required(attrs))):
+            if "checked" in attrs or (
+                is_first and ((kind == "radio" and not self.as_prefilled) or self.must_fill(attrs))
+            ):
                 self.form.values.append((name, attrs.get("value", "on")))
         elif kind not in {"file", "button", "reset"}:
-            self.form.values.append((name, attrs.get("value") or (plausible(attrs) if is_required(attrs) else "")))
+            self.form.values.append((name, attrs.get("value") or (plausible(attrs) if self.must_fill(attrs) else "")))
 
     def handle_data(self, data):
         if self.open and "rows" in self.open:
@@ -79,7 +82,9 @@ class Filler(HTMLParser):
             self.form = None
         elif tag in {"textarea", "select"} and self.open:
             chosen = [value for value, is_chosen in self.content if is_chosen and value]
-            if not chosen and is_required(self.open):
+            if not chosen and self.as_prefilled and "multiple" not in self.open:
+                chosen = [value for value, _is_chosen in self.content][:1]
+            if not chosen and self.must_fill(self.open):
                 chosen = [value for value, _is_chosen in self.content if value][:1]
                 if not chosen and (tag == "textarea" or "data-ajax--url" in self.open):
                     chosen = [plausible(self.open)]
@@ -87,7 +92,7 @@ class Filler(HTMLParser):
             self.open = None
 
 
-def filled_forms(response):
-    filler = Filler()
+def filled_forms(response, *, as_prefilled=False):
+    filler = Filler(as_prefilled=as_prefilled)
     filler.feed(response.text)
     return filler.forms
