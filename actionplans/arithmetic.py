@@ -202,8 +202,11 @@ def year_figures(facts, day):
 
 
 def curve_point(facts, point, day):
-    """One point of the year's curve, cheaper than the whole figures: no rows per activity."""
-    in_force = [(plan, baseline_in_force(plan.baselines, point, facts.approved_on)) for plan in facts.plans]
+    """One point of the year's curve, cheaper than the whole figures: no rows per activity.
+
+    The months after the day are planned as they were on that day.
+    """
+    in_force = [(plan, baseline_in_force(plan.baselines, min(point, day), facts.approved_on)) for plan in facts.plans]
     in_force = [(plan, baseline) for plan, baseline in in_force if baseline is not None]
     reported = verified = None
     if point <= day:
@@ -235,9 +238,9 @@ def series(facts, day):
 
 def plan_series(plan, facts, day):
     """One plan's curve over the same days; it begins with the plan's own first day in force."""
-    points = []
+    points, current = [], baseline_in_force(plan.baselines, day, facts.approved_on)
     for point in curve_days(facts, day):
-        baseline = baseline_in_force(plan.baselines, point, facts.approved_on)
+        baseline = current if current and point > day else baseline_in_force(plan.baselines, point, facts.approved_on)
         if baseline is not None:
             is_known = point <= day
             points.append(

@@ -24,6 +24,7 @@ def parted_curve(rows, words):
 def earlier_lines(rows, words):
     """Each schedule that a later decision replaced, oldest first: the whole year as it was planned."""
     ordered = sorted(rows.progress.facts.baselines, key=lambda baseline: baseline.version)
+    ordered = [baseline for baseline in ordered if baseline.in_force_on <= rows.day]
     decisions = {baseline.version: baseline.decision.number for baseline in rows.baselines}
     return [
         {

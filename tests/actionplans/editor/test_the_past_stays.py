@@ -108,7 +108,14 @@ def test_pages_of_an_earlier_day_are_the_same_after_two_amendments(editor, plan,
     new = {"indicators__1__title": "صادرات", "indicators__1__unit": "ریال", "indicators__1__target": "3"}
     amend(editor, plan, title_en="Export markets", lead=Institution.objects.get(key="chamber").pk, **NEW_UNIT, **new)
     adopt(staff)
-    amend(editor, plan, title_en="Trade fairs", budget__0__pledged="0", indicators__0__direction="down")
+    amend(
+        editor,
+        plan,
+        title_en="Trade fairs",
+        budget__0__pledged="0",
+        indicators__0__direction="down",
+        activities__0__finish="2025-02-01",
+    )
     adopt(staff)
 
     assert pages() == before

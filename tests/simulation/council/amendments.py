@@ -28,7 +28,7 @@ OF_INDICATOR = ("title", "unit", "baseline_value", "baseline_on", "target", "lev
 
 
 class Amendments:
-    @action(weight=9)
+    @action(weight=18)
     def edit_approved_plan(self):
         plan = self.plan(self.changeable_plans())
         kinds = (self.plan_edits, self.activity_edits, self.indicator_edits, self.budget_edits)

@@ -160,7 +160,7 @@ class PlanActions:
         self.propose(decision, [first], "amend", {"weight": str(first.weight - moved)})
         self.propose(decision, [second], "amend", {"weight": str(second.weight + moved)})
 
-    @action(weight=4)
+    @action(weight=12)
     def change_deferred_plan(self):
         """Nobody has agreed to discard the deferred change, so this is to be refused."""
         shelved = Decision.objects.undecided().filter(plan_proposals__act="amend")
