@@ -22,7 +22,7 @@ from tests.accounts.test_proof import link_sent_to
 from tests.reports.shown import section
 from tests.simulation.browser import Browser, Form, words_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db, pytest.mark.usefixtures("english")]
+pytestmark = [pytest.mark.long, pytest.mark.sqlite, pytest.mark.django_db, pytest.mark.usefixtures("english")]
 PROGRAMME, OWN_YEAR = (1406, 1407, 1408), 1409
 
 

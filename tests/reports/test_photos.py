@@ -72,6 +72,28 @@ def test_the_photo_goes_with_its_tick_its_release_or_its_verification(desk, plan
             assert (photos(PLAN), Client().get(photo["src"]).status_code) == ([], 404)
 
 
+def test_neither_an_unverified_photo_nor_an_original_is_served_as_a_public_image(desk, plan):
+    waiting, verified = picture(plan, verified=None), picture(plan, "red", month=10)
+    for evidence in (waiting, verified):
+        save(desk, evidence, is_photo="on")
+        evidence.refresh_from_db()
+
+    files = (waiting.thumbnail_id, verified.file_id, verified.thumbnail_id)
+    assert [Client().get(reverse("filing:image", args=[pk])).status_code for pk in files] == [404, 404, 200]
+
+
+def test_a_form_opened_earlier_does_not_bring_a_withdrawn_photo_back(desk, plan):
+    evidence = picture(plan)
+    save(desk, evidence, is_photo="on")
+    url = reverse("admin:actionplans_evidence_change", args=[evidence.pk])
+    earlier = form_with(desk.get(url), "caption")
+    save(desk, evidence, is_public=[])
+
+    desk.post(url, earlier | {"caption": "New"})
+
+    assert Evidence.objects.values_list("caption", "is_public", "thumbnail").get() == ("New", False, None)
+
+
 def test_the_three_newest_verified_pictures_are_shown_once_each(desk, plan):
     for month, colour in enumerate(["red", "green", "blue", "navy", "navy", "black"], 5):
         save(desk, picture(plan, colour, month=month, verified=None if colour == "black" else 50), is_photo="on")
