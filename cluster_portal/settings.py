@@ -136,7 +136,6 @@ TEMPLATES = [
                 "django.contrib.messages.context_processors.messages",
                 "cluster_portal.context.portal",
             ],
-            "libraries": {"i18n": "core.translation_tags"},
             "builtins": [
                 "accounts.templatetags.kept_forms",  # each form says whose page it stands on
                 "crispy_forms.templatetags.crispy_forms_tags",
@@ -358,7 +357,6 @@ SECURE_HSTS_SECONDS = 0 if INSECURE else 63072000
 SECURE_HSTS_INCLUDE_SUBDOMAINS = env.flag("HSTS_SUBDOMAINS", default=False) and not INSECURE
 SECURE_HSTS_PRELOAD = env.flag("HSTS_PRELOAD", default=False) and not INSECURE
 SILENCED_SYSTEM_CHECKS = ["security.W005", "security.W021"]  # they ask for these two on every site
-SILENCED_SYSTEM_CHECKS += ["templates.W003"]  # our "i18n" library takes the name of Django's, which it wraps
 SECURE_REFERRER_POLICY = "same-origin"
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = LANGUAGE_COOKIE_SECURE = not INSECURE
 SESSION_COOKIE_SAMESITE = CSRF_COOKIE_SAMESITE = LANGUAGE_COOKIE_SAMESITE = "Lax"

@@ -1,6 +1,6 @@
 """Who runs the cluster on a day, and what its governing body and its verifier are called.
 
-Texts are written with “council” and “supervisor”. This module's gettext functions and the templates' translation tags
+Texts are written with “council” and “supervisor”. This module's gettext functions and the ``renamed`` template filter
 replace those words with the active names. Requests and scheduled jobs activate today's names; a page or document about
 another day activates that day's. Elsewhere, as in migrations, nothing is replaced and no query is made.
 """

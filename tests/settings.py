@@ -57,4 +57,3 @@ EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
 SMS_GATEWAY = "tests.gateway.SilentSms"  # without one, pages offer no mobile numbers
 LOGGING = {"version": 1, "disable_existing_loggers": False}
 SILENCED_SYSTEM_CHECKS = ["async.E001"]  # a process that once opened a browser allows it: tests/browser/conftest.py
-SILENCED_SYSTEM_CHECKS += ["templates.W003"]  # as in production

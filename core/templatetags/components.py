@@ -6,9 +6,10 @@
 from typing import Any
 
 from django.template import Context, Engine, Library
+from django.template.defaultfilters import stringfilter
 from django.utils.safestring import SafeString
 
-from core import modules
+from core import governance, modules
 from core.charts.bars import meter
 from core.forms.errors import refused_reason
 from core.icons import icon
@@ -20,6 +21,13 @@ register.simple_block_tag(table)
 register.simple_tag(icon, name="icon")
 register.simple_tag(meter)
 register.simple_tag(sample_mark)
+
+
+@register.filter(is_safe=True)
+@stringfilter
+def renamed(text: str) -> str:
+    """One of our own texts with the active names of the governing body and the verifier. Not for users' text."""
+    return governance.renamed(text)
 
 
 def drawn(context: Context, name: str, **words: Any) -> SafeString:

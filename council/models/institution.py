@@ -1,6 +1,7 @@
 """Institutions, the seats of the council, and the rule under which it decides."""
 
 import datetime as dt
+from dataclasses import replace
 from fractions import Fraction
 
 from django.core.exceptions import ValidationError
@@ -172,6 +173,8 @@ class Seat(models.Model):
         if role in cls.NETWORK_ROLES and governance.active().is_network:
             return str(cls.NETWORK_ROLES[cls.Role(role)])
         label = str(dict(cls.Role.choices).get(role, role))
+        if role == cls.Role.OBSERVER:  # in Persian, the observer shares a word with the supervisor
+            return replace(governance.active(), verifier="", verifier_en="").apply(label)
         return governance.renamed(label) if role == cls.Role.SUPERVISOR else label
 
     def get_role_display(self):

@@ -5,7 +5,6 @@ from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
-from django.utils.translation import gettext as _
 
 from accounts import roles
 from accounts.access import follow_roles
@@ -13,6 +12,7 @@ from accounts.editing import role_words
 from accounts.invitations import tell_appointed
 from accounts.middleware import FACTORS
 from accounts.services import end_sessions
+from core.governance import gettext as _
 from filing.services import record_change
 from handover.models import RoleTransfer
 

@@ -10,11 +10,14 @@ from django.template import Context, Template
 from django.utils import translation
 
 from core import governance
+from council.models import Seat
 from tests import build
 
 BOARD = governance.Names("هیئت‌مدیره", "board", "بازرس", "inspector", is_network=True)
 APPS = ("accounts", "actionplans", "cluster_portal", "council", "ideas", "market", "reports")
 FIXED_TEXTS = re.compile(r"/(migrations|models|importing|documents)/|verdict|subjects\.py|council/elections")
+FILTERED = re.compile(r"{% filter renamed %}.*?{% endfilter %}")
+VARIABLE = re.compile(r"{{ (.*?) }}")
 FUNCTIONS = {"gettext", "gettext_lazy", "pgettext", "pgettext_lazy", "ngettext"}
 
 
@@ -36,14 +39,19 @@ def test_names_replace_whole_words_only(language, text, expected):
 
 def test_templates_rename_their_own_words_but_not_what_users_wrote(english):
     template = Template(
-        '{% load i18n %}{% translate "Council" as word %}{{ word }}|{% translate "Council seats" %}|'
-        "{% blocktranslate with b=other %}{{ a }}, {{ b }}: stopped by the council{% endblocktranslate %}"
+        '{% load i18n %}{% translate "Council"|renamed as word %}{{ word }}|{% translate title %}|'
+        "{% filter renamed %}{% blocktranslate %}<b>council</b>{% endblocktranslate %}{% endfilter %}|{{ raw|renamed }}"
     )
 
     with governance.using(BOARD):
-        text = template.render(Context({"a": "City council & <us>", "other": "Supervisor training"}))
+        text = template.render(Context({"title": "City council", "raw": "<i>"}))
 
-    assert text == "Board|Board seats|City council &amp; &lt;us&gt;, Supervisor training: stopped by the board"
+    assert text == "Board|City council|<b>board</b>|&lt;i&gt;"
+
+
+def test_the_boards_observer_is_not_called_its_inspector():
+    with translation.override("fa"), governance.using(BOARD):
+        assert Seat.role_label("observer") == "ناظر هیئت‌مدیره"
 
 
 @pytest.mark.django_db
@@ -78,8 +86,30 @@ def test_code_that_names_them_uses_the_gettext_of_core_governance():
     ] == []
 
 
-def test_templates_name_them_in_translation_tags_only():
-    """A ``_("…")`` argument is translated by Django alone."""
-    sources = [path.read_text(encoding="utf-8") for path in (settings.BASE_DIR / "templates").rglob("*.html")]
+def template_sources():
+    paths = [path for path in (settings.BASE_DIR / "templates").rglob("*") if path.suffix in {".html", ".txt"}]
+    return {str(path): " ".join(path.read_text(encoding="utf-8").split()) for path in paths}
 
-    assert [text for text in re.findall(r'_\("([^"]*)"\)', "".join(sources)) if governance.has_term(text)] == []
+
+def unfiltered_texts(source):
+    """The texts that name them in either language, and are filtered neither in place nor through their variable."""
+    source = FILTERED.sub("", source)
+    inline = re.findall(r'(?:{% translate |_\()"([^"]*)"(?!\)?\|renamed| context)( as \w+)?', source)
+    blocks = re.findall(r"{% blocktranslate(.*?)%} ?(.*?) ?{% (?:plural|endblocktranslate)", source)
+    for text, options in [*inline, *((VARIABLE.sub(r"%(\1)s", text), options) for options, text in blocks)]:
+        name = re.search(r" as(?:var)? (\w+)", options)
+        if governance.has_term(f"{text} {translation.gettext(text)}") and not (name and f"{name[1]}|renamed" in source):
+            yield text
+
+
+def test_templates_that_name_them_use_the_filter():
+    example = '{% translate "Council" %}{% blocktranslate %}Supervisor{% endblocktranslate %}'
+    with translation.override("fa"):
+        assert list(unfiltered_texts(example)) == ["Council", "Supervisor"]
+        assert [(name, text) for name, source in template_sources().items() for text in unfiltered_texts(source)] == []
+
+
+def test_filtered_blocks_hold_nothing_that_users_wrote():
+    blocks = FILTERED.findall(" ".join(template_sources().values()))
+
+    assert set(VARIABLE.findall(" ".join(blocks))) == {"day", "year", "shown", "current_url"}
