@@ -94,8 +94,6 @@ bench: .venv/.installed-dev ## run the benchmarks
 	$(PYTHON) -m benchmarks.exports
 	$(PYTHON) -m benchmarks.letters
 	$(PYTHON) -m benchmarks.photos
-	$(PYTHON) -m benchmarks.open_data
-	$(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.open_data
 	$(PYTHON) -m benchmarks.growth; s=$$?; $(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.growth && exit $$s
 
 deploy-check: .venv/.installed ## test the production configuration on this machine, in a temporary folder

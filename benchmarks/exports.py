@@ -21,7 +21,7 @@ from django.db import connection
 
 from accounts.models import User
 from accounts.roles import apply_roles
-from benchmarks.open_data import add_firms, analyse, resident
+from benchmarks.bulk_data import add_firms, analyse, resident
 from council.models import Section
 from members.models import Capability, ExportJob, Firm
 from members.services import exports

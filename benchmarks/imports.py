@@ -27,7 +27,7 @@ from accounts.roles import apply_roles
 from actionplans.importing.drafting import plans_importer
 from actionplans.importing.payments import payments_importer
 from actionplans.importing.readings import readings_importer
-from benchmarks.open_data import resident
+from benchmarks.bulk_data import resident
 from council.importing.seats import seats_importer
 from council.models import Institution, ProgramYear, Section
 from market.purchases.importing import purchases_importer

@@ -27,7 +27,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from accounts.roles import apply_roles
-from benchmarks.open_data import add_firms, analyse
+from benchmarks.bulk_data import add_firms, analyse
 from members.models import Firm
 from notices.models import Notice
 from notices.services import send_notice, untold, write_letters

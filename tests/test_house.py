@@ -237,4 +237,4 @@ def test_the_list_of_files_without_types_never_grows():
     """Whoever takes a file off it writes both numbers anew; the second tells when one took another's place."""
     names = read("deploy/untyped_files.txt").split()
 
-    assert (len(names), crc32(" ".join(names).encode())) == (678, 2304740538)
+    assert (len(names), crc32(" ".join(names).encode())) == (677, 3351408273)
