@@ -9,8 +9,9 @@ from django.utils.translation import gettext_lazy as _
 
 from actionplans.admin.base import FigureAdminMixin
 from core.admin.admin import column
+from filing.form_merge import replace_data
 from filing.services import record_change
-from filing.versions import VersionedAdmin
+from filing.versions import VersionedAdmin, VersionedModelForm
 from persian.digits import localised
 from persian.numbers import number
 from reports.models import PriceIndex
@@ -18,7 +19,7 @@ from reports.price_checks import break_question, stored_levels
 from reports.prices import Prices
 
 
-class PriceIndexForm(forms.ModelForm):
+class PriceIndexForm(VersionedModelForm):
     """Asks about a value that is far from its neighbours. Saving the same value again confirms it."""
 
     questioned = forms.CharField(required=False, widget=forms.HiddenInput)
@@ -34,7 +35,7 @@ class PriceIndexForm(forms.ModelForm):
         if questions and data.get("questioned") != entered:
             advice = _("Correct the value, or save again to confirm it. After a change of base, enter all years again.")
             self.add_error("value", " ".join([*questions, str(advice)]))
-            self.data = dict(self.data.items()) | {"questioned": entered}
+            replace_data(self, {"questioned": [entered]})
         return data
 
 

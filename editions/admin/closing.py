@@ -15,10 +15,11 @@ from editions.models.closing import CRITERIA
 from editions.services import publish_closing_report
 from filing.data_checks import open_findings
 from filing.services import record_change
+from filing.versions import VersionedModelForm
 from reports.price_checks import PRICE_BREAKS
 
 
-class ClosingReportForm(forms.ModelForm):
+class ClosingReportForm(VersionedModelForm):
     new_version = forms.BooleanField(
         label=_("Publish as a new version"),
         required=False,
