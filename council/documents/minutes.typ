@@ -122,59 +122,97 @@
   )
 }
 
+// The end of the text goes onto the signatures' page. Only a short block can, so a long last part is set in two.
+#let last-part = if has-letterhead { ("corrections", "attachments", "action_items", "agenda").find(key => data.at(key).len() > 0) }
+#let with-next(applies, body) = if applies { block(sticky: true, width: 100%, body) } else { body }
+#let is-short(body) = measure(body, width: 16.6cm).height < 6cm
+#let last-sentence(typed) = {
+  let found = typed.trim().match(regex("(?s)^(.*(?:\n|[.!?؟؛] ))(.+)$"))
+  if found != none and (typed.len() > 500 or typed.split("\n").len() > 4) { found.captures.map(str.trim) }
+}
+#let passage(typed, is-last, wrap: body => body, indent: 0pt) = {
+  let parts = if is-last { last-sentence(typed) }
+  if parts == none { with-next(is-last, wrap(persian(lines(typed)))) } else {
+    wrap(persian(lines(parts.first())))
+    with-next(true, pad(x: indent, persian(lines(parts.last()))))
+  }
+}
+// `entry` takes a row and its text.
+#let entries(rows, is-last, entry) = {
+  let typed(row) = row.at("text", default: "")
+  let first = if is-last { rows.slice(0, -1) } else { rows }
+  if first.len() > 0 { list(..first.map(row => entry(row, persian(lines(typed(row)))))) }
+  if is-last { passage(typed(rows.last()), true, wrap: body => list(entry(rows.last(), body)), indent: 0.9em) }
+}
+#let ruled = block.with(stroke: if is-persian { (right: 2.5pt + karun) } else { (left: 2.5pt + karun) }, inset: (x: 9pt, y: 4pt), width: 100%)
+#let decision-block(decision, is-last) = {
+  let body = [
+    #block(sticky: true)[#strong[#if decision.number != "" [#labels.decision #code(decision.number)] else [#labels.proposal: #decision.state]]
+    #if decision.is_sample [ #mark(labels.sample_mark, sun)]]
+
+    #if decision.is_persian { persian(lines(decision.text)) } else { lines(decision.text) }
+
+    #if decision.approved.len() > 0 [
+      #block(sticky: true, text(size: 9pt, fill: muted, labels.approved))
+      #list(..decision.approved.map(one => text(size: 9.5pt, one.summary) + changes(one.changes)))
+    ]
+
+  ]
+  let outcome = [
+    #if decision.vote != "" [#text(size: 9pt, fill: muted, decision.vote)]
+    #if decision.at("reason", default: "") != "" [#text(size: 9pt, fill: muted, labels.reason) #persian(lines(decision.reason))]
+    #for group in decision.by_name [
+      #linebreak()#text(size: 9pt, fill: muted)[#group.vote: #group.people.map(name).join(if is-persian { "، " } else { ", " })]
+    ]
+    #if decision.at("confidential", default: "") != "" [
+      #linebreak()#text(size: 9pt, fill: sun, decision.confidential)
+    ]
+  ]
+  if not has-letterhead { return ruled(body + outcome) }
+  context if is-short(body + outcome) { ruled(breakable: false, sticky: is-last, body + outcome) } else if is-last {
+    ruled(below: 0pt, body)
+    ruled(above: 0pt, sticky: true)[#text(size: 9pt, fill: muted)[#code(decision.number) #decision.state] #parbreak() #outcome]
+  } else { ruled(body + outcome) }
+}
+
 == #labels.agenda
-#if data.agenda.len() == 0 [#labels.empty_agenda]
+#if data.agenda.len() == 0 { with-next(has-letterhead, labels.empty_agenda) }
 #for item in data.agenda [
+  #let ending = ("decisions", "interests", "statements", "remarks", "text", "why", "kind").find(key => item.at(key).len() > 0)
+  #let ends(key) = last-part == "agenda" and item == data.agenda.last() and key == ending
   === #labels.item #item.number: #if item.is_persian { persian(item.title) } else { item.title }
-  #text(size: 9pt, fill: muted)[#item.kind#if item.ended != "" [ · #item.ended]#if item.presenter != "" [ · #labels.presenter: #persian(item.presenter)]]
+  #with-next(
+    ends("kind") or has-letterhead and ending != "kind",
+    text(size: 9pt, fill: muted)[#item.kind#if item.ended != "" [ · #item.ended]#if item.presenter != "" [ · #labels.presenter: #persian(item.presenter)]],
+  )
 
-  #if item.why != "" [#text(size: 9pt, fill: muted, labels.reason) #persian(lines(item.why))]
+  #if item.why != "" { passage(item.why, ends("why"), wrap: body => [#text(size: 9pt, fill: muted, labels.reason) #body]) }
 
-  #if item.text != "" { persian(lines(item.text)) }
+  #if item.text != "" { passage(item.text, ends("text")) }
 
   #if item.remarks.len() > 0 [
-    #text(weight: "bold", size: 9.5pt, labels.remarks)
-    #list(..item.remarks.map(remark => [#name(remark.institution.name): #if remark.text != "" { persian(lines(remark.text)) } else { text(fill: muted, labels.no_text) }]))
+    #with-next(has-letterhead, text(weight: "bold", size: 9.5pt, labels.remarks))
+    #entries(item.remarks, ends("remarks"), (remark, body) => [#name(remark.institution.name): #if remark.text != "" { body } else { text(fill: muted, labels.no_text) }])
   ]
   #if item.statements.len() > 0 [
-    #text(weight: "bold", size: 9.5pt, labels.statements)
-    #list(..item.statements.map(row => [#name(row.person)#if row.role != "" [ #text(size: 9pt, fill: muted)[(#row.role)]]: #persian(lines(row.text))]))
+    #with-next(has-letterhead, text(weight: "bold", size: 9.5pt, labels.statements))
+    #entries(item.statements, ends("statements"), (row, body) => [#name(row.person)#if row.role != "" [ #text(size: 9pt, fill: muted)[(#row.role)]]: #body])
   ]
-  #if item.interests != "" [#text(size: 9pt, fill: muted, item.interests)]
+  #if item.interests != "" { with-next(ends("interests"), text(size: 9pt, fill: muted, item.interests)) }
   #files(item.files)
-  #for decision in item.decisions [
-    #block(stroke: if is-persian { (right: 2.5pt + karun) } else { (left: 2.5pt + karun) }, inset: (x: 9pt, y: 4pt), width: 100%)[
-      #block(sticky: true)[#strong[#if decision.number != "" [#labels.decision #code(decision.number)] else [#labels.proposal: #decision.state]]
-      #if decision.is_sample [ #mark(labels.sample_mark, sun)]]
-
-      #if decision.is_persian { persian(lines(decision.text)) } else { lines(decision.text) }
-
-      #if decision.approved.len() > 0 [
-        #block(sticky: true, text(size: 9pt, fill: muted, labels.approved))
-        #list(..decision.approved.map(one => text(size: 9.5pt, one.summary) + changes(one.changes)))
-      ]
-
-      #if decision.vote != "" [#text(size: 9pt, fill: muted, decision.vote)]
-      #if decision.at("reason", default: "") != "" [#text(size: 9pt, fill: muted, labels.reason) #persian(lines(decision.reason))]
-      #for group in decision.by_name [
-        #linebreak()#text(size: 9pt, fill: muted)[#group.vote: #group.people.map(name).join(if is-persian { "، " } else { ", " })]
-      ]
-      #if decision.at("confidential", default: "") != "" [
-        #linebreak()#text(size: 9pt, fill: sun, decision.confidential)
-      ]
-    ]
+  #for (at, decision) in item.decisions.enumerate(start: 1) [
+    #decision-block(decision, ends("decisions") and at == item.decisions.len())
   ]
 ]
 
 #files(data.files)
 
-#if data.action_items.len() > 0 [
-  == #labels.action_items
-  #table(
-    columns: (auto, 2.6fr, 1.4fr, auto, auto),
-    table.header([\#], labels.what, labels.who, labels.until, labels.state),
-    ..data
-      .action_items
+#let action-table(rows, has-header: true) = {
+  show table.cell.where(y: 0): set text(weight: "regular", size: 10.5pt, fill: ink) if not has-header
+  table(
+    columns: if has-letterhead { (0.9cm, 2.6fr, 1.4fr, 3.7cm, 2.2cm) } else { (auto, 2.6fr, 1.4fr, auto, auto) },
+    ..if has-header { (table.header([\#], labels.what, labels.who, labels.until, labels.state),) },
+    ..rows
       .map(row => (
         [#row.shown_number],
         if row.is_persian { persian(lines(row.text)) } else { lines(row.text) },
@@ -184,35 +222,48 @@
       ))
       .flatten()
   )
+}
+#if data.action_items.len() > 0 [
+  == #labels.action_items
+  #let (..first, last) = data.action_items
+  #let whole = action-table(data.action_items)
+  #if last-part != "action_items" { whole } else {
+    context if first.len() == 0 or is-short(whole) { block(sticky: true, breakable: not is-short(whole), whole) } else {
+      let row = action-table((last,), has-header: false)
+      block(below: 0pt, action-table(first))
+      block(above: 0pt, sticky: true, breakable: not is-short(row), row)
+    }
+  }
 ]
 
 #if data.attachments.len() > 0 [
   == #labels.attachments
-  #list(..data.attachments.map(row => [#name(row.name) \ #code(text(size: 6.5pt, fill: muted, "SHA-256 " + row.sha256))]))
+  #entries(data.attachments, last-part == "attachments", (row, _) => [#name(row.name) \ #code(text(size: 6.5pt, fill: muted, "SHA-256 " + row.sha256))])
 ]
 
 #if data.corrections.len() > 0 [
   == #labels.corrections
-  #list(..data.corrections.map(row => [#text(fill: muted, row.day): #persian(lines(row.text))]))
+  #entries(data.corrections, last-part == "corrections", (row, body) => [#text(fill: muted, row.day): #body])
 ]
 
 #let present = data.attendances.filter(row => row.is_present and row.role != "")
 #let address = text(size: 8.5pt, fill: muted, code(link(data.address)))
-#let signer(row) = block(inset: (bottom: 1.1cm), {
+#let signer(row) = block(inset: (bottom: 1cm), {
   set text(size: 8.5pt)
   set par(leading: 0.6em)
   if row.by_alternate != "" [#strong(name(row.by_alternate)) (#name(row.person))] else { strong(name(row.person)) }
   let place = if row.firm != "" { row.firm } else if row.institution != none { row.institution.name }
-  text(fill: muted)[\ #row.role#if place != none [\ #name(place)]]
+  text(fill: muted)[\ #row.role#if place != none and present.len() <= 16 [\ #name(place)]]
 })
 #if has-letterhead and present.len() > 0 {
-  // The signatures stay together, under a sentence that says what is signed. A large body fills several pages evenly.
-  let groups = present.chunks(calc.ceil(present.len() / calc.ceil(present.len() / 18)))
+  // The signatures stay together, under a sentence that says what is signed. A large body signs without its
+  // institutions, which the attendance list has, and a very large one fills several pages evenly.
+  let groups = present.chunks(calc.ceil(present.len() / calc.ceil(present.len() / 28)))
   for group in groups {
     block(breakable: false, above: 1.6em)[
       == #labels.signatures
       #text(size: 9.5pt, data.signed)
-      #grid(columns: (1fr,) * 3, stroke: hairline, inset: 6pt, ..group.map(signer))
+      #grid(columns: (1fr,) * 4, stroke: hairline, inset: 6pt, ..group.map(signer))
       #address
     ]
   }

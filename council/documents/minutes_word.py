@@ -44,7 +44,6 @@ def minutes_word(reading: Reading) -> bytes:
         file.heading(data["labels"]["corrections"], 1)
         for row in data["corrections"]:
             file.words(beside(quiet(row["day"]), row["text"]), "ListBullet")
-    file.words(quiet(data["address"]))
     write_signatures(file, data)
     return file.content()
 
@@ -167,9 +166,11 @@ def write_action_items(file: WordFile, data: Words) -> None:
 
 
 def write_signatures(file: WordFile, data: Words) -> None:
-    """Who was there in a seat, with room to sign."""
+    """Who was there in a seat, with room to sign, on one page with the end of the text."""
     labels = data["labels"]
     present = [row for row in data["attendances"] if row["is_present"] and row["role"]]
+    file.keep_with_next()
+    file.words(quiet(data["address"]), with_next=True)
     if not present:
         return
     file.heading(labels["signatures"], 1)

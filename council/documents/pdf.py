@@ -80,7 +80,7 @@ def letterhead(meeting, attached):
 
 
 def signed_words(meeting, words):
-    """Ties the signatures to the minutes when they fall on a page of their own."""
+    """Says what is signed, on every page of signatures."""
     text = _(
         "The undersigned confirm the minutes of meeting %(number)s, held on %(day)s. "
         "Agenda items: %(items)s; decisions: %(decisions)s."

@@ -104,6 +104,12 @@ class WordFile:
         if cell not in ("", None):
             self.write(self.paragraphs(cell, style, with_next=with_next))
 
+    def keep_with_next(self) -> None:
+        """Keep the last paragraph or table row on the same page as what is written next."""
+        last = self.last.getprevious()
+        for paragraph in (last, *last.xpath("self::*[not(w:r)]/preceding-sibling::*[1]/w:tr[last()]//w:p")):
+            paragraph.get_or_add_pPr().keepNext_val = True
+
     def facts(self, rows: Iterable[Sequence[Cell]]) -> None:
         """Pairs of what and which, without lines around them."""
         read = [self.read([["m", name], value]) for name, value in rows]

@@ -10,10 +10,11 @@ from pypdf import PdfReader
 
 from council.documents.check import faults
 from council.documents.minutes_word import minutes_word
-from council.documents.pdf import minutes_pdf
+from council.documents.pdf import TEMPLATE, minutes_pdf, pdf_data
 from council.documents.reading import read_minutes
 from council.models import Cluster, Seat
 from council.subjects import Item, text
+from documents.typesetting import set_pdf
 from tests import build
 from tests.council.build_minutes import rich_meeting
 from tests.council.pdf_text import text_of
@@ -68,3 +69,43 @@ def test_the_signatures_stay_together_wherever_the_page_ends():
         with translation.override("en"):
             last = PdfReader(BytesIO(minutes_pdf(reading))).pages[-1].extract_text()
         assert last.partition("The undersigned")[2].count("Zahra Karimi") == 3
+
+
+def endings(data, typed):
+    """Minutes that end with each kind of content; the last word is FINIS."""
+    item = data["agenda"][0] | {
+        "text": "",
+        "why": "",
+        "interests": "",
+        "remarks": [],
+        "statements": [],
+        "decisions": [],
+    }
+    decision = next(one for row in data["agenda"] for one in row["decisions"])
+    yield {"agenda": [item | {"text": typed}]}
+    yield {"agenda": [item | {"statements": [{"person": "Chair", "role": "", "text": typed}]}]}
+    yield {"agenda": [item | {"decisions": [decision | {"text": typed, "vote": "FINIS"}]}]}
+    yield {"action_items": [data["action_items"][0] | {"text": line} for line in typed.split("\n")]}
+    yield {"attachments": [{"name": line, "sha256": HASH} for line in typed.split("\n")]}
+    yield {"corrections": [{"day": "1 May", "text": typed}]}
+
+
+def test_the_end_of_the_text_is_on_the_page_of_the_signatures():
+    with translation.override("en"):
+        data = pdf_data(read_minutes(rich_meeting(), AnonymousUser()))
+    signer = next(row for row in data["attendances"] if row["is_present"] and row["role"])
+    bare = data | {"attendances": [signer] * 24, "action_items": [], "attachments": [], "corrections": []}
+
+    for lines in (0, 16, 60):
+        for ending in endings(data, "line\n" * lines + "FINIS"):
+            last = PdfReader(BytesIO(set_pdf(TEMPLATE, bare | ending))).pages[-1].extract_text()
+            assert in_order(last, ["FINIS", "The undersigned"]) is None, ending
+
+
+def test_word_keeps_the_last_row_with_the_signatures():
+    word = Word(minutes_word(read_minutes(rich_meeting(), AnonymousUser())))
+
+    action_items = word.document.tables[-2]
+    assert action_items.rows[-1].cells[0].paragraphs[0].paragraph_format.keep_with_next
+    gap, address = word.document.paragraphs[-5:-3]
+    assert [one.paragraph_format.keep_with_next for one in (gap, address)] == [True, True]
