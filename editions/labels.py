@@ -41,6 +41,10 @@ def covers_whole_year(document):
     return is_final(end, day) if document["edition"].get("number") == 0 else day >= end
 
 
+def is_before_schema_5(document):
+    return int(document["schema"].rpartition("/")[2]) < 5
+
+
 def names_of(document):
     """A context in which the governing body and the verifier are called as they were in the report."""
     return governance.using(governance.Names(**document.get("governance", {})))

@@ -230,13 +230,13 @@
   } else if it.kind == "finding" { finding(it) } else if it.kind == "signature" { signature(it) }
 }
 
-// A report with chapters. A short table stays on one page.
+// A report with chapters. A short table or list of facts stays on one page.
 #let set-chapters(blocks) = for it in blocks {
   if it.kind == "chapter" {
     if it.new_page { pagebreak(weak: true) }
     heading(level: 2, it.text)
   } else if it.kind == "heading" { heading(level: 3, it.text) } else if (
-    it.kind == "table" and it.rows.len() <= 6 and length-of(it.rows) < longest-unbroken
+    (it.kind == "facts" or it.kind == "table" and it.rows.len() <= 6) and length-of(it.rows) < longest-unbroken
   ) { block(breakable: false, set-block(it)) } else { set-block(it) }
 }
 

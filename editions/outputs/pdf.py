@@ -26,12 +26,12 @@ def report_pdf(document, sha256, seal, language, brand=DEFAULT_BRAND):
     return set_pdf(TEMPLATE, data, text=str, parts=[BLOCKS], brand=brand)
 
 
-def report_data(reader, sha256, seal):
+def report_data(reader, sha256, seal, layout=None):
     """All that the template sets: it formats nothing itself. Texts reach it as data, so that none can be markup."""
     day = date_of(reader.document["edition"]["as_of"])
     cluster = reader.document["cluster"]
     with names_of(reader.document):
-        front, body = cover.cover(reader), [*blocks(reader)]
+        front, body = cover.cover(reader), [*(layout or blocks)(reader)]
     return {
         "language": reader.language,
         "date": [day.year, day.month, day.day],

@@ -14,8 +14,10 @@ from documents.brand import DEFAULT_BRAND, Brand
 from documents.cells import Cell, beside, code, quiet, stacked, strong
 from documents.typesetting import set_picture
 from documents.word.file import WordFile
+from editions.labels import is_before_schema_5
 from editions.outputs.pdf import BLOCKS, report_data
 from editions.outputs.reader import Reader
+from editions.outputs.report import legacy
 from editions.told import date_of
 
 PICTURE = Path(__file__).with_name("picture.typ")
@@ -24,7 +26,8 @@ Block = dict[str, Any]
 
 def report_word(document: dict[str, Any], sha256: str, language: str, brand: Brand = DEFAULT_BRAND) -> bytes:
     """The bytes; its language is active."""
-    data = report_data(Reader(document, language), sha256, "")
+    layout = legacy.blocks if is_before_schema_5(document) else None
+    data = report_data(Reader(document, language), sha256, "", layout)
     edition, cover = document["edition"], data["cover"]
     address = absolute("editions:edition_detail", edition["year"], edition["number"])
     file = WordFile(
@@ -47,7 +50,7 @@ def report_word(document: dict[str, Any], sha256: str, language: str, brand: Bra
     file.words(cover["summary"])
     write_tiles(file, cover["tiles"])
     write_blocks(file, data["blocks"], language)
-    file.heading(data["check"]["heading"], 2)
+    file.heading(data["check"]["heading"], 1 if layout else 2)
     file.words(copy_note(data["hash"]))
     return file.content()
 

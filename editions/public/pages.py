@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5
+from editions.labels import is_before_schema_5
 from editions.models import YearEdition
 from editions.public.changes import change_rows, first_figures
 from editions.public.content import content
@@ -59,7 +60,7 @@ def edition_context(rows):
         "corrected": corrected(rows, words),
         "corrects": corrects(rows, words),
         "erratum": erratum(rows, words),
-        "is_before_schema_5": rows.document["schema"] in (SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4),
+        "is_before_schema_5": is_before_schema_5(rows.document),
         "frozen": content(rows.document, words),
     }
 

@@ -12,9 +12,11 @@ from actionplans.models import BaselineTarget
 from council.models import Cluster
 from editions.differences import differences
 from editions.document import SCHEMA_4, SCHEMA_5
+from editions.document.results import stored_results
 from editions.interim.reading import state_document
 from editions.outputs.pdf import report_data, report_pdf
 from editions.outputs.reader import Reader
+from editions.outputs.report.findings import findings
 from editions.outputs.word import report_word
 from tests import build
 from tests.editions import build_document
@@ -55,7 +57,7 @@ def test_the_summary_takes_two_pages_however_much_was_typed_and_keys_wait_for_th
 
 
 def test_the_word_file_has_the_same_order_and_no_compatibility_mode():
-    content = report_word(build_document.document(), HASH, "en")
+    content = report_word(build_document.document(schema=SCHEMA_5), HASH, "en")
 
     assert [text for style, text in Word(content).headings() if style == "Heading 1"] == CHAPTERS
     settings = ZipFile(BytesIO(content)).read("word/settings.xml").decode()
@@ -140,3 +142,10 @@ def test_a_real_report_leaves_out_earlier_years_of_sample_data():
     index(1402, 140)
 
     assert [row["year"] for row in state_document(year, year.end)["earlier_years"]] == [1402]
+
+
+@pytest.mark.parametrize(("earlier", "kind"), [(None, "words"), (20, "finding")])
+def test_a_chart_needs_two_years_with_data(earlier, kind):
+    rows = [{"year": year, "total": None, "trained": count} for year, count in ((1402, earlier), (1403, 30))]
+
+    assert [block["kind"] for block in findings(stored_results(rows))] == [kind]

@@ -5,9 +5,10 @@ import re
 import pytest
 from django.utils import translation
 
+from editions.document import SCHEMA_4, SCHEMA_5
 from editions.outputs.word import report_word
 from tests.editions import build_document as build_here
-from tests.editions.read_outputs import SHARES, in_billions, moved, shown
+from tests.editions.read_outputs import SHARES, in_billions, in_order, moved, shown
 from tests.editions.rows import published
 from tests.editions.test_outputs import MARKUP, line
 from tests.reports.build_year import small_year
@@ -22,7 +23,7 @@ def drawn(document, language="en"):
 
 @pytest.mark.parametrize("change", [lambda document: document, moved])
 def test_the_figures_are_those_of_the_document(change):
-    document = change(build_here.document())
+    document = change(build_here.document(schema=SCHEMA_5))
     printed = re.sub(r"\s+", "", drawn(document).text())
 
     plans, money = document["plans"], document["money"]
@@ -34,6 +35,18 @@ def test_the_figures_are_those_of_the_document(change):
     lines += [f"Verifiedpercent{shown(document['progress']['verified'])}planned"]
     lines += [f"{document['findings']['closed']}of{document['findings']['addressed']}gapsareclosed."]
     assert [line for line in lines if line not in printed] == []
+
+
+def test_the_copy_of_an_older_report_keeps_its_order_and_exact_amounts():
+    document = build_here.document(schema=SCHEMA_4)
+    row = next(row for row in document["firms"]["sizes"] if row["sums"])
+    row["sums"] = row["sums"] | {"exports": 0, "local_sales": 7_654_321}
+
+    text = drawn(document).text()
+
+    parts = ["Progress curve", "Action plans", "@2024", "Pledged", "1,510,000,001", "2,120,000,005", "92,260,000,000"]
+    assert in_order(text, [*parts, "a 0 for exports or sales"]) is None
+    assert ("\n0\n7,654,321\n" in text, "The year in brief" in text) == (True, False)
 
 
 def test_it_says_that_it_is_a_copy_and_where_the_edition_stands():

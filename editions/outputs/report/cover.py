@@ -131,6 +131,10 @@ def figures_part(reader):
     if curve := drawing.curve(reader):
         yield heading(_("Progress curve"))
         yield curve
+    yield from timeline(reader)
+
+
+def timeline(reader):
     if calendar := drawing.bars(reader):
         yield heading(_("Plan timeline"))
         for start in range(0, len(calendar["rows"]), PLANS_ON_A_PAGE):

@@ -51,7 +51,8 @@ def curve(reader):
     return {
         "kind": "curve",
         "alt": _(
-            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the appendix."
+            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are under "
+            "“Progress by month”."
         )
         % shown,
         "months": [

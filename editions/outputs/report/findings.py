@@ -23,7 +23,7 @@ def findings(results: Results) -> Iterator[Block]:
     cards, verdict = [card for card in found if card], verdict_card(results)
     for card in cards:
         text = stacked(quiet(card.topic), strong(card.heading), quiet(card.note))
-        has_trend = card.plot and len(card.plot.periods) > 1
+        has_trend = card.plot and known_periods(card.plot) > 1
         yield {"kind": "finding", "text": text, "chart": trend(card.plot)} if card.plot and has_trend else words(text)
     if verdict:
         yield words(stacked(quiet(f"{_('Members’ verdict')} ({verdict['year']})"), strong(verdict["heading"])))
@@ -31,6 +31,11 @@ def findings(results: Results) -> Iterator[Block]:
         yield words(quiet(price_note({row.year: row.index for row in results.years if row.survey})))
     if not cards and not verdict:
         yield nothing(_("No data"))
+
+
+def known_periods(chart: Chart) -> int:
+    series = [one.values[-MOST_PERIODS:] for one in (chart.main, chart.context) if one]
+    return max(sum(value is not None for value in values) for values in series)
 
 
 def trend(chart: Chart) -> Block:

@@ -193,7 +193,30 @@ def course_row(row, reader):
     ]
 
 
-def firms(reader):
+def firm_table(reader, columns):
+    hidden = quiet(pgettext("figure", "hidden"))
+    return table(
+        [_("Totals"), *firm_sum_titles()[: len(columns)]],
+        [1, *[0] * len(columns)],
+        [
+            [
+                beside(quiet(group), reader.said(name)),
+                *(hidden if sums is None else figure(reader.words.figure(sums[key])) for key in columns),
+            ]
+            for group, name, sums in firm_lines(reader)
+        ],
+    )
+
+
+def firm_figures(reader):
+    yield firm_table(reader, PEOPLE)
+    if total := reader.document["firms"]["total"]:
+        titles = {"local_sales": _("Sales in the province"), "exports": _("Exports")}
+        rows = [[title, reported_amount(total[name])["words"]] for name, title in titles.items()]
+        yield {"kind": "facts", "rows": rows}
+
+
+def firms(reader, figures=firm_figures):
     found = reader.document["firms"]
     yield heading(_("Firms and jobs"))
     if found is None:
@@ -203,22 +226,7 @@ def firms(reader):
         yield words(_("The annual survey closed on %(day)s.") % {"day": reader.day(found["closed_on"])})
     if found["is_sample"]:
         yield words(["k", _("Sample")])
-    hidden = quiet(pgettext("figure", "hidden"))
-    yield table(
-        [_("Totals"), *firm_sum_titles()[: len(PEOPLE)]],
-        [1, *[0] * len(PEOPLE)],
-        [
-            [
-                beside(quiet(group), reader.said(name)),
-                *(hidden if sums is None else figure(reader.words.figure(sums[key])) for key in PEOPLE),
-            ]
-            for group, name, sums in firm_lines(reader)
-        ],
-    )
-    if total := found["total"]:
-        titles = {"local_sales": _("Sales in the province"), "exports": _("Exports")}
-        rows = [[title, reported_amount(total[name])["words"]] for name, title in titles.items()]
-        yield {"kind": "facts", "rows": rows}
+    yield from figures(reader)
     yield words(quiet(_("A total is hidden when it covers so few firms that it could reveal one firm’s figures.")))
 
 

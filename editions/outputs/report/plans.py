@@ -47,7 +47,7 @@ def percents(row, reader):
     return [figure(reader.words.percent(row[kind])) for kind in KINDS]
 
 
-def plan_parts(reader):
+def plan_parts(reader, *, with_reports=False):
     """Each plan by itself."""
     for plan in reader.document["plans"]:
         yield {"kind": "plan", "number": reader.words.digits(plan["number"]), "text": reader.said(plan["title"])}
@@ -58,6 +58,9 @@ def plan_parts(reader):
             [activity_line(row, reader) for row in plan["activities"]],
             ["", _("Plan"), "", "", *percents(plan, reader)],
         )
+        if with_reports:
+            yield words(["b", _("Reports behind these figures")])
+            yield from report_table(plan, reader)
         yield from indicator_table(plan, reader)
 
 
