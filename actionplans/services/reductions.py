@@ -45,7 +45,7 @@ def reductions_of(fundings: Iterable[Funding]) -> dict[int, list[Reduction]]:
 
 def amount_on(approved: int, reductions: Sequence[Reduction], day: dt.date) -> int:
     """The amount of an approved line that is in force on a day. ``approved``: its amount after all ``reductions``."""
-    lowered = [one.after for one in reductions if one.decision.adopted_on <= day]
+    lowered = [one.after for one in reductions if one.decision.adopted_on and one.decision.adopted_on <= day]
     return min(lowered, default=reductions[0].before if reductions else approved)
 
 

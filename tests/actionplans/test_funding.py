@@ -133,12 +133,13 @@ def test_a_pledge_whose_decision_was_rejected_goes_to_another(facilitator):
     assert (funding.decision, funding.approved, list(Funding.objects.pledged_only())) == (other, None, [])
 
 
-def test_a_withdrawn_pledge_is_only_pledged_and_its_decision_approves_nothing(facilitator):
+def test_a_withdrawn_pledge_is_only_pledged_and_its_empty_proposal_is_not_adopted(facilitator):
     funding = build.funding(build_money.approved_plan())
     decision = build_money.proposed(funding, by=facilitator)
 
     services.withdraw_funding(funding=funding, by=facilitator)
-    adopt_decision(decision=decision, by=facilitator)
+    with pytest.raises(ValidationError, match="lost its linked items"):
+        adopt_decision(decision=decision, by=facilitator)
 
     funding.refresh_from_db()
     assert (funding.decision, funding.approved) == (None, None)
