@@ -104,7 +104,8 @@ def test_the_money_of_the_sample_is_what_its_file_adds_up_to():
         "1403/02-05": 27_800,
         "1403/03-05": 5_400,
     }
-    assert money.Sums.of(money.year_money(year, user=member, day=year.end)).pledged == 33_600 * MILLION
+    assert money.Sums.of(money.year_money(year, user=member, day=year.end)).pledged == 33_200 * MILLION
+    assert money.pending_money(year, user=member, day=money.default_day(year)) == 400 * MILLION
     assert (Payment.objects.count(), PaymentReversal.objects.count()) == (38, 1)
 
 
