@@ -18,6 +18,7 @@ from persian.jalali import today, year_of
 
 HIDDEN = "setup_hidden"  # a key of the session
 ACTIVE = "setup_step"  # another: the step that the user started from the checklist
+STAYING = {"_addanother", "_continue", "another"}  # buttons that ask to go on with the step
 
 
 @dataclass(frozen=True)
@@ -270,7 +271,7 @@ def return_to_checklist(request: HttpRequest, response: HttpResponseBase) -> Non
     if request.method != "POST" or not isinstance(response, HttpResponseRedirect) or not request.resolver_match:
         return
     step = next((step for step in STEPS if step.key == request.session.get(ACTIVE)), None)
-    if step is None or {"_addanother", "_continue"} & set(request.POST) or request.POST.get("act") == "next":
+    if step is None or STAYING & set(request.POST) or request.POST.get("act") == "next":
         return
     last_views = [step.ends_at] if step.ends_at else [page.view for page in step.pages]
     if request.resolver_match.view_name in last_views and step.is_done():
