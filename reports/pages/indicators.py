@@ -17,8 +17,8 @@ def indicator_rows(rows, people, words):
     readings = defaultdict(list)
     for reading in rows.readings:
         readings[reading.indicator_id].append(reading)
-    if rows.progress.figures is None:
-        targets = {row.pk: row.target for row in rows.indicators if not row.is_removed}
+    dated = {row.indicator_id for row in rows.targets} if rows.progress.figures else set()
+    targets |= {row.pk: row.target for row in rows.indicators if row.pk not in dated and not row.is_removed}
     begun = {row.pk for row in rows.baselines if row.in_force_on <= rows.day}
     earlier = {row.indicator_id for row in rows.targets if row.baseline_id in begun}
     in_force = [row for row in rows.indicators if row.pk in targets]

@@ -24,7 +24,8 @@ def changed_plan():
     Activity.objects.update(finish=plan.year.end)
     later = build.adopted_decision(build.agenda_item(build.meeting(4, held_on=AZAR, state="published")))
     build.approve(plan, later)
-    PlanProposal.objects.create(decision=later, plan=plan, act=PlanProposal.Act.AMEND)
+    payload = {"activities": [{"number": 1, "finish": str(plan.year.end)}]}
+    PlanProposal.objects.create(decision=later, plan=plan, act=PlanProposal.Act.AMEND, payload=payload)
     return plan
 
 
@@ -75,6 +76,6 @@ def test_a_change_of_the_plans_weight_alone_parts_nothing(client):
 def test_the_decisions_page_says_what_it_changed_line_by_line(client):
     changed_plan()
 
-    page = client.get("/council/decisions/1403-04-01/")
+    page = client.get("/en/council/decisions/1403-04-01/")
 
-    assert "پایان از ۳۱ شهریور ۱۴۰۳ به ۳۰ اسفند ۱۴۰۳" in section(page, "plans").text
+    assert "21 September 2024 20 March 2025 180 days later" in section(page, "plans").text
