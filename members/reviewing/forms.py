@@ -122,6 +122,8 @@ class ReviewForm(forms.Form):
         data = super().clean()
         if not data.get("message") and data.get("verdict") in (ASK, REJECT):
             data["message"] = self.letter("", data.get("reasons") or [])
+        if self.data.get("act") == "confirm" and data.get("verdict") in (ASK, REJECT):
+            self.add_error("verdict", _("You chose a different decision. Change it, or send it with the button below."))
         if data.get("all_correct") and data.get("verdict") in (APPROVE, PASS_ON, JOIN):
             data |= {f"check-{check}": data.get(f"check-{check}") or RIGHT for check in CHECKS}
         if data.get("verdict") == JOIN:

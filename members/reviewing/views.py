@@ -126,7 +126,8 @@ def review_data(request):
     if request.POST.get("act") != "confirm":
         return posted(request)
     data = request.POST.copy()
-    data["all_correct"], data["verdict"] = "on", APPROVE if request.user.has_perm(DECIDE) else PASS_ON
+    data["all_correct"] = "on"
+    data["verdict"] = data.get("verdict") or (APPROVE if request.user.has_perm(DECIDE) else PASS_ON)
     return data
 
 

@@ -7,6 +7,7 @@ from members.models import DirectoryEntry, Firm, FirmReview
 from members.services.leaving import leave_cluster
 from members.services.merging import merge_firms
 from members.services.profile import switch
+from members.services.rejoining import readmit_with
 from members.services.review import suspend_firm
 from reports.loading import remove_sample
 from tests import build
@@ -101,6 +102,34 @@ def test_a_duplicate_that_staff_entered_changes_no_consent(staff, is_listed):
     assert merge_firms(keep=firm, duplicate=duplicate, by=staff).firm.is_listed == is_listed
 
 
+@pytest.mark.parametrize(
+    ("was_listed", "answers", "order"),
+    [(False, (True, False), (0, 1)), (False, (True, False), (1, 0)), (True, (False, True), (0, 1))],
+)
+def test_the_later_of_two_applications_counts_whenever_they_are_reviewed(staff, was_listed, answers, order):
+    firm, user = build_firms.firm("Karun", is_listed=was_listed), build.user()
+    FirmReview.objects.create(firm=firm, round=1, act="added")
+    applications = [build_review.application("Karun", user=user, is_listed=answer) for answer in answers]
+
+    for index in order:
+        merge_firms(keep=firm, duplicate=applications[index], by=staff)
+
+    assert DirectoryEntry.objects.exists() == answers[-1]
+
+
+@pytest.mark.parametrize("state", ["left", "active"])
+def test_an_imported_list_never_overrules_the_firms_refusal(staff, state):
+    firm, imported = build_firms.firm(state=state, **HIDDEN), build_firms.firm(state="applied")
+    FirmReview.objects.create(firm=imported, round=1, act="imported")
+
+    if state == "left":
+        step = readmit_with(firm, imported, by=staff)
+    else:
+        step = merge_firms(keep=imported, duplicate=firm, by=staff)
+
+    assert (step.firm.state, step.firm.is_listed) == ("active", False)
+
+
 def test_a_producer_cannot_be_left_without_a_mobile_number(staff):
     firm, application = build_firms.producer("Karun"), apply(contact_phone="06133330000")
 
@@ -139,6 +168,7 @@ def test_one_confirmation_approves_a_clean_application_but_overrules_nothing(sta
         return review_page(user, firm).form(button=("act", "confirm")).submit({"act": "confirm"} | values)
 
     assert confirm(staff, **{"check-name": "wrong"}).status == 422
+    assert confirm(staff, verdict="reject", message="Not eligible").status == 422
     confirm(facilitator).accepted()
     confirm(staff).accepted()
 
