@@ -171,7 +171,9 @@ def submit_draft(request, token):
 def conflict_page(request, token, change):
     """What this tab typed stands in the form; sending it again is a decision made knowingly."""
     request.draft.payload = typed_in(request.POST)
-    return draft_page(request, token, shown_of(request.draft), status=CONFLICT, problems=change.messages)
+    lost = _("The file “%(name)s” was not saved. Choose it again.")
+    problems = change.messages + [lost % {"name": f"\u2068{file}\u2069"} for file in request.FILES.getlist("files")]
+    return draft_page(request, token, shown_of(request.draft), status=CONFLICT, problems=problems)
 
 
 def keep_files(request, token):

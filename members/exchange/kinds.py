@@ -11,11 +11,12 @@ from django.core.exceptions import ValidationError
 from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
+from members.firm_fields import FoundingYearField
 from members.models import Firm
 from persian.amounts import read_whole
 from persian.digits import to_latin
 from persian.identifiers import canonical_code
-from persian.jalali import format_day, read_year, today, year_of
+from persian.jalali import format_day, today, year_of
 from persian.text import normalise, search_key
 from spreadsheets.export.labels import export_label
 from spreadsheets.importing.values import day_of, split_names
@@ -74,17 +75,15 @@ class Code(Text):
 
 
 class Year(Text):
-    """A Jalali year, alone or as a whole day, which may be Gregorian."""
+    """A founding year in either calendar, alone or as a whole day."""
 
     def read(self, cell: Any) -> int | None:
         text = super().read(cell)
         try:
             return year_of(day) if (day := day_of(cell)) else None
         except ValueError:
-            try:
-                return read_year(text)
-            except ValueError as error:
-                raise ValidationError(str(error)) from error
+            year: int | None = FoundingYearField(required=False).clean(text)
+            return year
 
 
 class PastDay(Text):

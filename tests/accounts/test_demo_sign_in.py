@@ -154,6 +154,7 @@ def test_the_page_of_messages_shows_only_what_this_run_printed(client, demo, set
 
     assert [message.to for message, _parts in page.context["rows"]] == ["+989121112233", "printed@example.org"]
     assert "&lt;b&gt;123456" in page.text
+    assert "no-store" in page["Cache-Control"]
 
 
 def test_sample_details_are_valid_and_unused_and_leave_what_was_typed(client, demo, monkeypatch):
@@ -166,3 +167,10 @@ def test_sample_details_are_valid_and_unused_and_leave_what_was_typed(client, de
 
     assert (filled["name"], filled["licence_number"]) == ("Mine", "9910002")
     assert client.get(step.replace("/who/", "/check/")).context["problems"] == []
+
+
+def test_a_draft_is_not_filled_in_outside_the_demo(client):
+    step = client.post(REGISTER, {"contact": "own@example.org"}).url
+
+    assert "Fill in sample details" not in client.get(step).text
+    assert client.post(step, {"go": "sample", "seen": "-"}).status_code == 403

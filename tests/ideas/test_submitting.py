@@ -147,6 +147,15 @@ def test_sending_twice_makes_one_idea(client):
     assert second.headers["Location"] in first.headers["Location"]
 
 
+def test_a_conflict_with_another_tab_asks_for_the_file_again(client):
+    page = begin(client)
+    type_in(client, page, go="keep", title="First")
+
+    late = type_in(client, page, seen=0, title="Second", files=SimpleUploadedFile("sketch.pdf", b"%PDF"))
+
+    assert (late.status_code, "sketch.pdf" in late.text) == (409, True)
+
+
 def test_another_tab_is_told_and_its_text_stays_on_the_page(client):
     page = begin(client)
     type_in(client, page, go="keep", title="نخست")

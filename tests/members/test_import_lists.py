@@ -54,6 +54,7 @@ def test_what_a_spreadsheet_or_an_office_writes_is_read():
         ({"founded": "1392/05/12"}, "founded", 1392),
         ({"founded": "۱۳۸۸/۱۱/۰۳"}, "founded", 1388),
         ({"founded": dt.datetime(2013, 8, 3)}, "founded", 1392),
+        ({"founded": 2013.0}, "founded", 1392),
         ({"founded": "2013-08-03"}, "founded", 1392),
         ({"kind": "سهامی خاص"}, "legal_kind", "company"),
         ({"kind": "شركت با مسئوليت محدود"}, "legal_kind", "company"),
@@ -68,7 +69,7 @@ def test_what_a_spreadsheet_or_an_office_writes_is_read():
 
 def test_what_has_no_certain_meaning_says_what_to_write():
     cases = [
-        ({"founded": "2013"}, "سال تأسیس", "۱۳۹۲"),
+        ({"founded": "2090"}, "سال تأسیس", "نیامده"),
         ({"phone": "061-42251234 و 42251235"}, "تلفن تماس", "یک شماره"),
         ({"mail": "a@dez.example;b@dez.example"}, "رایانامه تماس", "یک نشانی"),
         ({"city": "#N/A"}, "شهر", "خطا"),
