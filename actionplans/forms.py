@@ -1,4 +1,4 @@
-"""The forms of plans and of single entries in admin: their shape, and what only the form can know."""
+"""The forms of plans in admin: their shape, and what only the form can know."""
 
 from decimal import Decimal
 
@@ -10,11 +10,10 @@ from django.utils.translation import gettext_lazy as _
 
 from actionplans.deferred_form import DeferredChangesForm
 from actionplans.desks.forms import FigureField, PercentField
-from actionplans.models import ActionPlan, Funding, IndicatorReading, ProgressEntry
+from actionplans.models import ActionPlan, Funding
 from actionplans.models.undecided import undecided
 from council import subjects
 from council.models import Decision, ProgramYear
-from filing.versions import VersionedModelForm
 from persian.digits import localised
 from persian.numbers import rial
 
@@ -39,46 +38,6 @@ class ModelFigureField(FigureField):
 
     def __init__(self, *, max_digits=None, decimal_places=None, **kwargs):
         super().__init__(**kwargs)
-
-
-ENGLISH_REASONS = ("obstacle_en", "corrective_action_en")
-
-
-class EntryForm(forms.ModelForm):
-    class Meta:
-        model = ProgressEntry
-        fields = [
-            "activity",
-            "as_of",
-            "percent",
-            "narrative",
-            "fall_reason",
-            "obstacle",
-            "corrective_action",
-            *ENGLISH_REASONS,
-        ]
-
-
-class ReadingForm(forms.ModelForm):
-    class Meta:
-        model = IndicatorReading
-        fields = ["indicator", "as_of", "value", "note"]
-
-
-class FundingForm(VersionedModelForm):
-    class Meta:
-        model = Funding
-        fields = "__all__"
-        help_texts = {
-            "pledged": _("In whole rials, for example 1,500,000. Give the value of goods and work in rials too.")
-        }
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        if "plan" in self.fields:
-            plans = ActionPlan.objects.exclude(year__state=ProgramYear.State.CLOSED).select_related("year")
-            self.fields["plan"].queryset = plans.order_by("-year__year", "number")
-            self.fields["plan"].label_from_instance = plan_label
 
 
 class FundingProposalForm(forms.Form):

@@ -5,16 +5,15 @@ from django.core.exceptions import ValidationError
 from django.db.models import F
 from django.utils.translation import gettext_lazy as _
 
-from council.models import AgendaItem, Attendance, Decision, Meeting, SeatElection
+from council.models import Attendance, Decision, Meeting, SeatElection
 from council.services.tabling import hold_year_of, next_number
 from filing.versions import FIELD, RowChanged, VersionedModelForm
 from persian.amounts import read_whole
 from persian.digits import localised
 from persian.direction import reference
-from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
+from persian.forms import JalaliDateField, NormalisedCharField
 
 LARGEST = 32767  # what a small integer holds on every engine
-REASON_LENGTH = 1000
 
 
 class WholeNumberInput(forms.TextInput):
@@ -125,18 +124,6 @@ class MeetingForm(MeetingPartForm):
         self.instance.row_version = self.current_version
 
 
-class AgendaItemForm(MeetingPartForm):
-    always_asks = True
-
-    class Meta:
-        model = AgendaItem
-        fields = "__all__"
-
-    @property
-    def meeting_key(self):
-        return self.instance.meeting_id
-
-
 class GuestForm(forms.ModelForm):
     """Who came without a seat, with the institution that they came from: the editor knows its name alone."""
 
@@ -148,38 +135,6 @@ class GuestForm(forms.ModelForm):
         cleaned = super().clean()
         if not (cleaned.get("person") or cleaned.get("described_as") or self.errors):
             self.add_error("person", _("Enter the person’s name."))
-        return cleaned
-
-
-class DecisionForm(MeetingPartForm):
-    class Meta:
-        model = Decision
-        fields = "__all__"
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        if "agenda_item" in self.fields:
-            items = AgendaItem.objects.filter(meeting__state__in=Meeting.OPEN, carried_to=None)
-            self.fields["agenda_item"].queryset = items.select_related("meeting__year").order_by(
-                "-meeting__held_on", "order", "pk"
-            )
-            self.fields["agenda_item"].label_from_instance = item_label
-        if "supersedes" in self.fields:
-            self.fields["supersedes"].queryset = newest_adopted(Decision.objects.exclude(pk=self.instance.pk))
-            self.fields["supersedes"].label_from_instance = adopted_label
-
-    @property
-    def meeting_key(self):
-        return self.instance.agenda_item.meeting_id
-
-    def clean(self):
-        """A proposal comes to a meeting whose minutes are open; its row is held until this form is saved."""
-        cleaned = super().clean()
-        item = cleaned.get("agenda_item")
-        if item and not Meeting.rows.select_for_update().get(pk=item.meeting_id).is_open:
-            self.add_error(
-                "agenda_item", _("The minutes of this meeting are closed. Choose an agenda item from a later meeting.")
-            )
         return cleaned
 
 
@@ -203,42 +158,6 @@ def item_label(item):
         "number": localised(item.order),
         "title": item.shown_title,
     }
-
-
-class DecideForm(forms.Form):
-    """How the council decided: the votes as counted, or consensus; and why, where there is something to say."""
-
-    hides_optional = True
-
-    votes_for = WholeNumberField(label=_("votes for"), required=False, min_value=0)
-    votes_against = WholeNumberField(label=_("votes against"), required=False, min_value=0)
-    votes_abstain = WholeNumberField(label=_("abstentions"), required=False, min_value=0)
-    by_consensus = forms.BooleanField(label=_("by consensus"), required=False)
-    chair_vote = forms.ChoiceField(
-        label=_("chair’s casting vote"),
-        required=False,
-        choices=[("", "—"), *Decision.ChairVote.choices],
-    )
-    taken_at = LocalTimeField(label=_("time of the vote"), required=False)
-    why = NormalisedCharField(
-        label=_("Reason (included in the minutes if the proposal is not adopted)"),
-        required=False,
-        max_length=REASON_LENGTH,
-        widget=forms.Textarea({"rows": 2}),
-    )
-
-    def clean(self):
-        cleaned = super().clean()
-        if cleaned.get("by_consensus") and any(cleaned.get(name) for name in self.counted):
-            self.add_error("by_consensus", _("Enter the votes or tick “by consensus”, but not both."))
-        return cleaned
-
-    counted = ("votes_for", "votes_against", "votes_abstain")
-    told = ("chair_vote", "taken_at")
-
-    @property
-    def votes(self):
-        return {name: self.cleaned_data[name] for name in (*self.counted, "by_consensus", *self.told)}
 
 
 class CallAgainForm(forms.Form):

@@ -15,7 +15,11 @@ def proposal_url(decision: Any) -> str:
     item = decision.agenda_item
     if item.meeting.is_between:
         return reverse("admin:council_decision_ballot", args=[decision.pk])
-    return f"{reverse('admin:council_meeting_board', args=[item.meeting_id])}?item={item.pk}#dec-{decision.pk}"
+    return f"{item_url(item)}#dec-{decision.pk}"
+
+
+def item_url(item: Any) -> str:
+    return f"{reverse('admin:council_meeting_board', args=[item.meeting_id])}?item={item.pk}"
 
 
 def back_to_proposal(decision: Any) -> HttpResponse:

@@ -1,40 +1,31 @@
-"""Commitments and payments in admin. What the council approved is only read; payments have a page of their own."""
+"""Lists of budget lines and payments. Lines are written in the plan editor; payments have a page of their own."""
 
 from django.contrib import admin
 from django.core.exceptions import PermissionDenied
-from django.db import models
 from django.db.models import Sum
-from django.shortcuts import redirect
 from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import pgettext_lazy
 
-from actionplans.admin.base import BallotLockMixin, FigureAdminMixin
+from accounts.replaced_forms import ReplacedFormAdmin, asked_row
 from actionplans.admin.filters import UnpaidFilter, program_year_filter
 from actionplans.desks import money as pages
-from actionplans.forms import FundingForm, decision_label, open_decisions
+from actionplans.forms import decision_label, editable_proposals, open_decisions
 from actionplans.importing.payments import blank_payments, payments_importer
-from actionplans.models import Funding, Payment
+from actionplans.models import ActionPlan, Funding, Payment
 from actionplans.models.undecided import is_undecided
 from core.admin.admin import column
 from core.governance import gettext_lazy as _
-from council.admin.base import ClosingAdmin, ReadableHistoryAdmin
+from council.admin.base import ReadableHistoryAdmin
 from filing.admin import ReadOnlyAdmin
-from filing.versions import VersionedAdmin
-from persian.digits import localised, sent_number
-from persian.forms import RialField
+from persian.digits import localised
 from persian.jalali import format_day
 from persian.numbers import number, rial
-from persian.widgets import RialInput
 from spreadsheets.importing.admin import ImportingAdmin
 
 
 @admin.register(Funding)
-class FundingAdmin(BallotLockMixin, ClosingAdmin, VersionedAdmin, FigureAdminMixin, ReadableHistoryAdmin):
-    form = FundingForm
-    formfield_overrides = FigureAdminMixin.formfield_overrides | {
-        models.BigIntegerField: {"form_class": RialField, "widget": RialInput}
-    }
+class FundingAdmin(ReplacedFormAdmin, ReadableHistoryAdmin):
     list_display = [
         "shown_plan", "institution", "kind", "shown_pledged", "shown_approved", "shown_paid", "shown_decision",
     ]  # fmt: skip
@@ -45,10 +36,11 @@ class FundingAdmin(BallotLockMixin, ClosingAdmin, VersionedAdmin, FigureAdminMix
     search_fields = ["subject", "subject_en", "institution__name", "plan__title"]
     actions = None
     view_on_site = False
-    own_fields = ["plan", "institution", "kind", ("subject", "subject_en"), ("pledged", "pledged_on")]
-    read_fields = [
-        *own_fields[:-1], ("shown_pledged", "shown_pledged_on"), "shown_decision", ("shown_approved", "shown_paid"),
+    fields = [
+        "plan", "institution", "kind", ("subject", "subject_en"), ("shown_pledged", "shown_pledged_on"),
+        "shown_decision", ("shown_approved", "shown_paid"),
     ]  # fmt: skip
+    readonly_fields = ["shown_decision", "shown_pledged", "shown_pledged_on", "shown_approved", "shown_paid"]
     own_pages = [
         path("propose/<int:pk>/", pages.funding_propose, name="actionplans_funding_propose"),
         path("<int:pk>/withdraw/", pages.funding_withdraw, name="actionplans_funding_withdraw"),
@@ -59,14 +51,12 @@ class FundingAdmin(BallotLockMixin, ClosingAdmin, VersionedAdmin, FigureAdminMix
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user).with_paid()
 
-    def get_fields(self, request, obj=None):
-        if obj is None:
-            return self.own_fields
-        return [*self.own_fields, "shown_decision"] if self.has_change_permission(request, obj) else self.read_fields
-
-    def get_readonly_fields(self, request, obj=None):
-        shown = ["shown_decision", "shown_pledged", "shown_pledged_on", "shown_approved", "shown_paid"]
-        return [*shown, "plan"] if obj else shown
+    def adding_url(self, request):
+        if plan := asked_row(request, "plan", ActionPlan.objects.all()):
+            return f"{reverse('admin:actionplans_edit', args=[plan.pk])}#budget"
+        if decision := asked_row(request, "decision", editable_proposals()):
+            return reverse("admin:actionplans_funding_propose", args=[decision.pk])
+        return reverse("admin:actionplans_actionplan_changelist")
 
     def has_delete_permission(self, request, obj=None):
         is_free = obj is None or (obj.is_open and obj.decision_id is None)
@@ -77,13 +67,6 @@ class FundingAdmin(BallotLockMixin, ClosingAdmin, VersionedAdmin, FigureAdminMix
         if Funding.objects.select_for_update().get(pk=obj.pk).decision_id is not None:
             raise PermissionDenied
         super().delete_model(request, obj)
-
-    def response_post_save_add(self, request, obj):
-        """A pledge that was added for a proposal is offered to it, already ticked."""
-        decision = sent_number(request.GET.get("decision", "")[:18])
-        if decision is None or not request.user.has_perm("actionplans.propose_funding"):
-            return super().response_post_save_add(request, obj)
-        return redirect(f"{reverse('admin:actionplans_funding_propose', args=[decision])}?funding={obj.pk}")
 
     def change_view(self, request, object_id, form_url="", extra_context=None):
         funding = self.get_object(request, object_id)

@@ -8,7 +8,7 @@ from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import get_language
 
-from accounts.closed_forms import closed_form
+from accounts.replaced_forms import lead_to
 from actionplans.admin import closing, pages
 from actionplans.admin.plan_list import PlanList, ProgressFilter, StageFilter, YearFilter
 from actionplans.amending import views as amending
@@ -71,8 +71,7 @@ class ActionPlanAdmin(ListedAdmin):
 
     def change_view(self, request, object_id, form_url="", extra_context=None):
         if request.method == "POST" and self.has_change_permission(request):
-            reason = _("This form is out of date. Open it again and re-enter your changes.")
-            return closed_form(request, reason, back=request.path)
+            return lead_to(request, request.path)
         return detail.plan_page(request, sent_number(object_id), "overview")
 
     def history_view(self, request, object_id, extra_context=None):

@@ -1,38 +1,37 @@
-"""Entries and readings one by one; the progress desk is for a whole month. Never changed, never deleted."""
+"""Lists of progress reports, indicator readings and their evidence."""
 
 from django.contrib import admin
-from django.core.exceptions import ValidationError
+from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from accounts.replaced_forms import ReplacedFormAdmin, asked_row
 from actionplans import services
-from actionplans.admin.base import FigureAdminMixin
 from actionplans.admin.evidence_form import EvidenceForm
 from actionplans.admin.filters import program_year_filter
-from actionplans.forms import EntryForm, ReadingForm
 from actionplans.importing.readings import blank_readings, readings_importer
 from actionplans.models import Evidence, IndicatorReading, ProgressEntry, Verification
 from actionplans.services.photos import set_photo
 from core.admin.admin import column
-from council.models import ProgramYear
 from filing.versions import VersionedAdmin
 from persian.jalali import format_day
 from persian.numbers import number
 from spreadsheets.importing.admin import ImportingAdmin
 
 
-class RecordedAdmin(FigureAdminMixin, VersionedAdmin):
-    """Adds through the service that records; there is no change and no deletion."""
+class RecordedAdmin(ReplacedFormAdmin):
+    """Recorded on the plan's progress page; never changed or deleted."""
 
+    subject_field = ""
     actions = None
     view_on_site = False
     never = ("change", "delete")
 
-    def changeform_view(self, request, *args, **kwargs):
-        """What changed between the form's check and the write is a refusal of the form, when it is asked again."""
-        try:
-            return super().changeform_view(request, *args, **kwargs)
-        except ValidationError:
-            return super().changeform_view(request, *args, **kwargs)
+    def adding_url(self, request):
+        subjects = self.opts.get_field(self.subject_field).related_model.objects.all()
+        subject = asked_row(request, self.subject_field, subjects)
+        if subject is None:
+            return reverse("admin:actionplans_progress_desk")
+        return reverse("admin:actionplans_actionplan_progress", args=[subject.plan_id])
 
     shown_day = column(_("as of"), "as_of", format_day)
 
@@ -43,28 +42,18 @@ class RecordedAdmin(FigureAdminMixin, VersionedAdmin):
 
 @admin.register(ProgressEntry)
 class ProgressEntryAdmin(RecordedAdmin):
-    form = EntryForm
+    subject_field = "activity"
     list_display = ["shown_day", "activity", "plan", "shown_percent", "shown_verdict", "recorded_by"]
     list_filter = [program_year_filter("activity__plan__year")]
     list_select_related = ["activity__plan__year", "recorded_by"]
     show_full_result_count = False
-    add_fields = EntryForm.Meta.fields
+    fields = [
+        "activity", "as_of", "percent", "narrative", "fall_reason", "obstacle", "corrective_action", "obstacle_en",
+        "corrective_action_en", "recorded_by", "recorded_at",
+    ]  # fmt: skip
 
     def get_queryset(self, request):
         return super().get_queryset(request).with_verdict()
-
-    def get_fields(self, request, obj=None):
-        return [*self.add_fields, "recorded_by", "recorded_at"] if obj else self.add_fields
-
-    def formfield_for_foreignkey(self, db_field, request, **kwargs):
-        field = super().formfield_for_foreignkey(db_field, request, **kwargs)
-        if db_field.name == "activity":
-            field.queryset = open_rows(field.queryset.in_newest_baseline())
-            field.label_from_instance = row_label
-        return field
-
-    def save_model(self, request, obj, form, change):
-        obj.pk = services.record_entry(by=request.user, **form.cleaned_data).pk
 
     shown_percent = column(_("percent complete"), "percent", number)
     plan = column(_("action plan"), "activity__plan", order=None)
@@ -72,7 +61,8 @@ class ProgressEntryAdmin(RecordedAdmin):
 
 @admin.register(IndicatorReading)
 class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
-    form = ReadingForm
+    subject_field = "indicator"
+    fields = ["indicator", "as_of", "value", "note", "recorded_by", "recorded_at"]
     list_display = ["shown_day", "indicator", "shown_value", "shown_verdict", "recorded_by"]
     list_filter = [program_year_filter("indicator__plan__year")]
     list_select_related = ["indicator__plan__year", "recorded_by"]
@@ -87,20 +77,6 @@ class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
 
     def get_queryset(self, request):
         return super().get_queryset(request).with_verdict()
-
-    def get_fields(self, request, obj=None):
-        names = ReadingForm.Meta.fields
-        return [*names, "recorded_by", "recorded_at"] if obj else names
-
-    def formfield_for_foreignkey(self, db_field, request, **kwargs):
-        field = super().formfield_for_foreignkey(db_field, request, **kwargs)
-        if db_field.name == "indicator":
-            field.queryset = open_rows(field.queryset.current())
-            field.label_from_instance = row_label
-        return field
-
-    def save_model(self, request, obj, form, change):
-        obj.pk = services.record_reading(by=request.user, **form.cleaned_data).pk
 
     def importer(self, request):
         return readings_importer(request.user)
@@ -137,13 +113,3 @@ class EvidenceAdmin(VersionedAdmin):
     @admin.display(description=_("evidence for"))
     def subject(self, evidence):
         return evidence.entry or evidence.reading
-
-
-def open_rows(rows):
-    """Activities or indicators that may be recorded for now: of approved plans of a running year."""
-    running = rows.filter(plan__year__state=ProgramYear.State.RUNNING, plan__approved_by__isnull=False)
-    return running.select_related("plan__year").order_by("plan__year__year", "plan__number", "number")
-
-
-def row_label(row):
-    return f"{row.plan} › {row}"

@@ -13,15 +13,15 @@ from django.views.decorators.http import require_POST
 from actionplans import services
 from actionplans.desks.attachments import keep_files, kept_token
 from actionplans.desks.money_forms import PaymentForm, ReversalForm
-from actionplans.forms import FundingProposalForm, editable_proposals, funding_label
-from actionplans.models import Funding, Payment
+from actionplans.forms import FundingProposalForm, editable_proposals, funding_label, plan_label
+from actionplans.models import ActionPlan, Funding, Payment
 from actionplans.money import running_payments
 from actionplans.services.payments import ask_about_similar
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from core.governance import gettext as _
 from council import subjects
-from council.models import Decision
+from council.models import Decision, ProgramYear
 from council.proposal_links import back_to_proposal
 from filing.idempotency import claim
 from persian.numbers import rial
@@ -47,6 +47,7 @@ def funding_propose(request, pk):
     )
     if request.method == "POST" and form.is_valid() and propose(request, decision, form):
         return back_to_proposal(decision)
+    plans = ActionPlan.objects.exclude(year__state=ProgramYear.State.CLOSED).select_related("year")
     carried = list(decision.fundings.select_related("plan__year", "institution").order_by("plan__number", "pk"))
     context = frame(
         request,
@@ -55,6 +56,7 @@ def funding_propose(request, pk):
         meeting=decision.agenda_item.meeting,
         is_proposed=editable_proposals().filter(pk=decision.pk).exists(),
         is_locked=subjects.under_ballot(Q(pk=decision.pk)).exists(),
+        plans=[(plan, plan_label(plan)) for plan in plans.order_by("-year__year", "number")],
         carried=[(funding, funding_label(funding)) for funding in carried],
         form=form,
     )

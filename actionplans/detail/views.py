@@ -57,6 +57,7 @@ def actions(plan: ActionPlan, proposal: Any, user: Any) -> dict[str, Any]:
         "edit": is_editable,
         "correct_only": mode == Mode.CORRECTIONS,
         "amend": is_editable and mode == Mode.AMEND,
+        "edit_budget": is_editable and mode != Mode.CORRECTIONS,
         "add_rows": is_editable and mode in (Mode.DRAFT, Mode.AMEND),
         "record": is_running and user.has_perm("actionplans.record_progress"),
         "read": is_running and user.has_perm("actionplans.add_indicatorreading"),

@@ -10,7 +10,7 @@ from django.http import QueryDict
 
 from actionplans.change_lines import label_of
 from actionplans.editing.forms import PlanForm, RowForm, columns_of, typed_total
-from actionplans.editing.workspace import APPROVED, STATUS, Mode
+from actionplans.editing.workspace import APPROVED, PLEDGE_ONLY, STATUS, Mode, can_add_rows
 from actionplans.models import ActionPlan
 from actionplans.snapshots import (
     ACTIVITIES,
@@ -88,13 +88,15 @@ class Editor:
         keys = stored + [key for key in keys_of(self.start, kind) if key not in stored]
         for place, key in enumerate(keys):
             number = id_of(key) and (place + 1 if kind == BUDGET else id_of(key))
-            row = self.start[key] if key in stored else {name: self.start[key][name] for name in FIELDS[kind]}
+            row = self.start[key]
+            if key not in stored:
+                row = {name: row[name] for name in (*FIELDS[kind], PLEDGE_ONLY) if name in row}
             yield self.row_form(kind, key, row, place, number)
         blank = int(is_new_plan and kind == ACTIVITIES)
         if self.data is not None:
             total = sent_number(self.data.get(f"{kind}-TOTAL_FORMS", "")[:4]) or 0
             blank = total - len(keys) + (self.data.get("add") == kind)
-        for place in range(len(keys), len(keys) + min(blank, MOST_NEW_ROWS) * self.can_add):
+        for place in range(len(keys), len(keys) + min(blank, MOST_NEW_ROWS) * can_add_rows(kind, self.seen.mode)):
             yield self.blank_form(kind, place)
 
     def row_form(self, kind: str, key: str, row: Row, place: int | str, number: int | None) -> RowForm:
@@ -114,9 +116,9 @@ class Editor:
     @property
     def sections(self) -> Iterator[Section]:
         for kind, rows in self.rows.items():
-            has_approved = any(form.row.get(STATUS) == APPROVED for form in rows)
+            has_approved = self.can_add and any(form.row.get(STATUS) == APPROVED for form in rows)
             headings = [label_of(kind, name) for name in columns_of(kind, self.seen.mode)]
-            blank = self.blank_form(kind, "__prefix__") if self.can_add else None
+            blank = self.blank_form(kind, "__prefix__") if can_add_rows(kind, self.seen.mode) else None
             if rows or blank:
                 yield Section(kind, *SECTIONS[kind], BUDGET_HINT if has_approved else "", headings, rows, blank)
 

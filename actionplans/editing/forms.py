@@ -13,7 +13,7 @@ from actionplans.change_lines import ROW_NAMES, Describer, label_of
 from actionplans.desks.forms import FigureField, PercentField
 from actionplans.editing.routes import AT_ONCE, CORRECTABLE, is_translation
 from actionplans.editing.typos import is_typo
-from actionplans.editing.workspace import APPROVED, LOCKED, OPEN, PROPOSE, STATUS, Mode
+from actionplans.editing.workspace import APPROVED, LOCKED, OPEN, PLEDGE_ONLY, PROPOSE, STATUS, Mode, can_add_rows
 from actionplans.forms import FigureInput
 from actionplans.models import ActionPlan, Activity
 from actionplans.shares import sum_of
@@ -40,7 +40,7 @@ COLUMNS = {
     INDICATORS: {"title": "w-l", "unit": "w-m", "baseline_value": "w-m", "target": "w-m"},
     BUDGET: {"institution": "w-l", "kind": "w-m", "pledged": "w-date"},
 }  # with their CSS classes
-BELOW = ("done_when", "subject", PROPOSE)
+BELOW = ("done_when", "subject", PROPOSE, PLEDGE_ONLY)
 PLAN_MAIN = ("year", "number", "title", "title_en", "objective", "objective_en", "lead", "contact")
 DELETE = "DELETE"
 HELP = {
@@ -85,7 +85,7 @@ def editable_fields(kind: str, mode: Mode, row: Row) -> list[str]:
     names = [name for name in FIELDS[kind] if name != "number" or mode == Mode.DRAFT]
     if row.get(STATUS) in (APPROVED, LOCKED):
         return ["pledged"] if row[STATUS] == APPROVED and mode == Mode.AMEND else []
-    if mode == Mode.DETAILS:
+    if mode == Mode.DETAILS and kind != BUDGET:
         return [name for name in names if name in AT_ONCE | CORRECTABLE]
     return [name for name in names if name in CORRECTABLE] if mode == Mode.CORRECTIONS else names
 
@@ -113,11 +113,17 @@ class RowForm(forms.Form):
             measure.choices = measures.offered(row["measure"])
         if "start" in self.fields:
             self.fields["start"].required = False
-        if kind != PLAN and mode in (Mode.DRAFT, Mode.AMEND) and row.get(STATUS) not in (APPROVED, LOCKED):
+        if kind != PLAN and can_add_rows(kind, mode) and row.get(STATUS) not in (APPROVED, LOCKED):
             self.fields[DELETE] = forms.BooleanField(label=_("Remove"), required=False, initial=row.get(REMOVED))
         if mode == Mode.AMEND and row.get(STATUS) == OPEN:
             label = _("Send this pledge to the council")
             self.fields[PROPOSE] = forms.BooleanField(label=label, required=False, initial=row[PROPOSE])
+        is_new_line = kind == BUDGET and STATUS not in row
+        if is_new_line and mode == Mode.AMEND:
+            label = _("Do not send this pledge to the council yet")
+            self.fields[PLEDGE_ONLY] = forms.BooleanField(label=label, required=False, initial=row.get(PLEDGE_ONLY))
+        elif is_new_line and mode == Mode.DETAILS:
+            self.row = row | {PLEDGE_ONLY: True}
 
     def name_row(self, number: int | None) -> None:
         """Name the row in errors and for screen readers."""

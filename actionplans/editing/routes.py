@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
 from actionplans.editing.typos import can_shorten, can_translate, is_typo
-from actionplans.editing.workspace import APPROVED, LOCKED, PROPOSE, STATUS, Mode, Workspace
+from actionplans.editing.workspace import APPROVED, LOCKED, PLEDGE_ONLY, PROPOSE, STATUS, Mode, Workspace
 from actionplans.services.reductions import check_reduction
 from actionplans.shares import FULL, sum_of
 from actionplans.snapshots import (
@@ -62,6 +62,10 @@ class Routes:
     @property
     def sent_count(self) -> int:
         return len(self.council) if self.is_revised else 0
+
+    @property
+    def adds_pledges(self) -> bool:
+        return any(change.kind == BUDGET and not change.field and change.after for change in self.at_once)
 
     @property
     def is_empty(self) -> bool:
@@ -167,7 +171,7 @@ def proposed_lines(current: Snapshot, wanted: Snapshot) -> list[Row]:
     for key in keys_of(wanted, BUDGET):
         row, stored = wanted[key], current.get(key)
         values = {name: row[name] for name in FIELDS[BUDGET]}
-        if row.get(REMOVED):
+        if row.get(REMOVED) or row.get(PLEDGE_ONLY):
             continue
         if stored is None:
             lines.append(values)
@@ -183,7 +187,7 @@ def pledge_changes(current: Snapshot, wanted: Snapshot) -> list[Change]:
 
     def is_proposed(change: Change) -> bool:
         if change.key not in current:
-            return True
+            return not wanted[change.key].get(PLEDGE_ONLY)
         if current[change.key][STATUS] == APPROVED:
             return change.field == "pledged"
         return bool(change.field and change.row.get(PROPOSE))

@@ -84,8 +84,7 @@ def save_edit(*, workspace: Workspace, routes: Routes, by: Any, review: ReviewFo
 
 def approval_for_new_lines(plan: ActionPlan, routes: Routes) -> Decision | None:
     """The locked proposal to approve the plan, if the edit adds budget lines: they join it."""
-    adds_lines = any(change.kind == BUDGET and not change.field and change.after for change in routes.at_once)
-    pending = pending_proposal(plan) if adds_lines and plan.state == ActionPlan.State.PROPOSED else None
+    pending = pending_proposal(plan) if routes.adds_pledges and plan.state == ActionPlan.State.PROPOSED else None
     return locked_decision(pending.decision_id) if pending else None
 
 

@@ -11,6 +11,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.html import format_html
+from django.utils.http import urlencode
 from django.utils.translation import gettext as _
 
 from accounts.closed_forms import closed_form
@@ -28,7 +29,7 @@ from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in
 from core.governance import ngettext
 from council.models import Decision, ProgramYear
-from council.proposal_links import back_to_proposal
+from council.proposal_links import asked_proposal, back_to_proposal
 from filing import idempotency
 from filing.versions import TRIES, RowChanged
 from persian.digits import sent_number
@@ -134,7 +135,7 @@ def submit(request: HttpRequest, workspace: Workspace, wanted: Snapshot) -> Http
         return review(request, workspace, routes, changes_meaning=changes_meaning)
     save_edit(workspace=workspace, routes=routes, by=request.user)
     messages.success(request, _("The plan was saved."))
-    return redirect(PLAN_PAGE, plan.pk)
+    return offer_pledges(request, plan, routes) or redirect(PLAN_PAGE, plan.pk)
 
 
 def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, changes_meaning: bool) -> HttpResponse:
@@ -225,7 +226,16 @@ def saved(request: HttpRequest, plan: ActionPlan, routes: Routes, decision: Deci
         messages.success(request, _("The proposal was withdrawn."))
     if decision and str(decision.pk) == request.GET.get("decision"):
         return back_to_proposal(decision)
-    return redirect("admin:actionplans_actionplan_history", plan.pk)
+    return offer_pledges(request, plan, routes) or redirect("admin:actionplans_actionplan_history", plan.pk)
+
+
+def offer_pledges(request: HttpRequest, plan: ActionPlan, routes: Routes) -> HttpResponse | None:
+    """A user who came from a proposal and added a pledge returns there, with the plan's pledges ticked."""
+    decision = asked_proposal(request) if routes.adds_pledges else None
+    if decision is None or not request.user.has_perm("actionplans.propose_funding"):
+        return None
+    query = urlencode([("funding", pledge.pk) for pledge in plan.fundings.filter(decision=None)])
+    return redirect(f"{reverse('admin:actionplans_funding_propose', args=[decision.pk])}?{query}")
 
 
 def fresh_editor(workspace: Workspace, values: Snapshot | None = None) -> Editor:

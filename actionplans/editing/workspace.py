@@ -34,6 +34,7 @@ from council.models import Meeting, ProgramYear
 from persian.jalali import today
 
 PROPOSE = "propose"  # of a budget line: it goes to the council with the amendment
+PLEDGE_ONLY = "pledge_only"  # of a new budget line: it is saved without going to the council
 STATUS = "status"  # of a budget line
 APPROVED, LOCKED, ELSEWHERE, OPEN = "approved", "locked", "elsewhere", "open"
 MAY_PROPOSE = ("actionplans.propose_plan", "council.add_agendaitem", "council.add_decision")
@@ -42,7 +43,7 @@ MAY_PROPOSE = ("actionplans.propose_plan", "council.add_agendaitem", "council.ad
 class Mode(StrEnum):
     DRAFT = "draft"  # everything is saved directly
     AMEND = "amend"  # everything can be changed, some of it by the council
-    DETAILS = "details"  # no amendment is possible: day-to-day details and corrections
+    DETAILS = "details"  # no amendment is possible: day-to-day details, pledges and corrections
     CORRECTIONS = "corrections"  # the year is closed
 
 
@@ -104,9 +105,14 @@ def mode_of(plan: ActionPlan, user: Any, pending: PlanProposal | None) -> Mode:
     return Mode.AMEND if today() <= last_day(plan) or open_meetings(plan).exists() else Mode.DETAILS
 
 
+def can_add_rows(kind: str, mode: Mode) -> bool:
+    """Whether rows of this kind can be added and removed. A pledge needs no amendment."""
+    return mode in (Mode.DRAFT, Mode.AMEND) or (kind == BUDGET and mode == Mode.DETAILS)
+
+
 def editable_kinds(user: Any, mode: Mode) -> list[str]:
     kinds = [ACTIVITIES, INDICATORS]
-    if mode == Mode.DRAFT or (mode == Mode.AMEND and user.has_perm("actionplans.propose_funding")):
+    if mode == Mode.DRAFT or (mode != Mode.CORRECTIONS and user.has_perm("actionplans.propose_funding")):
         kinds.append(BUDGET)
     verbs = ("add", "change", "delete")
     return [

@@ -17,6 +17,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from core.admin.pages import REFUSED
 from core.forms.errors import refusal_in, refusal_told
 from council import effects, services, subjects
+from council.admin.ballot_wording import WordingForm, save_wording
 from council.admin.pages import frame
 from council.ballot_messages import shown_subject
 from council.models import AgendaItem, Ballot, BallotPaper, Decision, MailRule, Meeting, Vote
@@ -107,6 +108,15 @@ def ballot_detail(request: HttpRequest, object_id: int) -> HttpResponse:
     step = request.POST.get("step", "send") if request.method == "POST" else None
     bound = {name: form(request.POST if step == name else None) for name, form in FORMS.items()}
     form = bound.get(step or "")
+    wording = None
+    if step == "edit":
+        wording = save_wording(request, decision)
+        if not wording.errors:
+            messages.success(request, _("Saved."))
+            return redirect("admin:council_decision_ballot", decision.pk)
+    elif decision.is_open and request.user.has_perm("council.change_decision"):
+        wording = WordingForm(request, decision)
+    refused = wording if step == "edit" else form
     if form is not None and form.is_valid():
         with refusal_in(form, at_fields=True):
             return redirect("admin:council_decision_ballot", take_step(request, decision, step, form).pk)
@@ -121,7 +131,8 @@ def ballot_detail(request: HttpRequest, object_id: int) -> HttpResponse:
         ballot=ballot,
         form=bound["send"],
         forms=bound,
-        refused=form,
+        refused=refused,
+        wording=wording,
         votes=Vote.Choice.choices,
         ties=[(kind.label, kind.add_url(decision)) for kind in effects.kinds().values() if kind.add_url],
         has_ended=has_ended,
@@ -133,7 +144,7 @@ def ballot_detail(request: HttpRequest, object_id: int) -> HttpResponse:
     elif decision.state == Decision.State.PROPOSED:
         linked = subjects.snapshot(decision)
         context |= {"linked": subjects.display(linked), "fingerprint": subjects.fingerprint(linked)}
-    return render(request, "admin/council/ballot.html", context, status=REFUSED if form else 200)
+    return render(request, "admin/council/ballot.html", context, status=REFUSED if refused else 200)
 
 
 def take_step(request: HttpRequest, decision: Decision, step: str | None, form: forms.Form) -> Decision:

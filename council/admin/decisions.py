@@ -1,18 +1,18 @@
-"""Proposals are written here; adopting, rejecting and deferring has a page of its own."""
+"""The list of decisions. They are written and decided in the meeting editor or on the ballot page."""
 
 from django.contrib import admin
 from django.core.exceptions import PermissionDenied
-from django.urls import path
+from django.urls import path, reverse
 from django.utils.html import format_html
 
+from accounts.replaced_forms import ReplacedFormAdmin, asked_row
 from core.admin.admin import choice_filter, column, jalali_year_filter
-from core.admin.autocomplete import NewestOrFound
 from core.governance import gettext_lazy as _
 from council.admin import ballots, pages, revoking
-from council.admin.base import ClosingAdmin, CouncilAdmin
-from council.forms import DecisionForm, adopted_label, newest_adopted
-from council.models import Decision
-from filing.versions import VersionedAdmin
+from council.forms import adopted_label, newest_adopted
+from council.models import AgendaItem, Decision
+from council.proposal_links import item_url, proposal_url
+from council.templatetags.council import meeting_name
 from persian.digits import localised
 
 # The list that the desk's first page counts.
@@ -21,10 +21,7 @@ WaitsFilter = choice_filter(_("pending"), "waits", WAITS)
 
 
 @admin.register(Decision)
-class DecisionAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, admin.ModelAdmin):
-    """Only what is not decided yet can be written; an adopted decision never changes."""
-
-    form = DecisionForm
+class DecisionAdmin(ReplacedFormAdmin):
     list_display = ["shown_name", "meeting", "text", "state", "adopted_on", "is_sample"]
     list_filter = [
         choice_filter(_("pending"), "waits", WAITS),
@@ -52,9 +49,13 @@ class DecisionAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, admin.ModelAdmin
     def get_queryset(self, request):
         return super().get_queryset(request).select_related("agenda_item__meeting__year")
 
-    def get_form(self, request, obj=None, change=False, **kwargs):
-        widgets = {"supersedes": NewestOrFound(Decision.supersedes.field, request)}
-        return super().get_form(request, obj, change, widgets=widgets, **kwargs)
+    def adding_url(self, request):
+        item = asked_row(request, "agenda_item", AgendaItem.objects.all())
+        return item_url(item) if item else reverse("admin:council_meeting_changelist")
+
+    def editing_url(self, request, row):
+        needed = "council.adopt_decision" if row.agenda_item.meeting.is_between else "council.view_meeting"
+        return proposal_url(row) if request.user.has_perm(needed) else ""
 
     def get_fields(self, request, obj=None):
         return [*self.fields, *self.decided_fields] if obj and not obj.is_open else self.fields
@@ -86,4 +87,4 @@ class DecisionAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, admin.ModelAdmin
 
     shown_recorder = column(_("recorded by"), "recorded_by", order=None)
 
-    meeting = column(_("meeting"), "agenda_item__meeting", pages.meeting_name, order=None)
+    meeting = column(_("meeting"), "agenda_item__meeting", meeting_name, order=None)

@@ -13,9 +13,10 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from core.forms.errors import refusal_in, refusal_told
 from council import services
-from council.admin.pages import find_meeting, frame, meeting_name
+from council.admin.pages import find_meeting, frame
 from council.forms import item_label
 from council.models import AgendaItem, Meeting, MeetingFile
+from council.templatetags.council import meeting_name
 from filing.file_types import ACCEPTED
 from persian.forms import NormalisedCharField
 

@@ -7,6 +7,7 @@ from django.shortcuts import redirect
 from django.urls import path, reverse
 from django.utils.translation import gettext_lazy as _
 
+from accounts.replaced_forms import ReplacedFormAdmin
 from core.admin.admin import DeclaredList, WorkingDaysAdmin, column, jalali_year_filter
 from core.db.pagination import how_many
 from council import services
@@ -14,8 +15,9 @@ from council.admin import files, meeting_dates, moving, papers, revoking, second
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin, TypedAdmin
 from council.editor import lines, views
 from council.editor.drafts import stash_unsent
-from council.forms import AgendaItemForm, GuestForm, MeetingForm, item_label, newest_held
+from council.forms import GuestForm, MeetingForm, item_label, newest_held
 from council.models import AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark
+from council.proposal_links import item_url, proposal_url
 from filing.versions import VersionedAdmin, VersionedInlineMixin
 from persian.digits import localised
 from persian.jalali import today
@@ -37,10 +39,9 @@ class GuestInline(VersionedInlineMixin, TypedAdmin, admin.TabularInline):
         return super().get_queryset(request).filter(seat__isnull=True)
 
 
-class RemarkInline(VersionedInlineMixin, TypedAdmin, admin.TabularInline):
+class RemarkInline(admin.TabularInline):
     model = Remark
     extra = 0
-    autocomplete_fields = ["institution", "seat"]
     fields = ["institution", "seat", "person", "text"]
 
 
@@ -158,10 +159,9 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
 
 
 @admin.register(AgendaItem)
-class AgendaItemAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, admin.ModelAdmin):
-    """One item with what the institutions said. Items are added in the meeting's editor."""
+class AgendaItemAdmin(ReplacedFormAdmin):
+    """One item with what the institutions said. Items are written in the meeting's editor."""
 
-    form = AgendaItemForm
     list_display = ["title", "shown_meeting", "shown_order", "kind"]
     list_filter = ["kind", jalali_year_filter("meeting__held_on")]
     list_select_related = ["meeting__year"]
@@ -177,6 +177,13 @@ class AgendaItemAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, admin.ModelAdm
 
     def get_queryset(self, request):
         return super().get_queryset(request).select_related("meeting__year")
+
+    def editing_url(self, request, row):
+        """A closed item keeps its record, which shows the working notes."""
+        if row.meeting.is_between:
+            decision = row.decisions.order_by("pk").last()
+            return proposal_url(decision) if decision and request.user.has_perm("council.adopt_decision") else ""
+        return item_url(row) if row.is_open and request.user.has_perm("council.view_meeting") else ""
 
     def has_delete_permission(self, request, obj=None):
         """As long as the minutes are open."""

@@ -12,12 +12,13 @@ from django.views.decorators.http import require_POST, require_safe
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_in
 from council import services
-from council.admin.pages import find_meeting, frame, meeting_name, show
+from council.admin.pages import find_meeting, frame, show
 from council.calling.paper import invitations_pdf, unreached
 from council.forms import CallAgainForm, CorrectionForm
 from council.models import Meeting, Minutes
 from council.papers import changes_since_call, missing_papers, read_invitations
 from council.services.invitations import require_callable
+from council.templatetags.council import meeting_name
 
 
 def urls(view):

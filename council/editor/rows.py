@@ -3,10 +3,11 @@
 import re
 
 from django.core.exceptions import ValidationError
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from council.editor.capture import find_seat, split_head
-from council.models import Attendance, Decision, Interest, Remark, Vote
+from council.models import Attendance, Decision, Institution, Interest, Remark, Vote
 from council.services.followups import add_action_item
 from persian.digits import to_latin
 
@@ -159,10 +160,24 @@ class StatementsRow(Row):
         for line in self.lines:
             if line not in kept:
                 who, _colon, text = split_head(line)
+                if self.add_for_institution(who, text):
+                    continue
                 seat = find_seat(who, [row.seat for row in self.there])
                 remark = Remark(agenda_item=self.item, seat=seat, person="" if seat else who, text=text)
                 remark.full_clean()
                 remark.save()
+
+    def add_for_institution(self, name, text):
+        """A line under the name of an institution without a seat becomes its remark, which has a box of its own."""
+        institution = Institution.objects.filter(Q(name=name) | Q(name_en__iexact=name)).first() if name else None
+        if institution is None or institution.pk in {row.seat.institution_id for row in self.there}:
+            return False
+        speaker = {"agenda_item": self.item, "institution": institution}
+        remark = Remark.objects.filter(**speaker).last() or Remark(**speaker)
+        if text not in remark.text.split("\n"):
+            remark.text = f"{remark.text}\n{text}".strip()
+            remark.save()
+        return True
 
 
 class InterestRow(Row):

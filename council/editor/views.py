@@ -21,6 +21,7 @@ from council.calling.paper import unreached
 from council.calling.proposals import last_sent
 from council.editor import capture, drafts
 from council.editor.acts import SETTLE, number, perform
+from council.editor.adoption_preview import adoption_preview
 from council.editor.cells import BASE, base_of, conflicts, fill, unsaved
 from council.editor.leftovers import leftovers, unsaved_texts
 from council.editor.reading import Reader, owners_of, with_rule
@@ -306,6 +307,7 @@ def show(request, board, *, refusals=(), status=200):
         "capture_kinds": capture.Kind.choices,
         "focus": request.GET.get("item", "") or "",
     }
+    context |= adoption_preview(meeting, number(request.GET.get("adopting", "")), user)
     return render(request, "admin/council/editor.html", context, status=status)
 
 
