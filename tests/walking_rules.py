@@ -75,6 +75,7 @@ REPLACED |= {"admin:actionplans_amend", "admin:actionplans_actionplan_simple_his
 # Django's history of rows whose own page shows it, or has no place for it.
 REPLACED |= {f"admin:{name}_history" for name in ("dues_charge", "dues_payment", "dues_receipt", "members_firm")}
 REPLACED |= {"admin:members_firm_simple_history", "admin:editions_closingreport_history"}
+REPLACED |= {"admin:council_decision_history", "admin:council_agendaitem_history"}
 EXPECTED = REPLACED | BY_LETTER | AFTER_AN_ACT | WITH_MORE_ROWS | OTHER_DOOR | WHEN_NEEDED
 
 

@@ -21,7 +21,17 @@ from actionplans.editing.editor import Editor, Seen
 from actionplans.editing.review import ReviewForm, progress_effect
 from actionplans.editing.routes import Routes, sort_changes
 from actionplans.editing.saving import add_plan, save_edit
-from actionplans.editing.workspace import Mode, Workspace, may_edit, merge, open_new_plan, open_plan, reopened
+from actionplans.editing.workspace import (
+    LOCKED,
+    STATUS,
+    Mode,
+    Workspace,
+    may_edit,
+    merge,
+    open_new_plan,
+    open_plan,
+    reopened,
+)
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.proposal_changes import amendment_changes, amendment_lines
 from actionplans.snapshots import PLAN, Change, Snapshot, diff
@@ -116,7 +126,8 @@ def receive(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     try:
         return submit(request, workspace, wanted)
     except ValidationError as refusal:
-        if seen.mode == workspace.mode and seen.snapshot != workspace.shown:
+        is_locked = any(row.get(STATUS) == LOCKED for row in workspace.shown.values())  # would lose its typed fields
+        if seen.mode == workspace.mode and seen.snapshot != workspace.shown and not is_locked:
             editor = fresh_editor(workspace, wanted)  # the cause may be a colleague's change, so show that too
         return edit_page(request, workspace, editor, problems=refusal.messages)
 

@@ -1,4 +1,4 @@
-"""A single entry or reading added in admin; the desk is for a whole month."""
+"""Progress reports, readings and evidence in the admin."""
 
 import datetime as dt
 from decimal import Decimal
@@ -16,55 +16,15 @@ pytestmark = pytest.mark.django_db
 SHAHRIVAR = dt.date(2024, 9, 21)
 
 
-def test_a_fall_without_a_reason_is_refused_in_admin(client, facilitator, activity):
-    build.entry(activity, percent=Decimal(60))
-    client.force_login(facilitator)
+def test_adding_leads_to_the_progress_page_of_the_named_plan(desk, plan, activity):
+    page = reverse("admin:actionplans_actionplan_progress", args=[plan.pk])
+    sheet = reverse("admin:actionplans_progress_desk")
 
-    response = client.post(
-        reverse("admin:actionplans_progressentry_add"),
-        {"activity": activity.pk, "as_of": "۱۴۰۳/۰۶/۳۱", "percent": "۴۰", "fall_reason": ""},
-    )
-
-    assert list(response.context["adminform"].form.errors) == ["fall_reason"]
-    assert [entry.percent for entry in activity.entries.all()] == [Decimal("60.00")]
-
-
-def test_an_entry_added_in_admin_is_recorded_as_everywhere(client, facilitator, activity):
-    client.force_login(facilitator)
-
-    response = client.post(
-        reverse("admin:actionplans_progressentry_add"),
-        {"activity": activity.pk, "as_of": "۱۴۰۳/۰۶/۳۱", "percent": "۴۰٫۵", "narrative": "شد"},
-    )
-
-    entry = ProgressEntry.objects.get()
-    assert response.status_code == 302
-    assert (entry.percent, entry.as_of, entry.recorded_by) == (Decimal("40.50"), SHAHRIVAR, facilitator)
-    assert StateChange.objects.first().object_key == entry.key
-
-
-def test_a_reading_added_in_admin_is_recorded_as_everywhere(client, facilitator, plan):
-    indicator = build.indicator(plan)
-    client.force_login(facilitator)
-
-    response = client.post(
-        reverse("admin:actionplans_indicatorreading_add"),
-        {"indicator": indicator.pk, "as_of": "۱۴۰۳/۰۶/۳۱", "value": "۱۲٫۵"},
-    )
-
-    reading = IndicatorReading.objects.get()
-    assert response.status_code == 302
-    assert (reading.value, reading.as_of, reading.recorded_by) == (Decimal("12.50"), SHAHRIVAR, facilitator)
-
-
-def test_only_activities_that_may_be_recorded_for_are_offered(client, facilitator, plan, activity):
-    build_plans.draft(plan.year, "5")
-    build.activity(plan, weight=Decimal(1))
-    client.force_login(facilitator)
-
-    page = client.get(reverse("admin:actionplans_progressentry_add"))
-
-    assert list(page.context["adminform"].form.fields["activity"].queryset) == [activity]
+    for model, row in (("progressentry", activity), ("indicatorreading", build.indicator(plan))):
+        url, name = reverse(f"admin:actionplans_{model}_add"), row._meta.model_name
+        assert [desk.get(url, {name: key}).url for key in (row.pk, "", "²", "9" * 30)] == [page, sheet, sheet, sheet]
+        assert desk.post(url, {name: row.pk, "as_of": "1403/06/31", "percent": "4", "value": "4"}).status_code == 409
+    assert (ProgressEntry.objects.count(), IndicatorReading.objects.count()) == (0, 0)
 
 
 def test_an_entry_is_neither_changed_nor_deleted_in_admin(client, administrator, staff, activity):

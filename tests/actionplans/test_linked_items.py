@@ -16,7 +16,7 @@ from filing import data_checks
 from filing.corrections import correct
 from filing.services import record_change
 from tests import build
-from tests.actionplans import build_plans
+from tests.actionplans import build_plans, editing
 from tests.actionplans.build_ballots import by_mail, send
 from tests.page_forms import form_with
 
@@ -82,18 +82,18 @@ def test_an_amendment_shows_its_new_values_and_what_it_drops(staff):
 def test_a_pledge_cannot_be_raised_during_a_ballot(admin, draft, staff):
     pledge, decision = build.funding(draft, pledged=400_000_000), by_mail()
     services.propose_funding(funding=pledge, decision=decision, by=staff)
-    opened = form_with(admin.get(page_of(pledge)), "pledged")
+    opened = admin.get(editing.url(draft, "edit"))
     send(decision, staff)
 
-    refused = admin.post(page_of(pledge), opened | {"pledged": "3600000000"})
+    refused = editing.submit(admin, opened, budget__0__pledged="3600000000")
 
     pledge.refresh_from_db()
     assert pledge.pledged == 400_000_000
-    assert LOCKED in refused.text
-    assert refused.context["adminform"].form["pledged"].value() == "3600000000"
+    assert "put to the vote in the meantime" in refused.text
+    assert 'value="3600000000"' in refused.text.replace(",", "")
     page = admin.get(page_of(pledge)).text
     assert LOCKED in page
-    assert 'name="pledged"' not in page
+    assert 'name="budget-0-pledged"' not in admin.get(editing.url(draft, "edit")).text
 
 
 def test_a_plan_cannot_be_edited_in_any_form_during_a_ballot(admin, draft, staff, case):

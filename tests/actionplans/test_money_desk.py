@@ -7,11 +7,11 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from actionplans.admin import FundingAdmin
-from actionplans.models import Funding, Payment, PaymentReversal
+from actionplans.models import ActionPlan, Funding, Payment, PaymentReversal
 from council.services import adopt_decision
 from filing.models import StoredFile
 from tests import build
-from tests.actionplans import build_money
+from tests.actionplans import build_money, build_plans, editing
 
 pytestmark = pytest.mark.django_db
 ADD = "admin:actionplans_funding_add"
@@ -45,33 +45,56 @@ def text_of(response):
     return re.sub(r"\s+", " ", re.sub(r"<[^>]*>", " ", response.content.decode()))
 
 
-def test_a_pledge_is_typed_with_persian_digits_and_shown_in_groups(desk):
-    plan, institution = build.plan(), build.institution()
+def test_adding_a_pledge_leads_to_its_plan_or_proposal(desk):
+    plan, decision = build.plan(), build_money.open_decision()
 
-    assert desk.post(reverse(ADD), pledge(plan, institution)).status_code == 302
+    assert [desk.get(reverse(ADD), query).url for query in ({"plan": plan.pk}, {"decision": decision.pk}, {})] == [
+        editing.url(plan, "edit") + "#budget",
+        address(PROPOSE, decision),
+        reverse("admin:actionplans_actionplan_changelist"),
+    ]
 
-    made = Funding.objects.get()
-    assert (made.pledged, made.subject, made.approved, made.decision) == (1_500_000, "خرید تجهیزات", None, None)
-    assert 'value="۱٬۵۰۰٬۰۰۰"' in desk.get(address(CHANGE, made)).content.decode()
 
+@pytest.mark.parametrize("can_amend", [True, False])
+def test_a_pledge_to_an_approved_plan_is_added_changed_and_removed_without_the_council(desk, staff, can_amend):
+    plan = build_plans.running_plan(by=staff)
+    build_plans.proposed_decision(plan.year, build_money.DAY)
+    if not can_amend:
+        ActionPlan.objects.update(state="completed")
+    only = "on" if can_amend else None
+    assert desk.get(editing.url(plan, "edit")).context["mode"] == ("amend" if can_amend else "details")
 
-def test_what_is_no_amount_comes_back_as_it_was_typed(desk):
-    response = desk.post(reverse(ADD), pledge(build.plan(), build.institution(), pledged="یک میلیون"))
-
-    assert list(response.context["adminform"].form.errors) == ["pledged"]
-    assert 'value="یک میلیون"' in response.content.decode()
+    editing.amend(
+        desk,
+        plan,
+        budget__0__institution=build.institution().pk,
+        budget__0__pledged="۱٬۵۰۰٬۰۰۰",
+        budget__0__pledge_only=only,
+    )
+    assert list(Funding.objects.values_list("pledged", "decision")) == [(1_500_000, None)]
+    editing.amend(desk, plan, budget__0__pledged="7")
+    assert Funding.objects.get().pledged == 7
+    editing.amend(desk, plan, budget__0__DELETE="on")
     assert not Funding.objects.exists()
 
 
-def test_two_people_who_edit_one_pledge_see_both_values(desk):
-    made = build.funding(build.plan(), pledged=100)
-    Funding.objects.filter(pk=made.pk).update(pledged=200, row_version=1)
+def test_what_is_no_amount_comes_back_as_it_was_typed(desk):
+    response = editing.edit(
+        desk, build.plan(), budget__0__institution=build.institution().pk, budget__0__pledged="یک میلیون"
+    )
 
-    response = desk.post(address(CHANGE, made), pledge(made.plan, made.institution, "300", row_version="0"))
+    assert [list(row.errors) for row in response.context["editor"].invalid_rows] == [["pledged"]]
+    assert 'value="یک میلیون"' in response.text
+    assert not Funding.objects.exists()
 
-    assert ("تعهدشده به ریال", "۲۰۰", "۳۰۰") in response.context["adminform"].form.conflicts
-    made.refresh_from_db()
-    assert made.pledged == 200
+
+def test_two_people_who_edit_one_pledge_see_both_values(desk, english):
+    page = desk.get(editing.url(build.funding(pledged=100).plan, "edit"))
+    Funding.objects.update(pledged=200)
+
+    [(_label, theirs, yours)] = editing.submit(desk, page, budget__0__pledged="300").context["conflicts"]
+
+    assert ("200" in theirs, "300" in yours, Funding.objects.get().pledged) == (True, True, 200)
 
 
 def test_an_approved_commitment_is_only_read(desk, funding):
@@ -80,7 +103,7 @@ def test_an_approved_commitment_is_only_read(desk, funding):
 
     assert "شورا این تعهد را تصویب کرده است و تنها خوانده می‌شود." in text_of(page)
     assert 'name="pledged"' not in page.content.decode()
-    assert response.status_code == 302  # told that it was closed in the meantime
+    assert response.status_code == 409
     funding.refresh_from_db()
     assert funding.pledged == 1_000_000
 

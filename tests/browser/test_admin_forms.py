@@ -4,8 +4,9 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from council.models import AgendaItem
+from council.proposal_links import proposal_url
 from tests import build
+from tests.actionplans.build_ballots import by_mail
 from tests.handover import build_handover
 
 ADDING = [
@@ -39,31 +40,32 @@ def test_rows_are_added_found_and_folded_below_a_form(visit, root):
     browser = visit()
     browser.sign_in(Client(), root)
     page = browser.page
-    item = build.agenda_item(title="دستور نخست")
-    page.goto(reverse("admin:council_agendaitem_change", args=[item.pk]))
-    page.locator("#remarks-group .add-row a").click()
-    page.locator("#remarks-0 .field-institution .select2-selection").click()
+    meeting = build.meeting(state="draft")
+    page.goto(reverse("admin:council_meeting_change", args=[meeting.pk]))
+    page.locator("#attendances-group .add-row a").click()
+    page.locator("#attendances-0 .field-institution .select2-selection").click()
     page.locator(".select2-results__option", has_text="شرکت شهرک‌ها").click()
-    page.fill("#id_remarks-0-text", "موافقیم")
-    page.fill("#id_title", "")
+    page.fill("#id_attendances-0-person", "مهمان")
+    page.fill("#id_call", "")
     send_empty(page)
 
-    page.locator("#errors a", has_text="عنوان").first.click()
-    page.keyboard.type("گزارش")
+    page.locator("#errors a").first.click()
+    page.keyboard.type("1")
     page.locator(".english summary").first.click()
-    page.fill("#id_title_en", "Report")
+    page.fill("#id_place_en", "Hall")
     page.locator("[name=_save]").click()
     page.wait_for_selector(".messagelist .success")
 
-    assert list(AgendaItem.objects.values_list("title", "title_en")) == [("گزارش", "Report")]
-    assert item.remarks.get().institution.name == "شرکت شهرک‌ها"
+    meeting.refresh_from_db()
+    assert (meeting.place_en, meeting.attendances.get().institution.name) == ("Hall", "شرکت شهرک‌ها")
 
 
-def test_an_empty_box_for_a_long_text_is_wide(visit, root, no_horizontal_scroll):
+def test_the_box_for_a_long_text_is_wide(visit, root, no_horizontal_scroll):
     browser = visit()
     browser.sign_in(Client(), root)
     page = browser.page
-    page.goto("/admin/council/decision/add/")
+    page.goto(proposal_url(by_mail()))
+    page.click("#wording summary")
 
     assert page.locator("#id_text").bounding_box()["width"] > 500
     page.set_viewport_size({"width": 360, "height": 800})

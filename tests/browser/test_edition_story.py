@@ -11,7 +11,7 @@ from council.models import Decision
 from editions.freezing_jobs import run_waiting
 from editions.models import YearEdition
 from tests import build
-from tests.browser.buttons import press_first
+from tests.browser.buttons import adopt_by_consensus, press_first
 from tests.council.build_council import council, held_meeting
 from tests.editions import build_editions as build_here
 from tests.editions.test_verifying import behind_the_back
@@ -62,9 +62,7 @@ def publish(page, year, number):
     page.goto(f"/admin/editions/yearedition/propose/{proposal.pk}/")
     page.select_option("[name=edition]", index=1)
     press_first(page, "[name=act][value=propose]")
-    page.goto(f"/admin/council/decision/{proposal.pk}/decide/")
-    page.check("[name=by_consensus]", force=True)
-    press_first(page, "button[name=act][value=adopted]")
+    adopt_by_consensus(page, proposal)
     assert Decision.objects.get(pk=proposal.pk).state == "adopted"
 
 

@@ -6,7 +6,7 @@ from django.test import Client
 from council.models import Meeting
 from handover.models import Criterion, Duty, HandoverClosing
 from tests import build
-from tests.browser.buttons import press_first
+from tests.browser.buttons import adopt_by_consensus, press_first
 from tests.council.build_council import ready
 from tests.handover import build_handover as build_here
 
@@ -44,9 +44,7 @@ def confirm(page, criterion, decision):
 
 def adopt(page, decision):
     """The council's word as the secretary records it; gives what stands in the way, if anything does."""
-    page.goto(f"/admin/council/decision/{decision.pk}/decide/")
-    page.check("[name=by_consensus]", force=True)
-    press_first(page, "button[name=act][value=adopted]")
+    adopt_by_consensus(page, decision)
     return page.locator("#errors").inner_text().strip() if page.locator("#errors").count() else ""
 
 

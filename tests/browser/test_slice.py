@@ -11,6 +11,7 @@ from actionplans.models import ActionPlan, ProgressEntry
 from council.models import Decision, Meeting, ProgramYear, Seat
 from tests import build
 from tests.actionplans.build_desk import PDF
+from tests.browser.buttons import adopt_by_consensus
 
 TALL = 2400  # nothing lies under the bar at the lower edge
 WEIGHTS = ["10", "15", "10", "12", "15", "10", "10", "8"]  # the ninth plan's 9.50 makes 99.50
@@ -85,16 +86,14 @@ def propose_all(page):
 def adopt(page, text):
     """Record the proposal as adopted by consensus; the number comes with it."""
     decision = Decision.objects.get(text=text)
-    page.goto(reverse("admin:council_decision_decide", args=[decision.pk]))
-    page.check("#id_by_consensus")
-    page.locator("button[name=act][value=adopted]").click()
+    adopt_by_consensus(page, decision)
     page.wait_for_selector(".messagelist .success")
 
 
 def publish_minutes(page):
     for step in ["confirmed", "published"]:
         page.goto(reverse("admin:council_meeting_board", args=[Meeting.objects.get().pk]))
-        page.locator(f".livebar button[value=move-{step}]").click()
+        page.locator(f".stages button[value=move-{step}]").click()
         page.wait_for_selector(".messagelist .success")
 
 

@@ -16,16 +16,23 @@ from core.admin import autocomplete, deletion
 from core.admin.admin import ListedAdmin
 from council.admin.meetings import MeetingAdmin
 from council.models import Decision, Seat
+from council.proposal_links import proposal_url
 from members.admin import returns
 from members.reviewing import views as reviewing
 from persian.digits import localised
 from persian.jalali import today
 from tests import build
+from tests.actionplans.build_ballots import by_mail
 from tests.members import build_firms
 from tests.members.build_review import application
+from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
-NEW_DECISION = "/admin/council/decision/add/"
+
+
+@pytest.fixture
+def ballot():
+    return proposal_url(by_mail())
 
 
 @pytest.fixture
@@ -116,45 +123,33 @@ def found(desk, link, term):
     return [(int(row["id"]), row["text"]) for row in desk.get(reverse("admin:autocomplete"), asked).json()["results"]]
 
 
-def test_an_old_decision_is_found_by_its_number_chosen_and_kept_through_a_refusal(desk):
+def test_an_old_decision_is_found_by_its_number_chosen_and_kept_through_a_refusal(desk, ballot):
     old, middle, new = (build.adopted_decision(text=f"کارگروه {word}") for word in ("یکم", "دوم", "سوم"))
-    item = build.decision(text="کارگروه چهارم").agenda_item
+    build.decision(text="کارگروه چهارم")
     link = "council.decision.supersedes"
 
-    assert offered(desk.get(NEW_DECISION), "supersedes") == [str(new.pk), str(middle.pk)]
+    assert offered(desk.get(ballot), "supersedes") == [str(new.pk), str(middle.pk)]
     assert [pk for pk, _words in found(desk, link, "کارگروه")] == [new.pk, middle.pk, old.pk]
     [(pk, words)] = found(desk, link, localised(old.number))
     assert (pk, words.endswith("کارگروه یکم")) == (old.pk, True)
 
-    typed = {"agenda_item": item.pk, "supersedes": old.pk}
-    assert offered(desk.post(NEW_DECISION, typed), "supersedes") == [str(new.pk), str(middle.pk), f"{old.pk}*"]
-    assert offered(desk.post(NEW_DECISION, typed | {"supersedes": "x"}), "supersedes") == [str(new.pk), str(middle.pk)]
-    assert desk.post(NEW_DECISION, typed | {"text": "کارگروه تازه"}).status_code == 302
+    typed = form_with(desk.get(ballot), "text") | {"step": "edit", "text": "", "supersedes": old.pk}
+    assert offered(desk.post(ballot, typed), "supersedes") == [str(new.pk), str(middle.pk), f"{old.pk}*"]
+    assert offered(desk.post(ballot, typed | {"supersedes": "x"}), "supersedes") == [str(new.pk), str(middle.pk)]
+    assert desk.post(ballot, typed | {"text": "کارگروه تازه"}).status_code == 302
     assert Decision.objects.get(text="کارگروه تازه").supersedes == old
 
 
-def test_who_may_propose_but_not_read_decisions_is_offered_no_confidential_words(client):
-    secret = build.adopted_decision(text="خرید زمین", confidential_until=today())
+def test_who_may_not_search_gets_a_plain_list_and_the_link_to_all(client, desk):
+    url = "/admin/market/finding/add/"
+    for _item in range(3):
+        build.agenda_item()
+    assert "admin-autocomplete" in re.search(r'<select name="agenda_item"[^>]*>', desk.get(url).text)[0]
     person = build.user(is_staff=True)
-    person.user_permissions.add(Permission.objects.get(codename="add_decision"))
+    person.user_permissions.add(Permission.objects.get(codename="add_finding"))
     client.force_login(person)
 
-    page = client.get(NEW_DECISION)
-
-    assert (offered(page, "supersedes"), secret.text in page.text) == ([str(secret.pk)], False)
-
-
-def test_who_may_not_search_decisions_gets_a_plain_list_and_the_link_to_all(client, desk):
-    for _decision in range(3):
-        build.adopted_decision()
-    assert "admin-autocomplete" in re.search(r'<select name="supersedes"[^>]*>', desk.get(NEW_DECISION).text)[0]
-    person = build.user(is_staff=True)
-    person.user_permissions.add(Permission.objects.get(codename="add_decision"))
-    client.force_login(person)
-
-    box, after = re.search(
-        r'(?s)(<select name="supersedes"[^>]*>).*?</select>(.{20})', client.get(NEW_DECISION).text
-    ).groups()
+    box, after = re.search(r'(?s)(<select name="agenda_item"[^>]*>).*?</select>(.{20})', client.get(url).text).groups()
 
     assert "autocomplete" not in box
     assert after.strip().startswith('<a href="?all=1">')
@@ -169,19 +164,19 @@ def test_what_waits_leads_to_a_place_that_its_page_has(desk):
     assert [place for path, place in places if f'id="{place}"' not in desk.get(path).text] == []
 
 
-def test_without_script_a_link_leads_to_the_list_of_all(desk):
+def test_without_script_a_link_leads_to_the_list_of_all(desk, ballot):
     keys = [str(build.adopted_decision().pk) for _decision in range(2)]
-    assert "<noscript><a" not in desk.get(NEW_DECISION).text
+    assert "<noscript><a" not in desk.get(ballot).text
     keys.append(str(build.adopted_decision().pk))
 
-    [link] = re.findall(r'<noscript><a href="([^"]+)', desk.get(NEW_DECISION, {"text": "x"}).text)
+    [link] = re.findall(r'<noscript><a href="([^"]+)', desk.get(ballot, {"text": "x"}).text)
 
     assert unescape(link) == "?text=x&all=1"
-    assert offered(desk.get(NEW_DECISION + unescape(link)), "supersedes") == keys[::-1]
+    assert offered(desk.get(ballot + unescape(link)), "supersedes") == keys[::-1]
 
 
-def test_the_box_speaks_the_language_of_its_page(desk):
-    assert [re.findall(r"select2/i18n/(\w+)", desk.get(begin + NEW_DECISION).text) for begin in ("", "/en")] == [
+def test_the_box_speaks_the_language_of_its_page(desk, ballot):
+    assert [re.findall(r"select2/i18n/(\w+)", desk.get(begin + ballot).text) for begin in ("", "/en")] == [
         ["fa"],
         ["en"],
     ]

@@ -5,11 +5,9 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
 import pytest
-from django.urls import reverse
 
 from council.editor.cells import fingerprint
 from council.models import Attendance, Decision, EditorDraft, Meeting, Minutes, Vote
-from council.services.decisions import as_shown
 from filing.models import StateChange
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
@@ -18,12 +16,20 @@ from tests.council.test_council_admin import change_url, meeting_data
 
 pytestmark = pytest.mark.race
 ROUNDS = 6
-ADOPT = {"act": "adopted", "by_consensus": "on"}
 CONFIRM = {"act": "move-confirmed", "base": "{}"}
 
 
-def decide_url(decision):
-    return reverse("admin:council_decision_decide", args=[decision.pk])
+def deciding(session, decision, verb="adopt"):
+    return partial(
+        session.post,
+        board(decision.agenda_item.meeting),
+        wording(decision, decision.text) | {"act": f"{verb}-{decision.pk}"},
+    )
+
+
+def wording(decision, text):
+    field = f"dec-{decision.pk}-text"
+    return {field: text, "base": json.dumps({field: fingerprint(decision.text)})}
 
 
 def at_once(jobs):
@@ -38,12 +44,7 @@ def test_decisions_adopted_at_once_get_numbers_of_their_own(portal, facilitator)
     decisions = [proposal(meeting) for _ in range(20)]
     sessions = [portal.session(facilitator) for _ in decisions]
 
-    met = at_once(
-        [
-            partial(session.post, decide_url(decision), ADOPT)
-            for session, decision in zip(sessions, decisions, strict=True)
-        ]
-    )
+    met = at_once([deciding(session, decision) for session, decision in zip(sessions, decisions, strict=True)])
 
     assert met == [302] * 20
     assert sorted(Decision.objects.values_list("number", flat=True)) == [f"1403/01-{n:02d}" for n in range(1, 21)]
@@ -54,9 +55,9 @@ def test_one_decision_taken_many_times_at_once_is_adopted_once(portal, facilitat
     decision = proposal(held_meeting(council(3)))
     sessions = [portal.session(facilitator) for _ in range(8)]
 
-    met = at_once([partial(session.post, decide_url(decision), ADOPT) for session in sessions])
+    met = at_once([deciding(session, decision) for session in sessions])
 
-    assert sorted(met) == [200] * 7 + [302]
+    assert sorted(met) == [302] + [422] * 7
     assert StateChange.objects.filter(new="adopted").count() == 1
 
 
@@ -67,13 +68,11 @@ def test_adopting_and_rejecting_at_once_leaves_one_of_them(portal, facilitator):
 
     for _ in range(ROUNDS):
         decision = proposal(meeting)
-        acts = [ADOPT, {"act": "rejected"}]
-        met = at_once(
-            [partial(session.post, decide_url(decision), act) for session, act in zip(sessions, acts, strict=True)]
-        )
+        acts = ["adopt", "reject"]
+        met = at_once([deciding(session, decision, act) for session, act in zip(sessions, acts, strict=True)])
 
         decision.refresh_from_db()
-        assert sorted(met) == [200, 302]
+        assert sorted(met) == [302, 422]
         assert decision.state == ("adopted" if met[0] == 302 else "rejected")
 
 
@@ -87,10 +86,10 @@ def test_a_member_who_leaves_while_a_decision_is_adopted_is_counted_or_nothing_i
         meeting = held_meeting(seats[:2])
         decision = proposal(meeting)
         leave = partial(secretary.post, board(meeting), leaving(meeting))
-        met = at_once([leave, partial(adopter.post, decide_url(decision), ADOPT)])
+        met = at_once([leave, deciding(adopter, decision)])
 
         decision.refresh_from_db()
-        assert met[1] == (302 if decision.state == "adopted" else 200)
+        assert met[1] == (302 if decision.state == "adopted" else 422)
         if decision.state == "adopted":
             assert (decision.snapshot["present"], decision.snapshot["needed"]) == (2, 2)
         else:
@@ -126,15 +125,13 @@ def test_a_proposal_written_while_it_is_adopted_is_never_changed_afterwards(port
 
     for _ in range(ROUNDS):
         decision = proposal(meeting, text="متن نخست")
-        meeting.refresh_from_db()
-        data = {"text": "متن دوم", "row_version": meeting.row_version}
-        write = partial(secretary.post, change_url(decision), data)
-        met = at_once([write, partial(adopter.post, decide_url(decision), ADOPT | {"shown": as_shown(decision)})])
+        write = partial(secretary.post, board(meeting), wording(decision, "متن دوم"))
+        met = at_once([write, deciding(adopter, decision)])
 
         decision.refresh_from_db()
         assert (*met, decision.state, decision.text) in {
-            (302, 302, "adopted", "متن نخست"),
-            (302, 200, "proposed", "متن دوم"),
+            (422, 302, "adopted", "متن نخست"),
+            (302, 422, "proposed", "متن دوم"),
         }
 
 

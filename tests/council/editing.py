@@ -40,6 +40,12 @@ def post(client, meeting, act="save", **fields):
     client.cookies.pop("messages", None)
 
 
+def decide(client, decision, verb="adopt", **fields):
+    """Press a proposal's button. Fields are named without the proposal's prefix."""
+    typed = {f"dec-{decision.pk}-{name}": value for name, value in fields.items()}
+    return send(client, decision.agenda_item.meeting, f"{verb}-{decision.pk}", follow=False, **typed)
+
+
 def stands(page):
     """What stands in the boxes of a page, or of an answer that drew one."""
     return {cell.name: cell.shown for cell in getattr(page, "context", page)["board"].cells}

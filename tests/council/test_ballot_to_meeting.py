@@ -2,12 +2,12 @@
 
 import pytest
 import time_machine
-from django.urls import reverse
 
 from actionplans import services as plan_services
 from actionplans.models import ActionPlan, PlanProposal
 from council import services
 from council.models import AgendaItem, BallotPaper, Decision, Vote
+from council.proposal_links import proposal_url
 from tests import build
 from tests.council.build_minutes import FAR
 from tests.council.build_proposals import (
@@ -74,7 +74,7 @@ def test_the_meeting_approves_what_the_ballot_did_not(desk, decision, meeting, e
     assert (approvals(), new.confidential_until, Vote.objects.count()) == (approved_by(new), FAR, votes)
     assert list(Decision.objects.order_by("pk").values_list("state", flat=True)) == [*states, "adopted"]
     if end:
-        assert reverse("admin:council_decision_decide", args=[new.pk]) in desk.get(page(decision)).text
+        assert proposal_url(new) in desk.get(page(decision)).text
         assert desk.post(page(decision), {"step": "again"}).status_code == 422
 
 

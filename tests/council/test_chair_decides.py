@@ -10,7 +10,7 @@ from editions.document import SCHEMA, SCHEMA_2, edition_document
 from editions.models import YearEdition
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
-from tests.council.editing import post, send, text_of
+from tests.council.editing import decide, post, send, text_of
 from tests.council.pdf_text import text_of as words_of_pdf
 
 pytestmark = pytest.mark.django_db
@@ -82,18 +82,6 @@ def test_with_counted_votes_the_secretary_is_asked_how_the_chair_voted(desk):
     assert (decision.number, decision.snapshot["chair_vote"]) == ("1403/01-01", "for")
 
 
-def test_the_page_for_one_decision_asks_the_same(desk):
-    decision, _seats = tied()
-    address = f"/admin/council/decision/{decision.pk}/decide/"
-    typed = {"votes_for": "4", "votes_against": "4", "act": "adopted"}
-
-    assert "بنویسید رئیس چه رأیی داده است" in text_of(desk.post(address, typed))
-    desk.post(address, typed | {"chair_vote": "for"})
-
-    decision.refresh_from_db()
-    assert (decision.number, decision.chair_vote) == ("1403/01-01", "for")
-
-
 def test_a_word_about_the_chair_is_dropped_where_there_is_no_tie():
     decision, _seats = tied(votes_for=5, votes_against=3, chair_vote="against")
 
@@ -112,12 +100,12 @@ def test_where_the_rule_of_the_day_gives_no_casting_vote_a_tie_is_no_majority(de
 
 def test_a_rejected_proposal_keeps_its_votes_and_how_the_chair_decided(desk):
     decision, _seats = tied()
-    typed = {"votes_for": "4", "votes_against": "4", "act": "rejected"}
+    typed = {"for": "4", "against": "4"}
 
-    desk.post(f"/admin/council/decision/{decision.pk}/decide/", typed | {"chair_vote": "for"})
+    decide(desk, decision, "reject", chair="for", **typed)
     decision.refresh_from_db()
     assert decision.state == "proposed"
-    desk.post(f"/admin/council/decision/{decision.pk}/decide/", typed | {"chair_vote": "against"})
+    decide(desk, decision, "reject", chair="against", **typed)
 
     decision.refresh_from_db()
     assert (decision.state, decision.votes_for, decision.chair_vote) == ("rejected", 4, "against")

@@ -12,6 +12,7 @@ from council.panels import decision_panels
 from persian.jalali import today
 from tests import build
 from tests.council.build_minutes import FAR, SECRET, SECRET_EN, SECRET_TASK, rich_meeting, secret_plan
+from tests.council.editing import board, send
 from tests.council.pdf_text import text_of
 
 pytestmark = pytest.mark.django_db
@@ -173,12 +174,11 @@ def test_the_desk_writes_the_day_while_it_is_proposed_and_not_after(client, faci
     meeting = build.meeting(state="draft")
     decision = build.decision(build.agenda_item(meeting), text="متن")
     client.force_login(facilitator)
-    path = f"/admin/council/decision/{decision.pk}/change/"
-    data = {"text": "متن", "text_en": "", "supersedes": "", "confidential_until": "۱۴۷۷/۱۰/۱۲"}
+    field = f"dec-{decision.pk}-until"
 
-    client.post(path, data | {"row_version": meeting.row_version})
+    send(client, meeting, **{field: "۱۴۷۷/۱۰/۱۲"})
 
     decision.refresh_from_db()
     assert decision.confidential_until == FAR
     Decision.objects.filter(pk=decision.pk).update(state="rejected")
-    assert "confidential_until" not in client.get(path).context["adminform"].form.fields
+    assert field not in client.get(board(meeting)).text

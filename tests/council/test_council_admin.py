@@ -7,9 +7,7 @@ from django.urls import reverse
 from pytest_django.asserts import assertRedirects
 
 from council.admin import DecisionAdmin
-from council.forms import DecisionForm
 from council.models import (
-    AgendaItem,
     Attendance,
     CouncilRule,
     Decision,
@@ -22,6 +20,7 @@ from council.models import (
 from council.services import adopt_decision
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal, ready
+from tests.council.editing import send, stands
 from tests.page_forms import form_with
 from tests.persian import hostile
 from tests.persian.hostile import ONE_OF_EACH
@@ -189,21 +188,13 @@ def test_a_second_saver_sees_both_values_also_of_the_rows_below(desk):
 @pytest.mark.parametrize("state", ["confirmed", "published", "cancelled"])
 def test_a_closed_meeting_can_only_be_read_and_says_so(desk, state):
     meeting = build.meeting(state=state, place="سالن")
-    item = build.agenda_item(meeting)
-    decision = build.decision(item)
 
-    for row, data in (
-        (meeting, meeting_data(meeting, place="تالار")),
-        (item, {"title": "دیگر", "order": 1, "kind": "report", "row_version": 0}),
-        (decision, {"text": "دیگر", "row_version": 0}),
-    ):
-        response = desk.post(change_url(row), data, follow=True)
-        assert [str(message) for message in response.context["messages"]] == [
-            "چیزی ذخیره نشد: این مورد در این میان بسته شده است و تنها خواندنی است."
-        ]
-        assert "row_version" not in response.content.decode()
+    response = desk.post(change_url(meeting), meeting_data(meeting, place="تالار"), follow=True)
+
+    assert [message.level_tag for message in response.context["messages"]] == ["error"]
+    assert "row_version" not in response.text
     meeting.refresh_from_db()
-    assert (meeting.place, item.title, decision.text) == ("سالن", "دستور آزمایشی", "متن مصوبه آزمایشی")
+    assert meeting.place == "سالن"
 
 
 def test_what_numbers_and_snapshots_rest_on_is_read_only_after_an_adoption(desk, facilitator):
@@ -227,18 +218,14 @@ def test_only_a_draft_meeting_can_be_deleted(desk):
     assert list(Meeting.objects.all()) == [held]
 
 
-def test_remarks_are_written_at_their_agenda_item(desk):
-    item, place = build.agenda_item(), build.institution()
-    data = {
-        "order": "۲", "kind": "opinion", "title": item.title, "row_version": 0,
-        "remarks-TOTAL_FORMS": 1, "remarks-INITIAL_FORMS": 0,
-        "remarks-0-institution": place.pk, "remarks-0-text": "موافقيم",
-    }  # fmt: skip
+def test_an_institution_without_a_seat_gets_its_remark_once(desk):
+    item, bank = build.agenda_item(), build.institution(name="بانک ملی", name_en="Melli Bank")
 
-    assert desk.post(change_url(item), data).status_code == 302
-    assert list(Remark.objects.values_list("agenda_item", "institution", "text")) == [(item.pk, place.pk, "موافقیم")]
-    item.refresh_from_db()
-    assert (item.order, item.meeting.row_version) == (2, 1)
+    for line in ("بانك ملي: Agreed", "Melli Bank: Agreed", "melli bank: From May"):
+        page = send(desk, item.meeting, **{f"item-{item.pk}-said": line})
+
+    assert list(Remark.objects.values_list("agenda_item", "institution")) == [(item.pk, bank.pk)]
+    assert stands(page)[f"rem-{item.pk}-{bank.pk}"] == "Agreed\nFrom May"
 
 
 def test_the_rule_under_which_something_was_adopted_stays(client, staff):
@@ -336,10 +323,11 @@ def test_who_may_write_a_meeting(client, cast, role, may_change):
 def test_a_proposal_is_written_at_an_open_meeting_only(desk):
     open_item = build.agenda_item(build.meeting())
     closed = build.agenda_item(build.meeting(state="confirmed"))
-    url = reverse("admin:council_decision_add")
 
-    assert errors_of(desk.post(url, {"agenda_item": closed.pk, "text": "متن"})) == ["agenda_item"]
-    assert desk.post(url, {"agenda_item": open_item.pk, "text": "متن"}).status_code == 302
+    for item in (closed, open_item):
+        send(desk, item.meeting, "capture", c__text="decision: متن", c__item=item.pk)
+
+    assert not closed.decisions.exists()
     made = open_item.decisions.get()
     assert (made.text, made.state, made.number) == ("متن", "proposed", None)
 
@@ -364,12 +352,3 @@ def test_what_was_adopted_after_the_question_is_not_deleted(desk, monkeypatch):
     response = desk.post(reverse("admin:council_decision_delete", args=[decision.pk]), {"post": "yes"})
 
     assert (response.status_code, Decision.objects.count()) == (403, 1)
-
-
-def test_a_meeting_that_closes_after_it_was_chosen_takes_no_proposal(db):
-    """As if the minutes were confirmed between the choice and the save."""
-    item = build.agenda_item(build.meeting(state="confirmed"))
-    form = DecisionForm({"agenda_item": item.pk, "text": "متن"})
-    form.fields["agenda_item"].queryset = AgendaItem.objects.all()
-
-    assert form.errors == {"agenda_item": ["صورت‌جلسه این نشست بسته شده است. دستوری از نشستی دیگر برگزینید."]}

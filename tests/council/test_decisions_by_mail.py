@@ -240,7 +240,7 @@ def test_what_members_are_deciding_on_stays_as_it_was_sent(client, facilitator):
 
     assert refused(lambda: services.propose_election(election=election, by=facilitator)) == asked
     client.force_login(facilitator)
-    assert 'name="text"' not in client.get(reverse("admin:council_decision_change", args=[decision.pk])).text
+    assert 'name="text"' not in client.get(reverse("admin:council_decision_ballot", args=[decision.pk])).text
     services.settle_decision(decision=decision, state="withdrawn", by=facilitator, why="پرسش نادرست بود")
     assert refused(lambda: answer("for")) == ["نتیجه ثبت شده است و دیگر رأیی پذیرفته نمی‌شود."]
 

@@ -12,6 +12,7 @@ from council.models import AgendaItem, Decision, Meeting
 from council.proposal_links import proposal_url
 from persian.jalali import today
 from tests import build
+from tests.actionplans import editing
 from tests.council.editing import board, post, table_meeting
 
 pytestmark = pytest.mark.django_db
@@ -79,10 +80,11 @@ def test_every_page_that_links_something_to_a_proposal_leads_back_to_it(client, 
 def test_a_pledge_is_added_for_a_proposal_and_leads_back_to_the_meeting(client, meeting):
     decision, plan = build.decision(meeting.agenda.get()), build.plan(year=meeting.year)
     page = client.get(reverse("admin:actionplans_funding_propose", args=[decision.pk])).text
-    add = re.search(rf'href="({reverse("admin:actionplans_funding_add")}[^"]*)"', page)[1]
-    typed = {"plan": plan.pk, "institution": build.institution("payer").pk, "kind": Funding.Kind.values[0]}
+    add = re.search(rf'href="({editing.url(plan, "edit")}[^"#]*)', page)[1]
 
-    offer = client.post(add, typed | {"subject": "غرفه", "pledged": "1000", "pledged_on": "1403/02/01"})
+    offer = editing.submit(
+        client, client.get(add), budget__0__institution=build.institution("payer").pk, budget__0__pledged="1000"
+    )
     proposed = client.post(offer.url, {"fundings": client.get(offer.url).context["form"]["fundings"].value()})
 
     assert (proposed.url, Funding.objects.get().decision) == (proposal_url(decision), decision)

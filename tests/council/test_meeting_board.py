@@ -1,4 +1,4 @@
-"""The page on which one decision is taken, and who may do what at the council's desk."""
+"""Recording a decision, and who may do what at the council's desk."""
 
 import datetime as dt
 
@@ -10,8 +10,7 @@ from filing.models import StateChange
 from persian.jalali import today
 from tests import build
 from tests.council.build_council import proposal, ready
-from tests.council.editing import clerk
-from tests.responses import shown_messages
+from tests.council.editing import clerk, decide, errors, stands
 
 pytestmark = pytest.mark.django_db
 
@@ -22,78 +21,50 @@ def at(name, row):
 
 def test_a_decision_is_adopted_with_the_votes_typed_in_any_digits(desk, facilitator):
     decision = ready(by_consensus=False)
-    data = {"act": "adopted", "votes_for": "۴", "votes_against": "١", "votes_abstain": "0", "why": "اکثریت"}
 
-    response = desk.post(at("decision_decide", decision), data, follow=True)
+    decide(desk, decision, **{"for": "۴", "against": "١", "abstain": "0"})
 
     decision.refresh_from_db()
-    assert shown_messages(response) == ["مصوبه \u2066۱۴۰۳/۰۱-۰۱\u2069 ثبت شد."]
     assert (decision.votes_for, decision.votes_against, decision.votes_abstain) == (4, 1, 0)
-    assert decision.recorded_by == facilitator
-    assert StateChange.objects.get().why == "اکثریت"
+    assert (decision.number, decision.recorded_by) == ("1403/01-01", facilitator)
 
 
-def test_without_quorum_the_refusal_stands_in_the_form_and_the_votes_stay(desk):
+def test_without_quorum_adoption_is_refused_and_the_votes_stay(desk, english):
     decision = ready(voting=7, present=4, by_consensus=False)
 
-    response = desk.post(at("decision_decide", decision), {"act": "adopted", "votes_for": "۴", "why": "چرا"})
+    response = decide(desk, decision, **{"for": "4"})
 
-    form = response.context["form"]
-    assert response.status_code == 200
-    assert form.non_field_errors() == ["نشست به حد نصاب نرسیده است: از ۷ عضو دارای رأی ۴ نفر حاضرند و ۵ نفر لازم است."]
-    assert (form["votes_for"].value(), form["why"].value()) == ("۴", "چرا")
+    assert "quorum" in response.context["board"].decision(decision.pk).errors[0]
+    assert (stands(response)[f"dec-{decision.pk}-for"], Decision.objects.get().state) == ("4", "proposed")
+
+
+def test_a_wrong_count_is_an_error_at_its_field(desk, case):
+    decision = ready(by_consensus=False)
+
+    for count in ["²", "-1", "9" * 5000, "40000", "1.5"]:
+        with case(count=count[:9]):
+            assert list(errors(decide(desk, decision, **{"for": count}))) == [f"dec-{decision.pk}-for"]
+            assert Decision.objects.get().state == "proposed"
+
+
+@pytest.mark.parametrize(("verb", "state"), [("reject", "rejected"), ("defer", "deferred"), ("withdraw", "withdrawn")])
+def test_a_decision_may_be_settled_without_adoption(desk, verb, state):
+    decide(desk, ready(voting=7, present=0), verb, why="Needs study")
+
+    assert (Decision.objects.get().state, StateChange.objects.get().why) == (state, "Needs study")
+
+
+def test_an_action_that_does_not_fit_is_refused(desk):
+    decision = ready()
+
+    assert decide(desk, decision, "propose").status_code == 422
     assert Decision.objects.get().state == "proposed"
 
 
-def test_a_wrong_box_is_an_error_at_the_box(desk, case):
-    decision = ready()
-    wrong = [
-        ({"votes_for": "²"}, "votes_for"),
-        ({"votes_for": "-1"}, "votes_for"),
-        ({"votes_for": "9" * 5000}, "votes_for"),
-        ({"votes_for": "40000"}, "votes_for"),
-        ({"votes_for": "1.5"}, "votes_for"),
-        ({"votes_for": "3", "by_consensus": "on"}, "by_consensus"),
-        ({"why": "x" * 1001}, "why"),
-    ]
-
-    for data, box in wrong:
-        with case(data=data):
-            response = desk.post(at("decision_decide", decision), {"act": "adopted"} | data)
-
-            assert list(response.context["form"].errors) == [box]
-            assert Decision.objects.get().state == "proposed"
-
-
-@pytest.mark.parametrize("state", ["rejected", "deferred", "withdrawn"])
-def test_a_decision_may_be_settled_without_adoption(desk, state):
-    decision = ready(voting=7, present=0)
-
-    response = desk.post(at("decision_decide", decision), {"act": state, "why": "نیاز به بررسی"}, follow=True)
-
-    assert shown_messages(response) == [f"وضعیت پیشنهاد اکنون «{Decision.State(state).label}» است."]
-    assert (Decision.objects.get().state, StateChange.objects.get().why) == (state, "نیاز به بررسی")
-
-
-def test_an_act_that_does_not_fit_is_refused(desk, case):
+def test_a_second_adoption_is_refused(desk):
     decision = ready()
 
-    for data in [{}, {"act": ""}, {"act": "nonsense"}, {"act": "proposed"}]:
-        with case(data=data):
-            response = desk.post(at("decision_decide", decision), data)
-
-            assert len(response.context["form"].non_field_errors()) == 1
-            assert Decision.objects.get().state == "proposed"
-
-
-def test_the_second_press_of_the_button_says_that_it_is_decided(desk):
-    decision = ready()
-    data = {"act": "adopted", "by_consensus": "on"}
-    desk.post(at("decision_decide", decision), data)
-
-    response = desk.post(at("decision_decide", decision), data)
-
-    assert response.context["form"].non_field_errors() == ["این مصوبه پیش‌تر «تصویب‌شده» شده است."]
+    assert [decide(desk, decision).status_code for _twice in range(2)] == [302, 422]
     assert Decision.objects.get().number == "1403/01-01"
 
 
@@ -106,7 +77,7 @@ def test_who_may_move_a_meeting_and_take_a_decision(client, cast, role):
     decision = ready(voting=7, present=7)
     meeting = Meeting.objects.get()
 
-    client.post(at("decision_decide", decision), {"act": "adopted", "by_consensus": "on"})
+    client.post(at("meeting_board", meeting), {"act": f"adopt-{decision.pk}"})
     client.post(at("meeting_board", meeting), {"act": "move-confirmed"})
     build.seat()
     client.post(at("meeting_board", meeting), {"act": "fill"})

@@ -291,8 +291,7 @@ def test_no_form_of_the_desk_writes_under_confirmed_minutes(client, facilitator)
     ]
     for model, row, data in doors:
         path = f"/admin/council/{model}/{row.pk}/"
-        told = [str(message) for message in client.post(f"{path}change/", data, follow=True).context["messages"]]
-        assert told == ["چیزی ذخیره نشد: این مورد در این میان بسته شده است و تنها خواندنی است."]
+        assert client.post(f"{path}change/", data).status_code == (302 if model == "meeting" else 409)
         assert client.post(f"{path}delete/", {"post": "yes"}).status_code == 403
 
     assert minutes_document(Meeting.objects.select_related("year").get()) == before

@@ -17,6 +17,7 @@ from ideas.models import Idea
 from ideas.services import propose_ideas
 from tests import build
 from tests.council.build_council import proposal, ready
+from tests.council.editing import board
 from tests.ideas import build_ideas
 
 pytestmark = pytest.mark.django_db
@@ -263,7 +264,7 @@ def test_the_page_says_what_it_undoes_before_it_does_it(client, decision, facili
     plan = draft()
     propose_plans(decision=decision, plans=[plan], by=facilitator)
     client.force_login(facilitator)
-    before = client.get(reverse("admin:council_decision_decide", args=[decision.pk])).context["found"]
+    before = client.get(board(decision.agenda_item.meeting), {"adopting": decision.pk}).context["found"]
     assert Decision.objects.get(pk=decision.pk).state == "proposed"
     adopted = adopt(decision, facilitator)
     page = reverse("admin:council_decision_revoke", args=[adopted.pk])

@@ -11,6 +11,7 @@ from council.models import Decision, Meeting, Minutes, TakenBackMinutes
 from filing.models import StateChange
 from tests import build
 from tests.council.build_council import ready
+from tests.council.editing import decide
 
 pytestmark = pytest.mark.django_db
 
@@ -91,10 +92,9 @@ def test_a_proposal_that_was_settled_by_a_slip_is_proposed_again_with_a_reason(c
     decision = ready(3, 3)
     services.settle_decision(decision=decision, state=state, by=facilitator)
     client.force_login(facilitator)
-    page = reverse("admin:council_decision_decide", args=[decision.pk])
 
-    refused = client.post(page, {"act": "proposed", "why": ""})
-    assert (refused.status_code, Decision.objects.get().state) == (200, state)
-    client.post(page, {"act": "proposed", "why": "اشتباه ثبت شد"})
+    refused = decide(client, decision, "propose")
+    assert (refused.status_code, Decision.objects.get().state) == (422, state)
+    decide(client, decision, "propose", why="اشتباه ثبت شد")
 
     assert Decision.objects.get().state == "proposed"

@@ -22,7 +22,6 @@ from tests.council.build_proposals import (
     TEXT,
     adopt,
     approvals,
-    approved_by,
     coming,
     hold,
     meeting_in,
@@ -109,7 +108,6 @@ def test_the_editor_and_the_next_invitation_say_what_changed_since_the_invitatio
 
     page = desk.get(board(meeting)).text
     assert [line in page for line in (CHANGE, f"در دعوت‌نامه آمده بود: {TEXT}", "در دعوت‌نامه نبود")] == [True] * 3
-    assert CHANGE in desk.get(reverse("admin:council_decision_decide", args=[decision.pk])).text
     services.call_again(meeting=meeting, by=None)
     assert CHANGE in Message.objects.filter(to="a@example.org").latest("pk").body
     assert CHANGE not in desk.get(board(meeting)).text
@@ -152,31 +150,14 @@ def test_the_editor_adopts_its_own_new_wording_but_not_somebody_elses(desk):
     assert Decision.objects.values_list("state", "text").get() == ("adopted", "خودم")
 
 
-@pytest.mark.parametrize("change", [(Funding, {"pledged": RAISED}), (Decision, {"text": "متن دیگر"})])
-def test_the_admin_page_adopts_nothing_that_it_did_not_show(desk, facilitator, change):
-    decision = proposal_at(hold(meeting_in()), facilitator)
-    address, typed = reverse("admin:council_decision_decide", args=[decision.pk]), {"by_consensus": "on"}
-    page = desk.get(address)
-    assert (named_in(page.text), f'name="shown" value="{page.context["shown"]}"' in page.text) == ([True] * 3, True)
-    change[0].objects.update(**change[1])
-
-    refused = desk.post(address, typed | {"act": "adopted", "shown": page.context["shown"]})
-
-    assert approvals() == NOTHING_APPROVED
-    desk.post(address, typed | {"act": "adopted", "shown": refused.context["shown"]})
-    assert approvals()[0] == approved_by(decision)[0]
-
-
 def test_an_adoption_from_a_page_that_showed_no_linked_items_shows_them_first(desk, facilitator):
     meeting = hold(meeting_in())
     decision = proposal_at(meeting, facilitator, by_consensus=True)
-    decide = reverse("admin:council_decision_decide", args=[decision.pk])
 
     in_editor = send(desk, meeting, act=f"adopt-{decision.pk}")
-    on_its_page = desk.post(decide, {"act": "adopted", "by_consensus": "on"})
 
-    assert (named_in(in_editor.text + on_its_page.text), approvals()) == ([True] * 3, NOTHING_APPROVED)
-    assert (in_editor.status_code, len(on_its_page.context["form"].non_field_errors())) == (422, 1)
+    assert (named_in(in_editor.text), approvals()) == ([True] * 3, NOTHING_APPROVED)
+    assert in_editor.status_code == 422
 
 
 def minutes_of(client, meeting):

@@ -37,7 +37,9 @@ class NextStepInvariants:
 
     def pledge_can_be_proposed(self, browser, funding):
         page = browser.open(admin_url("actionplans_funding_change", funding.pk))
-        assert page.find_form("pledged"), f"The pledge to plan {funding.plan.key} is neither proposed nor editable"
+        assert page.tree.xpath("//main//a[contains(@href, '/edit/#budget')]"), (
+            f"The pledge to plan {funding.plan.key} is neither proposed nor editable"
+        )
 
     def ballot_can_end(self, browser, ballot):
         page = browser.open(admin_url("council_decision_ballot", ballot.decision_id))

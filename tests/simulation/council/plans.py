@@ -12,6 +12,7 @@ from editions.models import YearEdition
 from editions.todo import tasks_of
 from filing import corrections
 from tests import build
+from tests.actionplans.editing import changed
 from tests.simulation.council.decisions import split_weight
 from tests.simulation.council.records import admin_url
 from tests.simulation.machine import action
@@ -258,9 +259,13 @@ class PlanActions:
     @action(weight=3)
     def edit_pledge(self):
         funding = self.pick(Funding.objects.filter(approved=None).exclude(plan__year__state="closed"))
-        page = self.browser(self.facilitator).open(admin_url("actionplans_funding_change", funding.pk))
+        browser, url = self.browser(self.facilitator), admin_url("actionplans_edit", funding.plan_id)
+        field = f"budget-{funding.plan.fundings.filter(pk__lt=funding.pk).count()}-pledged"
+        form = browser.open(url).form(field)
         self.note(f"pledge of {funding.pledged}")
-        page.form("typed_by", action="/change/").submit({"pledged": funding.pledged + 10_000_000}).accepted()
+        page = browser.post(url, changed(form.values, {field: funding.pledged + 10_000_000})).accepted()
+        if review := page.find_form("reviewed"):
+            review.submit({"step": "save", "review-council_reason": "Needed"}).accepted()
 
     @action(weight=2)
     def pay(self):
