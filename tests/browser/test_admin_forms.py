@@ -46,10 +46,11 @@ def test_rows_are_added_found_and_folded_below_a_form(visit, root):
     page.locator("#attendances-0 .field-institution .select2-selection").click()
     page.locator(".select2-results__option", has_text="شرکت شهرک‌ها").click()
     page.fill("#id_attendances-0-person", "مهمان")
-    page.fill("#id_call", "")
+    page.fill("#id_number", "x")
     send_empty(page)
 
     page.locator("#errors a").first.click()
+    page.keyboard.press("Control+a")
     page.keyboard.type("1")
     page.locator(".english summary").first.click()
     page.fill("#id_place_en", "Hall")
