@@ -23,6 +23,7 @@ WITHOUT_TREASURER = {"5741afa", "2b71e74e"}
 FAILS_AT = {
     "5741afa": "accounts.0008_earlier_addresses",
     "2b71e74e": "filing.0008_acknowledged_findings",
+    "3ce93a35": "dues.0004_stored_fees_and_refunds",
 }  # in the first attempt; for each release whose upgrade shows the maintenance page, in the order of COMMITS
 # What an upgrade writes: the list of migrations, the names of models and permissions, what the search compares.
 OF_UPGRADING = {
