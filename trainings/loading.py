@@ -18,6 +18,7 @@ from council.models import Section
 from filing.services import record_changes
 from members.models import Capability, Firm
 from persian.jalali import today
+from post.models import Message, reference_to
 from trainings.jobs import loading as jobs_part
 from trainings.models import (
     Certificate,
@@ -304,6 +305,7 @@ def remove_courses():
     jobs.delete()
     for model in (CourseFeedback, Certificate, SessionAttendance):
         model.objects.filter(enrolment__in=enrolments).delete()
+    Message.objects.filter(about__in=[reference_to(row) for row in (*courses, *enrolments)]).delete()
     enrolments.delete()
     delete_with_history(courses)
     Learner.objects.filter(Q(is_sample=True) | Q(user__is_sample=True)).delete()

@@ -22,6 +22,7 @@ from tests.dues.pages import account, account_page, open_page, use
 from tests.members import build_firms
 from tests.trainings import build_trainings
 from trainings.importing.undo import UndoEnrolments
+from trainings.loading import remove_courses
 from trainings.services import batches, places
 from trainings.services.changes import tell_changes
 
@@ -197,3 +198,13 @@ def test_the_demo_shows_one_refund_made_and_one_due(paid, staff):
     refund_course_fees(Demo(today=today(), base=None, years=[], content=None, samples=[], loading=loading, texts={}))
 
     assert [(one.refunded, one.credit) for one in map(account, [paid, *people])] == [(0, 0), (500, 0), (0, 500)]
+
+
+def test_messages_about_sample_enrolments_are_removed_with_the_sample(course):
+    real, sample = enrol(course), enrol(build_trainings.course(is_sample=True))
+    places.withdraw(enrolment=sample)
+    assert Message.objects.about(sample).exists()
+
+    remove_courses()
+
+    assert [Message.objects.about(one).exists() for one in (real, sample)] == [True, False]
