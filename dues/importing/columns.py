@@ -1,14 +1,19 @@
 """The columns of a file of dues, and its blank template."""
 
+import re
+
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from dues.models import Charge
+from persian.text import search_key
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
 from spreadsheets.importing.money import MONEY_UNIT
 from spreadsheets.payments.columns import AMOUNT, MEANINGS, PAID_ON, refine_columns
+from spreadsheets.reading.cells import cell_text
 from spreadsheets.reading.columns import FIRST, Column
 from spreadsheets.reading.sheets import Kind
+from spreadsheets.reading.table import Table
 
 MEMBER = Column(
     "member",
@@ -36,11 +41,27 @@ REFERENCE = Column(
     pattern="(?:شماره|کد|شناسه|ش)?(?:پیگیری|رهگیری|فیش|سند|مرجع|ارجاع|سریال)(?:بانکی?|تراکنش)?|(?:شماره|شناسه)تراکنش"
     "|ref(?:erence)?(?:no|number|id)?",
 )
+NAMES_PURPOSE = re.compile(r"حق ?عضویت|شهریه|ورودیه|دوره اموزشی|\b(?:dues|tuition|course fee)\b")
+ABOUT_THE_BANK = re.compile(r"شعبه|بانک|کانال|\b(?:روز|ارز)\b|تاریخ|branch|bank|channel|currency|date")
+WORD = re.compile(r"[^\W\d]{3}")
+
+
+def refine_dues_columns(table: Table, suggested: list[str | None]) -> list[str | None]:
+    """An unknown column is part of the description if it names a purpose, or may name the payer."""
+    names = refine_columns(table, suggested)
+    lacks_payer = "narration" in names and not {"member", "identifier"} & set(names)
+    for at in [at for at, name in enumerate(names) if name is None]:
+        pattern = WORD if lacks_payer and not ABOUT_THE_BANK.search(search_key(table.heads[at])) else NAMES_PURPOSE
+        if any(pattern.search(search_key(cell_text(cell))) for cell in table.column(at)):
+            names[at] = "narration"
+    return names
+
+
 PAYMENTS = Kind(
     "dues",
     gettext_lazy("Dues"),
     (MEMBER, IDENTIFIER, AMOUNT, MONEY_UNIT, PAID_ON, YEAR, PURPOSE, REFERENCE, *MEANINGS),
-    refine=refine_columns,
+    refine=refine_dues_columns,
 )
 
 

@@ -33,6 +33,7 @@ NAMED = re.compile(
 )
 RECIPIENT = re.compile(r"\bبه (?:حساب|سپرده|کارت|شبا)\W*\w*\W*به?[ \u200c]?نام")
 ON_BEHALF = re.compile(r"\b(?:بابت|از طرف|برای|عضویت|on behalf of)\b(.*)")
+LONG_NUMBER = re.compile(r"\d{5,}")  # banks leave no space between a card number and a name
 LONGEST_NAME, MOST_WORDS, SHORTEST_CODE = 8, 80, 7  # words, words, digits
 
 
@@ -112,7 +113,9 @@ class Payers:
             name = labelled["name"].strip()
         if not name:
             codes = [code for code in found if code.isdecimal()]
-            name = " ".join([*re.sub(r"\S*\d\S*", " ", description).split(), *codes]) if found else ""
+            rest = " ".join(word for word in description.split() if not re.search(r"\d", word))
+            lost = [one for one in found if match_key(one) not in match_key(rest)]
+            name = " · ".join(filter(None, [rest, *lost])) if found else ""
             return Clue(name, telling_part(text) + "".join(codes), firms, is_strong=True)
         own, key = telling_part(name), match_key(name)
         is_part_of_name = any((part := telling_part(one)) and part != own and part in own for one in found)
@@ -121,7 +124,8 @@ class Payers:
 
     def mentioned(self, text: str) -> dict[str, set[Firm]]:
         """The names of members and their people, and the identifiers, in a text. The longest name wins."""
-        words = [word for word in words_of(BANK_NAME.sub(" ", text))[:MOST_WORDS] if word not in FORMS]
+        text = LONG_NUMBER.sub(r" \g<0> ", BANK_NAME.sub(" ", text))
+        words = [word for word in words_of(text)[:MOST_WORDS] if word not in FORMS]
         codes = [word for word in words if word.isdecimal() and len(word) >= SHORTEST_CODE]
         found = {code: self.exact[name_key(code)] for code in codes if name_key(code) in self.exact}
         start = 0

@@ -1,14 +1,17 @@
 """The columns that say whether a row is a payment and of how much, and how they are told apart."""
 
 import re
+from contextlib import suppress
 from decimal import Decimal
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext_lazy as _
 
+from persian.jalali import today
 from persian.text import plain, search_key
 from spreadsheets.importing.money import amount_of
+from spreadsheets.importing.values import day_of
 from spreadsheets.payments import words
 from spreadsheets.reading.cells import cell_text, says_nothing
 from spreadsheets.reading.columns import BRACKETS, PASSED, Column, bare_key
@@ -78,11 +81,19 @@ MEANINGS = (
         "narration",
         _("Transaction details"),
         join="؛ ",
-        pattern="(?:شرح|توضیح|جزییات|ملاحظات|یادداشت).{0,12}|description|details|narrative|memo|notes?|remarks?",
+        pattern="(?:شرح|توضیح|جزییات|ملاحظات|یادداشت).{0,12}|description|details|particulars|narrative|memo|notes?|remarks?",
     ),
 )
-PAYING = re.compile("پرداخت|واریز|دریافت|وصول|تسویه|paid|received")
-PERIOD = re.compile(r"(?:سال|دوره|year|period)\b(?!.*(?:تاسیس|ثبت|تولد|ورود|شروع|founded|joined))")
+PAYING = re.compile("پرداخت|واریز|دریافت|وصول|تسویه|قسط|علی ?الحساب|بیعانه|paid|received")
+STATUS = re.compile(r"وضعیت|نتیجه|\bتایید(?! ?کننده)|کد (?:پاسخ|خطا)|status|result|confirmed|cleared")
+OTHER_SUBJECT = re.compile(
+    "(?<!حق )عضو|شرکت|بنگاه|پروانه|برنامه|طرح|پروژه|فعالیت|تاریخ|مبلغ|اعتبار|شماره|کد تایید"
+    "|member|firm|plan|project|date|amount"
+)
+DISCOUNT = re.compile("تخفیف|بخشود|معافیت|discount|waive")
+MATURITY = re.compile("سر ?رسید|تاریخ چک|cheque date")
+VALUE_DATE = "تاریخ(?:موثر|ثبت)|valuedate"
+PERIOD = re.compile(r"(?!.*(?:تاسیس|ثبت|تولد|ورود|شروع|از سال|found|join)).*\b(?:سال|دوره|مربوط|year|period)\b")
 SIGNED = re.compile(r"\((?P<bracketed>.*)\)|(?P<before>[-−–+]?)(?P<figure>.*?)(?P<after>(?<![/.])[-−–+]|[CD]R|بد|بس)?")
 
 
@@ -121,6 +132,10 @@ def refine_columns(table: Table, suggested: list[str | None]) -> list[str | None
     for at, name in enumerate(names):
         if paid and name == "amount" and at not in paid:
             names[at] = "owed"
+        elif name is None and "paid_on" not in names and is_headed(VALUE_DATE, table.heads[at]):
+            names[at] = "paid_on"
+        elif name is None and not is_clear and DISCOUNT.search(search_key(table.heads[at])):
+            names[at] = "returned"  # so each of its values is asked about
         elif name is None and amounts and not is_clear and (not paid or PAYING.search(search_key(table.heads[at]))):
             names[at] = "amount" if holds_money(table.column(at)) else None
     for name in ("owed", "balance"):  # of an opening and a closing figure the last counts
@@ -137,13 +152,32 @@ def by_content(table: Table, place: int, name: str | None) -> str | None:
     if name == "amount":
         is_mark = texts and not any(re.search(r"\d|ریال|تومان|میلیون", text) for text in texts)
         return "status" if is_mark and is_headed(PAID, table.heads[place]) else name
-    if texts and PERIOD.match(search_key(table.heads[place])) and all(map(words.years_in, texts)):
+    head = search_key(table.heads[place])
+    if MATURITY.search(head) and any(map(is_future, table.column(place))):
+        return "returned"  # a post-dated cheque is asked about
+    return meaning_of(head, texts) if texts else None
+
+
+def meaning_of(head: str, texts: set[str]) -> str | None:
+    """The field of an unknown column, by the search keys of its heading and its values."""
+    if PERIOD.match(head) and all(map(words.years_in, texts)):
         return "year"
-    if any(words.DIRECTION.fullmatch(text) for text in texts) or texts == {"دریافت", "پرداخت"}:
+    are_directions = all(words.INCOMING.fullmatch(text) or words.OUTGOING.fullmatch(text) for text in texts)
+    if are_directions or any(map(words.DIRECTION.fullmatch, texts)) or texts == {"دریافت", "پرداخت"}:
         return "direction"
-    if any(words.SUCCEEDED.fullmatch(text) for text in texts):
+    has_marks = any(words.YES.fullmatch(text) or words.NO.fullmatch(text) or text in ("*", "x", "×") for text in texts)
+    if has_marks and words.RETURNED.search(head):
+        return "returned"
+    is_status = (STATUS.search(head) and not OTHER_SUBJECT.search(head)) or (has_marks and PAYING.search(head))
+    if is_status or any(map(words.SUCCEEDED.fullmatch, texts)):
         return "status"
-    return "narration" if any(words.RETURNED.search(text) for text in texts) else None
+    return "narration" if any(map(words.RETURNED.search, texts)) else None
+
+
+def is_future(cell: Any) -> bool:
+    with suppress(ValueError, ValidationError):
+        return bool((day_of(cell) or today()) > today())
+    return False
 
 
 def holds_money(cells: list[Any]) -> bool:

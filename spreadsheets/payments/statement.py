@@ -8,13 +8,13 @@ from functools import cached_property
 
 from django.utils.translation import gettext as _
 
-from persian.jalali import read_year
+from persian.jalali import read_year, year_of
 from persian.text import search_key
 from spreadsheets.importing.records import PassedOver
 from spreadsheets.importing.rows import Line, lines_of
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.payments import words
-from spreadsheets.payments.columns import FEE, PAID, figure_of, is_headed
+from spreadsheets.payments.columns import FEE, PAID, PAYING, figure_of, is_headed
 from spreadsheets.reading.cells import cell_text
 from spreadsheets.reading.columns import question_key
 from spreadsheets.reading.sheets import Sheet
@@ -111,7 +111,8 @@ class Statement:
         if self.is_withdrawal(line):
             raise PassedOver(_("A withdrawal or a negative amount."))
         may_be_empty = self.is_from_bank or "owed" in self.names or not line.has("paid_on")
-        if self.figures[line.row] == 0 or (may_be_empty and not line.has("amount")):
+        says_unpaid = self.figures[line.row] is None and words.FAILED.match(search_key(line.quiet().text("amount")))
+        if self.figures[line.row] == 0 or says_unpaid or (may_be_empty and not line.has("amount")):
             raise PassedOver(_("Nothing was paid in this row."))
 
     def require_known_words(self, line: Line) -> None:
@@ -147,12 +148,20 @@ class Statement:
         key = search_key(text)
         if (line.has("purpose") or "سال" in key or words.FOR_YEAR.search(key)) and (years := words.years_in(text)):
             return years
+        ago = [count for count, pattern in enumerate(words.YEARS_AGO) if pattern.search(key)]
+        if ago and (line.has("purpose") or words.FOR_YEAR.search(key)) and (day := line.quiet().day("paid_on")):
+            return sorted(year_of(day) - count for count in ago)
         return words.years_in(text_above(self.year_headings, line)) or self.stated_years
 
     def returned_section(self, line: Line) -> str:
         """A subheading, title or sheet name such as «چک‌های برگشتی», where rows have no status of their own."""
         texts = () if self.names & {"status", "debit"} else (text_above(self.subheadings, line), *self.titles)
-        return next((text for text in texts if words.RETURNED.search(search_key(text))), "")
+        return next((text for text in texts if self.suggests_unpaid(search_key(text))), "")
+
+    def suggests_unpaid(self, title: str) -> bool:
+        if words.DEBTORS.search(title) and not (PAYING.search(f"{title} {search_key(self.head)}") or self.lists_debts):
+            return True
+        return bool(words.RETURNED.search(title))
 
     @cached_property
     def titles(self) -> list[str]:

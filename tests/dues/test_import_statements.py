@@ -84,6 +84,11 @@ def test_a_row_without_incoming_money_is_skipped_and_listed(upload, case):
         ("مبلغ (بدهکار)|مبلغ (بستانکار)", "0|100", "50|"),
         ("مبلغ تراکنش", "100+", "50-"),
         ("مبلغ", "100", "(50)"),
+        ("مبلغ|وصول شد؟", "100|بله", "50|خیر"),
+        ("مبلغ|پرداخت نشده؟", "100|خیر", "50|بله"),
+        ("مبلغ|تسویه|وضعیت عضویت", "100|✓|فعال", "50|✗|فعال"),
+        ("مبلغ|D/C", "100|C", "50|D"),
+        ("پرداختی", "100", "پرداخت نشده"),
         ("Amount|Paid", "300|100", "300|0"),
         ("حق عضویت|وصولی|مانده", "300|100|200", "300|-|300"),
     ]:
@@ -106,6 +111,14 @@ def test_what_is_not_certain_is_asked_without_a_default(upload, case):
         ("حق عضویت|مانده", ["300|200"], "owed"),
         ("حق عضویت|آورده", ["300000 ریال|100000 ریال"], "1"),
         ("مبلغ|تسویه تا امروز", ["300000 ریال|100000 ریال"], "1"),
+        ("مبلغ|کد وضعیت", ["100|-51"], "received"),
+        ("مبلغ|تأیید خزانه‌دار", ["100|دارد", "50|ندارد"], ""),
+        ("مبلغ|دسته", ["100|درآمد", "50|هزینه"], ""),
+        ("مبلغ|تخفیف", ["100|0", "50|20"], ""),
+        ("مبلغ|سررسید چک", ["100|", "50|1404/06/01"], ""),
+        ("مبلغ|توضیحات", ["100|معاف از کارمزد", "50|بخشوده شد"], "skip"),
+        ("مبلغ|نوع پرداخت", ["100|حق عضویت", "50|شهریه"], "skip"),
+        ("مبلغ|علی‌الحساب", ["300000 ریال|100000 ریال"], "1"),
         ("مبلغ|کد رهگیری", ["100|7", "100|7"], "skip"),
     ]:
         with case(heads=heads, rows=rows):
@@ -120,6 +133,10 @@ def test_money_goes_to_the_named_year_else_the_equal_debt_else_the_oldest(upload
         ("", "مبلغ|سال", "700|۱۴۰۳ و ۱۴۰۴", [(1403, 300), (1404, 400)]),
         ("", "مبلغ|شرح", "300|حق عضویت ۱۴۰۴", [(1404, 300)]),
         ("", "مبلغ|دوره", "300|1404", [(1404, 300)]),
+        ("", "مبلغ|حق عضویت سال", "300|1404", [(1404, 300)]),
+        ("", "مبلغ|عضو از سال", "300|1404", [(1403, 300)]),
+        ("", "مبلغ|عنوان", "300|حق عضویت ۴۰۴", [(1404, 300)]),
+        ("", "مبلغ|بابت", "300|حق عضویت امسال", [(1404, 300)]),
         ("", "پرداختی ۱۴۰۴", "300", [(1404, 300)]),
         ("", "حق عضویت|دریافتی", "400|300", [(1404, 300)]),
         ("وصول حق عضویت سال ۱۴۰۴", "مبلغ", "300", [(1404, 300)]),
@@ -150,6 +167,26 @@ def test_neither_the_recipient_nor_a_member_who_pays_for_another_is_taken_for_th
     rows = [f"|{DAY}|10|از {name} به حساب 55 بنام انجمن" for name in ("علی", "مینا")]
 
     assert selected(upload(LIST + "مبلغ|شرح", ROW + "100|بابت حق عضویت دزپرداز", *rows)) == ["?", "", ""]
+
+
+def test_members_whose_names_touch_a_number_do_not_share_a_question(upload, firm):
+    other = other_member("دزپرداز")
+    texts = ["پایا کارون-IR1201", "پایا دزپرداز-IR5502", "انتقال از6037991122334455کارون"]
+
+    assert selected(upload(BANK, *(f"{DAY}|{text}|10|" for text in texts))) == [
+        str(one.pk) for one in (firm, other, firm)
+    ]
+
+
+def test_the_payer_is_found_in_an_unknown_column_but_not_in_the_branch(upload, firm):
+    heads = "Value Date|Particulars|Credit|Debit|Branch|More"
+
+    assert selected(upload(heads, f"{DAY}|پایا|10||مرکزی|کارون", f"{DAY}|پایا|20||کارون|")) == [str(firm.pk), ""]
+
+
+def test_a_list_of_debtors_is_asked_about_unless_it_says_what_was_paid(upload):
+    assert selected(upload("فهرست بدهکاران", LIST + "مبلغ", ROW + "100")) == [""]
+    assert written(upload("فهرست بدهکاران", LIST + "پرداختی", ROW + "100")) == [(1403, 100)]
 
 
 def test_a_pending_receipt_names_the_year_and_is_then_attached(upload, firm):
