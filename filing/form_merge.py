@@ -29,7 +29,12 @@ class VersionInput(DrawnField):
         html = super().as_widget(*args, **kwargs)
         if self.initial is None or not isinstance(self.form, MergingForm):
             return html
-        digests = " ".join(f"{field.name}:{_digest(_stored(field))}" for field in _mergeable(self.form))
+        by_name = {field.name: _digest(_stored(field)) for field in _mergeable(self.form)}
+        if self.form.conflicting_fields and str(self.data) != str(self.initial):
+            # A conflict lasts until the form takes the current version, which it does when it warns the user.
+            original = self.original_digests()
+            by_name |= {name: original.get(name, _digest({})) for name in self.form.conflicting_fields}
+        digests = " ".join(f"{name}:{digest}" for name, digest in by_name.items())
         return format_html('{}<input type="hidden" name="{}" value="{}">', html, self.digests_name, digests)
 
     def original_digests(self) -> dict[str, str]:

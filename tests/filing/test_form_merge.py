@@ -45,3 +45,19 @@ def test_an_untouched_field_takes_the_other_persons_value(kind, language):
 
             assert not form.has_changed()
             assert (form.errors, form.cleaned_data) == ({}, {"value": theirs, "row_version": 2})
+
+
+def test_a_conflict_outlasts_a_refusal_for_another_reason():
+    class Form(MergingForm):
+        title, city, row_version = forms.CharField(), forms.CharField(), RowVersionField()
+
+    def submit(shown, **typed):
+        sent = form_with(HttpResponse(f"<form>{''.join(map(str, shown))}</form>"), "row_version") | typed
+        form = Form(MultiValueDict(sent), initial={"title": "Theirs", "city": "Ahvaz", "row_version": 2})
+        form.full_clean()
+        return form
+
+    refused = submit(Form(initial={"title": "Old", "city": "Ahvaz", "row_version": 1}), title=["Mine"], city=[""])
+    again = submit(refused, city=["Yazd"])
+
+    assert (again.conflicting_fields, again.cleaned_data["row_version"]) == (["title"], 1)
