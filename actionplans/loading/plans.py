@@ -9,7 +9,7 @@ from actionplans.loading.money import accept_by_earlier, load_payments, load_ple
 from actionplans.loading.progress import load_progress
 from actionplans.models import ActionPlan, Activity, Indicator, PlanProposal
 from actionplans.services import approve_plan, approve_year, close_year, propose_plans, start_year
-from actionplans.services.proposals import move_plan
+from actionplans.services.proposals import deferred_changes, move_plan
 from council.loading import settle, year_of
 from council.loading.files import made
 from council.models import ProgramYear, Section
@@ -148,6 +148,7 @@ def tie(motion, plans, acts, by):
             raise place.at("plan").refuse(_("The files contain no plan with this number."))
         with place:
             plan = plans[row["plan"]][2]
+            deferred_changes().filter(plan=plan).delete()  # in a file, a later act replaces a deferred one
             propose_plans(decision=motion.decision, plans=[plan], act=row["act"], payload=payload(row), by=by)
 
 

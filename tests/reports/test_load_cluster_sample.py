@@ -113,6 +113,35 @@ def test_an_act_without_its_decision_or_plan_is_refused(path):
         assert f"sample-1403.toml، {reason}" in str(caught.value)
 
 
+AMENDMENT = """
+[[meeting]]
+number = {number}
+held_on = "1403/0{number}/25"
+[[meeting.agenda]]
+kind = "decision"
+title = "Target"
+[[meeting.agenda.decision]]
+key = "target-{number}"
+text = "The target changes."
+{outcome}
+[[act]]
+decision = "target-{number}"
+act = "amend"
+plan = 2
+targets = {{1 = {number}}}
+"""
+
+
+def test_a_later_act_replaces_a_deferred_one(path):
+    with path.with_name("sample-1403.toml").open("a", encoding="utf-8") as sample:
+        sample.write(AMENDMENT.format(number=3, outcome='outcome = "deferred"'))
+        sample.write(AMENDMENT.format(number=4, outcome=""))
+
+    run(path)
+
+    assert ActionPlan.objects.get(number=2).indicators.get().target == 4
+
+
 BY_MAIL = """
 [[mail_rule]]
 valid_from = "1401/01/01"
