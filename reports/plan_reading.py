@@ -95,7 +95,9 @@ def read_plan(year, number, *, user, day=None, everything=False):
     agenda, statements = read_origin(plan)
     is_continued = plan.copied_from_id or plan.has_copies
     siblings, indicators = read_siblings(plan), list(plan.indicators.order_by("number"))
-    rewind([plan, *siblings, *indicators, *(entry.activity for entry in entries)], year, progress.day)
+    targets = list(BaselineTarget.objects.filter(baseline__plan=plan).select_related("indicator"))
+    related = [*(entry.activity for entry in entries), *(target.indicator for target in targets)]
+    rewind([plan, *siblings, *indicators, *related], year, progress.day)
     return PlanRows(
         progress=progress,
         siblings=[(row.number, row.title, row.title_en) for row in siblings],
@@ -105,7 +107,7 @@ def read_plan(year, number, *, user, day=None, everything=False):
         baselines=list(
             plan.baselines.select_related("decision__source", "decision__agenda_item__meeting").order_by("version")
         ),
-        targets=list(BaselineTarget.objects.filter(baseline__plan=plan).select_related("indicator")),
+        targets=targets,
         entries=entries,
         entry_count=entry_count,
         indicators=indicators,

@@ -1,6 +1,6 @@
 """The story of a plan: what was found and said, what was decided, frozen, changed, verified, returned and remedied.
 
-The whole story is told as it is known today, whatever day the figures are for.
+The story runs up to today, except that the page of an earlier day leaves out the amendments adopted since.
 """
 
 import re
@@ -11,6 +11,7 @@ from django.utils.html import format_html
 from django.utils.translation import ngettext
 
 from actionplans.arithmetic import FULL
+from actionplans.figures import default_day
 from core.governance import gettext as _
 from reports.pages.addresses import decision_url, meeting_url, minutes_url
 from reports.pages.differences import baseline_changes, frozen_line
@@ -140,13 +141,15 @@ def reported_only(decision):
 
 
 def baseline_events(rows, words):
-    """Every frozen version, with its decision and what it changed."""
+    """Every frozen version up to the page's day, with its decision and what it changed."""
     events, before = [], None
     facts = {baseline.version: baseline for baseline in rows.progress.facts.baselines}
     targets = defaultdict(dict)
     for target in rows.targets:
         targets[target.baseline_id][target.indicator_id] = target
     for baseline in rows.baselines:
+        if before and rows.day < min(baseline.in_force_on, default_day(rows.plan.year)):
+            break
         now = (facts[baseline.version], targets[baseline.pk])
         events.append(
             {

@@ -90,7 +90,7 @@ def test_a_new_baseline_tells_what_it_changed_and_by_which_decision(client):
         row.save()
     build.approve(made.one, amend)
 
-    events = [event for event in story(client.get(PAGE)) if event[0] == "خط مبنا، نسخه ۲"]
+    events = [event for event in story(client.get("/progress/1403/plans/1/")) if event[0] == "خط مبنا، نسخه ۲"]
 
     assert events == [
         ("خط مبنا، نسخه ۲", "۱ آبان ۱۴۰۳", "شورا خط مبنا را تغییر داد.", [

@@ -101,7 +101,7 @@ def test_pages_of_an_earlier_day_are_the_same_after_two_amendments(editor, plan,
         paths = ("", "plans/", "money/", "plans/1/", f"plans/{plan.year.plans.last().number}/")
         shown = [Client().get(YEAR + path, {"as_of": EARLIER}) for path in paths]
         files = [Client().get(YEAR + name, {"as_of": EARLIER}).getvalue() for name in ("report.csv", "money.csv")]
-        return files, [text_of(page, "#main").replace(text_of(page, "#story"), "") for page in shown]
+        return files, [text_of(page, "#main") for page in shown]
 
     ActionPlan.objects.filter(pk=plan.pk).update(short_title_en="Cooperation")
     before = pages()
@@ -120,6 +120,16 @@ def test_pages_of_an_earlier_day_are_the_same_after_two_amendments(editor, plan,
 
     assert pages() == before
     assert "Trade fairs" in Client().get(PLAN).text
+
+
+def test_an_earlier_days_story_names_an_indicator_as_it_was_called(editor, plan, staff):
+    build_plans.decide(plan.year, (plan, "amend", {"targets": {"1": "30"}}), by=staff, day=EARLIER)
+    before = text_of(Client().get(PLAN, {"as_of": EARLIER}), "#story")
+    amend(editor, plan, indicators__0__title_en="Students placed")
+    adopt(staff)
+
+    assert "changed from 20 to 30" in before
+    assert text_of(Client().get(PLAN, {"as_of": EARLIER}), "#story") == before
 
 
 def test_an_older_amendment_is_rewound_and_described_from_its_baselines(editor, plan, staff):

@@ -123,14 +123,13 @@ class Amendments:
 
     @invariant(every=10)
     def an_amendment_changes_no_page_of_an_earlier_day(self):
-        """Except the plan's story, which says that it tells everything up to today."""
         proposal = self.pending_amendment()
         plan, day = proposal.plan, max(proposal.plan.year.start, self.day_in(-20, -1))
         paths = [f"plans/{plan.number}/", self.pick(["", "plans/", "money/", "report.csv", "money.csv"])]
 
         def read():
             pages = [self.browser().open(f"/en/progress/{plan.year.year}/{path}", {"as_of": day}) for path in paths]
-            return [text_without(page, "//main", ".//*[@id='story']") or page.text for page in pages]
+            return [" ".join(map(words_of, page.tree.xpath("//main"))) or page.text for page in pages]
 
         before = read()
         self.adopt_today(proposal.decision)
