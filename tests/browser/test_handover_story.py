@@ -28,11 +28,12 @@ def as_person(visit):
 
 
 def assess(page, criterion, score):
-    page.goto(f"/admin/handover/criterion/{criterion.pk}/assess/")
-    page.fill("#id_as_of", "۱۴۰۳/۰۲/۲۶")  # the day of the meeting: later scores do not count at its decision
-    page.check(f"[name=score][value='{score}']", force=True)
-    page.fill("#id_note", "سند ثبت دیده شد")
-    press_first(page, "form.card button[type=submit]")
+    page.goto("/admin/handover/criterion/assess/")
+    page.fill("[name=as_of]", "۱۴۰۳/۰۲/۲۶")  # the day of the meeting: later scores do not count at its decision
+    page.check(f"[name=c{criterion.pk}-score][value='{score}']", force=True)
+    page.fill(f"#c{criterion.pk}-note", "سند ثبت دیده شد")
+    press_first(page, ".primary[value=review]")
+    press_first(page, "[value=confirm]")
 
 
 def confirm(page, criterion, decision):
