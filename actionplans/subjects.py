@@ -6,7 +6,6 @@ from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.dateparse import parse_date
-from django.utils.translation import gettext_lazy as _
 
 from actionplans.models import ActionPlan, Activity, Baseline, Funding, Indicator, PlanProposal
 from actionplans.models.undecided import still_held
@@ -18,6 +17,8 @@ from council.models import Decision, ProgramYear
 from council.subjects import Fact, Item
 from council.subjects.values import in_both_languages
 from persian.digits import localised
+from persian.wording import gettext_lazy as _
+from persian.wording import released
 
 Act = PlanProposal.Act
 ACTIONS: dict[str, Any] = {
@@ -155,7 +156,8 @@ def describe_fundings(decision: Decision) -> Iterator[Item]:
             subjects.choice("kind", _("type"), row.kind, Funding.Kind(row.kind).label),
             subjects.day("pledged_on", _("pledged on"), row.pledged_on),
         ]
-        kind = in_both_languages(CONTRIBUTIONS[row.kind])
+        with released():  # the title is compared with the one that voters were sent
+            kind = in_both_languages(CONTRIBUTIONS[row.kind])
         title = (row.subject or kind["fa"], row.subject_en or row.subject or kind["en"])
         yield Item(f"pledge/{row.pk}", _("Approve pledge"), title, facts, is_hidden=row.is_in_amendment)
 

@@ -3,8 +3,6 @@
 from typing import Any
 
 from django.urls import reverse
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from accounts.waiting import Kind, WaitingItem
 from dues.balances import Account, accounts_of_firms, overpaid_charges, overpaid_enrolments
@@ -12,6 +10,8 @@ from dues.models import Charge, Payment, Receipt
 from members.models import Firm
 from members.staff import registry
 from persian.numbers import rial, rial_in_words
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy
 
 DUES = registry.Kind("dues", gettext_lazy("Dues"), "check", "ok")
 

@@ -6,14 +6,13 @@ was taken out of the portal since.
 
 import datetime as dt
 
-from django.utils.translation import gettext_lazy as _
-
 from actionplans.models import ActionPlan, Funding, Indicator, Verification
 from core import governance
 from editions.models import EditionNote
 from market.models import Finding
 from members.models import Firm
 from members.verdict import Question
+from persian.wording import gettext_lazy as _
 from reports.pages.status import FINAL_WORDS, is_final
 from reports.pages.words import STATUS_WORDS
 from trainings.models import Course

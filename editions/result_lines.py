@@ -3,11 +3,10 @@
 from decimal import Decimal
 from typing import Any
 
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, pgettext
-
 from editions.labels import label
 from members.verdict import Answer
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy, pgettext
 from reports.pages.words import Words
 
 Document = dict[str, Any]

@@ -3,8 +3,6 @@
 from collections.abc import Iterator
 from typing import Any
 
-from django.utils.translation import gettext_lazy as _
-
 from council import subjects
 from council.models import Decision
 from council.subjects.values import in_both_languages
@@ -12,6 +10,8 @@ from editions.models import YearEdition
 from editions.services.publishing import lock_tied
 from filing.services import record_change
 from persian.digits import localised
+from persian.wording import gettext_lazy as _
+from persian.wording import released
 
 FROZEN = YearEdition.State.FROZEN
 
@@ -26,7 +26,8 @@ def describe_editions(decision: Decision) -> Iterator[subjects.Item]:
             subjects.text("erratum", _("what is corrected and why"), row.erratum, row.erratum_en),
             subjects.text("sha256", _("SHA-256"), row.sha256, in_minutes=True),
         ]
-        words = in_both_languages(_("Year %(year)s, version %(number)s"))
+        with released():  # the title is compared with the one that voters were sent
+            words = in_both_languages(_("Year %(year)s, version %(number)s"))
         persian, english = (
             words[language] % {"year": localised(row.year.year, language), "number": localised(row.number, language)}
             for language in ("fa", "en")

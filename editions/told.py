@@ -4,8 +4,6 @@ import datetime as dt
 from dataclasses import dataclass
 from decimal import Decimal
 
-from django.utils.translation import gettext as _
-
 from accounts import roles
 from actionplans.models import Verification
 from council.models import Seat
@@ -14,6 +12,7 @@ from editions.labels import label
 from filing.audit.labels import column_in_words
 from filing.corrections import value_in_words
 from persian.direction import reference
+from persian.wording import gettext as _
 
 RETURNED, VERIFIED = Verification.Verdict.RETURNED, Verification.Verdict.VERIFIED
 MODELS = {

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from typing import Any
 
 from django.db.models import QuerySet
-from django.utils.translation import gettext_lazy as _
 
 from actionplans.models.undecided import still_held
 from council import subjects
@@ -15,6 +14,8 @@ from filing.corrections import write
 from handover.models import Criterion, HandoverClosing
 from handover.services.closing import copy_date_to_cluster
 from persian.jalali import format_day
+from persian.wording import gettext_lazy as _
+from persian.wording import released
 
 State = HandoverClosing.State
 
@@ -28,7 +29,8 @@ def describe_closing(decision: Decision) -> Iterator[subjects.Item]:
     closing = held_closing(decision).first()
     if closing is not None:
         facts = [subjects.text("exception", _("exception stated in the decision"), closing.exception, in_minutes=True)]
-        title = in_both_languages(_("Handover of the cluster"))
+        with released():  # the title is compared with the one that voters were sent
+            title = in_both_languages(_("Handover of the cluster"))
         parts = [criterion_item(row) for row in Criterion.objects.order_by("order")]
         yield subjects.Item("close", _("Declare complete"), (title["fa"], title["en"]), facts, parts)
 

@@ -1,11 +1,10 @@
 """Downloads of the live figures. What must not change is downloaded from a frozen edition instead."""
 
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
-
 from members.models import Firm
 from persian.jalali import format_day
 from persian.numbers import rounded_percent
+from persian.wording import gettext as _
+from persian.wording import pgettext, released
 from reports.pages.firms import PEOPLE, section_order, tables_of
 from reports.pages.words import STATUS_WORDS, Words
 from reports.reading import round_of
@@ -22,6 +21,7 @@ def with_marks(name, head, rows):
     return csv_response(name, head, (row for _mark, row in rows))
 
 
+@released()
 def year_csv_response(progress):
     """One row per plan and per activity of its baseline in force, in the language of the address."""
     head = [
@@ -61,6 +61,7 @@ def plain(value):
     return "" if value is None else rounded_percent(value, 2)
 
 
+@released()
 def money_csv_response(year, lines, day):
     """One row per funding commitment with whole rials, in the language of the address."""
     head = [
@@ -96,6 +97,7 @@ def money_row(line, day, words):
     ]
 
 
+@released()
 def firms_csv_response(year):
     """The sums of the returns: the same cells as on the page, the same ones hidden. No query."""
     head = [

@@ -115,7 +115,7 @@ def read(answer, kind, page):
     for pk, name, amount, rank in found:
         answer.counts.setdefault(name, amount)
         data, digest = live[pk]
-        if data is not None and (digest_of(data) == digest or still_holds(name, data, answer)):
+        if data is not None and (digest_of(data, name) == digest or still_holds(name, data, answer)):
             answer.rows.setdefault(name, []).append(data)
             answer.ranks.setdefault(name, rank)
         else:

@@ -13,7 +13,7 @@ from django.db.models import Exists, OuterRef
 
 from persian.text import search_key
 from post.tasks.failed_jobs import do_each, do_together
-from search.models import SearchEntry
+from search.models import Kind, SearchEntry
 from search.pages import refresh_pages
 from search.rows import code_of, keys_of, titles_of
 from search.sources import MOVING, SOURCES
@@ -39,7 +39,7 @@ def refresh_kind(kind, source):
         rows = rows.filter(~Exists(entries.filter(row=OuterRef("pk"))) | MOVING[kind]())
     known, changed = dict(entries.values_list("row", "digest")), []
     for row, data in rows.values_list("pk", "data"):
-        digest = digest_of(data)
+        digest = digest_of(data, kind)
         if known.get(row) != digest:
             changed.append((kind, row, data, digest))
     if changed:
@@ -61,7 +61,9 @@ def save_entries(changed):
     )
 
 
-def digest_of(data):
+def digest_of(data, kind=None):
+    if kind == Kind.MEETING:  # its title comes from the catalogue, so rewording it must renew the entry
+        data = [data, *titles_of(kind, data)]
     return hashlib.sha256(json.dumps(data, sort_keys=True, ensure_ascii=False).encode()).hexdigest()
 
 

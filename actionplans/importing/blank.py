@@ -3,12 +3,12 @@
 from collections.abc import Iterable, Sequence
 from typing import IO, Any
 
-from django.utils.translation import gettext as _
-
 from actionplans.importing.columns import ACTIVITY, INDICATOR, MONEY, PLAN
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, Section
 from persian.jalali import format_day
+from persian.wording import gettext as _
+from persian.wording import released
 from spreadsheets.export.labels import export_label
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet, blank_file
 
@@ -16,6 +16,7 @@ BETWEEN = "؛ "  # items of one cell; a comma may stand in a name
 WIDE, LONG = 28, 44
 
 
+@released()
 def plans_file(plans: Sequence[ActionPlan] = ()) -> IO[bytes]:
     """Plans on the first sheet; activities, indicators and money on others, which choose among these plans."""
     institutions = [one.name for one in Institution.objects.all()]

@@ -9,12 +9,12 @@ from typing import Any
 
 from django.utils.functional import lazy
 from django.utils.text import format_lazy
-from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 from actionplans.importing.references import BY_PLAN
 from persian.digits import localised
 from persian.typed_days import MONTHS_EN, MONTHS_FA
+from persian.wording import gettext_lazy as _
+from persian.wording import pgettext_lazy
 from spreadsheets.importing.money import MONEY_UNIT
 from spreadsheets.reading.columns import Column, head_key
 from spreadsheets.reading.sheets import Kind

@@ -8,8 +8,6 @@ from functools import cached_property, partial
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from actionplans.importing.columns import MONEY, PLAN
 from actionplans.importing.references import BY_PLAN, PlanIndex, reference_text, year_said
@@ -22,6 +20,8 @@ from persian.digits import localised
 from persian.jalali import format_day, year_of
 from persian.numbers import rial
 from persian.text import plain
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
 from spreadsheets.importing.findings import place_of
 from spreadsheets.importing.money import MONEY_UNIT

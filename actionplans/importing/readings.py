@@ -6,9 +6,6 @@ from decimal import Decimal
 from functools import partial
 from typing import Any
 
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
-
 from actionplans.importing.columns import INDICATOR, PLAN, TITLES
 from actionplans.importing.quantities import figure_in
 from actionplans.importing.references import BY_PLAN, PlanIndex, reference_text, year_said
@@ -21,6 +18,8 @@ from persian.jalali import format_day, year_of
 from persian.numbers import number
 from persian.pairs import in_language
 from persian.text import plain
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
 from spreadsheets.importing.records import PassedOver, Records, importer_of
 from spreadsheets.importing.rows import Line

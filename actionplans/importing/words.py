@@ -3,11 +3,11 @@
 from functools import cache, cached_property
 from typing import Any
 
-from django.utils.translation import gettext as _
-
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.importing.institutions import Institutions, names_of
 from council.models import Section
+from persian.wording import as_released
+from persian.wording import gettext_lazy as _
 from spreadsheets.importing.rows import Line, words_of
 from spreadsheets.reading.columns import head_key
 
@@ -40,7 +40,7 @@ class Words:
         """Also a column that only marks the milestones."""
         milestone, linear = Activity.Profile.MILESTONE.value, Activity.Profile.LINEAR.value
         marks: dict[str, str] = dict.fromkeys(map(head_key, YES), milestone) | dict.fromkeys(map(head_key, NO), linear)
-        marks |= {head_key(_("Milestone")): milestone}
+        marks |= {head_key(text): milestone for text in (str(_("Milestone")), as_released(_("Milestone")))}
         return one_of(line, "profile", Activity.Profile, marks) or linear
 
     def level(self, line: Line) -> str:

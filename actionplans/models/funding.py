@@ -8,7 +8,6 @@ from django.db import models
 from django.db.models import Exists, F, OuterRef, Q, Sum
 from django.db.models.functions import Coalesce
 from django.utils import timezone
-from django.utils.translation import gettext_lazy as _
 from simple_history.models import HistoricalRecords
 
 from actionplans.models.plan import ActionPlan
@@ -22,6 +21,7 @@ from persian import jalali
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
 from persian.numbers import rial
 from persian.pairs import shown
+from persian.wording import gettext_lazy as _
 
 MOST_RIALS = 10**17  # far above any budget, far below what a big integer holds when a year is summed
 

@@ -2,13 +2,13 @@
 
 from django.core.validators import MinValueValidator
 from django.db import models
-from django.utils.translation import gettext_lazy as _
 from simple_history.models import HistoricalRecords
 
 from core.db.constraints import once
 from council.models.cluster import in_language
 from persian.digits import localised
 from persian.fields import NormalisedCharField, optional_link, required_link
+from persian.wording import gettext_lazy as _
 
 
 class IndicatorQuerySet(models.QuerySet["Indicator"]):

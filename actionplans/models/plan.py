@@ -6,8 +6,6 @@ from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import Exists, F, Max, OuterRef, Q, Subquery
-from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 from simple_history.models import HistoricalRecords
 
 from actionplans.arithmetic import baseline_in_force
@@ -21,6 +19,8 @@ from council.models.cluster import in_language
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link
 from persian.jalali import today
+from persian.wording import gettext_lazy as _
+from persian.wording import pgettext_lazy
 
 __all__ = ["WEIGHT", "ActionPlan", "Activity", "Indicator", "PlanProposal", "right_word"]
 

@@ -6,7 +6,6 @@ from django.db import models
 from django.db.models import F, OuterRef, Q, Subquery, Value
 from django.db.models.functions import Coalesce
 from django.utils import timezone
-from django.utils.translation import gettext_lazy as _
 
 from actionplans.models.indicator import Indicator
 from actionplans.models.month import MonthLock
@@ -20,6 +19,7 @@ from filing.models import StoredFile
 from persian import jalali
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
+from persian.wording import gettext_lazy as _
 
 PERCENT = {"max_digits": 5, "decimal_places": 2}
 

@@ -18,6 +18,7 @@ from django.views.decorators.http import require_safe
 from cluster_portal.menu.sidebar import Menu, Tab
 from persian.digits import localised, to_latin
 from persian.text import normalise, search_key
+from persian.wording import as_released
 
 LONGEST = 100  # characters
 SHORTEST = 2
@@ -71,7 +72,9 @@ def pages_named(menu: Menu, asked: str) -> list[FoundRow]:
     found = []
     for place in menu.places:
         names = [place.tab.title, *([place.link.title] if place.tab is place.link.tabs[0] else [])]
-        name = next((str(name) for name in names if search_key(asked) in search_key(str(name))), None)
+        name = next(
+            (str(name) for name in names if search_key(asked) in search_key(f"{name} {as_released(name)}")), None
+        )
         if name:
             found.append(FoundRow(name, place.tab.url, str(place.section.title)))
     return found

@@ -1,9 +1,8 @@
 """The admin menu. Every registered list must appear here once; a test checks it."""
 
-from django.utils.translation import pgettext_lazy
-
 from cluster_portal.menu.items import Entry, Group, rows, view
 from core.governance import gettext_lazy as _
+from persian.wording import pgettext_lazy
 
 PLANS = Group(
     _("Action plans"),

@@ -5,13 +5,14 @@ from functools import cache
 
 from django.db.models import Max
 from django.utils import timezone
-from django.utils.translation import get_language, pgettext
+from django.utils.translation import get_language
 
 from core import cluster_settings
 from core.governance import gettext as _
 from council.documents.addresses import absolute, host
 from council.models import Meeting
 from persian.digits import localised
+from persian.wording import pgettext
 from post.channels import sender_address
 
 USUAL_LENGTH = dt.timedelta(hours=2)  # of a meeting whose end nobody planned

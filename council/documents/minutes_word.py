@@ -3,18 +3,22 @@
 import datetime as dt
 from typing import Any
 
-from django.utils.translation import gettext as _
-
 from council.documents.pdf import minutes_brand, pdf_data
 from council.documents.reading import Reading
 from documents.cells import Cell, beside, code, quiet, stacked, strong
 from documents.word.file import WordFile
+from persian.wording import gettext as _
 
 Words = dict[str, Any]
 
 
 def minutes_word(reading: Reading) -> bytes:
     """The bytes in the language that is active."""
+    with reading.wording():
+        return write_minutes(reading)
+
+
+def write_minutes(reading: Reading) -> bytes:
     data = pdf_data(reading)
     file = WordFile(
         language=data["language"],

@@ -2,8 +2,7 @@
 
 from pathlib import Path
 
-from django.utils.translation import get_language, pgettext
-from django.utils.translation import gettext as _
+from django.utils.translation import get_language
 
 from core import cluster_settings, governance
 from council.documents.addresses import absolute
@@ -13,13 +12,16 @@ from council.services.brand import brand_at
 from documents.typesetting import set_pdf
 from persian.digits import localised
 from persian.jalali import format_day
+from persian.wording import gettext as _
+from persian.wording import pgettext
 
 TEMPLATE = Path(__file__).with_name("minutes.typ")
 
 
 def minutes_pdf(reading):
     """The bytes of the PDF in the language that is active. Accessible (PDF/UA-1); takes some 50 ms of the processor."""
-    return set_pdf(TEMPLATE, pdf_data(reading), brand=minutes_brand(reading))
+    with reading.wording():
+        return set_pdf(TEMPLATE, pdf_data(reading), brand=minutes_brand(reading))
 
 
 def minutes_brand(reading):

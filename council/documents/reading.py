@@ -10,6 +10,7 @@ from council.documents.corrected import slips_of, with_corrections
 from council.models import Correction, Decision, Meeting, Minutes
 from council.models.decision import is_confidential
 from persian.jalali import today
+from persian.wording import released
 
 # Of a confidential decision the public knows these; whatever else the document says of it is left out.
 PUBLIC_FACTS = ["number", "state", "adopted_on", "confidential_until", "supersedes", "source", "is_sample"]
@@ -33,6 +34,10 @@ class Reading:
     def has_letterhead(self):
         """Minutes before format 3 keep the layout in which they were signed."""
         return self.document.get("format", 1) >= 3
+
+    def wording(self):
+        """A context in which minutes before format 3 have the Persian in which they were signed."""
+        return released(when=not self.has_letterhead)
 
     def names(self):
         """A context in which the governing body and the verifier are called as they were at the meeting."""

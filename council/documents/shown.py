@@ -2,9 +2,6 @@
 
 from dataclasses import asdict
 
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
-
 from council import subjects
 from council.documents.reading import day_of
 from council.models import ActionItem, AgendaItem, Attendance, Decision, Seat, Vote
@@ -14,6 +11,8 @@ from filing.corrections import shown
 from persian.digits import localised
 from persian.jalali import format_day
 from persian.numbers import number
+from persian.wording import gettext as _
+from persian.wording import pgettext
 
 
 def minutes_words(reading):

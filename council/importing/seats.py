@@ -5,8 +5,6 @@ from collections.abc import Iterator
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, pgettext, pgettext_lazy
 
 from council.importing.institutions import Institutions
 from council.loading.removal import delete_with_history
@@ -15,6 +13,8 @@ from filing.models import ImportBatch
 from persian.contacts import read_mobile
 from persian.digits import localised
 from persian.jalali import format_day
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy, pgettext, pgettext_lazy
 from spreadsheets.export.labels import export_label
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
 from spreadsheets.importing.records import PassedOver, Records, importer_of

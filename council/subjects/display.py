@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from django.core.exceptions import ValidationError
-from django.utils.translation import gettext as _
 
 from council.models import Decision
 from council.subjects.registry import Snapshot, compared_rows, hold, snapshot
@@ -13,6 +12,7 @@ from council.subjects.values import ShownDifference, Stored
 from persian.jalali import format_day
 from persian.numbers import DASH, number, rial
 from persian.pairs import in_language
+from persian.wording import gettext as _
 
 MOST_CHANGES_IN_AN_ERROR = 5
 

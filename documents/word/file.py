@@ -9,7 +9,6 @@ import io
 from collections.abc import Iterable, Sequence
 from zipfile import ZIP_DEFLATED
 
-from django.utils.translation import gettext as _
 from docx import Document
 from docx.oxml.ns import qn
 from docx.shared import Cm, Emu
@@ -23,6 +22,7 @@ from documents.word import markup, tables
 from documents.word.styles import set_styles
 from documents.word.texts import Run, lines_of
 from documents.word.widths import Cells
+from persian.wording import gettext as _
 
 PAGE, MARGIN = (Cm(21), Cm(29.7)), Cm(2)
 TEXT_WIDTH = Emu(PAGE[0] - 2 * MARGIN)

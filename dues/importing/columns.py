@@ -2,11 +2,10 @@
 
 import re
 
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
-
 from dues.models import Charge
 from persian.text import search_key
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
 from spreadsheets.importing.money import MONEY_UNIT
 from spreadsheets.payments.columns import AMOUNT, MEANINGS, PAID_ON, refine_columns

@@ -4,7 +4,6 @@ from pathlib import Path
 from typing import Any
 
 from django.utils.translation import get_language
-from django.utils.translation import gettext as _
 
 from council.documents.addresses import absolute
 from council.services.brand import brand_at
@@ -23,6 +22,8 @@ from editions.outputs.word import write_blocks, write_tiles
 from editions.outputs.workbook import written
 from editions.told import date_of
 from persian.jalali import format_day
+from persian.wording import gettext as _
+from persian.wording import released
 
 TEMPLATE = Path(__file__).with_name("state.typ")
 
@@ -54,6 +55,7 @@ def state_word(document: Document) -> bytes:
     return file.content()
 
 
+@released()
 def state_workbook(document: Document) -> bytes:
     """Every table of the year as an edition would hold it; the last sheet says that nothing of it is final."""
     data, reader = state_data(document), Reader(document, get_language())

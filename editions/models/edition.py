@@ -4,8 +4,6 @@ from django.core.validators import MinValueValidator
 from django.db import models
 from django.db.models import Q
 from django.utils import timezone
-from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import always, once
 from council.models import Decision, ProgramYear
@@ -13,6 +11,8 @@ from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, user_link
+from persian.wording import gettext_lazy as _
+from persian.wording import pgettext_lazy
 
 SHA256 = {"max_length": 64, "editable": False, "blank": True}
 MAY_SEE = "editions.view_yearedition"

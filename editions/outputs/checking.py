@@ -1,10 +1,9 @@
 """How a reader checks a file of an edition: what is printed on its last page and stands on its last sheet."""
 
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
-
 from council.documents.addresses import absolute
 from persian.jalali import titled_year
+from persian.wording import gettext as _
+from persian.wording import pgettext
 
 
 def check_address():

@@ -3,13 +3,14 @@
 import csv
 from io import StringIO
 
-from django.utils.translation import gettext as _
-
 from editions.outputs.reader import Reader, jalali
 from editions.outputs.tables.columns import yes_or_no
+from persian.wording import gettext as _
+from persian.wording import released
 from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, formula_safe
 
 
+@released()
 def listing(document, sha256, language):
     """The bytes; its language is active. The first row is the year's own, so that the mark stands in every file."""
     reader = Reader(document, language)
@@ -24,6 +25,7 @@ def listing(document, sha256, language):
     return out.getvalue().encode()
 
 
+@released()
 def header():
     """Words for people; the two columns by which a machine knows the edition are called the same in every language."""
     return [

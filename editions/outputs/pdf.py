@@ -2,8 +2,6 @@
 
 from pathlib import Path
 
-from django.utils.translation import gettext as _
-
 from documents.brand import DEFAULT_BRAND
 from documents.typesetting import printable, set_pdf
 from editions.labels import names_of
@@ -15,6 +13,7 @@ from editions.outputs.report.cells import report_text
 from editions.outputs.report.results import results
 from editions.outputs.report.summary import summary
 from editions.told import date_of
+from persian.wording import gettext as _
 
 TEMPLATE = Path(__file__).with_name("report.typ")
 BLOCKS = TEMPLATE.with_name("blocks.typ")

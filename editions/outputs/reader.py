@@ -1,14 +1,13 @@
 """A document as a reader of one language sees it: texts, days, words for its keys. It is asked for nothing else."""
 
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
-
 from council.models.decision import closed_words
 from editions.labels import label, status_label
 from editions.told import actor, date_of, institution_names, name_of, report_words, votes
 from persian.jalali import format_day
 from persian.pairs import PERSIAN
 from persian.sample_english import sample_english
+from persian.wording import gettext as _
+from persian.wording import pgettext
 from reports.pages.words import Words
 from spreadsheets.export.labels import export_label
 

@@ -7,8 +7,6 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from django.utils.translation import gettext as _
-
 from council.documents.addresses import absolute
 from documents.brand import DEFAULT_BRAND, Brand
 from documents.cells import Cell, beside, code, quiet, stacked, strong
@@ -19,6 +17,8 @@ from editions.outputs.pdf import BLOCKS, report_data
 from editions.outputs.reader import Reader
 from editions.outputs.report import legacy
 from editions.told import date_of
+from persian.wording import gettext as _
+from persian.wording import released
 
 PICTURE = Path(__file__).with_name("picture.typ")
 Block = dict[str, Any]
@@ -26,6 +26,11 @@ Block = dict[str, Any]
 
 def report_word(document: dict[str, Any], sha256: str, language: str, brand: Brand = DEFAULT_BRAND) -> bytes:
     """The bytes; its language is active."""
+    with released(when=is_before_schema_5(document)):
+        return write_report(document, sha256, language, brand)
+
+
+def write_report(document: dict[str, Any], sha256: str, language: str, brand: Brand) -> bytes:
     layout = legacy.blocks if is_before_schema_5(document) else None
     data = report_data(Reader(document, language), sha256, "", layout)
     edition, cover = document["edition"], data["cover"]

@@ -4,7 +4,6 @@ import datetime as dt
 from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZipFile
 
-from django.utils.translation import gettext as _
 from openpyxl import Workbook
 from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE
 from openpyxl.styles import Alignment, Font, PatternFill
@@ -18,6 +17,8 @@ from editions.outputs.reader import Reader
 from editions.outputs.tables import tables_of
 from editions.outputs.tables.columns import AMOUNT, ANY, DAY, SHARE, TEXT, WHOLE, YEAR
 from editions.told import date_of
+from persian.wording import gettext as _
+from persian.wording import released
 from spreadsheets.export.spreadsheets import FORMULA_STARTS
 
 CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
@@ -26,6 +27,7 @@ LONGEST = 32767  # characters of a cell
 WIDEST_WRAPPED = 40
 
 
+@released()
 def workbook(document, sha256, seal, language):
     """The bytes of the workbook; its language is active. The same document gives the same bytes."""
     reader = Reader(document, language)

@@ -6,8 +6,6 @@ from django.core.paginator import Paginator
 from django.db.models import F
 from django.http import Http404
 from django.shortcuts import render
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, pgettext, pgettext_lazy
 from django.views.decorators.http import require_safe
 
 from core.cache.caching import public_page
@@ -20,6 +18,8 @@ from members.suppression import LEAST_FIRMS, LEAST_TOTAL
 from persian.digits import localised
 from persian.jalali import years_of_quarter
 from persian.numbers import number, percent, rial, rial_in_words, rounded_percent
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy, pgettext, pgettext_lazy, released
 from spreadsheets.export.labels import export_label
 from spreadsheets.export.spreadsheets import csv_response
 
@@ -167,6 +167,7 @@ def quarter_words(quarter):
 
 @require_safe
 @public_page
+@released()
 def case_csv(request):
     """The published tables as a file: what is hidden on the page is hidden here, no cell is a formula. One query."""
     figures = newest()

@@ -10,7 +10,6 @@ from django.core.validators import MinValueValidator
 from django.db import models
 from django.db.models import Exists, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
-from django.utils.translation import gettext_lazy as _
 from simple_history.models import HistoricalRecords
 
 from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry, Verification
@@ -21,6 +20,7 @@ from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link
 from persian.jalali import today
 from persian.pairs import shown
+from persian.wording import gettext_lazy as _
 
 # Released name. Whether a plan is in force depends on its stop date, not on these states.
 LIVE = (ActionPlan.State.APPROVED, ActionPlan.State.RUNNING, ActionPlan.State.COMPLETED)

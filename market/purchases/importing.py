@@ -7,8 +7,6 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.utils import timezone
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from council.importing.institutions import names_of
 from council.models import Institution
@@ -22,6 +20,8 @@ from market.services.purchases import tell_purchase
 from members.models import Capability
 from persian.identifiers import canonical_code
 from persian.jalali import format_moment
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy, released
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
 from spreadsheets.importing.records import PassedOver, Records, importer_of
 from spreadsheets.importing.rows import Line, words_of
@@ -201,6 +201,7 @@ class UndoPurchases(Undo):
             withdraw_need(need=need, by=by, why=reason)
 
 
+@released()
 def blank_purchases() -> BlankSheet:
     return BlankSheet(
         _("State purchases"),

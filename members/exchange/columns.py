@@ -5,8 +5,6 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
-from django.utils.translation import gettext_lazy as _
-
 from council.models import Section
 from members.exchange.kinds import (
     SEPARATOR,
@@ -24,6 +22,7 @@ from members.exchange.kinds import (
 )
 from members.models import Capability, Firm
 from members.models.firm import allows_producers
+from persian.wording import gettext_lazy as _
 from spreadsheets.reading.columns import FIRST, LAST_NAME, Column, Columns
 from spreadsheets.reading.sheets import Kind
 

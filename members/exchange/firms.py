@@ -6,15 +6,17 @@ from django.contrib.messages import MessageFailure
 from django.core.exceptions import SuspiciousOperation, ValidationError
 from django.http import HttpRequest, QueryDict
 from django.urls import reverse
-from django.utils.translation import gettext as _
 
 from members.exchange.columns import COLUMNS, FirmColumns
 from members.exchange.lists import Sheet
 from members.models import Firm
+from persian.wording import gettext as _
+from persian.wording import released
 
 FIRMS = "firms"
 
 
+@released()
 def open_firms(user, query):
     """With the filters and the search of the page's address. No query but the filters' own."""
     address = reverse("admin:members_firm_changelist")

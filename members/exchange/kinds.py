@@ -115,14 +115,14 @@ class Choice(Text):
     def words(self) -> dict[str, str]:
         """Every way to say a choice; made once, not for each row."""
         found = {search_key(word): value for value, words in self.more.items() for word in words.split("، ")}
+        current: dict[str, str] = {}
         for value, label in self.choices:
-            texts = [value]
             for language in ("fa", "en"):
                 with translation.override(language):
-                    for text in (str(label), export_label(label)):
-                        texts += [text, text.split(":")[0], text.split("(")[0]]
-            found |= {search_key(text): value for text in texts}
-        return found
+                    for words, text in ((current, str(label)), (found, export_label(label))):
+                        forms = (value, text, text.split(":")[0], text.split("(")[0])
+                        words.update(dict.fromkeys(map(search_key, forms), value))
+        return current | found
 
     def offered(self) -> Iterable[tuple[str, Any]]:
         return self.choices

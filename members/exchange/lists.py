@@ -14,6 +14,8 @@ from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from persian.wording import released
+
 AT_A_TIME = 500
 ENDINGS = ("xlsx", "csv")
 
@@ -80,5 +82,7 @@ def texts_of(sheet, keys, tell=lambda done: None):
     yield sheet.heads
     for start in range(0, len(keys), AT_A_TIME):
         some = list(keys[start : start + AT_A_TIME])
-        yield from sheet.lines(sheet.rows.filter(pk__in=some))
+        with released():
+            lines = list(sheet.lines(sheet.rows.filter(pk__in=some)))
+        yield from lines
         tell(start + len(some))

@@ -9,7 +9,6 @@ from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import Q
 from django.utils import timezone
-from django.utils.translation import gettext_lazy as _
 from simple_history.models import HistoricalRecords
 
 from core.db.constraints import always, once
@@ -34,6 +33,7 @@ from persian.fields import (
 )
 from persian.identifiers import check_entity_id, check_postal_code
 from persian.jalali import MAX_YEAR
+from persian.wording import gettext_lazy as _
 
 CONFIRMED_FOR = dt.timedelta(days=365)  # a firm's profile counts as fresh for a year after it was confirmed
 NO_PRODUCERS = _(

@@ -5,8 +5,6 @@ from typing import Any
 from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.timezone import localdate
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from members.models import Firm, FirmReview, JointAction
 from members.services.membership import left_day
@@ -15,6 +13,8 @@ from members.staff.actions import ACTIONS, EDIT, MERGE, is_own
 from members.staff.registry import Action, Entry, Figure, Kind
 from members.staff.surveys import survey_entries, survey_figure
 from persian.jalali import format_day
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy
 
 Act, State = FirmReview.Act, Firm.State
 MEMBERSHIP = Kind("membership", gettext_lazy("Membership"))

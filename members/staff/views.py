@@ -7,8 +7,6 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from accounts.closed_forms import closed_form
 from core import modules
@@ -27,6 +25,8 @@ from members.staff.forms import AddMemberForm, EditMemberForm, StaffSurveyForm
 from members.staff.overview import menu_of
 from persian.digits import localised
 from persian.jalali import format_day, year_of
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy, released
 from post.outcome import Outcome
 from spreadsheets.export.spreadsheets import csv_response
 
@@ -113,6 +113,7 @@ def show(request: Any, firm: Firm, *, may_edit: bool, form: EditMemberForm | Non
     return render(request, "admin/members/member/page.html", context, status=REFUSED if form else 200)
 
 
+@released()
 def timeline_file(request: Any, firm: Firm) -> HttpResponse:
     head = [_("Date"), _("Type"), _("Title"), _("Details"), _("Notes")]
     rows = [

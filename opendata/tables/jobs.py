@@ -26,6 +26,7 @@ from opendata.fields import (
     word,
 )
 from opendata.table import NOBODY, Part, Stored, Table
+from persian.wording import as_released
 from trainings.models import Vacancy
 from trainings.models.vacancy import UNNAMED_POSTER
 
@@ -42,7 +43,7 @@ def posters(rows: list[dict[str, Any]]) -> Iterable[dict[str, Any]]:
     That of an individual producer does not.
     """
     with translation.override(settings.LANGUAGE_CODE):
-        unnamed = str(UNNAMED_POSTER)
+        unnamed = as_released(UNNAMED_POSTER)
     for row in rows:
         yield {"offered_by": row["firm_name"] or row["institution__name"] or unnamed}
 

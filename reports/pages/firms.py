@@ -1,14 +1,13 @@
 """Firms and jobs in words: what the yearly returns add up to, what is hidden of it, how it is made. No query here."""
 
-from django.utils.translation import gettext as _
-from django.utils.translation import ngettext, pgettext
-
 from actionplans.figures import default_day
 from members.aggregates import NO_SECTION, shown_growth, tables
 from members.models import Firm
 from members.snapshots import section_order, snapshot_of
 from members.suppression import LEAST_FIRMS, LEAST_TOTAL
 from persian.numbers import rial, rial_in_words
+from persian.wording import gettext as _
+from persian.wording import ngettext, pgettext
 from reports.pages.addresses import Addresses
 from reports.pages.price_note import price_note
 from reports.pages.words import Words

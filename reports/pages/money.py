@@ -6,13 +6,13 @@ Tables carry whole rials; headlines say millions and billions, with the exact am
 from decimal import ROUND_HALF_UP, Decimal
 
 from django.urls import reverse
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
 
 from actionplans.models import Funding
 from actionplans.money import Sums, grouped
 from core.charts.bars import meter
 from persian.numbers import BILLION, MILLION, rial, rial_in_words, with_percent_sign
+from persian.wording import gettext as _
+from persian.wording import pgettext
 from reports.pages.addresses import Addresses, decision_url
 from reports.pages.words import Words
 from reports.pages.year_notices import workbooks_of_day

@@ -3,12 +3,11 @@
 import datetime as dt
 from typing import Any
 
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
-
 from actionplans.arithmetic import Status
 from council.models import ProgramYear
 from persian import jalali
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy
 from reports.pages.words import STATUS_WORDS
 
 FINAL_WORDS = STATUS_WORDS | {

@@ -4,8 +4,7 @@ from fractions import Fraction
 
 from django.utils.html import format_html
 from django.utils.safestring import mark_safe
-from django.utils.translation import get_language, gettext_lazy, ngettext, pgettext, pgettext_lazy
-from django.utils.translation import gettext as _
+from django.utils.translation import get_language
 
 from actionplans.arithmetic import Status
 from persian.digits import localised
@@ -13,6 +12,8 @@ from persian.jalali import day_and_month, format_day, month_end_name, titled_yea
 from persian.numbers import number, percent, points_between, with_percent_sign
 from persian.pairs import persian_mark
 from persian.sample_english import sample_english
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy, ngettext, pgettext, pgettext_lazy
 
 STATUS_WORDS = {
     Status.DONE: gettext_lazy("Completed"),

@@ -1,5 +1,7 @@
 """Choice labels as exports write them. Other programs read these cells, so rewording a page must not change them."""
 
+from persian.wording import as_released
+
 # The English label on pages: the released one.
 RELEASED_LABELS = {
     "Behind schedule": "Behind plan",
@@ -27,5 +29,6 @@ RELEASED_LABELS = {
 
 
 def export_label(label: object) -> str:
-    """The label in the active language, with the released wording in English. Imports accept both wordings."""
-    return RELEASED_LABELS.get(str(label), str(label))
+    """A lazy label in the active language, with its released wording. Imports accept both wordings."""
+    text = as_released(label)
+    return RELEASED_LABELS.get(text, text)

@@ -11,8 +11,9 @@ from typing import IO, Any
 
 from django.http import FileResponse
 from django.utils.translation import get_language
-from django.utils.translation import gettext as _
 
+from persian.wording import gettext as _
+from persian.wording import released
 from spreadsheets.export.spreadsheets import FORMULA_STARTS
 
 CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
@@ -46,6 +47,7 @@ def sent_file(file: IO[bytes], name: str) -> FileResponse:
     return FileResponse(file, as_attachment=True, filename=f"{name}.xlsx", content_type=CONTENT_TYPE)
 
 
+@released()
 def blank_file(sheets: Sequence[BlankSheet]) -> IO[bytes]:
     """A temporary file that is open at its start."""
     from openpyxl import Workbook  # noqa: PLC0415  (slow to import, needed for downloads only)

@@ -209,10 +209,11 @@ def lines_of(sheet: Sheet, checked: Checked, answers: Answers) -> Iterator[Line]
 def words_of(choices: Iterable[tuple[str, Any]]) -> Choices:
     """Every way to say a choice: its key, and its label in either language, also without what explains it."""
     found: Choices = {}
+    current: Choices = {}
     for key, label in choices:
         for language in ("fa", "en"):
             with translation.override(language):
-                for said in (str(label), export_label(label)):
-                    found |= {head_key(text): key for text in (said, *EXPLAINED.split(said)[:1])}
+                for words, said in ((current, str(label)), (found, export_label(label))):
+                    words.update({head_key(text): key for text in (said, *EXPLAINED.split(said)[:1])})
         found[head_key(key)] = key
-    return found
+    return current | found

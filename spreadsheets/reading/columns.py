@@ -7,9 +7,10 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from django.utils import translation
-from django.utils.translation import gettext_lazy as _
 
 from persian.text import search_key
+from persian.wording import as_released
+from persian.wording import gettext_lazy as _
 
 SIGNS = re.compile(r"[\s:؛;,،.*_\-–/\\()\[\]{}«»\"'#|]+")
 LINKING = re.compile(r" ی(?= |\Z)")  # «شناسه‌ی ملی»
@@ -75,7 +76,7 @@ class Column:
         yield self.name
         for language in ("fa", "en"):
             with translation.override(language):
-                yield str(self.title)
+                yield as_released(self.title)
 
 
 LAST_NAME = Column("last_name", _("Last name"), ("نام خانوادگی", "فامیلی", "فامیل", "Surname", "Family Name"))
@@ -103,6 +104,10 @@ class Columns:
         self.own = {head_key(title): column.name for column in self.columns.values() for title in column.titles()}
         self.others = {head_key(title): PASSED for title in NUMBERING}
         self.others |= {head_key(title): column.name for column in self.columns.values() for title in column.others}
+        with translation.override("fa"):
+            reworded = {head_key(str(column.title)): name for name, column in self.columns.items()}
+        # A reworded title never changes what an already known heading means, or how it ranks.
+        self.own = {key: name for key, name in reworded.items() if key not in self.others} | self.own
         self.matched = {key: name or PASSED for key, name in (matched or {}).items()}
         self.patterns = [(name, re.compile(one.pattern)) for name, one in self.columns.items() if one.pattern]
         self.person = next((name for name, column in self.columns.items() if column.is_person), None)

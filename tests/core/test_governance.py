@@ -68,7 +68,9 @@ def test_scheduled_jobs_use_todays_names(monkeypatch, english):
 
 def texts_with_fixed_names(source):
     tree = ast.parse(source)
-    imports = [node for node in tree.body if getattr(node, "module", "") == "django.utils.translation"]
+    imports = [
+        node for node in tree.body if getattr(node, "module", "") in ("django.utils.translation", "persian.wording")
+    ]
     plain = {name.asname or name.name for node in imports for name in node.names if name.name in FUNCTIONS}
     calls = [node for node in ast.walk(tree) if isinstance(node, ast.Call) and getattr(node.func, "id", "") in plain]
     texts = [getattr(call.args["pgettext" in call.func.id], "value", "") for call in calls]

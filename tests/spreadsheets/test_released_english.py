@@ -14,6 +14,7 @@ from actionplans.importing import payments, readings
 from actionplans.models import Activity
 from council.exports import decisions_csv
 from council.importing import seats
+from council.models import Seat
 from editions.labels import LABELS
 from editions.outputs.listing import header
 from editions.outputs.reader import Reader
@@ -70,7 +71,8 @@ def headings():
 
 
 def labels():
-    return LABELS | {"case_tables": TITLES} | {choices.__qualname__: dict(choices.choices) for choices in CHOICES}
+    others = {"case_tables": TITLES, "seat": dict(Seat.Role.choices)}
+    return LABELS | others | {choices.__qualname__: dict(choices.choices) for choices in CHOICES}
 
 
 @pytest.mark.parametrize("name", RELEASED["headings"])

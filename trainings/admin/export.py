@@ -4,11 +4,12 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import Http404
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.translation import gettext as _
 
 from members.exchange.lists import ENDINGS, Sheet
 from members.exchange.sending import send_list
 from persian.jalali import format_day, format_moment
+from persian.wording import gettext as _
+from persian.wording import released
 from spreadsheets.export.labels import export_label
 from trainings.importing.columns import HEADS
 from trainings.importing.exported import DOOR, EMAIL, FIRM, MOBILE, NUMBER, PEOPLE, STATE, WHEN
@@ -26,6 +27,7 @@ def course_export(request, pk, ending):
     return send_list(request, PEOPLE, str(pk), ending)
 
 
+@released()
 def open_people(user, query):
     """Everybody who is or was in the course, in the order of their numbers; ``query``: its key. Two queries."""
     course = Course.objects.visible_to(user).filter(pk=query).first()

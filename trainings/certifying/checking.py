@@ -7,9 +7,6 @@ import datetime as dt
 from dataclasses import dataclass
 from enum import StrEnum
 
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
-
 from core.choice_lists import Entry
 from council.documents.addresses import absolute, host
 from council.documents.canonical import digest
@@ -18,6 +15,8 @@ from filing.models import StateChange
 from persian.codes import canonical_code
 from persian.jalali import format_day
 from persian.numbers import number
+from persian.wording import gettext as _
+from persian.wording import pgettext
 from trainings.models import Certificate, Course
 from trainings.services.certificates import CODE_GROUPS, ISSUED
 

@@ -4,11 +4,12 @@ import datetime as dt
 import io
 from pathlib import Path
 
-from django.utils.translation import get_language, pgettext
-from django.utils.translation import gettext as _
+from django.utils.translation import get_language
 
 from documents.brand import DEFAULT_BRAND
 from documents.typesetting import FONTS, as_input, sources
+from persian.wording import gettext as _
+from persian.wording import pgettext, released
 from trainings.certifying.checking import certificate_words, check_address
 
 TEMPLATE = Path(__file__).with_name("certificate.typ")
@@ -17,7 +18,8 @@ QR_MASK = 2  # any is read as well; trying all eight for the prettiest costs 20 
 
 def certificate_pdf(payload, sha256, compiler=None, brand=DEFAULT_BRAND):
     """The bytes in the language that is active, accessible (PDF/UA-1). ``compiler`` from ``make_compiler`` for many."""
-    made, data = compiler or make_compiler(), as_input(pdf_data(payload, sha256))
+    with released(when=payload.get("format", 1) < 2):
+        made, data = compiler or make_compiler(), as_input(pdf_data(payload, sha256))
     inputs = {"data": data, "brand": brand.as_input()}
     # A compiler forgets in-memory sources after one use, so they are given each time.
     return made.compile(input=sources(TEMPLATE), format="pdf", sys_inputs=inputs, pdf_standards=["ua-1"])

@@ -1,7 +1,6 @@
 """The columns of a list of people: the portal's own words, those of its exports, and those of offices' own lists."""
 
-from django.utils.translation import gettext_lazy as _
-
+from persian.wording import gettext_lazy as _
 from spreadsheets.reading.columns import FIRST, LAST_NAME, Column
 from trainings.importing.exported import EMAIL, MOBILE, STATE
 

@@ -4,9 +4,9 @@ Columns that only tell something are read past. Who withdrew, let an offer lapse
 """
 
 from django.utils import translation
-from django.utils.translation import gettext_lazy
 
 from persian.text import search_key
+from persian.wording import gettext_lazy
 from spreadsheets.export.labels import export_label
 from trainings.models import Enrolment
 from trainings.models.learner import REMOVED

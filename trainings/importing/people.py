@@ -13,8 +13,6 @@ from django.db.models import Q
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
-from django.utils.translation import gettext as _
-from django.utils.translation import ngettext, pgettext
 from django.views.decorators.http import require_safe
 
 from accounts.models import canonical_address
@@ -26,6 +24,8 @@ from persian.digits import localised
 from persian.direction import contact
 from persian.identifiers import canonical_code
 from persian.text import search_key
+from persian.wording import gettext as _
+from persian.wording import ngettext, pgettext, released
 from spreadsheets.importing.rows import Line, lines_of
 from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
 from spreadsheets.importing.wizard import import_steps
@@ -255,6 +255,7 @@ def course_import(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_safe
 @may_enrol
+@released()
 def import_template(request: HttpRequest, pk: int, ending: str) -> HttpResponse:
     """An empty file with the heads and one example."""
     get_object_or_404(Course.objects.visible_to(request.user), pk=pk)

@@ -7,8 +7,6 @@ from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
-from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import always
 from council.models import Institution, InstitutionAgent
@@ -22,6 +20,8 @@ from persian.fields import (
     user_link,
 )
 from persian.jalali import today
+from persian.wording import gettext_lazy as _
+from persian.wording import pgettext_lazy
 
 READ, CHANGE = "trainings.view_vacancy", "trainings.change_vacancy"
 MOST_PLACES = 500

@@ -2,8 +2,6 @@
 
 from decimal import Decimal
 
-from django.utils.translation import ngettext, pgettext
-
 from actionplans.arithmetic import Status
 from core.governance import gettext as _
 from editions.labels import covers_whole_year
@@ -14,6 +12,7 @@ from editions.outputs.report.parts import heading, table, words
 from editions.told import not_recorded, year_shares
 from persian.jalali import titled_year
 from persian.numbers import largest_remainder, rial_in_words, rounded_percent
+from persian.wording import ngettext, pgettext
 from reports.pages.year import ORDER
 from trainings.certifying.pdf import qr_code
 

@@ -3,12 +3,11 @@
 from dataclasses import dataclass
 from datetime import date
 
-from django.utils.translation import gettext as _
-
 from editions.outputs.report.parts import plan_name
 from editions.outputs.report.summary import shortened
 from editions.told import date_of
 from persian.jalali import month_ends
+from persian.wording import gettext as _
 from reports.pages.charts import DIAMOND, Axis
 
 SIDE = 5  # percent of the width beside the curve, for its labels

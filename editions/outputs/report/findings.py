@@ -3,11 +3,10 @@
 from collections.abc import Iterator
 from typing import Any
 
-from django.utils.translation import gettext as _
-
 from core.charts.trends import Series
 from documents.cells import quiet, stacked, strong
 from editions.outputs.report.parts import nothing, words
+from persian.wording import gettext as _
 from reports.pages.price_note import price_note
 from reports.results import record_cards, survey_cards
 from reports.results.figures import Results

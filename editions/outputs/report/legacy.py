@@ -2,15 +2,14 @@
 
 from collections.abc import Iterator
 
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
-
 from documents.cells import Cell, figure, quiet, stacked
 from editions.outputs.reader import Reader
 from editions.outputs.report import cover, drawing, parts, plans
 from editions.outputs.report.parts import heading, nothing, table, words
 from editions.outputs.report.results import Block, results
 from editions.outputs.tables.reach import FIRM_SUMS
+from persian.wording import gettext as _
+from persian.wording import pgettext
 
 
 def blocks(reader: Reader) -> Iterator[Block]:

@@ -1,13 +1,12 @@
 """Parts of the report that stand after the plans: what is behind, decisions, money, courses, firms, gaps, hand-over."""
 
-from django.utils.translation import pgettext
-
 from core.governance import gettext as _
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.tables.reach import firm_lines, firm_sum_titles
 from editions.outputs.tables.summary import training_words
 from editions.told import correction_words, late_plans, plan_words
 from persian.numbers import points_between, rial_in_words
+from persian.wording import pgettext
 from reports.pages.firms import PEOPLE, reported_amount
 from reports.pages.money import in_unit, unit_for
 

@@ -1,13 +1,12 @@
 """The plans in the report: their table, then each with its activities and the reports that make its figures."""
 
-from django.utils.translation import gettext as _
-
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.report.drawing import clipped
 from editions.outputs.report.parts import heading, nothing, table, words
 from editions.told import last_verdict, reading_day, year_shares
 from persian.jalali import format_day
 from persian.numbers import points_between
+from persian.wording import gettext as _
 
 KINDS = ("planned", "reported", "verified")
 

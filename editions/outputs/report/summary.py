@@ -5,8 +5,6 @@ from collections.abc import Iterator
 from decimal import Decimal
 
 from django.utils.text import Truncator
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
 
 from actionplans.models import Indicator
 from documents.cells import Cell, beside, figure, quiet, stacked
@@ -17,6 +15,8 @@ from editions.outputs.report.findings import Block, findings
 from editions.outputs.report.parts import chapter, heading, nothing, table, words
 from editions.result_lines import Document
 from editions.told import late_plans
+from persian.wording import gettext as _
+from persian.wording import pgettext
 from reports.pages.money import unit_for
 from reports.pages.units import unit_for as unit_after
 from reports.results import survey_cards

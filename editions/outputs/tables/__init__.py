@@ -1,7 +1,5 @@
 """The document as tables, in the language that is active: what the workbook holds, a sheet for each."""
 
-from django.utils.translation import gettext as _
-
 from editions.labels import names_of
 from editions.outputs.tables.columns import HASH_WIDTH, Column, Table
 from editions.outputs.tables.council import corrections, decisions, meetings, money, notes
@@ -10,6 +8,8 @@ from editions.outputs.tables.reach import courses, criteria, firms, gaps
 from editions.outputs.tables.reports import entries, evidence, readings, verdicts
 from editions.outputs.tables.results import results, results_by_year, verdict
 from editions.outputs.tables.summary import summary
+from persian.wording import gettext as _
+from persian.wording import released
 
 MAKERS = [
     summary,
@@ -37,6 +37,7 @@ MAKERS = [
 ]
 
 
+@released()
 def tables_of(reader, check_rows, last=None):
     """Every table of the document; ``check_rows`` are the lines of the last one, which may be called otherwise."""
     columns = [Column(_("What"), width=34), Column(_("Value"), width=HASH_WIDTH)]

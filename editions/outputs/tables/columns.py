@@ -5,11 +5,10 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
-
 from editions.outputs.reader import jalali
 from editions.told import date_of
+from persian.wording import gettext as _
+from persian.wording import pgettext
 
 TEXT, SHARE, AMOUNT, WHOLE, YEAR, DAY, ANY = "text", "share", "amount", "whole", "year", "day", "any"
 HASH_WIDTH, LONG, SHORT = 68, 48, 14

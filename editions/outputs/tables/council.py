@@ -1,7 +1,5 @@
 """What the council decided and where, its money, the notes of the edition."""
 
-from django.utils.translation import gettext as _
-
 from editions.outputs.tables.columns import (
     HASH_WIDTH,
     LONG,
@@ -13,6 +11,7 @@ from editions.outputs.tables.columns import (
     table,
 )
 from editions.told import correction_of
+from persian.wording import gettext as _
 
 
 def decisions(reader):

@@ -1,8 +1,5 @@
 """Plans, their baselines and activities, and the curve of the year."""
 
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
-
 from editions.outputs.tables.columns import (
     AMOUNT,
     LONG,
@@ -17,6 +14,8 @@ from editions.outputs.tables.columns import (
     table,
     yes_or_no,
 )
+from persian.wording import gettext as _
+from persian.wording import pgettext
 
 
 def plans(reader):

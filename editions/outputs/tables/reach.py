@@ -1,8 +1,5 @@
 """Whom the year reached: courses, firms, gaps, the hand-over."""
 
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
-
 from editions.outputs.tables.columns import (
     AMOUNT,
     ANY,
@@ -17,6 +14,8 @@ from editions.outputs.tables.columns import (
     table,
     yes_or_no,
 )
+from persian.wording import gettext as _
+from persian.wording import pgettext
 from reports.results.figures import AMOUNTS
 
 

@@ -1,7 +1,5 @@
 """The reports behind the figures, with verdicts and evidence."""
 
-from django.utils.translation import gettext as _
-
 from editions.outputs.tables.columns import (
     AMOUNT,
     HASH_WIDTH,
@@ -16,6 +14,7 @@ from editions.outputs.tables.columns import (
     yes_or_no,
 )
 from editions.told import last_verdict
+from persian.wording import gettext as _
 
 
 def report_columns(reader):

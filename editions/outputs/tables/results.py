@@ -2,13 +2,12 @@
 
 from typing import Any
 
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
-
 from editions.document.results import report_results
 from editions.outputs.reader import Reader
 from editions.outputs.tables.columns import AMOUNT, ANY, LONG, TEXT, WHOLE, YEAR, Column, Table
 from editions.result_lines import figure_lines, index_source, verdict_head, verdict_lines
+from persian.wording import gettext as _
+from persian.wording import pgettext
 from reports.results.figures import AMOUNTS
 
 

@@ -1,7 +1,5 @@
 """The headline figures of a year, each with the words it goes by: for the workbook's first sheet and the report."""
 
-from django.utils.translation import gettext as _
-
 from editions.outputs.reader import jalali
 from editions.outputs.tables.columns import (
     ANY,
@@ -18,6 +16,7 @@ from editions.outputs.tables.columns import (
 )
 from editions.outputs.tables.reach import FIRM_SUMS, firm_cell, firm_sum_titles
 from editions.told import date_of, not_recorded, year_shares
+from persian.wording import gettext as _
 
 
 def summary(reader):

@@ -1,0 +1,142 @@
+"""Rewording the Persian catalogue changes no export, import or document of an earlier release."""
+
+import json
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+from unittest import mock
+
+import pytest
+from django.contrib.auth.models import AnonymousUser
+from django.utils import translation
+from django.utils.translation import trans_real
+
+from council.documents.minutes_word import minutes_word
+from council.documents.pdf import minutes_pdf
+from council.documents.reading import read_minutes
+from editions.document.building import SCHEMA_4
+from editions.outputs.listing import listing
+from editions.outputs.word import report_word
+from editions.outputs.workbook import workbook
+from members.exchange.columns import COLUMNS
+from members.exchange.kinds import Choice
+from members.models import Firm
+from persian.wording import released
+from search.indexing import refresh_entries
+from search.models import Kind, SearchEntry
+from spreadsheets.export.labels import export_label
+from spreadsheets.importing.rows import words_of
+from spreadsheets.reading.columns import Column, Columns, head_key
+from tests.council.build_minutes import rich_meeting
+from tests.editions.build_document import document
+from tests.spreadsheets.test_released_english import headings, labels
+from tests.word_text import Word
+from trainings.certifying.pdf import certificate_pdf
+
+RELEASED = Path(__file__).parent.parent / "data" / "export_persian.json"
+NEW, HASH = "دگرگون", "c" * 64
+
+
+@pytest.fixture(autouse=True)
+def persian():
+    with translation.override("fa"):
+        yield
+
+
+@contextmanager
+def reworded():
+    """Every Persian text starts with another word."""
+    catalogue = trans_real.translation("fa")
+    one, many = catalogue.gettext, catalogue.ngettext
+    with mock.patch.multiple(
+        catalogue, gettext=lambda text: f"{NEW} {one(text)}", ngettext=lambda *args: f"{NEW} {many(*args)}"
+    ):
+        yield
+
+
+def exported():
+    with released():
+        found = headings()
+    return found | {f"labels/{name}": list(map(export_label, group.values())) for name, group in labels().items()}
+
+
+def test_sheet_names_headings_and_labels_are_exported_as_released():
+    expected = json.loads(RELEASED.read_bytes())
+
+    with reworded():
+        found = exported()
+
+    assert {name: [text for text in found[name] if text in texts] for name, texts in expected.items()} == expected
+
+
+def test_imports_accept_both_wordings():
+    state, column = Firm.State.APPLIED, COLUMNS["shows_city"]
+    with reworded():
+        for wording in (str, export_label):
+            assert Columns([column]).named(wording(column.title)) == column.name
+            assert Choice(Firm.State.choices).read(wording(state.label)) == state
+            assert words_of(Firm.State.choices)[head_key(wording(state.label))] == state
+
+
+def test_a_reworded_title_does_not_take_another_columns_heading():
+    with reworded():
+        heading = str(COLUMNS["city"].title)
+
+        assert Columns([Column("other", "Other", (heading,)), COLUMNS["city"]]).named(heading) == "other"
+
+
+@pytest.mark.django_db
+def test_only_earlier_minutes_keep_their_wording():
+    current = read_minutes(rich_meeting(), AnonymousUser())
+    earlier = replace(current, document=current.document | {"format": 2})
+    before = minutes_pdf(earlier)
+
+    with reworded():
+        assert NEW not in Word(minutes_word(earlier)).text()
+        assert NEW in Word(minutes_word(current)).text()
+        assert minutes_pdf(earlier) == before
+
+
+@pytest.mark.django_db
+def test_an_earlier_certificate_keeps_its_bytes():
+    payload = {
+        "format": 1,
+        "host": "example.org",
+        "code": "ABCD-EFGH-JKMN",
+        "person": "نمونه",
+        "is_sample": True,
+        "cluster": {"name": "نمونه", "name_en": ""},
+        "provider": {"name": "نمونه", "name_en": ""},
+        "first_day": "2024-05-01",
+        "last_day": "2024-05-02",
+        "issued_on": "2024-05-03",
+        "course": {"title": "نمونه", "title_en": "", "hours": 8, "kind": next(iter(labels()["course"]))},
+        "attended": 2,
+        "sessions": 2,
+    }
+    before = certificate_pdf(payload, HASH)
+
+    with reworded():
+        assert certificate_pdf(payload, HASH) == before
+
+
+def test_an_earlier_annual_report_keeps_its_wording():
+    report = document() | {"schema": SCHEMA_4}
+    before = listing(report, HASH, "fa"), workbook(report, HASH, HASH, "fa")
+
+    with reworded():
+        assert NEW not in Word(report_word(report, HASH, "fa")).text()
+        assert (listing(report, HASH, "fa"), workbook(report, HASH, HASH, "fa")) == before
+
+
+@pytest.mark.django_db
+def test_an_indexed_meeting_gets_both_titles():
+    meeting = rich_meeting()
+    refresh_entries()
+
+    with reworded():
+        refresh_entries()
+
+    names = SearchEntry.objects.get(kind=Kind.MEETING, row=meeting.pk).names
+    assert f"| {NEW} " in names
+    assert "| نشست " in names
