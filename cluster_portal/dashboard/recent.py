@@ -74,6 +74,7 @@ def _names(entries: list[StateChange], user: Any) -> dict[tuple[str, str], str]:
         keys = [entry.object_key for entry in entries if entry.model == label]
         keys = [key for key in keys if key.isdecimal() or column == "tracking_code"]
         rows = apps.get_model(label).objects.filter(**{f"{column}__in": keys})
+        rows = rows.visible_to(user) if hasattr(rows, "visible_to") else rows
         for row in rows.select_related(*related) if related else rows:
             names[label, str(getattr(row, column))] = str(row)
     return names

@@ -4,6 +4,7 @@ import datetime as dt
 
 import pytest
 from django.apps import apps
+from django.contrib.auth.models import Permission
 from django.http import HttpResponse
 from lxml import html
 
@@ -13,6 +14,7 @@ from filing.services import record_change
 from persian.jalali import format_day, today
 from persian.sample_english import translate_sample_page
 from tests import build
+from tests.ideas import build_ideas
 from tests.members import build_firms
 
 pytestmark = pytest.mark.django_db
@@ -45,6 +47,17 @@ def test_a_recent_action_names_its_record_to_those_who_may_view_it(facilitator):
         record_change(firm, by=user, old="", new="active")
 
     assert [recent_actions(user)[0].record == str(firm) for user in (facilitator, former)] == [True, False]
+
+
+def test_a_recent_action_does_not_name_a_row_that_is_hidden_from_the_user():
+    idea, named = build_ideas.idea(), []
+    for codenames in (["view_idea"], ["view_idea", "screen_idea"]):
+        user = build.user(is_staff=True)
+        user.user_permissions.set(Permission.objects.filter(codename__in=codenames))
+        record_change(idea, by=user, old="", new=idea.state)
+        named.append(recent_actions(user)[0].record == idea.title)
+
+    assert named == [False, True]
 
 
 def test_the_columns_that_name_records_are_their_audit_keys():
