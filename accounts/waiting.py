@@ -6,10 +6,12 @@ from enum import StrEnum
 
 from django.contrib.admin import SimpleListFilter
 from django.urls import reverse
+from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
 from accounts.access import can_open_admin
 from core import modules
+from core.cache.view_cache import cached_rows
 
 
 class Kind(StrEnum):
@@ -92,15 +94,21 @@ class WaitsFilter(SimpleListFilter):
 
 
 _providers = []
+_cacheable = set()
 _desks = []
 _own_pages = []
 _people = []
 _landings = []
 
 
-def register(order, provider):
-    """``provider(user)`` gives a list of ``WaitingItem``; shown by ``order``. Called in ``AppConfig.ready()``."""
+def register(order, provider, *, is_cacheable=False):
+    """``provider(user)`` gives a list of ``WaitingItem``; shown by ``order``. Called in ``AppConfig.ready()``.
+
+    ``is_cacheable``: it depends only on what the data version covers: content, the date and registered deadlines.
+    """
     _providers.append((order, provider))
+    if is_cacheable:
+        _cacheable.add(provider)
 
 
 def register_desks(order, provider):
@@ -146,6 +154,12 @@ def desks_for(user):
     return [desk for provider in modules.active(_desks) for desk in provider(user)]
 
 
-def items_for(user):
-    """Everything that waits for this user, in the fixed order."""
-    return [item for provider in modules.active(_providers) for item in provider(user)]
+def items_for(user, version=None):
+    """Everything that waits for this user, in the fixed order. Cacheable providers run once per data ``version``."""
+    providers, cached = modules.active(_providers), {}
+    if version is not None:
+        stable = [provider for provider in providers if provider in _cacheable]
+        key = ("pending tasks", user.pk, sorted(user.get_all_permissions()), get_language())
+        found = cached_rows(version, key, lambda: [provider(user) for provider in stable])
+        cached = dict(zip(stable, found, strict=True))
+    return [item for provider in providers for item in (cached[provider] if provider in cached else provider(user))]

@@ -26,11 +26,12 @@ def missing_papers(meeting, invitations=None, changed=None):
     ``changes_since_call`` says of them. Each where it is read already.
     """
     if meeting.state == State.DRAFT:
-        return agenda_lacks(meeting) + draft_lacks(meeting)
+        return agenda_lacks(read_agenda(meeting)) + draft_lacks(meeting)
     if meeting.state == State.CALLED:
         rows = read_invitations(meeting) if invitations is None else invitations
-        changed = changes_since_call(meeting, rows) if changed is None else changed
-        return agenda_lacks(meeting) + invitations_lack(meeting, rows, changed)
+        agenda = read_agenda(meeting)
+        changed = changes_since_call(meeting, rows, agenda) if changed is None else changed
+        return agenda_lacks(agenda) + invitations_lack(meeting, rows, changed)
     return []
 
 
@@ -38,8 +39,7 @@ def read_invitations(meeting):
     return list(meeting.invitations.select_related("seat__institution", "message").order_by("-round", "pk"))
 
 
-def agenda_lacks(meeting):
-    items = read_agenda(meeting)
+def agenda_lacks(items):
     if not items:
         return [_("The agenda is empty.")]
     return [
@@ -78,9 +78,9 @@ def invitations_lack(meeting, rows, changed):
     return words
 
 
-def changes_since_call(meeting, invitations):
+def changes_since_call(meeting, invitations, agenda=None):
     """The words for what of a called meeting is no longer as the last invitation said. Four queries at most, two where
     its agenda is read already.
     """
     former = said_by(invitations[0], meeting) if meeting.state == State.CALLED and invitations else None
-    return changed_names(former, meeting, read_agenda(meeting)) if former else []
+    return changed_names(former, meeting, agenda or read_agenda(meeting)) if former else []

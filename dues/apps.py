@@ -28,7 +28,7 @@ class DuesConfig(AppConfig):
         clock.register(gettext_noop("charge dues to new members"), services.charge_new_members)
         clock.register(gettext_noop("publish dues totals"), services.publish_payments)
         clock.register(notifications.REMINDER_JOB, notifications.send_reminders)
-        waiting.register(45, panels.waiting_items)
+        waiting.register(45, panels.waiting_items, is_cacheable=True)
         registry.figures.register(60, panels.member_figure)
         registry.actions.register(60, panels.member_action)
         registry.timeline.register(60, panels.member_timeline)

@@ -40,7 +40,7 @@ class IdeasConfig(AppConfig):
         address_changes.register("ideas", links.follow_address)
         desk_panels.register(40, firm_panel)
         on_start.register(35, questions_asked)
-        waiting.register(24, queues.waiting_items)
+        waiting.register(24, queues.waiting_items, is_cacheable=True)
         export.register("ideas", ideas_of_firm)
         personal_records.register(erasing.producer_records)
         merging.register_rules()

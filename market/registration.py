@@ -39,14 +39,14 @@ def register_findings() -> None:
     subjects.register("findings", describe=None, move=None)
     redating.register("findings", finding_sync.follow_date)
     clock.register(gettext_noop("findings and their plans"), finding_sync.sync_findings)
-    waiting.register(23, finding_queues.waiting_items)
+    waiting.register(23, finding_queues.waiting_items, is_cacheable=True)
 
 
 def register_cases() -> None:
     access.register("papers of cases", lambda user: CaseEvidence.objects.visible_to(user).values("file_id"))
     clock.register(gettext_noop("figures of cases"), publish_nightly)
     desk_panels.register(40, cases_own.firm_panel)
-    waiting.register(24, case_queues.waiting_items)
+    waiting.register(24, case_queues.waiting_items, is_cacheable=True)
     waiting.register_own_pages(20, cases_own.own_pages)
     export.register("cases", firm_export.cases)
 
@@ -58,8 +58,8 @@ def register_requests() -> None:
     clock.register_work(gettext_noop("letters about needs"), write_letters)
     desk_panels.register(15, needs_panel)
     on_start.register(20, questions_to)
-    waiting.register(30, needs.waiting_items)
-    waiting.register(30, buyer_applications.waiting_items)
+    waiting.register(30, needs.waiting_items, is_cacheable=True)
+    waiting.register(30, buyer_applications.waiting_items, is_cacheable=True)
     waiting.register_own_pages(10, needs.own_pages)
     export.register("answers_to_needs", firm_export.answers)
     export.register("joint_answers_to_needs", firm_export.joint_answers)

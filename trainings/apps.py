@@ -53,6 +53,6 @@ class TrainingsConfig(AppConfig):
         waiting.register_own_pages(15, jobs_panels.own_pages)
         firms_on_start.register(30, jobs_panels.firm_parts)
         on_start.register(40, jobs_panels.outcomes_owed)
-        waiting.register(22, queues.waiting_items)
+        waiting.register(22, queues.waiting_items, is_cacheable=True)
         personal_records.register(producer_records)
         merging.register_rules()

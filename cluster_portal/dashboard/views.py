@@ -19,6 +19,7 @@ from cluster_portal.dashboard.years import budget_of, year_summaries
 from cluster_portal.menu.items import view
 from cluster_portal.menu.sidebar import Menu
 from core.admin.pages import read_or_write
+from core.cache.view_cache import pin_data_version
 
 ADD_MEMBER = view(_("Add member"), "admin:members_firm_add", "members.add_firm")
 DAILY_WORK = [
@@ -30,7 +31,8 @@ DAILY_WORK = [
 def context_of(request: HttpRequest) -> dict[str, Any]:
     """``waiting`` holds every queue; the page shows those that are not empty."""
     user, menu = request.user, Menu(request)
-    items, years, checklist = waiting.items_for(user), year_summaries(user), _checklist(request, menu)
+    items = waiting.items_for(user, pin_data_version(request))
+    years, checklist = year_summaries(user), _checklist(request, menu)
     pending = {kind: [item for item in items if item.count and item.kind == kind] for kind in Kind}
     is_unfinished = checklist.next is not None
     return {

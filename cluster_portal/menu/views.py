@@ -5,8 +5,9 @@ from django.views.decorators.http import require_safe
 
 from accounts import waiting
 from cluster_portal.menu.sidebar import Menu
+from core.cache.view_cache import pin_data_version
 
 
 @require_safe
 def badges(request: HttpRequest) -> JsonResponse:
-    return JsonResponse(Menu(request).badges(waiting.items_for(request.user)))
+    return JsonResponse(Menu(request).badges(waiting.items_for(request.user, pin_data_version(request))))

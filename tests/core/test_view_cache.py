@@ -17,16 +17,20 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import path, reverse
 from django.utils import timezone
+from django.utils.translation import get_language
 
+from accounts import waiting
 from accounts.models import User
 from core.cache.caching import public_page
 from core.cache.view_cache import shared_between_pages
+from core.db.change_tracking import HOUSEKEEPING
 from council.models import Cluster
 from post.delivery import deliver_due
 from post.models import Message
 from post.services import send_later
 from tests import build
 from tests.market import build_needs
+from tests.members import build_firms
 from tests.reports.build_year import small_year
 from tests.trainings import build_trainings
 
@@ -264,3 +268,34 @@ def test_rows_are_shared_neither_with_signed_in_readers_nor_with_a_transaction(c
     assert len(RENDERED) == 2
     client.get("/atomic/")
     assert len(RENDERED) == 3
+
+
+def test_pending_tasks_are_counted_once_for_each_user_language_and_version(monkeypatch):
+    runs = []
+    monkeypatch.setattr(waiting, "_providers", [])
+    monkeypatch.setattr(waiting, "_cacheable", set())
+    waiting.register(1, lambda user: runs.append((user, get_language())) or [], is_cacheable=True)
+    waiting.register(2, lambda user: RENDERED.append("live") or [])
+    clients = {build.user(is_staff=True, is_superuser=True): Client() for _ in range(2)}
+    for user, client in clients.items():
+        client.force_login(user)
+    first, second = clients
+
+    for user, url in [(first, "/admin/"), (first, "/admin/"), (second, "/admin/"), (first, "/en/admin/")]:
+        clients[user].get(url)
+    build_firms.firm()
+    clients[first].get("/admin/")
+
+    assert (runs, len(RENDERED)) == ([(first, "fa"), (second, "fa"), (first, "en"), (first, "fa")], 5)
+
+
+def test_cached_pending_tasks_equal_fresh_ones_and_read_only_content():
+    small_year()
+    user = build.user(is_staff=True, is_superuser=True)
+
+    with CaptureQueriesContext(connection) as queries:
+        for provider in waiting._cacheable:
+            provider(user)
+
+    assert [table for query in queries for table in HOUSEKEEPING if table in query["sql"]] == []
+    assert waiting.items_for(user, "1") == waiting.items_for(user, "1") == waiting.items_for(user)
