@@ -6,7 +6,7 @@ made up to that day, as they are known today: what was reversed since counts now
 
 from dataclasses import dataclass
 
-from django.db.models import Sum
+from django.db.models import Q, Sum
 
 from actionplans.figures import default_day
 from actionplans.models import Funding, Payment
@@ -59,6 +59,7 @@ class Line:
     approved: int
     paid: int
     lowered_by: tuple = ()
+    is_pending: bool = False
 
 
 def day_of_money(year, day):
@@ -102,6 +103,17 @@ def pending_money(year, *, user, day, plan=None):
         return 0
     rows = plan.fundings if plan else Funding.objects.filter(plan__year=year)
     return rows.pending().aggregate(total=Sum("pledged"))["total"] or 0
+
+
+def pending_lines(year, *, user, day):
+    """For officers, the pledges that awaited approval on a day. An undated pledge belongs to no earlier day."""
+    if not user.has_perm("actionplans.view_funding"):
+        return []
+    until, rows = day_of_money(year, day), Funding.objects.filter(plan__year=year)
+    rows = rows.pending() | rows.approved().filter(decision__adopted_on__gt=until)
+    undated = Q(pledged_on=None) if until >= today() else Q()
+    rows = rows.filter(Q(pledged_on__lte=until) | undated).select_related("plan", "institution")
+    return [Line(funding=row, pledged=row.pledged, approved=0, paid=0, is_pending=True) for row in rows]
 
 
 def running_payments(payments):

@@ -90,9 +90,7 @@ def money_row(line, day, words):
         export_label(funding.get_kind_display()),
         words.plain(funding.subject, funding.subject_en),
         line.pledged,
-        line.approved,
-        line.paid,
-        funding.decision.number,
+        *(("", "", "") if line.is_pending else (line.approved, line.paid, funding.decision.number)),
         day.isoformat() if words.is_english else format_day(day, "iso"),
     ]
 

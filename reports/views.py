@@ -101,6 +101,8 @@ def year_csv(request, year, years, day):
 def year_money_csv(request, year, years, day):
     day = day or default_day(year)
     lines = money.year_money(year, user=request.user, day=day)
+    lines += money.pending_lines(year, user=request.user, day=day)
+    lines.sort(key=lambda line: (line.funding.plan.number, line.funding.pk))
     rewind((line.funding.plan for line in lines), year, day)
     return money_csv_response(year, lines, day_of_money(year, day))
 

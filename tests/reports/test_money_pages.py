@@ -268,7 +268,7 @@ def test_the_file_has_a_row_for_each_commitment(client, paid, council_member):
     assert rows(english)[1] == [
         "1", "Plan one", "Company", "in cash", "خرید تجهیزات", "1000", "1000", "700", "1403/01-01", "2024-12-20",
     ]  # fmt: skip
-    assert (len(rows(english)), for_members) == (4, rows(english))
+    assert (len(rows(english)), for_members[:-1], for_members[-1][5:9]) == (4, rows(english), ["700", "", "", ""])
 
 
 def rows(response):

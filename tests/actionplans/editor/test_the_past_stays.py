@@ -1,5 +1,6 @@
 """An amendment leaves earlier days and earlier readings as they were, and every reader sees one budget."""
 
+import csv
 import datetime as dt
 
 import pytest
@@ -184,3 +185,18 @@ def test_pending_money_is_shown_apart_and_rejected_money_not_at_all(editor, plan
         note = text_of(own, ".pending-money")
         assert (note.partition(".")[0], text_of(public, ".pending-money")) == ("Awaiting approval: 300 rials", "")
         assert text_of(own, "#money").replace(f" {note}", "") == text_of(public, "#money")
+
+
+def test_the_officers_file_lists_the_pledges_that_were_pending_on_its_day(editor, plan, line, staff):
+    def amounts(**query):
+        _head, *rows = csv.reader(editor.get(f"{YEAR}money.csv", query).text.splitlines())
+        return [tuple(row[5:7]) for row in rows]
+
+    amend(editor, plan, title_en="Trade fairs")
+    later = adopt(staff)
+    build.funding(plan, pledged=300, pledged_on=None)
+    build.funding(plan, pledged=4000, decision=build.decision(state=Decision.State.REJECTED))
+    build.funding(plan, pledged=20, pledged_on=EARLIER, approved=20, decision=later)
+
+    assert amounts() == [("7500", "7500"), ("300", ""), ("20", "20")]
+    assert amounts(as_of=EARLIER) == [("7500", "7500"), ("20", "")]
