@@ -111,6 +111,15 @@ class Meeting(models.Model):
             raise ValidationError({"ended_at": _("The end time must be after the start time, on the same day.")})
         if self.next_on and self.held_on and self.next_on <= self.held_on:
             raise ValidationError({"next_on": _("The next meeting must be on a later date than this one.")})
+        if self.held_on and self.is_too_early_on(self.held_on):
+            raise ValidationError(_("The second call must be on a later date than the first."))
+
+    def is_too_early_on(self, day):
+        """A second call has a lower quorum, so it cannot be moved to the day of the first, or before it."""
+        if self.pk is None or self.call == 1 or self.state not in (self.State.DRAFT, self.State.CALLED):
+            return False
+        first = {"carried_from__meeting__state__in": self.AFTER, "carried_from__meeting__held_on__gte": day}
+        return self.agenda.filter(**first).exists()
 
     def next_order(self):
         """The place of one more item on the agenda."""

@@ -17,13 +17,15 @@ from persian.jalali import today
 def can_hold_today(meeting: Meeting) -> bool:
     """A meeting is numbered within its year, so it cannot be brought into an earlier one."""
     is_planned = meeting.state in (Meeting.State.DRAFT, Meeting.State.CALLED)
-    return is_planned and meeting.year.start <= today() < meeting.held_on
+    return is_planned and meeting.year.start <= today() < meeting.held_on and not meeting.is_too_early_on(today())
 
 
 @transaction.atomic
 def hold_today(*, meeting: Meeting, by: User) -> Meeting:
     """Move a meeting to this minute, notify those who were invited, and mark it as held. Raises ValidationError."""
     meeting = hold_meeting(meeting)
+    if meeting.is_too_early_on(today()):
+        raise ValidationError(_("The second call must be on a later date than the first."))
     if not can_hold_today(meeting):
         raise ValidationError(_("Only a meeting planned for a later day of this year can be moved to today."))
     why = f"{meeting.held_on} → {today()}"

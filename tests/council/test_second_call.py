@@ -3,11 +3,14 @@
 import datetime as dt
 
 import pytest
+import time_machine
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from pytest_django.asserts import assertContains, assertNotContains
 
 from council import services
 from council.models import AgendaItem, Decision, Meeting, Vote
+from council.services.early_start import can_hold_today, hold_today
 from persian.jalali import format_day
 from tests import build
 from tests.council.build_council import ready
@@ -58,6 +61,21 @@ def test_the_second_meeting_decides_with_the_quorum_of_the_second_call(facilitat
 
     assert adopted.state == "adopted"
     services.move_meeting(meeting=meeting, state="confirmed", by=facilitator)
+
+
+def test_a_second_call_cannot_be_moved_to_the_day_of_the_first(facilitator, english):
+    _decision, first = missed()
+    second = services.call_second_time(meeting=first, held_on=first.held_on + NEXT_WEEK, by=facilitator)
+
+    with time_machine.travel(dt.datetime.combine(first.held_on, dt.time(9), dt.UTC)) as clock:
+        assert not can_hold_today(second)
+        with pytest.raises(ValidationError, match="later date than the first"):
+            hold_today(meeting=second, by=facilitator)
+        second.held_on = first.held_on
+        with pytest.raises(ValidationError, match="later date than the first"):
+            second.clean()
+        clock.shift(dt.timedelta(days=1))
+        assert hold_today(meeting=second, by=facilitator).state == "held"
 
 
 def test_a_meeting_with_a_quorum_is_not_called_a_second_time(client, facilitator):

@@ -94,6 +94,7 @@ class MeetingActions:
         self.require(Meeting.objects.filter(state="held").count() < 3)
         planned = Meeting.objects.filter(state__in=["draft", "called"], held_on__gt=self.today, agenda__isnull=False)
         meeting = self.pick(planned.filter(year__start__lte=self.today).order_by("pk"))
+        self.require(not meeting.is_too_early_on(self.today))
         held = hold_today(meeting=meeting, by=self.facilitator)
         assert (held.state, held.held_on) == ("held", self.today)
         self.record_attendance(held)
