@@ -11,7 +11,7 @@ from core.paths import IS_INSTALLED, data_folder
 
 
 def command() -> str:
-    """A shell says in ``PWD`` where it stands; only from elsewhere does the command need the folder's name."""
+    """The command to show the operator, with ``--folder`` only if ``PWD`` is not the data folder."""
     if not IS_INSTALLED:
         return ".venv/bin/python manage.py"
     folder = data_folder()

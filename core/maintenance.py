@@ -1,6 +1,6 @@
 """Maintenance mode: during an upgrade or restore, pages answer 503 and the worker pauses.
 
-One file tells every process of the portal. It lies among the uploads, which all of them can reach and write.
+The flag file is in the uploads folder, which every process can read and write.
 """
 
 import json
@@ -11,52 +11,51 @@ from typing import Any
 from django.conf import settings
 
 NAME = "maintenance.json"
-BEGAN = time.time()  # this process, or the one that it was forked from: later files are not its code
+BEGAN = time.time()  # when this process, or its parent, loaded the code
 
 
 def is_resting() -> bool:
-    """Whether this process must leave the tables alone."""
+    """Whether this process must not use the database."""
     facts = read()
     return facts is not None and not (facts["is_done"] and facts["begun"] < BEGAN)
 
 
 def is_outdated() -> bool:
-    """Whether the tables are now those of a later release than the one that this process runs."""
+    """Whether the schema was upgraded after this process started."""
     facts = read()
     return facts is not None and facts["is_done"] and facts["begun"] >= BEGAN
 
 
 def begin() -> None:
-    """From now on nobody else touches the tables."""
+    """Enter maintenance mode."""
     write({"begun": time.time(), "is_done": False, "notes": {}})
 
 
 def note(**notes: str) -> None:
-    """For whoever has to go on when this process is killed."""
+    """Save notes for recovery in case this process is killed."""
     facts = read()
     if facts is not None:
         write(facts | {"notes": facts["notes"] | notes})
 
 
 def finish() -> None:
-    """The tables are ready for processes that begin from now on; those from before wait until they are replaced."""
+    """Let newly started processes use the database; older ones wait until they are restarted."""
     write((read() or {"begun": time.time(), "notes": {}}) | {"is_done": True})
 
 
 def end() -> None:
-    """Everybody goes on."""
     place().unlink(missing_ok=True)
 
 
 def end_if_finished() -> None:
-    """Called by the web process as it begins: its code is the new one."""
+    """Called when a web process starts, since it runs the new code."""
     facts = read()
     if facts is not None and facts["is_done"]:
         end()
 
 
 def read() -> dict[str, Any] | None:
-    """An empty file, made by hand, is enough to let everybody rest."""
+    """Read the flag file. An empty file created by hand also turns maintenance mode on."""
     try:
         facts: dict[str, Any] = json.loads(place().read_text(encoding="utf-8"))
     except (FileNotFoundError, NotADirectoryError):
@@ -67,7 +66,7 @@ def read() -> dict[str, Any] | None:
 
 
 def write(facts: dict[str, Any]) -> None:
-    """Whole or not at all, because others read it at any moment."""
+    """Write atomically, because other processes may read at any time."""
     place().parent.mkdir(parents=True, exist_ok=True)
     new = place().with_suffix(".new")
     new.write_text(json.dumps(facts), encoding="utf-8")

@@ -14,7 +14,7 @@ HEX_COLOUR = re.compile(r"#[0-9a-f]{6}")
 TEXT_CONTRAST = 4.5  # WCAG 2, level AA
 STRONG_CONTRAST = 9  # for a shade that is itself the background of tinted text
 WHITE = "#ffffff"
-# What text in the accent colour can stand on, apart from its own tint; as in tokens.css.
+# Backgrounds of accent-coloured text, apart from its own tint; as in tokens.css.
 LIGHT_BACKGROUNDS = (WHITE, "#f5f7f6", "#eceff0", "#fdf3df", "#e3f2e8", "#fbe9e7")
 DARK_BACKGROUNDS = ("#0f1a1c", "#162326", "#202e31", "#352a13", "#173325", "#3a1d19")
 STEP = 0.005

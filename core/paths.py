@@ -1,7 +1,7 @@
 """Paths of the program, the data folder and the settings file. Needs neither Django nor settings.
 
-In a checkout both are one folder. The installed package (``deploy/package/``) may lie where nobody can write; there the
-folder is the one from which ``cluster-portal`` is called, or that ``PORTAL_FOLDER`` names.
+In a checkout both are one folder. The installed package (``deploy/package/``) may be read-only; there the folder is the
+one from which ``cluster-portal`` is called, or that ``PORTAL_FOLDER`` names.
 """
 
 import os
@@ -12,7 +12,7 @@ IS_INSTALLED = (PROGRAM / "__main__.py").exists()
 
 
 def data_folder() -> Path:
-    """Database, uploads, static files, backups and ``.env`` lie there, unless settings name other places."""
+    """The default location of the database, uploads, static files, backups and ``.env``."""
     named = os.environ.get("PORTAL_FOLDER")
     if named:
         return Path(named).resolve()
@@ -20,7 +20,7 @@ def data_folder() -> Path:
 
 
 def brought_along(path: Path) -> Path:
-    """``samples/…`` is found wherever a command is called; a file of that name in one's own folder comes first."""
+    """Resolve a path such as ``samples/…`` in the working directory, then among the bundled files."""
     return path if path.exists() or not (PROGRAM / path).exists() else PROGRAM / path
 
 

@@ -6,9 +6,9 @@ from zipfile import ZIP_STORED, ZipFile, ZipInfo
 
 
 def fixed_archive(content: bytes, moment: dt.datetime, compression: int = ZIP_STORED) -> bytes:
-    """Libraries write the clock into an archive, and every machine compresses its own way.
+    """Rewrite a ZIP file with a fixed timestamp and, by default, no compression.
 
-    So each part has this moment, and is stored as it is unless ``compression`` says otherwise.
+    Libraries write the current time, and compressed bytes vary between machines.
     """
     out = BytesIO()
     with ZipFile(BytesIO(content)) as archive, ZipFile(out, "w", compression) as fixed:

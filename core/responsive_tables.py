@@ -18,7 +18,7 @@ QUOTE = '"'
 
 
 class Column:
-    """What its cells have in common."""
+    """The attributes shared by a column's cells."""
 
     def __init__(self, attributes: str, head: str) -> None:
         look = CLASS.search(attributes)
@@ -42,7 +42,7 @@ NAMELESS = Column("", "")
 
 
 class Rows:
-    """Completes one part after the other, and knows in which column it is."""
+    """Adds attributes to each tag of a table's body, tracking the current column."""
 
     def __init__(self, columns: list[Column]) -> None:
         self.columns, self.place, self.tables_inside = columns, 0, 0
@@ -69,7 +69,7 @@ class Rows:
 
 
 def table(content: SafeString, classes: str = "tbl", **attributes: str) -> SafeString:
-    """``classes`` and what ``attributes`` it has, such as an id, are those of the table itself."""
+    """``classes`` and ``attributes`` apply to the table element."""
     head, end, rows = content.partition("</thead>")
     columns = [Column(*column) for column in HEAD.findall(head)]
     head = head.replace("<thead", '<thead role="rowgroup"').replace("<tr", '<tr role="row"')

@@ -5,11 +5,11 @@ from collections.abc import Mapping
 
 from django.conf import settings
 
-VARIABLES = ("LC_ALL", "LC_MESSAGES", "LANG")  # as gettext asks them, the first that is set
+VARIABLES = ("LC_ALL", "LC_MESSAGES", "LANG")  # in gettext's order of precedence
 
 
 def terminal_language(environment: Mapping[str, str] = os.environ) -> str:
-    """``fa`` or ``en`` as the terminal is set; '' where it says neither, as ``C.UTF-8`` of servers."""
+    """The terminal's language, ``fa`` or ``en``; '' for other locales, such as ``C.UTF-8``."""
     said = next((environment[name] for name in VARIABLES if environment.get(name)), "")
     return said[:2] if said[:3] in ("fa", "fa_", "en", "en_") else ""
 

@@ -8,5 +8,5 @@ _VERSION = str(tomllib.loads(_PROJECT.read_text(encoding="utf-8"))["project"]["v
 
 
 def portal_version() -> str:
-    """Of the code that runs, also while newer files lie beside it. Rooms below read ``settings.PORTAL_VERSION``."""
+    """The version of the running code, even if newer files are on disk. Lower apps use ``settings.PORTAL_VERSION``."""
     return _VERSION

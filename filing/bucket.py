@@ -19,15 +19,15 @@ from storages.utils import clean_name
 from filing.storage import StorageError
 
 CHUNK = 1024 * 1024
-# Checksums beyond the signature are Amazon's own; what others sell as S3 often refuses them.
+# Extra checksums are specific to Amazon; other S3 providers often reject them.
 ONLY_WHERE_ASKED = "when_required"
 
 
 class BucketStorage(S3Storage):
-    """django-storages', with the rules of ``FolderStorage``; whatever goes wrong is an OSError, as it is there."""
+    """S3 storage with the guarantees of ``FolderStorage``. Every failure is an OSError."""
 
     def get_default_settings(self) -> dict[str, Any]:
-        """A page waits for these answers, so they are not waited for long. Memory holds one piece of a file."""
+        """Use short timeouts, because a request is waiting, and buffer one chunk at a time."""
         return super().get_default_settings() | {
             "client_config": Config(
                 connect_timeout=3,
@@ -41,7 +41,7 @@ class BucketStorage(S3Storage):
         }
 
     def _open(self, name: str, mode: str = "rb") -> File:
-        """From front to back while it arrives: nothing of it is laid anywhere."""
+        """Stream the object without a temporary file."""
         with named():
             found = self.bucket.Object(self._normalize_name(clean_name(name))).get()
         opened: File = File(io.BufferedReader(Arriving(found["Body"]), CHUNK), name)
@@ -68,13 +68,13 @@ class BucketStorage(S3Storage):
         return folders, files
 
     def knock(self) -> None:
-        """Raises OSError unless the bucket is there and ours."""
+        """Raises OSError unless the bucket is accessible."""
         with named():
             self.connection.meta.client.head_bucket(Bucket=self.bucket_name)
 
 
 class Arriving(io.RawIOBase):
-    """The body of an answer as a file."""
+    """A response body as a file object."""
 
     def __init__(self, body: Any) -> None:
         self._body = body
@@ -95,7 +95,7 @@ class Arriving(io.RawIOBase):
 
 @contextmanager
 def named() -> Iterator[None]:
-    """What the library raises, in the terms of files."""
+    """Convert boto's exceptions to OSError subclasses."""
     try:
         yield
     except ClientError as error:

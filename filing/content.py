@@ -1,10 +1,10 @@
-"""The bytes of stored files: one copy of each content, however many rows name it.
+"""Deduplicated file content in Django's default storage.
 
-Whoever keeps a content and whoever removes it exclude each other, in every process: else a removal that saw no row yet
-would take the bytes from under one that is about to be committed.
+Storing and removing the same content are mutually exclusive across processes. Otherwise a removal could delete the
+bytes of a row that is about to be committed.
 
-Where they lie is Django's default storage to know. Whoever reads one calls ``default_storage.open(row.path)``, which
-raises FileNotFoundError when it is gone, and StorageError when the storage does not answer.
+Read with ``default_storage.open(row.path)``, which raises FileNotFoundError if the file is gone and StorageError if the
+storage is unavailable.
 """
 
 import hashlib
@@ -19,14 +19,14 @@ from django.db import connection, transaction
 
 from filing.models import StoredFile
 
-CONTENT_LOCKS = 32076  # the first number of these advisory locks on PostgreSQL: any constant of our own
+CONTENT_LOCKS = 32076  # arbitrary namespace for PostgreSQL advisory locks
 CHUNK = 1024 * 1024
 
 
 def hold_content(sha256: str, *, alone: bool) -> None:
-    """Until the transaction ends. Who keeps a content shares the lock, who removes it has it ``alone``.
+    """Lock the content until the transaction ends: shared to store it, exclusive (``alone``) to remove it.
 
-    SQLite has one writer at a time: there the transaction itself is the lock.
+    SQLite has one writer at a time, so it needs no lock.
     """
     if connection.vendor == "postgresql":
         shared = "" if alone else "_shared"
@@ -37,19 +37,19 @@ def hold_content(sha256: str, *, alone: bool) -> None:
 
 @transaction.atomic
 def keep_content(row: StoredFile, chunks: Iterable[bytes]) -> None:
-    """The bytes into the storage, then their row: a committed row never lacks its file."""
+    """Store the bytes before the row, so that a committed row always has its file."""
     hold_content(row.sha256, alone=False)
     keep_bytes(row.path, chunks)
     row.save(force_insert=True)
 
 
 def keep_bytes(name: str, chunks: Iterable[bytes]) -> None:
-    """Complete or not there; a content that is there stays."""
+    """Write atomically, unless the content is already stored."""
     default_storage.save(name, File(io.BufferedReader(Pieces(chunks), CHUNK), name))
 
 
 class Pieces(io.RawIOBase):
-    """Pieces of bytes as an open file, read once from front to back."""
+    """An iterable of chunks as a non-seekable file."""
 
     def __init__(self, chunks: Iterable[bytes]) -> None:
         self._chunks, self._rest = iter(chunks), memoryview(b"")
@@ -69,13 +69,13 @@ class Pieces(io.RawIOBase):
 
 
 def pieces(source: File, size: int = CHUNK) -> Iterator[bytes]:
-    """What an open file holds, so that memory does not grow with it; closed at the end."""
+    """Yield a file in chunks to bound memory, then close it."""
     with source:
         yield from iter(partial(source.read, size), b"")
 
 
 def names_there(storage: Storage) -> Iterator[str]:
-    """Every file in it that holds a content, in no order."""
+    """The names of all content files, unordered."""
     for folder in listed("files", storage)[0]:
         yield from (f"files/{folder}/{name}" for name in listed(f"files/{folder}", storage)[1])
 
@@ -89,7 +89,7 @@ def listed(folder: str, storage: Storage) -> tuple[list[str], list[str]]:
 
 
 def sha256_of(name: str) -> str:
-    """Of the bytes as they lie there now."""
+    """Hash the bytes currently in storage."""
     digest = hashlib.sha256()
     for piece in pieces(default_storage.open(name)):
         digest.update(piece)
@@ -97,12 +97,12 @@ def sha256_of(name: str) -> str:
 
 
 def forget_content(rows: Iterable[StoredFile]) -> None:
-    """The bytes of deleted rows go once this transaction is committed; what fails then is logged and left over."""
+    """Remove the content of deleted rows on commit. A failure is logged and leaves the file behind."""
     transaction.on_commit(partial(remove_bytes, list(rows)), robust=True)
 
 
 def remove_bytes(rows: Iterable[StoredFile]) -> None:
-    """The content of rows whose deletion is committed, unless another row holds the same."""
+    """Remove the content of deleted rows, unless another row shares it."""
     for row in rows:
         with transaction.atomic():
             hold_content(row.sha256, alone=True)

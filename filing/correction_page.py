@@ -1,4 +1,4 @@
-"""The one page on which a slip in something public is corrected."""
+"""The shared page for correcting published values."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ from persian.forms import NormalisedCharField
 
 @read_or_write
 def correct_row(request: HttpRequest, label: str, pk: int) -> HttpResponse:
-    """The values as they stand; those that are changed are corrected, with the reason.
+    """Show the current values and save the changed ones as corrections.
 
     A correction that has consequences is saved only by the button under its own preview.
     """
@@ -59,7 +59,7 @@ def correct_row(request: HttpRequest, label: str, pk: int) -> HttpResponse:
 
 
 def form_of(kind: Correctable) -> type[forms.Form]:
-    """A box for each value, as the room's own forms ask for it, and the reason."""
+    """A form with the correctable fields and the reason."""
     boxes: dict[str, Any] = {name: box(kind.model._meta.get_field(name)) for name in kind.fields}
     reason = NormalisedCharField(
         label=gettext_lazy("Reason for the correction (public)"), max_length=1000, widget=forms.Textarea({"rows": 2})

@@ -1,7 +1,6 @@
-"""Correcting a slip in what is public already, the same way everywhere: the right value takes its place, and beside it
-stand the day, the reason and the former value.
+"""Corrections of published values, shown with their date, reason and former value.
 
-A room registers what of its rows can be corrected, and when; what a decision alone may change is not among it.
+Each app registers which fields can be corrected, and when. Values that need a council decision are excluded.
 """
 
 import datetime as dt
@@ -26,10 +25,11 @@ CORRECTED = "corrected"
 
 @dataclass(frozen=True)
 class Correctable:
-    """``hold(pk)``: the row, locked as its room does it. ``refuse(row)``: raises ValidationError while it is no slip to
-    correct here. ``follow(row, correction, by)``: updates what else says the same, and may return a sentence for
-    each consequence, which the page shows before it saves. ``page(row)``: where the person goes on.
-    ``editor(row)``: the page that makes its corrections, if that is not the shared correction page.
+    """``hold(pk)``: locks and returns the row.
+
+    ``refuse(row)``: raises ValidationError if it cannot be corrected. ``follow(row, correction, by)``: updates copies
+    of the value, and may return a sentence for each consequence, which the page shows before it saves. ``page(row)``:
+    the redirect URL. ``editor(row)``: the page that makes its corrections, if that is not the shared correction page.
     """
 
     model: type[models.Model]
@@ -44,7 +44,7 @@ class Correctable:
 
 @dataclass(frozen=True)
 class Shown:
-    """A correction in words, for the place beside the right value."""
+    """A correction formatted for display."""
 
     what: str
     former: str
@@ -65,7 +65,7 @@ def find(label: str) -> Correctable | None:
 
 
 def correct(*, row: Any, values: dict[str, Any], reason: str, by: Any) -> Any:
-    """Put the right values in their place; what did not change is left alone. Raises ValidationError, by field."""
+    """Correct the values that changed. Raises ValidationError, by field."""
     return correct_with_consequences(row=row, values=values, reason=reason, by=by)[0]
 
 
@@ -91,7 +91,7 @@ def correct_with_consequences(*, row: Any, values: dict[str, Any], reason: str, 
 
 
 def write(row: Any, name: str, value: Any, reason: str, by: Any) -> ValueCorrection:
-    """The row that stands beside the value, with its line in the book."""
+    """Save the correction and its audit entry."""
     correction = ValueCorrection(
         model=row._meta.label_lower,
         object_key=str(row.key),
@@ -110,14 +110,14 @@ def write(row: Any, name: str, value: Any, reason: str, by: Any) -> ValueCorrect
 
 
 def as_text(value: Any) -> str:
-    """As the row keeps it, and as the database compares it: days and times in ISO form."""
+    """Serialise a value for storage and comparison; dates and times in ISO format."""
     if value is None:
         return ""
     return value.isoformat() if isinstance(value, dt.date | dt.time) else str(value)
 
 
 def corrections_of(row: models.Model, *parts: models.QuerySet[Any]) -> list[Shown]:
-    """What was corrected in a row, oldest first, and in rows that are parts of it, which are named. One query."""
+    """The corrections of a row and its ``parts``, oldest first. One query."""
     own = models.Q(model=row._meta.label_lower, row_id=row.pk)
     for rows in parts:
         own |= models.Q(model=rows.model._meta.label_lower, row_id__in=rows.order_by().values("pk"))
@@ -141,7 +141,7 @@ def shown(correction: ValueCorrection, *, is_part: bool = False) -> Shown:
 
 
 def value_in_words(label: str, field: str, text: str) -> str:
-    """A former value as people read it; a dash where nothing stood."""
+    """Format a former value; a dash if it was empty."""
     column = apps.get_model(label)._meta.get_field(field)
     if not text:
         return "—"

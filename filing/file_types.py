@@ -1,4 +1,4 @@
-"""What a file truly is: known by its content, whatever it is called. What is not accepted is refused with its cause."""
+"""Detect a file's type from its content, and explain why a type is rejected."""
 
 import io
 import re
@@ -17,7 +17,7 @@ OPEN_DOCUMENT = "application/vnd.oasis.opendocument."
 DOCX = OPEN_XML + "wordprocessingml.document"
 XLSX = OPEN_XML + "spreadsheetml.sheet"
 PPTX = OPEN_XML + "presentationml.presentation"
-TYPES = {  # of several endings of a type, the first is given to a file that has none of them
+TYPES = {  # a type's first extension is its default
     ".pdf": "application/pdf",
     ".png": "image/png",
     ".jpg": "image/jpeg",
@@ -44,7 +44,7 @@ TYPES = {  # of several endings of a type, the first is given to a file that has
     ".tsv": "text/tab-separated-values",
     ".txt": "text/plain",
 }
-ACCEPTED = ",".join(["image/jpeg", "image/png", *TYPES])  # for file boxes: telephones then send their photos as JPEG
+ACCEPTED = ",".join(["image/jpeg", "image/png", *TYPES])  # makes phones upload photos as JPEG
 TEXTS = {".csv", ".tsv", ".txt"}
 SHEETS = {".xls", ".xlsx", ".ods"}
 OTHER_ENDINGS = {".jfif", ".jpe", ".heic", ".heif", ".webp", ".gif", ".bmp", ".tif", ".tiff", ".docm", ".xlsm", ".pptm"}
@@ -62,7 +62,7 @@ BAD_ARCHIVE = (zipfile.BadZipFile, zlib.error, ValueError, OSError, EOFError, Ru
 
 
 def ending_of(content_type: str) -> str:
-    """What people call a type: «PDF», «XLSX»; empty for one that has no name of ours."""
+    """A type's short name, such as “PDF”; '' if unknown."""
     plain = content_type.partition(";")[0]
     names = (
         ending
@@ -73,7 +73,7 @@ def ending_of(content_type: str) -> str:
 
 
 def true_type(content: bytes, name: str) -> str:
-    """Its media type, one of ``TYPES``. Raises ValidationError, in the reader's words, for everything else."""
+    """The media type, one of ``TYPES``. Raises ValidationError for any other."""
     import filetype  # noqa: PLC0415  (needed for uploads only)
     import olefile  # noqa: PLC0415  (needed for uploads only)
 
@@ -97,7 +97,7 @@ def true_type(content: bytes, name: str) -> str:
 
 
 def true_name(name: str, content_type: str) -> str:
-    """With an ending that says what the file is. Another ending of a known kind goes, any other is part of the name."""
+    """Give the name the extension of its real type. A wrong known extension is replaced; others are retained."""
     endings = [ending for ending, known in TYPES.items() if known == content_type]
     ending = PurePath(name).suffix
     if ending.lower() in endings:
@@ -114,7 +114,7 @@ def pdf_type(content: bytes) -> str:
 
 
 def archive_type(content: bytes) -> str:
-    """Files of today's office programs are archives: no bombs, no macros, nothing locked."""
+    """The type of a ZIP-based office file. Rejects ZIP bombs, macros and encryption."""
     try:
         archive = zipfile.ZipFile(io.BytesIO(content))
         members = archive.infolist()
@@ -144,7 +144,7 @@ def refuse_bomb(members: list[zipfile.ZipInfo], size: int) -> None:
 
 
 def open_xml_type(names: list[str], said: bytes) -> str:
-    """Word, Excel, PowerPoint; ``said`` is the archive's own list of what its parts are."""
+    """The type of a Word, Excel or PowerPoint file. ``said`` is its ``[Content_Types].xml``."""
     if b"macroEnabled" in said:
         raise macros()
     for part, content_type in MAIN_PARTS.items():
@@ -164,7 +164,7 @@ def open_document_type(archive: zipfile.ZipFile) -> str:
 
 
 def old_office_type(content: bytes) -> str:
-    """Word, Excel and PowerPoint up to 2003, by the names that stand at the top of the file."""
+    """The type of an Office 97-2003 file, from its top-level stream names."""
     import olefile  # noqa: PLC0415  (needed for uploads only)
 
     try:
@@ -183,7 +183,7 @@ def old_office_type(content: bytes) -> str:
 
 
 def text_type(content: bytes, name: str) -> str:
-    """Text that can be read, and no page in disguise. Which kind of text it is, only the name can say."""
+    """The type of a text file, which only its name can tell. Rejects HTML and XML."""
     if content.lstrip(b"\xef\xbb\xbf \t\r\n")[:1] == b"<":
         raise refusal(
             _(
@@ -199,7 +199,7 @@ def text_type(content: bytes, name: str) -> str:
 
 
 def readable_text(content: bytes) -> str:
-    """Also as Windows saves it. What has zeros in it and no mark of UTF-16 is no text at all."""
+    """Decode text, including Windows encodings. Zero bytes without a BOM mean binary data."""
     if b"\0" in content and not content.startswith(tuple(BYTE_ORDER_MARKS)):
         raise not_accepted()
     try:
@@ -211,7 +211,7 @@ def readable_text(content: bytes) -> str:
 
 
 def refused_kind(mime: str, short: str) -> ValidationError:
-    """The refusal of a kind that is known and not accepted: what it is, and what to send in its place."""
+    """The error for a recognised but unsupported type, with what to upload instead."""
     if mime == "image/heic":
         text = _(
             "This photo is in %(kind)s format, which many computers cannot open. Upload a JPEG instead. On an iPhone, "
@@ -237,7 +237,7 @@ def refusal(text: str) -> ValidationError:
 
 
 def not_accepted() -> ValidationError:
-    """The refusal of everything that is not on the list and has no cause of its own."""
+    """The generic error for an unsupported type."""
     return refusal(
         _(
             "This file type is not accepted. Upload a PDF, a photo (JPEG or PNG), or a Word, Excel, PowerPoint, "

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 FIELD = "sent_once"
 ADDED = "added_row"  # on the request
-LEFT_OUT = ("csrfmiddlewaretoken", "_", "password")  # beginnings of names that say nothing of the row
+LEFT_OUT = ("csrfmiddlewaretoken", "_", "password")  # prefixes of fields that are not content
 
 
 def new_key() -> str:
@@ -41,7 +41,7 @@ def digest(*parts: object) -> str:
 
 
 def content_digest(data: "MultiValueDict[str, Any]", files: "MultiValueDict[str, Any]", *parts: object) -> str:
-    """Stands for all that was typed and uploaded. The files can be read again afterwards."""
+    """Hash the submitted values and files. The files can be read again afterwards."""
     typed = [(name, values) for name, values in sorted(data.lists()) if not name.startswith(LEFT_OUT)]
     uploads = []
     for name in sorted(files):
@@ -100,7 +100,7 @@ def claim_post(request: HttpRequest, action: str) -> Claim:
 
 
 class OnceForm(forms.Form):
-    """Adds the key to a form. It is no part of what the form says: services are given ``cleaned_data`` whole."""
+    """Adds the idempotency key. It is removed from ``cleaned_data``, which services receive whole."""
 
     sent_once = forms.CharField(required=False, max_length=64, widget=forms.HiddenInput, initial=new_key)
 
@@ -114,12 +114,12 @@ class OnceForm(forms.Form):
 
 
 def one_post(request: HttpRequest, action: str) -> str:
-    """What makes this post of this person one of a kind; the same page with other words in it is another post."""
+    """Identify a submission by its user, action and content."""
     return content_digest(request.POST, request.FILES, request.user.pk, action)
 
 
 class OnceAdmin(ListedAdmin):
-    """The part of a ModelAdmin that adds a row once. A refused form leaves no trace and is checked anew."""
+    """Makes a ModelAdmin's add view idempotent. Invalid submissions are not recorded."""
 
     def changeform_view(
         self,
@@ -148,7 +148,7 @@ class OnceAdmin(ListedAdmin):
         return super().log_addition(request, obj, message)
 
     def answer_again(self, request: HttpRequest, key: str) -> HttpResponse:
-        """As the first time; the row may have been deleted since."""
+        """Repeat the first response, unless the row has since been deleted."""
         row = self.get_object(request, key)
         if row is not None:
             return self.response_add(request, row)

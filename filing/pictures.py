@@ -1,6 +1,6 @@
-"""Pictures that people send: decoded and encoded again, so that nothing hides in them, upright, and not too large.
+"""Re-encode uploaded images to strip hidden data, fix their orientation and limit their size.
 
-A photo of more than ``MAX_PIXELS`` is made smaller while it is decoded: it takes no more memory than one of so many.
+Photos above ``MAX_PIXELS`` are scaled down during decoding, which bounds memory.
 """
 
 import io
@@ -18,15 +18,15 @@ PNG, JPEG = "image/png", "image/jpeg"
 JPEG_QUALITY = 92  # small print on a photographed paper stays sharp
 MAX_PIXELS = 40_000_000
 MAX_PHOTO_PIXELS = 200_000_000  # the largest that telephones take
-BYTES_PER_PIXEL = 10  # what decoding a photo of MAX_PIXELS takes at its worst
-SMALLER = (1, 2, 4, 8)  # what a decoder of JPEG can do at once
-SAMPLES = {0: 3, 1: 2, 2: 1.5}  # values a pixel, by how a photo keeps its colours
+BYTES_PER_PIXEL = 10  # worst case for decoding a photo of MAX_PIXELS
+SMALLER = (1, 2, 4, 8)  # scale factors that JPEG decoders support
+SAMPLES = {0: 3, 1: 2, 2: 1.5}  # samples per pixel, by chroma subsampling
 FIRST_PASS = b"\xff\xda"
 BROKEN_MARKS = (SyntaxError, ValueError, TypeError, KeyError, OSError, OverflowError, struct.error)
 
 
 def reencoded(content: bytes, content_type: str) -> bytes:
-    """Only what is picture, upright. ValidationError for too many pixels and for what cannot be decoded."""
+    """The upright image without metadata. Raises ValidationError if it is too large or corrupt."""
     try:
         image = opened_photo(content) if content_type == JPEG else opened_png(content)
         image.load()
@@ -35,7 +35,7 @@ def reencoded(content: bytes, content_type: str) -> bytes:
             image = image.convert("RGB")
         out = io.BytesIO()
         clear = image.info.get("transparency")
-        image.info = {} if clear is None else {"transparency": clear}  # no remarks, no marks of the camera
+        image.info = {} if clear is None else {"transparency": clear}  # drop comments and EXIF
         image.save(out, "JPEG" if content_type == JPEG else "PNG", quality=JPEG_QUALITY)
     except (Image.DecompressionBombWarning, Image.DecompressionBombError) as error:
         raise too_many_pixels() from error
@@ -76,9 +76,9 @@ def opened_photo(content: bytes) -> Image.Image:
 
 
 def bytes_held(image: JpegImageFile, head: bytes) -> float:
-    """What the decoder keeps of the whole photo, however small the result: nothing, unless it comes in several passes.
+    """Bytes that the decoder buffers at any scale: 0 unless the JPEG has several scans.
 
-    ``head`` ends with the mark of the first pass, which says how many of the colours come with it.
+    ``head`` ends with the first scan's header, which gives its number of components.
     """
     colours = head[head.rfind(FIRST_PASS) + 4]
     if colours == image.layers and not image.info.get("progressive"):
@@ -87,7 +87,7 @@ def bytes_held(image: JpegImageFile, head: bytes) -> float:
 
 
 def turn_upright(image: Image.Image) -> None:
-    """As the camera's mark says, which is not kept. A broken mark says nothing: the picture stays as it lies."""
+    """Apply the EXIF orientation, since EXIF is dropped. Corrupt EXIF is ignored."""
     with suppress(*BROKEN_MARKS):
         ImageOps.exif_transpose(image, in_place=True)
 

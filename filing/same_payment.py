@@ -89,7 +89,7 @@ class Ledger:
             self.by_sum[sum(part.amount for part in parts)].append(parts)
 
     def take(self, match: Match) -> None:
-        """An entry stands for only one row of a file."""
+        """An entry matches at most one row of a file."""
         self.taken.update(match.parts)
 
     def find(self, entry: Entry) -> Match | None:

@@ -1,7 +1,7 @@
-"""Where the bytes lie: a folder of this machine, or one that several machines have mounted.
+"""Storage backends for a local or mounted folder.
 
-``STORAGES["default"]`` names one of these classes, or the one in ``bucket.py``. All hold to the same rules: a name is
-the hash of its content, so what is there is never written again, and a file is complete or not there.
+``STORAGES["default"]`` names one of these or the one in ``bucket.py``. In all of them, a file is named by its hash,
+written atomically and never overwritten.
 """
 
 import os
@@ -15,11 +15,11 @@ from django.core.files.storage import FileSystemStorage
 
 
 class StorageError(OSError):
-    """The storage does not answer, or refuses. What was to be kept is not kept."""
+    """The storage is unavailable or rejected the operation; nothing was saved."""
 
 
 class FolderStorage(FileSystemStorage):
-    """Django's, below ``MEDIA_ROOT`` as it is now, and safe from power failures."""
+    """File storage under the current ``MEDIA_ROOT``, safe against power failures."""
 
     @property
     def base_location(self) -> str:
@@ -30,7 +30,7 @@ class FolderStorage(FileSystemStorage):
         return str(Path(self.base_location).absolute())
 
     def get_available_name(self, name: str, max_length: int | None = None) -> str:
-        """The same name is the same content."""
+        """Names are content hashes, so they need no suffix."""
         return name
 
     def _open(self, name: str, mode: str = "rb") -> File:
@@ -38,7 +38,7 @@ class FolderStorage(FileSystemStorage):
             return super()._open(name, mode)  # type: ignore[misc]  # not in the stubs
         except FileNotFoundError:
             raise
-        except OSError as error:  # such as a mounted folder whose machine is away
+        except OSError as error:  # such as an unreachable mount
             raise StorageError(error.errno, error.strerror, error.filename) from error
 
     def _save(self, name: str, content: File) -> str:
@@ -47,10 +47,10 @@ class FolderStorage(FileSystemStorage):
 
 
 class MountedFolder(FolderStorage):
-    """One that is never made here: where it is missing, nothing is mounted, and no file of it is lost."""
+    """A folder that is never created: if it is missing, it is unmounted and its files are not lost."""
 
     def knock(self) -> None:
-        """Raises OSError unless it is there."""
+        """Raises OSError unless the folder exists."""
         if not Path(self.location).is_dir():
             raise StorageError(f"There is no folder {self.location}: is it mounted?")
 
@@ -64,7 +64,7 @@ class MountedFolder(FolderStorage):
 
 
 def write_once(path: Path, chunks: Iterable[bytes]) -> None:
-    """Bytes to disk for good: temporary file, fsync, rename, fsync of the folder. A file that is there stays."""
+    """Write durably: temporary file, fsync, rename, fsync of the folder. An existing file is left alone."""
     if path.exists():
         return
     path.parent.mkdir(parents=True, exist_ok=True)

@@ -1,8 +1,7 @@
-"""What people type for a number: one reader each for numbers, whole numbers, percents and amounts of rials.
+"""Parsers for typed numbers, integers, percentages and amounts in rials.
 
-A reader gives None for nothing and raises ValidationError, which says what to write, for what has no certain meaning.
-«۱٬۲۰۰» and ``1.200.000`` are grouped thousands; ``1.200`` is where people are counted, ``250.000`` where rials are.
-Elsewhere it could mean two numbers, as ``1,5`` could, and is asked back.
+Each returns None for empty input and raises ValidationError for ambiguous input. «۱٬۲۰۰» and ``1.200.000`` are grouped
+thousands. So are ``1.200`` as a count and ``250.000`` as rials; elsewhere these are ambiguous, like ``1,5``.
 """
 
 import re
@@ -15,10 +14,10 @@ from django.utils.translation import gettext_lazy as _
 from persian.numbers import number
 from persian.text import plain
 
-MOST_SIGNS = 40  # more is no number, and Python would be slow to read it
+MOST_SIGNS = 40  # longer input is implausible and slow to parse
 DECIMALS = r"(?:[.٫/](?P<part>\d+))?"
-# Thousands are set apart by one sign, in groups of three only, so that «۱٬۵» is no 15. A point or a slash also begins
-# decimals: it parts thousands where it stands twice.
+# Thousands use one separator and groups of exactly three, so that «۱٬۵» is not 15. A point or slash can also start
+# decimals, so it separates thousands only if it occurs twice.
 FORMS = [
     re.compile(rf"(?P<sign>[-+]?)(?P<whole>\d+){DECIMALS}", re.ASCII),
     re.compile(rf"(?P<sign>[-+]?)(?P<whole>\d{{1,3}}([٬،,'’ ])\d{{3}}(?:\3\d{{3}})*){DECIMALS}", re.ASCII),
@@ -33,7 +32,7 @@ TOMANS = re.compile(r"\s*(?:تومان|تومن|tomans?)\s*", re.IGNORECASE)
 SCALES = {"هزار": 10**3, "میلیون": 10**6, "میلیارد": 10**9, "thousand": 10**3, "million": 10**6, "billion": 10**9}
 SCALE = re.compile(rf"\s*({'|'.join(SCALES)})\Z", re.IGNORECASE)
 AND = re.compile(r"\s+(?:و|and)\s+", re.IGNORECASE)
-PRICE_END = re.compile(r"\s*/\s*[-–=]+\Z")  # «۱٬۲۰۰/-»: nothing can be added
+PRICE_END = re.compile(r"\s*/\s*[-–=]+\Z")  # the closing mark of a price: «۱٬۲۰۰/-»
 PEOPLE = re.compile(r"\s*(?:نفر|people|persons?)\s*", re.IGNORECASE)
 COUNTED_IN = re.compile(
     rf"(?P<scale>{'|'.join(SCALES)})?\s*(?P<unit>ریال|﷼|تومان|تومن|rials?|irr|tomans?)", re.IGNORECASE
@@ -46,7 +45,7 @@ NOT_RIALS = _("Enter whole rials in digits, such as 1,500,000.")
 
 
 def read_number(text: object, *, places: int = 2, refusal: Any = NOT_A_NUMBER) -> Decimal | None:
-    """``۱٬۲۰۰٫۵`` → 1200.5. No exponent, no NaN, no infinity: none of them is what a person writes."""
+    """``۱٬۲۰۰٫۵`` → 1200.5. Rejects exponents, NaN and infinity, which people do not type."""
     typed = plain("" if text is None else str(text)).replace("−", "-")
     if not typed:
         return None
@@ -71,7 +70,7 @@ def read_whole(text: object, *, refusal: Any = NOT_WHOLE) -> int | None:
 
 
 def read_percent(text: object, *, places: int = 2, refusal: Any = NOT_A_NUMBER) -> Decimal | None:
-    """«۱۲٫۵ درصد» → 12.5. Thousands of percent are nothing that people type, so a third decimal is one too many."""
+    """«۱۲٫۵ درصد» → 12.5. Three digits after a point are decimals: nobody means thousands of percent."""
     typed = without(PERCENT, text)
     if ONE_POINT.fullmatch(typed) and places < 3:
         raise ValidationError(refusal, code="invalid")
@@ -79,7 +78,7 @@ def read_percent(text: object, *, places: int = 2, refusal: Any = NOT_A_NUMBER) 
 
 
 def read_rials(text: object, *, refusal: Any = NOT_RIALS) -> int | None:
-    """«۱٬۵۰۰٬۰۰۰ ریال», «۱ میلیون و ۵۰۰ هزار» → 1500000. Tomans are asked back with their amount in rials."""
+    """«۱٬۵۰۰٬۰۰۰ ریال», «۱ میلیون و ۵۰۰ هزار» → 1500000. Tomans are rejected, showing their amount in rials."""
     typed = PRICE_END.sub("", without(RIALS, text))
     in_rials = PRICE_END.sub("", without(TOMANS, typed))
     parts = [read_scaled(part, refusal) for part in AND.split(in_rials)]
@@ -94,11 +93,11 @@ def read_rials(text: object, *, refusal: Any = NOT_RIALS) -> int | None:
 
 
 def read_scaled(text: str, refusal: Any) -> tuple[Decimal, int]:
-    """«۱٫۵ میلیون»: the amount, and how many one of its numbers stands for."""
+    """Parse «۱٫۵ میلیون» into the amount and its scale factor."""
     scale = SCALE.search(text)
     typed = SCALE.sub("", text)
     if found := ONE_POINT.fullmatch(typed):
-        if scale or found[2] != "000":  # who thinks in millions writes 1.500
+        if scale or found[2] != "000":  # 1.500 may mean 1.5 million
             raise unclear(typed)
         typed = found[1] + found[2]
     factor = SCALES[scale[1].lower()] if scale else 1
@@ -109,7 +108,7 @@ def read_scaled(text: str, refusal: Any) -> tuple[Decimal, int]:
 
 
 def unclear(typed: str) -> ValidationError:
-    """``1.200`` where both may be meant."""
+    """The error for an ambiguous number such as ``1.200``."""
     whole, part = re.split("[./]", typed)
     numbers = {"one": number(Decimal(whole + part)), "other": number(Decimal(f"{whole}.{part}"))}
     return ValidationError(UNCLEAR, code="invalid", params=numbers)
@@ -125,7 +124,7 @@ def head_factor(head: str) -> int:
 
 
 def without(unit: re.Pattern[str], text: object) -> str:
-    """The text without its unit, which may stand before or after the number."""
+    """Strip a leading or trailing unit."""
     typed = plain("" if text is None else str(text))
     if found := unit.match(typed):
         return typed[found.end() :]

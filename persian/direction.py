@@ -1,8 +1,7 @@
-"""What is read from left to right inside Persian text: numbers of several parts, codes, telephones, addresses.
+"""Left-to-right runs in Persian text: references, codes, phone numbers and addresses.
 
-Beside Persian letters a browser, a mail program and a PDF turn such a piece round: ``1403/02-04`` becomes
-``04-1403/02``. Markup holds it by ``<bdi dir="ltr">``. Plain text can only hold it by two signs that nobody sees, which
-belong to what is read, never to a value that is typed, sent to a form or compared.
+The bidi algorithm displays ``1403/02-04`` as ``04-1403/02``. HTML prevents that with ``<bdi dir="ltr">``. Plain text
+needs two invisible control characters: use them for display only, never in form values or comparisons.
 """
 
 import re
@@ -12,8 +11,8 @@ from django.utils.translation import get_language
 from persian.digits import localised
 
 BEGIN, END = "\u2066", "\u2069"
-# Digits keep their order everywhere, also with «/» between them; so does what begins with a Latin letter and ends in
-# no sign.
+# Never reordered: digits, even with «/» between them, and text that starts with a Latin letter and does not end in
+# punctuation.
 _STEADY = re.compile(r"(?:\d+(?:[/.:]\d+)*)?|[A-Za-z](?:.*[A-Za-z0-9])?")
 _LATIN = re.compile("[A-Za-z]")
 _PERSIAN = re.compile("[\u0621-\u064a\u0671-\u06d3]")  # letters: such a text is read from right to left
@@ -21,7 +20,7 @@ _MOBILE = re.compile(r"\+98(\d{10})", re.ASCII)
 
 
 def left_to_right(text: object, language: str | None = None) -> str:
-    """A code or an address as it is, kept in its own order inside a Persian sentence; '' for nothing."""
+    """Protect a code or address from reordering in Persian text; '' for None."""
     shown = "" if text is None else str(text)
     if (language or get_language()) != "fa" or _STEADY.fullmatch(shown) or _PERSIAN.search(shown):
         return shown
@@ -29,9 +28,9 @@ def left_to_right(text: object, language: str | None = None) -> str:
 
 
 def reference(number: object, language: str | None = None) -> str:
-    """The number of a decision, a meeting, an activity in a sentence: «۱۴۰۳/۰۲-۰۴» in the digits of the language.
+    """Format a reference number such as «۱۴۰۳/۰۲-۰۴» with localised digits.
 
-    A code with Latin letters keeps its Latin digits: who types it looks for the signs that they see.
+    A code with Latin letters keeps its Latin digits, because people type what they see.
     """
     text = str(number or "")
     return left_to_right(text if _LATIN.search(text) else localised(text, language), language)

@@ -1,4 +1,4 @@
-"""Text files as the programs of the field save them: UTF-8 with or without a mark, UTF-16 of Notepad, old Windows."""
+"""Decode text files: UTF-8 with or without a BOM, UTF-16 and Windows-1256."""
 
 import codecs
 import re
@@ -9,14 +9,14 @@ from django.utils.translation import gettext as _
 UTF_16_MARKS = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 OLD_WINDOWS = "cp1256"  # Arabic and Persian
 BYTE_ORDER_MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
-# What a Persian text may hold beside ASCII when Windows saved it in its own encoding.
+# Non-ASCII characters expected in Persian text saved as Windows-1256.
 PERSIAN = set("آابپتثجچحخدذرزژسشصضطظعغفقکكگلمنوهيیئءأإؤةىًٌٍَُِّْ،؛؟«»“”‘’–—…•·\u200c\u200d\u200e\u200f\xa0×÷°±٪ـ")
 # What a Windows code page leaves of letters and digits that it lacks: «آوا? کارون», «پلاک ??». A link keeps its own.
 LOST_LETTERS = re.compile(r"\?\?|[^\x00-\x7f][\s\d]*\?|\?[\s\d]*[^\x00-\x7f]|\A[\W\d]*\?[\W\d]*\Z")
 
 
 def decode_text(data: bytes) -> str:
-    """The text, whichever of them it was saved in. ValueError for what is no text, such as a picture."""
+    """Decode any supported encoding. Raises ValueError for binary data."""
     if data.startswith(UTF_16_MARKS):
         text = data.decode("utf-16")
     elif b"\0" in data:
@@ -46,7 +46,7 @@ def lost_letters(text: str) -> bool:
 
 
 def decoded(content: bytes, *, allow_markup: bool = False) -> str:
-    """ValidationError for what is no text, or a text in an encoding that cannot be known."""
+    """Raises ValidationError for binary data or an unknown encoding."""
     try:
         text = content.decode(encoding_of(content))
     except UnicodeDecodeError:
@@ -68,7 +68,7 @@ def is_markup(text: str) -> bool:
 
 
 def encoding_of(content: bytes) -> str:
-    """By its mark; without one, every second byte of a UTF-16 text of digits and signs is nothing."""
+    """Detect the encoding by its BOM, or UTF-16 by the zero bytes of its ASCII characters."""
     for mark, encoding in BYTE_ORDER_MARKS.items():
         if content.startswith(mark):
             return encoding

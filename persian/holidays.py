@@ -25,21 +25,21 @@ def holiday_name(day: dt.date, language: str | None = None) -> str:
 
 @lru_cache(maxsize=64)
 def holidays_of(year: int, language: str) -> dict[dt.date, str]:
-    """Their names by day, of a Gregorian year."""
+    """Holiday names by date for a Gregorian year."""
     from holidays.countries import Iran  # noqa: PLC0415  (slow to import, needed where days are chosen only)
 
     return dict(Iran(years=year, language=language))
 
 
 def holidays_among(days: Iterable[dt.date]) -> list[str]:
-    """«1 Farvardin 1406: Nowruz» for each of the days that is one, in their order; a moment counts by its day."""
+    """“1 Farvardin 1406: Nowruz” for each holiday among the dates or datetimes, sorted."""
     found = {localdate(day) if isinstance(day, dt.datetime) else day for day in days}
     named = ((day, holiday_name(day)) for day in sorted(found))
     return [_("%(day)s: %(holiday)s") % {"day": format_day(day), "holiday": name} for day, name in named if name]
 
 
 def warn_of_holidays(request: HttpRequest, days: Iterable[dt.date]) -> None:
-    """Say after saving which days are holidays. Never a refusal: some meet on them."""
+    """Warn about holidays after saving. They are allowed, because some groups meet on them."""
     found = holidays_among(days)
     if found:
         messages.warning(request, _("Public holidays: %(days)s") % {"days": " · ".join(found)})

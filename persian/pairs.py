@@ -1,4 +1,4 @@
-"""Texts that are kept in Persian and in English: which of both a page shows, and the mark of what is Persian only."""
+"""Bilingual fields: choose the text to show and mark untranslated text."""
 
 import re
 
@@ -13,17 +13,17 @@ PERSIAN = re.compile("[\u0621-\u064a\u0671-\u06d3]")
 
 
 def in_language(persian: str, english: str) -> str:
-    """The English text where English is read and there is one, else the Persian: the visible fallback of every pair."""
+    """The English text on English pages, falling back to the Persian."""
     return english if english and get_language() == "en" else persian
 
 
 def shown(name: str) -> property:
-    """For a model: its column of this name, and the English twin of it, as one text in the language of the page."""
+    """A model property that returns the field or its ``_en`` twin, by the active language."""
     return property(lambda row: in_language(getattr(row, name), getattr(row, f"{name}_en")))
 
 
 def persian_mark(text: str) -> SafeString:
-    """“(in Persian)” for who reads English, beside a text that was never written in English; '' beside a Latin one."""
+    """The “(in Persian)” label for untranslated text on English pages; otherwise ''."""
     if get_language() == "fa" or not PERSIAN.search(text) or sample_english(text):
         return SafeString("")
     return format_html('<small class="muted" lang="en" dir="ltr">{}</small>', _("(in Persian)"))

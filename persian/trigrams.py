@@ -1,7 +1,7 @@
-"""Finding parts of words in very many texts without reading them: an index of every three letters.
+"""Trigram indexes for substring search.
 
-PostgreSQL has pg_trgm, and uses it for ``contains`` by itself. On SQLite a table of FTS5 stands beside the texts,
-kept by triggers, and ``narrowed()`` asks it first. Without either the texts are read, which is right and slow.
+PostgreSQL uses pg_trgm for ``contains`` automatically. On SQLite, ``narrowed()`` queries an FTS5 table that triggers
+maintain. Without either, search falls back to a slow full scan.
 """
 
 import logging
@@ -21,7 +21,7 @@ MISSING = (
     "Search will be slow with many rows because this database has no trigram index. See docs/reference.md for how to "
     "enable it."
 )
-# How rare a word is decides whether the index is used: the usual hundred samples tell too little of it.
+# The planner uses the index for rare words only, and the default hundred samples estimate rarity poorly.
 ON_POSTGRESQL = [
     "CREATE INDEX IF NOT EXISTS {index} ON {table} USING gin ({column} gin_trgm_ops)",
     "ALTER TABLE {table} ALTER COLUMN {column} SET STATISTICS 1000",
@@ -42,7 +42,7 @@ _indexes: list[tuple[str, str, str]] = []
 
 
 def register(table: str, column: str, pk: str = "id") -> None:
-    """Called in ``AppConfig.ready()`` for an index that a migration made, so that it can be made once it may be."""
+    """Register a migration's index in ``AppConfig.ready()``, so that it can be created later if that failed."""
     _indexes.append((table, column, pk))
 
 
@@ -57,12 +57,12 @@ def names_of(table: str, column: str, pk: str = "id") -> dict[str, str]:
 
 
 def make_trigrams(table: str, column: str, pk: str = "id", *, using: str = "default") -> bool:
-    """Make the index where it is missing; gives whether it is there. Where it may not be made, the log says so."""
+    """Create the index if it is missing and return whether it exists. A failure is logged."""
     connection, names = connections[using], names_of(table, column, pk)
     if connection.vendor == "sqlite" and is_there(connection, names):
         return True
     if connection.vendor == "sqlite":
-        drop_trigrams(table, column, using=using)  # what a change of the table left of it
+        drop_trigrams(table, column, using=using)  # leftovers of a table rebuild
     try:
         with transaction.atomic(using), connection.cursor() as cursor:
             if connection.vendor == "postgresql":
@@ -87,7 +87,7 @@ def drop_trigrams(table: str, column: str, *, using: str = "default") -> None:
 
 
 def is_there(connection: Any, names: dict[str, str]) -> bool:
-    """Whether all triggers keep the index: a later change of the table on SQLite may have dropped them."""
+    """Whether all the index's triggers exist. Altering a table on SQLite may drop them."""
     with connection.cursor() as cursor:
         cursor.execute(TRIGGERS, [names["table"], *(f"{names['index']}_{end}" for end in ("in", "out", "on"))])
         return cursor.fetchone()[0] == 3
@@ -97,20 +97,19 @@ _known: dict[tuple[str, str], bool] = {}
 
 
 def narrowed(rows: Any, words: Iterable[str], column: str) -> Any:
-    """Those of the rows that can hold all the words: who calls still compares the texts."""
+    """Narrow the rows to candidates. The caller must still compare the texts."""
     return looked_up(rows, words, column)[0]
 
 
 def stands(text: str, column: str) -> GreaterThan:
-    """The same as ``contains``, in a fifth of the time; only ``contains`` is answered by an index of PostgreSQL."""
+    """Like ``contains`` and five times faster, but cannot use PostgreSQL's index."""
     return GreaterThan(StrIndex(F(column), Value(text)), 0)
 
 
 def looked_up(rows: Any, words: Iterable[str], column: str) -> tuple[Any, list[str]]:
-    """The rows that hold what the index knows of the words, and the words that still have to be compared.
+    """Return the rows that match in the index, and the words still to compare.
 
-    The letters of a word follow each other in the index as in the text, so what it finds holds the word. Words are keys
-    of a search.
+    Trigrams are matched in sequence, so index matches are exact. ``words`` are normalised search keys.
     """
     connection, model = connections[rows.db], rows.model
     words = list(words)

@@ -1,6 +1,6 @@
-"""How people write a day: ``1403/2/26``, ``26/2/1403``, «چهارشنبه ۲۶ اردیبهشت ۱۴۰۳», ``21 September 2024``.
+"""Parse typed dates: ``1403/2/26``, ``26/2/1403``, «چهارشنبه ۲۶ اردیبهشت ۱۴۰۳», ``21 September 2024``.
 
-Only the form is read here; which days there are is known by ``persian.jalali``.
+This checks only the format; dates are validated by ``persian.jalali``.
 """
 
 import re
@@ -44,7 +44,7 @@ GREGORIAN_EN = [
 WEEKDAYS_FA = ["دوشنبه", "سه‌شنبه", "چهارشنبه", "پنجشنبه", "جمعه", "شنبه", "یکشنبه"]
 WEEKDAYS_EN = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"]
 
-LONGEST = 60  # signs; more is no day
+LONGEST = 60  # characters
 MONTHS = {search_key(name): number for names in (MONTHS_FA, MONTHS_EN) for number, name in enumerate(names, 1)}
 MONTHS |= {"امرداد": 5}
 GREGORIAN = {name[:length].lower(): number for number, name in enumerate(GREGORIAN_EN, 1) for length in (3, len(name))}
@@ -54,7 +54,7 @@ WEEKDAYS = {
     for number, name in enumerate(names)
 }
 PASSED = {"", "روز", "مورخ", "تاریخ", "سال", "of", "th", "st", "nd", "rd", "هجری", "شمسی", "ش"}
-BEGIN_OF_DAY = re.compile(r"[ T]00:00(:00)?\Z")  # a day of a spreadsheet that became text
+BEGIN_OF_DAY = re.compile(r"[ T]00:00(:00)?\Z")  # a spreadsheet date converted to text
 APART = re.compile(r"(\d{1,4})\s*[-–/\\.,،٫_ ]\s*(\d{1,2})\s*[-–/\\.,،٫_ ]\s*(\d{1,4})", re.ASCII)
 TOGETHER = re.compile(r"(\d{4})(\d\d)(\d\d)", re.ASCII)
 PIECES = re.compile(r"[0-9]+|[^\W\d_]+")
@@ -63,7 +63,7 @@ BETWEEN = re.compile(r"[\s,،.()/-]*")
 
 @dataclass(frozen=True)
 class TypedDay:
-    """Three numbers in their order. ``is_gregorian``: said by the month's name, None when the year has to tell."""
+    """A parsed date. ``is_gregorian`` follows from the month's name; None if the year must decide."""
 
     year: int
     month: int
@@ -74,7 +74,7 @@ class TypedDay:
 
 
 def read_form(text: str, example: str) -> TypedDay:
-    """ValueError, with a right example, for what has not the form of a day."""
+    """Raises ValueError, with an example, for an unknown date format."""
     typed = BEGIN_OF_DAY.sub("", plain(text))
     found = (read_numbers(typed) or read_words(typed)) if len(typed) <= LONGEST else None
     if found is None:
@@ -94,7 +94,7 @@ def read_numbers(typed: str) -> TypedDay | None:
 
 
 def read_words(typed: str) -> TypedDay | None:
-    """With the name of the month, of the weekday or both; the year has all its digits or stands last."""
+    """Parse a date with a month or weekday name. The year must be in full or come last."""
     if not BETWEEN.fullmatch(PIECES.sub("", typed)):
         return None
     pieces = PIECES.findall(typed)

@@ -1,4 +1,4 @@
-"""Who was told of a subject, so that each of them hears once that it moved, changed or was cancelled."""
+"""Track who was notified of a subject, so that each is notified once of a change or cancellation."""
 
 import hashlib
 from collections.abc import Callable, Iterable

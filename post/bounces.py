@@ -1,7 +1,7 @@
-"""Letters that come back: delivery status notifications (RFC 3464), read from the mailbox that RETURNS_URL names.
+"""Bounces: delivery status notifications (RFC 3464), read from the mailbox at RETURNS_URL.
 
-A server that takes a letter and finds out later that nobody lives there writes to the sender. Its report names the
-letter by its Message-ID, and the letter then counts as given up: staff see it beside those that were refused at once.
+A server may accept an email and report a failure later. The report is matched by Message-ID and the message is marked
+as failed, like one that was rejected immediately.
 """
 
 import email
@@ -22,19 +22,19 @@ from post.models import Message
 from post.tasks import heartbeat
 
 logger = logging.getLogger(__name__)
-EVERY = 5 * 60 - 5  # seconds; the clock comes each minute, and providers mind who signs in all the time
-AT_ONCE = 200  # reports of one look
+EVERY = 5 * 60 - 5  # seconds; the scheduler runs every minute, but providers limit sign-ins
+AT_ONCE = 200  # reports per poll
 OUR_ID = re.compile(r"<([0-9a-f]{32})@")
 
 
 def look_now_and_then() -> None:
-    """What the clock does, where there is such a mailbox."""
+    """Scheduled job: poll the bounce mailbox, if one is configured."""
     if settings.RETURNS_URL and cache.add("post/returns", 1, EVERY):
         read_returns()
 
 
 def read_returns() -> int:
-    """Note every letter that came back since the last look; gives how many. What is no report is left alone."""
+    """Record new bounces and return their number. Other mail is left alone."""
     url = urlsplit(settings.RETURNS_URL)
     found = 0
     for report in BOXES[url.scheme](url):
@@ -45,7 +45,7 @@ def read_returns() -> int:
 
 # The report ------------------------------------------------------------------
 def failures(report: Mail) -> Iterator[tuple[str, str]]:
-    """The key of our letter and why it did not arrive; nothing for a delay, a receipt, or somebody else's letter."""
+    """Yield our message's key and the failure reason. Ignores delays, receipts and other senders' mail."""
     parts: list[Any] = list(report.walk())  # what a part holds depends on its type
     key = key_in(report)
     if key is None:
@@ -70,7 +70,7 @@ def is_ours(report: Mail) -> bool:
 
 
 def ids_in(report: Mail, parts: list[Any]) -> Iterator[str]:
-    """Where the Message-ID of the letter may stand: in the copy of it or of its headers, else in the report's own."""
+    """Candidate Message-IDs: from the attached message or its headers, then from the report's own."""
     for part in parts:
         if part.get_content_type() == "message/rfc822":
             yield text_of(part.get_payload()[0], "Message-ID")
@@ -88,14 +88,14 @@ def reason(fields: Mail) -> str:
 
 
 def text_of(mail: Mail, name: str) -> str:
-    """A header on one line; '' for none. Servers write their own language into it, in plain UTF-8."""
+    """A header on one line, or ''. Servers may put raw UTF-8 in it."""
     found = next((str(value) for key, value in mail.raw_items() if key.lower() == name.lower()), "")
     return " ".join(found.encode("utf-8", "surrogateescape").decode("utf-8", "replace").split())
 
 
 # The mailbox -----------------------------------------------------------------
 def imap_reports(url: SplitResult) -> Iterator[bytes]:
-    """Unread reports; each counts as read once the caller comes for the next one."""
+    """Yield unread reports, marking each as read when the next is requested."""
     import imaplib  # noqa: PLC0415  (the worker's only)
 
     host: str = url.hostname or ""
@@ -142,7 +142,7 @@ def pop_reports(url: SplitResult) -> Iterator[bytes]:
 
 
 def trust() -> ssl.SSLContext:
-    """The standard library's mailboxes believe every certificate unless told otherwise."""
+    """The standard library's mail clients do not verify certificates by default."""
     return ssl.create_default_context()
 
 

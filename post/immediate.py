@@ -1,4 +1,4 @@
-"""Letters that cannot wait for the worker, because they may be about it. The outbox keeps them as all others."""
+"""Send alerts without the worker, which may be what failed. They are still recorded in the outbox."""
 
 import logging
 from typing import Any
@@ -17,10 +17,9 @@ logger = logging.getLogger(__name__)
 
 
 def send_at_once(letters: list[Message], lines: list[Any]) -> int:
-    """Send what ``post.services.message()`` made, over the first connection that takes it; gives how many left.
+    """Send messages from ``post.services.message()`` over the first working connection; return the number sent.
 
-    None is the portal's own mail server. What no server takes stays in the outbox, where the worker tries it again.
-    Without a database letters are sent all the same.
+    None means the default mail server. Unsent messages stay in the outbox for the worker. Works without a database.
     """
     rows = [row for letter in letters if (row := write(letter))]
     left = [row for row in rows if row.state == Message.State.SENT]
@@ -33,9 +32,9 @@ def send_at_once(letters: list[Message], lines: list[Any]) -> int:
 
 
 def write(letter: Message) -> Message | None:
-    """Its row, claimed before the worker sees it; the letter itself while the database is away or must be left alone.
+    """Save and claim the message before the worker sees it. Returns it unsaved if the database is unavailable.
 
-    One that was written before is tried when its time has come, and None until then.
+    Returns None for an existing message whose retry is not due.
     """
     if maintenance.is_resting():
         return letter
@@ -50,7 +49,7 @@ def write(letter: Message) -> Message | None:
 
 
 def send_over(letters: list[Message]) -> list[Message]:
-    """Those that the server took. One that answers nothing is not asked for each."""
+    """Return the accepted messages. Gives up on a server that does not respond."""
     left = []
     for letter in letters:
         try:
@@ -67,7 +66,7 @@ def send_over(letters: list[Message]) -> list[Message]:
 
 
 def note(letter: Message, write_down: Any) -> None:
-    """In its row, where there is one."""
+    """Record the result, if the message was saved."""
     try:
         if letter.pk:
             write_down()

@@ -1,4 +1,4 @@
-"""How the outbox and the ordered work stand: counted here for the desk, for machines and for letters alike."""
+"""Outbox and background job statistics for the dashboard, metrics and alerts."""
 
 import datetime as dt
 from dataclasses import dataclass
@@ -13,12 +13,12 @@ from post.tasks.leases import FAILED
 
 State = Message.State
 TRIES_IN_AN_HOUR = 5  # see the waits of ``post.delivery``
-OF_ITS_READER = "SMTPRecipientsRefused"  # the server said no to one address, and takes all others
+OF_ITS_READER = "SMTPRecipientsRefused"  # the server rejected only this recipient
 
 
 @dataclass(frozen=True)
 class Waiting:
-    """``code_since``: since when the oldest code waits; one whose address alone is refused does not count."""
+    """``code_since``: when the oldest unsent code was queued, ignoring rejected recipients."""
 
     messages: int
     due_since: dt.datetime | None
@@ -27,9 +27,9 @@ class Waiting:
 
 def undelivered(rows: QuerySet[Message]) -> QuerySet[Message]:
     """Given up, or tried in vain for more than an hour; then nobody may be taking anything."""
-    # A void code and a letter to a removed person are empty: nobody can send them again.
+    # Expired codes and messages to erased people have no body and cannot be resent.
     lost = Q(state=State.FAILED) & ~Q(body="") | Q(state=State.WAITING, attempts__gte=TRIES_IN_AN_HOUR)
-    return rows.filter(lost, state__in=[State.FAILED, State.WAITING])  # by the index, not all that was sent
+    return rows.filter(lost, state__in=[State.FAILED, State.WAITING])  # lets the index skip sent rows
 
 
 def not_arrived() -> dict[str, int]:
@@ -38,7 +38,7 @@ def not_arrived() -> dict[str, int]:
 
 
 def waiting() -> Waiting:
-    """What is in the outbox and did not leave yet. One query."""
+    """Statistics of unsent messages. One query."""
     is_code = Q(secret_until__gt=timezone.now()) & ~Q(last_error__startswith=OF_ITS_READER)
     found = Message.objects.filter(state=State.WAITING).aggregate(
         messages=Count("pk"),
@@ -49,12 +49,12 @@ def waiting() -> Waiting:
 
 
 def set_aside() -> dict[str, int]:
-    """``rows`` that the clock set aside, ``again``: those that failed more than once. One query."""
+    """Count failed scheduled items (``rows``) and those that failed repeatedly (``again``). One query."""
     return SetAside.objects.aggregate(rows=Count("pk"), again=Count("pk", filter=Q(tries__gt=1)))
 
 
 def failed_jobs(since: dt.datetime) -> int:
-    """How much ordered work ended with a failure since then, in all rooms. One query."""
+    """Count the background jobs of all apps that failed since then. One query."""
     models: list[Any] = [model for model in apps.get_models() if issubclass(model, OrderedWork)]
     jobs = [
         model.objects.filter(state=FAILED, ended_at__gte=since).order_by().values_list(Value(1)) for model in models

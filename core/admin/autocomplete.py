@@ -14,17 +14,17 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 NEWEST = 40
-ALL = "all"  # in the address of the form
+ALL = "all"  # query parameter
 
 
 class NewestOrFound(AutocompleteSelect):
-    """Django's box to search in. Without script it is a list of the first rows, and a link leads to that of all.
+    """Autocomplete widget that falls back to the first rows and a link to all of them.
 
-    So it is for whoever may not read such rows: Django refuses them the search.
+    The fallback applies without JavaScript, and to users without view permission, who may not search.
     """
 
     def __init__(self, link: Any, request: HttpRequest) -> None:
-        """``link``: the column that points to such rows."""
+        """``link`` is the relation field."""
         super().__init__(link, admin.site)
         self.asked, self.is_cut = request.GET, False
         self.may_search = admin.site.get_model_admin(link.related_model).has_view_permission(request)
@@ -61,7 +61,7 @@ class NewestOrFound(AutocompleteSelect):
 
 
 class Offering(AutocompleteJsonView):
-    """What such a box finds. An admin may narrow and order the rows (``offered``), and name them (``offered_as``)."""
+    """Autocomplete results. A ModelAdmin may filter and order them (``offered``) and label them (``offered_as``)."""
 
     model_admin: Any
 

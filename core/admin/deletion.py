@@ -18,11 +18,11 @@ from django.utils.translation import gettext as _
 
 from persian.numbers import number
 
-NAMED = 10  # of the rows of one kind that hold it; the others are counted
+NAMED = 10  # protecting rows listed per model; the rest are counted
 
 
 class Consequences(NestedObjects):
-    """Django's walk from a row to all that rests on it. ``unnamed``: by kind, how many hold it beyond those found.
+    """Collects a row's dependants. ``unnamed`` counts, per model, the protecting rows that are not listed.
 
     ``parts``: querysets of rows that would protect it, but that its admin deletes first.
     """
@@ -61,9 +61,7 @@ class Consequences(NestedObjects):
 def consequences_of(
     rows: Any, request: HttpRequest, site: AdminSite, parts: Sequence[Any] = ()
 ) -> tuple[list, dict, set, list]:
-    """As ``ModelAdmin.get_deleted_objects``: what goes, how many of each kind, what this person may not delete, and
-    what holds it.
-    """
+    """Like ``ModelAdmin.get_deleted_objects``: deleted objects, counts, missing permissions and protected objects."""
     found: Any = Consequences(rows, parts)
     refused = found.refused_kinds(request, site) | {
         row._meta.verbose_name
@@ -79,7 +77,7 @@ def consequences_of(
 
 
 def named(row: Model, site: AdminSite) -> str:
-    """Its kind and its name, which leads to its page if it has one."""
+    """The row's model and name, linked to its admin page if it has one."""
     kind, meta = capfirst(row._meta.verbose_name), row._meta
     if not site.is_registered(type(row)):
         return f"{kind}: {row}"

@@ -8,16 +8,16 @@ from django.contrib.auth.decorators import permission_required
 from django.db.models import Model
 from django.views.decorators.http import require_http_methods
 
-REFUSED = 422  # what was sent cannot be done: the page comes back with all that was typed
+REFUSED = 422  # the form is shown again with its input
 View = Callable[..., Any]
 read_or_write = require_http_methods(["GET", "HEAD", "POST"])
 
 
 def for_who_may(permission: str | Iterable[str]) -> Callable[[View], View]:
-    """For a page that is read and sent back; who lacks the permission is refused."""
+    """Decorate a form view so that it requires the permission."""
     return lambda view: read_or_write(permission_required(permission, raise_exception=True)(view))
 
 
 def framed(model: type[Model]) -> Callable[..., dict[str, Any]]:
-    """``frame(request, **context)``: what a page is given that stands under the rows of this model."""
+    """Return ``frame(request, **context)``, which builds the context of an admin page for this model."""
     return lambda request, **context: admin.site.each_context(request) | {"opts": model._meta} | context

@@ -19,11 +19,11 @@ Headers = list[tuple[str, str]]
 Start = Callable[..., Any]
 Application = Callable[[dict[str, Any], Start], Iterable[bytes]]
 
-MOST_BYTES = 16 * 1024 * 1024  # of one process; the oldest goes first
-LARGEST = MOST_BYTES // 16  # of one answer, or a few files would displace all pages
+MOST_BYTES = 16 * 1024 * 1024  # per process; the oldest entry is evicted first
+LARGEST = MOST_BYTES // 16  # per response, so that a few files cannot evict all pages
 WHERE = ("wsgi.url_scheme", "HTTP_X_FORWARDED_PROTO", "HTTP_HOST", "SCRIPT_NAME", "PATH_INFO")
 TAG, ASKED_TAG = "ETag", "HTTP_IF_NONE_MATCH"
-OWN = {"Content-Length", "Vary", TAG}  # headers that are written anew
+OWN = {"Content-Length", "Vary", TAG}  # headers that the cache sets itself
 ALSO_OF_304 = {"Cache-Control", "Content-Location", "Date", "Expires", "Last-Modified", "Set-Cookie", "Vary", TAG}
 ALSO_OF_304 |= {"Age", "X-Accel-Expires"}
 KNOWN_DIFFERENCES = {"cookie", "accept-encoding"}
@@ -40,7 +40,7 @@ SHORT = 1000  # bytes that fit a packet anyway
 
 
 class Answer:
-    """One page with its packed forms, each of which is made when somebody first takes it."""
+    """A cached response. Each compressed variant is built on first use."""
 
     def __init__(self, headers: Headers, body: bytes, lifetime: int) -> None:
         named = dict(headers)
@@ -49,17 +49,17 @@ class Answer:
         self.headers = [pair for pair in headers if pair[0] not in OWN]
         self.headers += [(TAG, self.tag), ("Vary", "Cookie, Accept-Encoding")]
         self.forms = {"": (self.headers, body)}
-        self.size = len(body) * (1 + len(PACKERS) if self.is_text else 1)  # at most, once all forms are there
+        self.size = len(body) * (1 + len(PACKERS) if self.is_text else 1)  # upper bound with all variants
 
     def age(self) -> int:
         return int(time.monotonic() - self.made_at)
 
     def left(self) -> int:
-        """For how many seconds a proxy may keep it on. It counts whole ones, as ``age`` does, so one is taken off."""
+        """Seconds for which a proxy may still cache it, less one because ages are rounded down."""
         return self.lifetime - 1 - self.age()
 
     def form(self, accepted: str) -> tuple[Headers, bytes]:
-        """Headers and body for a browser that takes these codings."""
+        """Headers and body for the accepted content encodings."""
         coding = next((coding for coding in PACKERS if TAKES[coding].search(accepted)), "") if self.is_text else ""
         if coding not in self.forms:
             packed = PACKERS[coding](self.forms[""][1])
@@ -68,7 +68,7 @@ class Answer:
 
 
 class PageCache:
-    """Around the portal's WSGI application."""
+    """WSGI middleware that caches responses to anonymous requests."""
 
     def __init__(self, portal: Application) -> None:
         self.portal, self.lock = portal, Lock()
@@ -87,12 +87,12 @@ class PageCache:
         return self.portal(environ, start)
 
     def find(self, environ: dict[str, Any]) -> Answer | None:
-        """What this visitor may be given without asking the portal."""
+        """The fresh cached response for this request, if it may be served one."""
         answer = self.answers.get(place_of(environ))
         return answer if answer and answer.left() >= 1 and self.is_for_everybody(environ) else None
 
     def is_for_everybody(self, environ: dict[str, Any]) -> bool:
-        """Whether nothing in the request could make its answer another one than that of the next visitor."""
+        """Whether the request has nothing that could personalise the response."""
         if environ["REQUEST_METHOD"] not in ("GET", "HEAD") or environ.get("QUERY_STRING"):
             return False
         if "HTTP_AUTHORIZATION" in environ or ("HTTP_IF_MODIFIED_SINCE" in environ and ASKED_TAG not in environ):
@@ -101,7 +101,7 @@ class PageCache:
         return not any(name in cookies for name in self.personal)
 
     def ask(self, where: tuple[str, ...], environ: dict[str, Any], start: Start) -> Iterable[bytes]:
-        """Let the portal draw the whole page, also for a browser that has it: others come after it."""
+        """Render the full page even for a conditional request, so that it can be cached for others."""
         asked = environ.pop(ASKED_TAG, "")
         said: list[tuple[str, Headers]] = []
         response: Any = self.portal(environ, lambda status, headers, *_error: said.append((status, headers)))
@@ -145,7 +145,7 @@ def place_of(environ: dict[str, Any]) -> tuple[str, ...]:
 
 
 def public_seconds(status: str, headers: Headers, response: Any) -> int:
-    """For how long anybody may be given this answer; 0 when it is not everybody's."""
+    """The response's lifetime in a shared cache; 0 if it is not cacheable."""
     named = dict(headers)
     if not status.startswith("200 ") or TAG not in named:
         return 0
@@ -162,8 +162,8 @@ def public_seconds(status: str, headers: Headers, response: Any) -> int:
 
 
 def give(answer: Answer, environ: dict[str, Any], start: Start) -> list[bytes]:
-    """The answer, or the word that the browser has it already."""
-    times = [("Age", str(answer.age())), ("X-Accel-Expires", str(max(answer.left(), 0)))]  # nginx heeds no Age
+    """Send the cached response, or 304 if the ETag matches."""
+    times = [("Age", str(answer.age())), ("X-Accel-Expires", str(max(answer.left(), 0)))]  # nginx ignores Age
     if has(environ.get(ASKED_TAG, ""), answer.tag):
         return unchanged(answer.headers + times, start)
     headers, body = answer.form(environ.get("HTTP_ACCEPT_ENCODING", ""))
@@ -177,7 +177,7 @@ def unchanged(headers: Headers, start: Start) -> list[bytes]:
 
 
 def weak(tag: str) -> str:
-    """The packed forms hold the same page in other bytes."""
+    """Make the ETag weak, because compressed variants differ in their bytes."""
     return tag if tag.startswith("W/") or not tag else f"W/{tag}"
 
 

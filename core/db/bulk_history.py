@@ -9,7 +9,7 @@ from django.utils import timezone
 
 
 def begin_histories(rows: Sequence[models.Model], *, by: Any) -> None:
-    """What ``bulk_create_with_history`` writes beside new rows of one table. One query for some hundred of them."""
+    """Write the history of new rows of one model in batches, as ``bulk_create_with_history`` would."""
     if not rows:
         return
     model: Any = type(rows[0])

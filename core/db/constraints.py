@@ -12,14 +12,14 @@ def always(condition: Q, name: str, words: Any = None) -> CheckConstraint:
 
 
 def once(fields: list[str], name: str, words: Any = None, **more: Any) -> UniqueConstraint:
-    """No two rows have the same in these fields; ``condition`` says which rows count."""
+    """A unique constraint with an error message."""
     return UniqueConstraint(fields=fields, name=name, violation_error_message=words, **more)
 
 
 def refuse_repeated(rows: BaseInlineFormSet) -> None:
-    """Say at a row what the database would refuse.
+    """Report duplicates in an inline formset as form errors.
 
-    Django holds rows under another against no ``once`` that names the one above and has a condition.
+    Django skips conditional unique constraints that include the parent's foreign key.
     """
     rules = [rule for rule in rows.model._meta.constraints if isinstance(rule, UniqueConstraint) and rule.condition]
     sent = set()

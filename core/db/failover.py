@@ -6,8 +6,8 @@ Web processes only read while nothing can be saved. Worker and commands need a s
 from django.conf import settings
 from django.db import InternalError, connection
 
-READ_ONLY = "25006"  # PostgreSQL's number for a write that is refused because the server only reads
-# Whoever copies the server with pg_basebackup is connected like a standby, and confirms nothing.
+READ_ONLY = "25006"  # PostgreSQL's read_only_sql_transaction
+# pg_basebackup connects like a standby but confirms no commits.
 FOLLOWERS = "(SELECT count(*) FROM pg_stat_replication WHERE application_name IS DISTINCT FROM 'pg_basebackup')"
 IS_WAITED_FOR_IN_VAIN = f"SELECT current_setting('synchronous_standby_names') <> '' AND {FOLLOWERS} = 0"
 
@@ -18,7 +18,7 @@ def has_several() -> bool:
 
 
 def read_from_standby() -> None:
-    """Let all later connections of this process only read while nothing can be saved."""
+    """Make this process's future connections fall back to read-only while writes are impossible."""
     if has_several():
         from core.db.multi_host import EitherServer  # noqa: PLC0415  (slow to import)
 
@@ -26,12 +26,12 @@ def read_from_standby() -> None:
 
 
 def is_reading_only() -> bool:
-    """Whether this thread's connection takes no writes. The server said so when it began: nothing is asked."""
+    """Whether this thread's connection is read-only. Uses the connection's status, without a query."""
     if connection.vendor != "postgresql" or connection.connection is None:
         return False
     return "on" in map(connection.connection.info.parameter_status, ("in_hot_standby", "default_transaction_read_only"))
 
 
 def was_for_writing(error: BaseException | None) -> bool:
-    """Whether a page failed because it wanted to write, and the connection only reads."""
+    """Whether the error is a write on a read-only connection."""
     return isinstance(error, InternalError) and getattr(error.__cause__, "sqlstate", "") == READ_ONLY

@@ -15,17 +15,16 @@ LOOK_AGAIN = 2  # seconds
 
 
 class EitherServer(psycopg.Connection[Any]):
-    """The server that takes writes. While nothing can be saved, one that can be read.
+    """Connects to the primary, or read-only while writes are impossible.
 
-    That is so while no server takes writes, and while the standby is away for which each write waits: a page that wrote
-    would wait with it, and soon all processes would. A thread of each process looks how it stands, so that no page has
-    to find out.
+    Writes are impossible without a primary, or while the synchronous standby is down: they would block until every
+    process hung. A thread in each process monitors this, so that requests need not.
     """
 
     lock = threading.Lock()
-    watched_by = 0  # the process that has the thread: one that was forked from it has none
-    only_to_read: dict[str, Any] = {}  # what connections differ in while nothing can be saved
-    stale = 0  # how often they still have to be made anew: one that is just being made escapes the first time
+    watched_by = 0  # PID that owns the thread; threads do not survive a fork
+    only_to_read: dict[str, Any] = {}  # connection overrides in read-only mode
+    stale = 0  # pool drains still due; a connection being opened escapes the first
 
     @classmethod
     def connect(cls, conninfo: str = "", **wanted: Any) -> "EitherServer":
@@ -57,7 +56,7 @@ class EitherServer(psycopg.Connection[Any]):
 
     @classmethod
     def watch(cls, conninfo: str, wanted: dict[str, Any]) -> None:
-        """Ask the server that takes writes, whichever it is, for as long as the process lives."""
+        """Poll the current primary for the life of the process."""
         pause = threading.Event()
         refusing = wanted.get("options", "") + " -c default_transaction_read_only=on"
         while True:
@@ -71,5 +70,5 @@ class EitherServer(psycopg.Connection[Any]):
                             logger.warning("writes wait for a standby that is away" if in_vain else "writes are taken")
                             connection.pool.drain()  # type: ignore[attr-defined]  # PostgreSQL's has one
                         pause.wait(LOOK_AGAIN)
-            except psycopg.Error:  # connect() meets the same, and takes the standby
+            except psycopg.Error:  # connect() fails too and uses the standby
                 pause.wait(LOOK_AGAIN)

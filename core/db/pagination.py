@@ -7,9 +7,9 @@ from django.db.models import F, Func, IntegerField, QuerySet, Subquery
 
 
 def how_many(rows: QuerySet[Any], *, different: str = "") -> Subquery:
-    """The number of rows that speak of ``OuterRef``, or of the ``different`` values in one of their columns.
+    """A subquery that counts ``rows``, or the distinct values of the column ``different``.
 
-    ``Count`` would join and group all rows first; this is asked for those of the page.
+    ``Count`` would join and group the whole table; this runs only for the rows of the page.
     """
     template = "COUNT(DISTINCT %(expressions)s)" if different else "COUNT(%(expressions)s)"
     count = Func(F(different or "pk"), template=template, output_field=IntegerField())  # no aggregate to Django
@@ -17,7 +17,7 @@ def how_many(rows: QuerySet[Any], *, different: str = "") -> Subquery:
 
 
 def page_of(rows: QuerySet[Any], size: int, number: str | None) -> Page:
-    """The page with this number, for lists that nearly always fit on one: their rows are counted only if not."""
+    """Paginate a list that usually fits on one page, skipping the count query if it does."""
     if number:
         return Paginator(rows, size).get_page(number)
     first = list(rows[: size + 1])

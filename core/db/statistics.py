@@ -4,9 +4,9 @@ from django.db import connection
 
 
 def count_rows_anew() -> None:
-    """Let PostgreSQL look at its tables, after many rows came at once.
+    """Run ANALYZE on PostgreSQL after a bulk load.
 
-    It does so by itself within minutes; until then it plans every question for tables that it takes to be empty.
+    Autovacuum takes minutes to do so; until then the planner assumes empty tables.
     """
     if connection.vendor == "postgresql":
         with connection.cursor() as cursor:

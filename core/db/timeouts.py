@@ -2,16 +2,16 @@
 
 from django.conf import settings
 
-# A visitor has gone after half a minute, and whoever waits for a row that somebody holds keeps a process from others.
+# Visitors give up after half a minute, and a request that waits for a lock ties up a process.
 PAGES = {"lock_timeout": "5s", "statement_timeout": "30s", "idle_in_transaction_session_timeout": "60s"}
-# The worker comes again in a minute; what it does may take long, but not for ever.
+# The worker retries every minute. Its jobs may be slow but must end.
 WORKER = {"lock_timeout": "60s", "statement_timeout": "15min"}
 
 
 def limit_waits(limits: dict[str, str], *, has_pool: bool = True) -> None:
-    """Let all later connections of this process have these limits. What ``DATABASE_URL`` says of them wins.
+    """Set timeouts for this process's future connections. Options in ``DATABASE_URL`` take precedence.
 
-    SQLite waits for another writer as long as ``timeout`` says, whoever asks.
+    SQLite always uses its ``timeout`` option instead.
     """
     database = settings.DATABASES["default"]
     if not database["ENGINE"].endswith("postgresql"):

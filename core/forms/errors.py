@@ -8,14 +8,14 @@ from django.core.exceptions import ValidationError
 from django.forms import BaseForm
 from django.http import HttpRequest
 
-REFUSED_REASON = "refused_reason"  # in the session: where the step went, and the words
+REFUSED_REASON = "refused_reason"  # session key: the action's path and the typed reason
 
 
 @contextmanager
 def refusal_in(form: BaseForm, *, at_fields: bool = False) -> Iterator[None]:
-    """In the form, whose page is shown again with all that was typed.
+    """Add a ValidationError raised in the block to the form.
 
-    ``at_fields``: at those that the refusal names, if the form has them all.
+    With ``at_fields``, errors go to the fields that they name, if the form has all of them.
     """
     try:
         yield
@@ -26,7 +26,7 @@ def refusal_in(form: BaseForm, *, at_fields: bool = False) -> Iterator[None]:
 
 @contextmanager
 def refusal_told(request: HttpRequest) -> Iterator[None]:
-    """On the next page; nothing was typed, or the reason alone, and that stands in its box there."""
+    """Show a ValidationError as messages on the next page, and save the typed reason in the session."""
     try:
         yield
     except ValidationError as refusal:
@@ -37,7 +37,7 @@ def refusal_told(request: HttpRequest) -> Iterator[None]:
 
 
 def refused_reason(request: HttpRequest, action: str = "") -> str:
-    """What was typed as the reason of the step at ``action``, when that was refused: for its box, once."""
+    """Pop the reason typed for the rejected ``action``, to refill its input."""
     if "why" in request.POST:
         return request.POST["why"]
     path, why = request.session.get(REFUSED_REASON, ("", ""))

@@ -17,7 +17,7 @@ from django.utils.safestring import SafeString
 
 
 class Part(LayoutObject):
-    """Fields that are drawn inside a template of their own."""
+    """A layout object that renders fields inside its own template."""
 
     template = ""
 
@@ -39,19 +39,19 @@ class Group(Part):
 
 
 class English(Part):
-    """What is asked in English too: folded until somebody wants it or it has an error."""
+    """The English fields, collapsed unless one has an error."""
 
     template = "%s/layout/english.html"
 
 
 class Folded(Part):
-    """What few people fill in: under its ``title`` until somebody opens it or it has an error."""
+    """Rarely used fields, collapsed under ``title`` unless one has an error."""
 
     template = "%s/layout/folded.html"
 
 
 class Drawn(LayoutObject):
-    """One field: in a template of its own, or ``only`` for one answer to another."""
+    """A field with its own template, or one shown ``only`` for a given value of another field."""
 
     def __init__(self, field: str, *, template: str | None = None, only: str = "") -> None:
         self.fields, self.template, self.only = [field], template, only

@@ -1,7 +1,7 @@
 """The form renderer: how every field is rendered, and the error messages of required fields.
 
 ``PortalForms`` is the project's ``FORM_RENDERER``, so that forms of the admin and of allauth have it too. The templates
-that draw a field stand in ``templates/portal``, the template pack of django-crispy-forms.
+that render a field are in ``templates/portal``, the template pack of django-crispy-forms.
 """
 
 from typing import Any
@@ -18,13 +18,11 @@ from django.utils.translation import gettext as _
 
 from core import modules
 
-UNSAID = forms.Field.default_error_messages["required"]  # Django's own words, which name nothing
+UNSAID = forms.Field.default_error_messages["required"]  # Django's default does not name the field
 ENGLISH = "_en"
 
 
 class DrawnField(BoundField):
-    """A field on a page."""
-
     def __init__(self, form: forms.BaseForm, field: forms.Field, name: str) -> None:
         super().__init__(form, field, name)
         if field.error_messages["required"] is UNSAID:
@@ -46,21 +44,21 @@ class DrawnField(BoundField):
 
     @property
     def look(self) -> str:
-        """Which part of ``portal/field.html`` draws it."""
+        """Which part of ``portal/field.html`` renders it."""
         widget = self.field.widget
         if self.is_hidden:
             return "hidden"
-        if isinstance(unwrapped(widget), forms.RadioSelect):  # many boxes to tick are one too
+        if isinstance(unwrapped(widget), forms.RadioSelect):  # includes CheckboxSelectMultiple
             return "choices" if unwrapped(widget) is widget else "whole"
         if isinstance(widget, forms.CheckboxInput):
             return "tick"
-        if getattr(widget, "read_only", False):  # a password that nobody can read
+        if getattr(widget, "read_only", False):  # a password hash
             return "whole"
         return "parts" if isinstance(widget, forms.MultiWidget) else "box"
 
     @property
     def is_optional(self) -> bool:
-        """Said beside its name; not of what a form names in ``hides_optional`` (True: all), asked for in some cases."""
+        """Whether to label the field optional. ``hides_optional`` (True: all) exempts conditionally required ones."""
         hidden = getattr(self.form, "hides_optional", ())
         can_be_filled = not getattr(self.field.widget, "read_only", False)
         return not self.field.required and can_be_filled and hidden is not True and self.name not in hidden
@@ -72,9 +70,9 @@ class DrawnField(BoundField):
 
     @property
     def wrong(self) -> str:
-        """What is wrong with it, in words that can be read away from the field.
+        """The field's errors with its label, for the error summary.
 
-        A form that stands on its page with others of its kind says in ``about`` which of them it is.
+        A form's ``about`` tells it apart from similar forms on the page.
         """
         label, errors = capfirst(bare(str(self.label))), " ".join(map(str, self.errors))
         words = errors if label in errors else f"{label}: {errors}"
@@ -93,7 +91,7 @@ class DrawnField(BoundField):
 
     @property
     def is_english(self) -> bool:
-        """Whether it holds in English what another field of the form holds in Persian."""
+        """Whether this is the English translation of another field of the form."""
         return self.name.endswith(ENGLISH) and self.name.removesuffix(ENGLISH) in self.form.fields
 
 
@@ -101,7 +99,7 @@ class PortalForms(TemplatesSetting):
     bound_field_class = DrawnField
 
     def render(self, template_name: str, context: dict[str, Any], request: HttpRequest | None = None) -> str:
-        """A plain box without Django's two or three templates for it, since a desk has hundreds."""
+        """Render plain inputs without templates, for speed: an admin page may have hundreds."""
         if template_name in INPUTS:
             return drawn_input(context["widget"])
         if template_name == TEXTAREA:
@@ -136,17 +134,17 @@ def attributes(own: dict[str, Any], widget: dict[str, Any]) -> SafeString:
 
 
 def bare(label: str) -> str:
-    """Without the sign that ends a question or leads to the box."""
+    """The label without trailing punctuation."""
     return label.rstrip(" :.؟?")
 
 
 def unwrapped(widget: forms.Widget) -> forms.Widget:
-    """The admin wraps those that lead to another table."""
+    """The widget inside the admin's wrapper for relations."""
     return getattr(widget, "widget", widget)
 
 
 def missing(widget: forms.Widget, label: str | Promise) -> str:
-    """What to do about an empty field; a field that has its own ``required`` in ``error_messages`` keeps that."""
+    """The default ``required`` message for this kind of widget."""
     widget = unwrapped(widget)
     if isinstance(widget, forms.CheckboxInput):
         words = _("Tick “%(label)s” to continue.")
@@ -161,4 +159,4 @@ def missing(widget: forms.Widget, label: str | Promise) -> str:
     return words % {"label": capfirst(bare(str(label)))}
 
 
-missing_lazy = lazy(missing, str)  # few fields of few forms are ever missed
+missing_lazy = lazy(missing, str)  # lazy because it is rarely needed

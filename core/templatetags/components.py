@@ -1,6 +1,6 @@
 """Template tags for page components, built into every template: section, card, fold, notice and breadcrumb.
 
-``includes/<name>.html`` draws each and says what it takes; it sees that and nothing else of the page.
+``includes/<name>.html`` renders each and lists its parameters; it has no access to the page's context.
 """
 
 from typing import Any
@@ -36,37 +36,36 @@ def drawn(context: Context, name: str, **words: Any) -> SafeString:
 
 @register.simple_tag(takes_context=True)
 def typed_reason(context: Context, action: str = "") -> str:
-    """The words for the box of a reason, whose step was refused."""
+    """The reason typed for a rejected action."""
     return refused_reason(context["request"], action)
 
 
 @register.simple_tag(takes_context=True)
 def breadcrumb(context: Context, *pairs: str) -> SafeString:
-    """The path to this page: words and address in turn; this page's address is empty."""
+    """Takes alternating labels and URLs; the current page's URL is empty."""
     return drawn(context, "breadcrumb", crumbs=list(zip(pairs[::2], pairs[1::2], strict=True)))
 
 
 @register.simple_block_tag(takes_context=True)
 def section(context: Context, content: SafeString, anchor: str, title: str, **words: Any) -> SafeString:
-    """A part of the page under its own heading, to which ``#anchor`` leads."""
+    """A section with a heading, linkable as ``#anchor``."""
     return drawn(context, "section", id=anchor, title=title, inside=content, **words)
 
 
 @register.simple_block_tag(takes_context=True)
 def card(context: Context, content: SafeString, anchor: str, title: str, **words: Any) -> SafeString:
-    """A card under its own heading."""
     return drawn(context, "card", id=anchor, title=title, inside=content, **words)
 
 
 @register.simple_block_tag(takes_context=True)
 def fold(context: Context, content: SafeString, title: str, **words: Any) -> SafeString:
-    """What few readers want, folded under its title."""
+    """A collapsed section."""
     return drawn(context, "fold", title=title, inside=content, **words)
 
 
 @register.simple_block_tag(takes_context=True)
 def leaf(context: Context, content: SafeString, title: str, **words: Any) -> SafeString:
-    """A line of a list that opens to what stands behind it."""
+    """An expandable list item."""
     return drawn(context, "leaf", title=title, inside=content, **words)
 
 
@@ -92,13 +91,12 @@ def keys(does: str, *keys: str) -> dict[str, Any]:
 
 @register.simple_block_tag(takes_context=True)
 def notice(context: Context, content: SafeString, **words: Any) -> SafeString:
-    """A notice of more than one sentence."""
     return drawn(context, "notice", inside=content, **words)
 
 
 @register.simple_block_tag(takes_context=True)
 def act(context: Context, content: SafeString, name: str, title: str, button: str, **words: Any) -> SafeString:
-    """A form under its own heading with the one button that sends it, as ``act=name``."""
+    """A form with a heading and one button, which submits ``act=name``."""
     with context.push(id=name, title=title, button=button, inside=content, **words):
         return Engine.get_default().get_template("includes/act.html").render(context)
 

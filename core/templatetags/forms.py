@@ -18,7 +18,7 @@ register = template.Library()
 
 @register.filter
 def english_part(form: forms.BaseForm, only_read: Collection[str] = ()) -> SafeString:
-    """The folded part with everything that the form asks in English too; nothing where it asks nothing."""
+    """Render the form's English fields, if any, as a collapsed section."""
     asked = [field for field in form.visible_fields() if field.name not in only_read]
     twins = [field for field in asked if isinstance(field, DrawnField) and field.is_english]
     if not twins:
@@ -29,7 +29,7 @@ def english_part(form: forms.BaseForm, only_read: Collection[str] = ()) -> SafeS
 
 @register.filter
 def box(choice: BoundWidget) -> SafeString:
-    """The box of one choice: ``choice.tag`` without its three templates, since a form may have hundreds."""
+    """Like ``choice.tag`` without templates, for speed: a form may have hundreds of choices."""
     data = choice.data
     return format_html(
         '<input type="{}" name="{}" value="{}"{}>', data["type"], data["name"], data["value"], flatatt(data["attrs"])
@@ -38,7 +38,7 @@ def box(choice: BoundWidget) -> SafeString:
 
 @register.filter
 def drawn_lines(fieldset: Fieldset) -> list[list[Any]]:
-    """The lines of a part of an admin's form without what ``english_part`` draws; hidden boxes end the last one."""
+    """An admin fieldset's lines without the English fields. Hidden inputs join the last line."""
     fields: list[list[Any]] = [list(line) for line in fieldset]
     hidden = [one for line in fields for one in line if not one.is_readonly and one.field.is_hidden]
     lines = [shown for line in fields if (shown := [one for one in line if stands_in_line(one)])]
@@ -54,7 +54,7 @@ def stands_in_line(one: Any) -> bool:
 
 @register.filter
 def refused_rows(formsets: list[InlineAdminFormSet]) -> dict[str, Any]:
-    """What is wrong in the rows below an admin's form: sentences about all of them, and the forms with errors."""
+    """The non-form errors and invalid forms of an admin's inline formsets."""
     return {
         "problems": [words for one in formsets for words in one.formset.non_form_errors()],
         "forms": [form for one in formsets for form in one.formset.forms if form.errors],

@@ -14,7 +14,7 @@ from filing.audit.labels import kind_in_words, state_in_words
 
 @dataclass(frozen=True)
 class Change:
-    """A line that the book would hold: what the object is called, and its state before and afterwards, in words."""
+    """A would-be audit entry: the object's name and its old and new state labels."""
 
     kind: str
     name: str
@@ -24,7 +24,7 @@ class Change:
 
 @dataclass
 class Rehearsal:
-    """``refusals``: why it would not be done; then there are no changes."""
+    """The result of a dry run. If there are ``refusals``, there are no changes."""
 
     changes: list[Change] = field(default_factory=list)
     refusals: list[str] = field(default_factory=list)
@@ -34,7 +34,7 @@ _heard: ContextVar[list[Change] | None] = ContextVar("heard", default=None)
 
 
 def rehearse(act: Callable[[], Any]) -> Rehearsal:
-    """Do it, listen, and roll it back. Whatever it locks is free again at the end of the page's own transaction."""
+    """Run ``act``, collect its audit entries and roll back. Locks last at most until the outer transaction ends."""
     found = Rehearsal()
     with hearing(found.changes), transaction.atomic():
         try:
@@ -57,7 +57,7 @@ def hearing(changes: list[Change]) -> Iterator[None]:
 
 
 def hear(row: Any, old: str, new: str) -> None:
-    """Called for each line of the book; nothing happens while nobody rehearses."""
+    """Called for each audit entry; does nothing outside a dry run."""
     changes = _heard.get()
     if changes is not None:
         label = row._meta.label_lower

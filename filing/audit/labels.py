@@ -1,4 +1,4 @@
-"""What the lines of the book say, in words: kinds of objects, the objects themselves, their states, and reasons."""
+"""Display labels for audit entries: models, objects, states and reasons."""
 
 import datetime as dt
 import re
@@ -16,7 +16,7 @@ from persian.jalali import format_day
 
 
 def kind_in_words(label: str) -> Any:
-    """``council.meeting`` → «meeting» in the reader's language; a model that is gone stays as it was written."""
+    """The model's verbose name, or the label itself if the model no longer exists."""
     try:
         return apps.get_model(label)._meta.verbose_name
     except LookupError:
@@ -24,14 +24,14 @@ def kind_in_words(label: str) -> Any:
 
 
 def column_in_words(label: str, name: str) -> Any:
-    """A column of a model as forms call it."""
+    """The field's verbose name."""
     try:
         return getattr(apps.get_model(label)._meta.get_field(name), "verbose_name", name)
     except (LookupError, FieldDoesNotExist):
         return name
 
 
-# What lines of the book say of rows that have no state of their own.
+# State labels for models without a state field.
 WORDS: dict[str, Any] = {
     "recorded": _("recorded"),
     "translated": _("English translation added"),
@@ -55,7 +55,7 @@ WORDS: dict[str, Any] = {
     "demo created": _("demo database created"),
     "demo removed": _("demo data removed"),
     "confirmed": _("confirmed"),
-    "system": _("system"),  # nobody: the portal itself
+    "system": _("system"),  # no user
     "pledged": _("pledged"),
     "proposed": _("proposed"),
     "approved": _("approved"),
@@ -104,7 +104,7 @@ WORDS: dict[str, Any] = {
     "lists loaded": _("lists loaded"),
     "not released": _("not released"),
 }
-REASONS: dict[str, Any] = {  # what services write as a reason themselves: whole, or before «: » and an object or a text
+REASONS: dict[str, Any] = {  # reasons written by services: the whole text, or the part before ": "
     "by the link in the letter": _("via the link in the message"),
     "called again": _("called again"),
     "closed on": _("closed based on the report"),
@@ -124,7 +124,7 @@ REASONS: dict[str, Any] = {  # what services write as a reason themselves: whole
     "told of changes": _("notified of changes"),
     "withdrawn": _("withdrawn"),
 }
-PHRASES = {  # the same with what it is about inside
+PHRASES = {  # reasons with parameters
     re.compile(r"weight (?P<weight>\S+), must-have (?P<must>yes|no), threshold (?P<threshold>\S+)"): _(
         "weight %(weight)s, required: %(must)s, pass score %(threshold)s"
     ),
@@ -136,7 +136,7 @@ PHRASES = {  # the same with what it is about inside
     re.compile(r"case (?P<case>\S+)"): _("case %(case)s"),
 }
 ANSWERS = {"yes": _("yes"), "no": _("no")}
-SAID_BY_THE_KIND = {"visit", "proposal", "edition", "closing"}  # parts of a key that only repeat what it is
+SAID_BY_THE_KIND = {"visit", "proposal", "edition", "closing"}  # key parts that repeat the model
 DAY = re.compile(r"\d{4}-\d{2}-\d{2}")
 OF_YEAR, MEETING = re.compile(r"(?P<year>\d{4})/(?P<number>\d+)"), re.compile(r"(?P<year>\d{4})-(?P<number>\d+)")
 PART = re.compile(r"(?P<whole>.+)/(?P<mark>[abfip])(?P<number>\d+)")
@@ -154,9 +154,9 @@ _words_of: dict[str, tuple[str, str]] = {}
 
 
 def name_by(label: str, column: str, *, also: Iterable[str] = ()) -> None:
-    """Objects of this kind have a word as their key, which stands in ``column``: pages say their name instead.
+    """Show this model's objects by name instead of by the slug in ``column``.
 
-    ``also``: kinds whose keys begin with that word. Called in ``AppConfig.ready()``.
+    ``also``: models whose keys start with that slug. Called in ``AppConfig.ready()``.
     """
     _words_of.update(dict.fromkeys([label, *also], (label, column)))
 
@@ -167,7 +167,7 @@ def in_digits(value: str) -> str:
 
 
 def objects_in_words(lines: Iterable[Any]) -> None:
-    """Give each line ``shown_object``. One query for each kind of objects that have a word as their key."""
+    """Set ``shown_object`` on each entry. One query per model that is keyed by a slug."""
     rows, asked = list(lines), defaultdict(set)
     for line in rows:
         if line.model in _words_of:
@@ -189,7 +189,7 @@ def first_word(key: str) -> str:
 
 
 def rest_in_words(rest: str) -> str:
-    """What follows a name in a key: the day, or the how-manieth of its kind."""
+    """Format a key's suffix: a date or a sequence number."""
     if rest.startswith("@"):
         return f" · {days_in_words(rest[1:].partition('#')[0])}"
     return f" · {localised(rest[1:])}" if rest else ""
@@ -208,7 +208,7 @@ def number_of(key: str) -> str:
 
 
 def whole_of(found: re.Match[str]) -> str:
-    """A plan or a meeting, before what belongs to it."""
+    """The label of the parent plan or meeting."""
     words = _("meeting %(number)s of %(year)s") if found.re is MEETING else _("plan %(number)s of %(year)s")
     return str(words) % {"number": localised(int(found["number"])), "year": localised(found["year"])}
 
@@ -222,7 +222,7 @@ def key_in_words(key: str) -> str:
 
 
 def days_in_words(text: str) -> str:
-    """The text with each Gregorian day as the reader writes it; what is no such day stays."""
+    """Localise the ISO dates in the text."""
 
     def shown(found: re.Match[str]) -> str:
         try:
@@ -235,7 +235,7 @@ def days_in_words(text: str) -> str:
 
 
 def reason_in_words(why: str) -> str:
-    """What people typed as it stands; what a service wrote itself in the reader's words."""
+    """Translate a reason written by a service; typed reasons are unchanged."""
     act, colon, rest = why.partition(": ")
     if act in REASONS:
         return f"{REASONS[act]}{colon}{key_in_words(rest) if KEY.fullmatch(rest) else rest}"
@@ -249,11 +249,11 @@ def reason_in_words(why: str) -> str:
 
 
 def state_in_words(label: str, state: str) -> Any:
-    """A state as its model calls it; what is no state of the model, such as «baseline 2», stays as it was written."""
+    """The state's label. Unknown values, such as “baseline 2”, are unchanged."""
     try:
         choices = {field.name: dict(field.flatchoices) for field in apps.get_model(label)._meta.fields}
     except LookupError:
         choices = {}
     names: dict[str, Any] = dict(pair for words in choices.values() for pair in words.items())
-    names |= WORDS | choices.get("state", {})  # a role or a score is said where a row has no state
+    names |= WORDS | choices.get("state", {})  # rows without a state log a role or score
     return names.get(state) or localised(state.replace("baseline", str(_("approved version"))))

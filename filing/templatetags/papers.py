@@ -1,4 +1,4 @@
-"""What the portal takes as a paper, for boxes that templates draw themselves."""
+"""Accepted upload types, for file inputs written in templates."""
 
 from django import template
 

@@ -42,11 +42,11 @@ LOST = {6: say.NOT_SENT, 11: say.AWAY, 13: say.STOPPED, 14: say.BLOCKED}
 class Kavenegar:
     """One-time codes go by the template in ``SMS_CODE_TEMPLATE``, whose text has ``%token`` where the code belongs.
 
-    A text carries a number of ours (``localid``): asked again after a silence, Kavenegar gives back the first message
-    and sends no second. Templates know no such number, so a code whose first try was not answered may come twice.
+    A text carries an idempotency key (``localid``): a retry returns the first message without sending another.
+    Templates have no such key, so a code whose first try was not answered may come twice.
 
     Addresses, parameters and numbers are those of the public documentation and client libraries; nothing here was tried
-    with an account. Not said there: whether a message that «did not arrive» (11) may still do so later.
+    with an account. Undocumented: whether a message that «did not arrive» (11) may still do so later.
     """
 
     address = "https://api.kavenegar.com/v1"
@@ -64,7 +64,7 @@ class Kavenegar:
         return str(number_in(entries[0].get("messageid")) or "") if entries else ""
 
     def reports(self, ids: list[str]) -> dict[str, str]:
-        """Kavenegar knows them for 48 hours."""
+        """Delivery reports, which Kavenegar retains for 48 hours."""
         found = {}
         for entry in self.call("sms/status", {"messageid": ",".join(ids)}):
             status = number_in(entry.get("status"))
@@ -73,7 +73,7 @@ class Kavenegar:
         return found
 
     def call(self, method: str, fields: dict[str, Any]) -> list[dict[str, Any]]:
-        """The entries of the answer. Its status stands in the body, mostly also as that of HTTP."""
+        """Return the response's entries. The status is in the body, and usually also the HTTP status."""
         answer = ask(f"{self.address}/{quote(settings.SMS_KEY, safe='')}/{method}.json", fields)
         head = answer.get("return")
         status = number_in(head.get("status")) if isinstance(head, dict) else None

@@ -59,12 +59,11 @@ LOST = {
 class Melipayamak:
     """One-time codes go by the approved text whose number (bodyId) is ``SMS_CODE_TEMPLATE``, with one variable.
 
-    There is no number of ours that would tell a second try from a new message: what was sent, but not answered in time,
-    may come twice.
+    There is no idempotency key, so a message may arrive twice after a timeout.
 
     Addresses, parameters and numbers are those of the public documentation and client libraries; nothing here was tried
     with an account. That a refusal has ``RetStatus`` 35 and its cause in ``Value`` is known from other clients' records
-    only, so an answer that fits no known cause is tried again later. How many reports one call may ask for is open.
+    only, so an answer that fits no known cause is tried again later. How many reports one call may ask for is unknown.
     """
 
     address = "https://rest.payamak-panel.com/api/SendSMS"
@@ -87,7 +86,7 @@ class Melipayamak:
         if status == TAKEN and value is not None and value > LAST_REFUSAL:
             return str(value)
         if status == TAKEN and value in (None, TAKEN):
-            return ""  # taken, and no id to ask for
+            return ""  # accepted without an id
         is_told_by_value = value is not None and value < LAST_REFUSAL and (status in (TAKEN, REFUSED) or value < -1)
         raise refusal(REFUSALS, value if is_told_by_value and value is not None else status)
 

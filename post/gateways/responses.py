@@ -1,7 +1,7 @@
-"""What a provider of SMS may answer, and what follows from it.
+"""SMS providers' errors and how they are handled.
 
-Each refusal is said in a sentence of this list, with the provider's own number behind it. So staff may read why even a
-one-time code did not leave, in their language, and nothing that a provider repeats (a key, a text) gets to the desk.
+Each maps to a fixed, translatable sentence and the provider's error code. Staff can thus see why even a one-time code
+failed, and keys or texts that a provider echoes never reach the admin.
 """
 
 import re
@@ -13,19 +13,19 @@ from post.stored_texts import display_text
 
 
 class Later(Exception):  # noqa: N818  (an answer, as ``post.channels.Refused``)
-    """This message may pass at another time."""
+    """A temporary failure of this message."""
 
 
 class Busy(Later, ConnectionError):  # noqa: N818
-    """Nothing passes at present: all others wait a moment too."""
+    """The provider is unavailable, so other messages are delayed too."""
 
 
 class NeedsStaff(Exception):  # noqa: N818
-    """It passes once somebody changed something, at the provider or in ``.env``: staff are told."""
+    """Needs a change at the provider or in ``.env``. Staff are notified."""
 
 
 class AccountClosed(NeedsStaff, ConnectionError):  # noqa: N818
-    """The same for whatever is sent."""
+    """Like ``NeedsStaff``, but affects every message."""
 
 
 SENTENCES = (
@@ -50,25 +50,25 @@ SENTENCES = (
     BLOCKED := _("The person takes no SMS from this line."),
     STOPPED := _("It was stopped on its way."),
 )
-SAID = re.compile(r"(?:\w+: )?(.+?)( \(-?\d{1,3}\))?")  # a number that long is no code that opens a door
+SAID = re.compile(r"(?:\w+: )?(.+?)( \(-?\d{1,3}\))?")  # three digits cannot leak a one-time code
 
 Meaning = tuple[type[Exception], str]
 
 
 def refusal(meanings: Mapping[int, Meaning], number: int) -> Exception:
-    """What to raise for this number; one that no documentation knows may pass later."""
+    """The exception for a provider's error code. Unknown codes count as temporary."""
     kind, sentence = meanings.get(number, (Later, UNKNOWN))
     return kind(f"{sentence} ({number})")
 
 
 def own_sentence(text: str) -> str:
-    """The sentence of this list that the text is, with or without the name of an error and a number; '' for others."""
+    """The known sentence in an error text, without exception name and code; otherwise ''."""
     found = SAID.fullmatch(text)
     return found[1] if found and found[1] in SENTENCES else ""
 
 
 def in_words_of_the_reader(error: str) -> str:
-    """An error as the outbox keeps it, translated where it is one of ours."""
+    """Translate a stored outbox error if it is a known sentence."""
     sentence = own_sentence(error)
     found = SAID.fullmatch(error)
     return display_text(sentence) + (found[2] or "") if sentence and found else error

@@ -1,4 +1,4 @@
-"""One question to a provider over HTTPS."""
+"""HTTPS requests to SMS providers."""
 
 import json
 from http.client import HTTPException
@@ -11,20 +11,20 @@ from django.conf import settings
 
 from post.gateways.responses import SILENT, UNREADABLE, Busy
 
-LONGEST = 2**20  # bytes of an answer
+LONGEST = 2**20  # bytes per response
 
 
 class NoRedirect(HTTPRedirectHandler):
-    """Keys and texts go to the provider's own address and to no other."""
+    """Refuses redirects, so that keys and texts reach only the provider."""
 
     def redirect_request(self, *_answer: Any) -> None:
         return None
 
 
 def ask(url: str, fields: dict[str, Any]) -> dict[str, Any]:
-    """The JSON of the answer, whatever its HTTP status: providers explain a refusal there.
+    """Return the JSON response whatever the HTTP status, because it explains rejections.
 
-    What goes wrong is said without the address, which may hold the key.
+    Errors omit the URL, which may contain the key.
     """
     try:
         text = fetch(url, fields)

@@ -9,7 +9,7 @@ from core.db.change_tracking import TrackedDatabase
 
 
 class DatabaseWrapper(TrackedDatabase, base.DatabaseWrapper):
-    """Notices at the next request that another file lies in the place of the one that is open."""
+    """Detects at the next request that the database file was replaced."""
 
     opened: tuple[int, int] | None = None
 
@@ -25,5 +25,5 @@ class DatabaseWrapper(TrackedDatabase, base.DatabaseWrapper):
         try:
             found = Path(self.settings_dict["NAME"]).stat()
         except OSError:
-            return None  # in memory, or taken away
+            return None  # in memory, or deleted
         return found.st_dev, found.st_ino

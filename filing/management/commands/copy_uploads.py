@@ -15,7 +15,7 @@ class Command(BaseCommand):
         parser.add_argument("--back", action="store_true", help=("copy from the storage to the folder"))
 
     def handle(self, *args: Any, back: bool, **options: Any) -> None:
-        """What is there already stays, so that it may be called again. Nothing is removed where it came from."""
+        """Skips existing files, so it can be rerun. Source files are never removed."""
         folder, shared = FolderStorage(), default_storage
         if not hasattr(shared, "knock"):
             raise CommandError("Set MEDIA_STORAGE_URL first. The uploads are currently in the MEDIA_ROOT folder.")
@@ -28,7 +28,7 @@ class Command(BaseCommand):
 
 
 def copy(source: Storage, target: Storage) -> tuple[int, int]:
-    """How many were copied, and how many were there."""
+    """Return the numbers of copied and skipped files."""
     copied = there = 0
     for name in names_there(source):
         if target.exists(name):
