@@ -1,6 +1,6 @@
-"""Stored addresses and telephones that only a person can correct: listed for staff until their row was corrected.
+"""Invalid stored addresses and phone numbers, listed for staff until corrected.
 
-They were written before ``persian.contacts`` read them on every way in; a migration mended the rest.
+They predate validation by ``persian.contacts``; a migration fixed those that it could.
 """
 
 import datetime as dt
@@ -22,7 +22,7 @@ AGAIN_AFTER = dt.timedelta(minutes=1)
 
 
 def look_again() -> None:
-    """Take off the list what was corrected. One query where nothing is listed, one more for each kind of row."""
+    """Remove corrected rows from the list. One query, plus one per listed model."""
     listed: defaultdict[str, dict[int, SetAside]] = defaultdict(dict)
     for aside in SetAside.objects.filter(job=JOB):
         label, _slash, key = aside.row.partition("/")
@@ -37,7 +37,7 @@ def look_again() -> None:
 
 
 def problem_of(row: models.Model) -> str:
-    """The first thing that is wrong with how somebody is reached; '' for nothing."""
+    """The first problem in the row's contact fields, or ''."""
     for column in row._meta.concrete_fields:
         stored = getattr(row, column.attname)
         if isinstance(column, ContactMixin) and stored:

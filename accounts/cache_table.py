@@ -1,4 +1,4 @@
-"""The table of the cache, which can also be read from a database server that takes no writes."""
+"""A database cache backend that can be read on a read-only server."""
 
 import uuid
 from typing import Any
@@ -12,7 +12,7 @@ from core.db.failover import is_reading_only
 
 
 class CacheTable(DatabaseCache):
-    """Django's deletes what has expired as soon as somebody asks for it."""
+    """Does not delete expired rows on a read-only connection, as Django's would on every read."""
 
     def add(self, key: str, value: Any, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> bool:
         """Raises the database's error if the row cannot be written.

@@ -8,8 +8,6 @@ from persian.identifiers import canonical_code
 
 
 class StartForm(forms.Form):
-    """An address is all that it takes to begin."""
-
     use_required_attribute = False
 
     contact = ContactField(

@@ -1,7 +1,7 @@
-"""The door for strangers: an address begins something, a code or link that was sent there proves it, then it is sent.
+"""Contact verification for visitors without an account.
 
-For rows of ``ContactProof``: an address → ``new_code()`` and a letter → ``prove()`` → the room's own service. What is
-written before that is a ``ContactDraft``: see ``accounts.drafts``.
+For a ``ContactProof``: address → ``new_code()`` and a message → ``prove()`` → the app's own service. Input before
+submission is a ``ContactDraft``: see ``accounts.drafts``.
 """
 
 from collections.abc import Callable, Iterable
@@ -21,11 +21,11 @@ from accounts.models import ContactDraft, ContactProof
 from accounts.throttle import too_many
 
 __all__ = ["CodeForm", "StartForm"]  # released names
-PROVED, MOST_PROVED = "accounts.proved", 20  # in the session: what was proved in this browser
+PROVED, MOST_PROVED = "accounts.proved", 20  # session key for contacts verified in this browser
 
 
 def prove(request: HttpRequest, proof: ContactProof, form: CodeForm, may: Callable[..., bool]) -> bool:
-    """Whether the form brings the right code; else its field says what to do. ``may``: the room's throttle."""
+    """Verify the form's code, or add a field error. ``may`` is the app's rate limiter."""
     if not form.is_valid():
         return False
     is_allowed = may(request, "code")
@@ -40,7 +40,7 @@ def prove(request: HttpRequest, proof: ContactProof, form: CodeForm, may: Callab
 def send_again(
     request: HttpRequest, proof: ContactProof, may: Callable[..., bool], send: Callable[[], bool], address: str
 ) -> HttpResponse:
-    """A new code, at most one a minute and ten a day for one address. ``address``: of the page that says so."""
+    """A new code, at most one a minute and ten a day for one address. Redirects to ``address``."""
     if not may(request, "begin", key=proof.contact):
         return too_many(request)
     page, sign, part = address.partition("#")
@@ -48,7 +48,7 @@ def send_again(
 
 
 def remember(request: HttpRequest, proof: ContactProof) -> None:
-    """This browser proved the contact: it goes on where it was, and is shown what came of it."""
+    """Record the verification in the session, so that this browser can continue and see the result."""
     proved = [key for key in request.session.get(PROVED, []) if key != key_of(proof)]
     request.session[PROVED] = [*proved, key_of(proof)][-MOST_PROVED:]
 
@@ -58,15 +58,15 @@ def is_remembered(request: HttpRequest, proof: ContactProof) -> bool:
 
 
 def key_of(proof: ContactProof) -> str:
-    """With its address: once that is changed, nothing is proved."""
+    """Includes the address, so that changing it invalidates the verification."""
     return f"{proof.pk}-{mark_of(proof.contact)}"
 
 
 def may_open(request: HttpRequest, draft: ContactDraft, *, by_link: bool) -> bool:
-    """Whether this browser may see the draft, or what came of it.
+    """Whether this browser may see the draft or its result.
 
-    Once its contact is proved, only who proved it may: whoever began a draft with somebody else's address never reads
-    what that person typed, nor the tracking code. ``by_link``: the link was sent to the contact.
+    After verification only the verifier may, so that starting a draft with another person's address never reveals their
+    input or tracking code. ``by_link``: the link was sent to the contact.
     """
     if by_link or not (draft.confirmed_at or draft.sent_at) or is_remembered(request, draft):
         return True
@@ -74,7 +74,7 @@ def may_open(request: HttpRequest, draft: ContactDraft, *, by_link: bool) -> boo
 
 
 def brings_code(request: HttpRequest, draft: ContactDraft) -> bool:
-    """The button pressed twice: the first press proved the contact a moment ago, the second brings the same code."""
+    """Accept a double click, whose second request carries the code that was just used."""
     data: Any = request.POST
     form = CodeForm(data)
     if not data.get("code") or not form.is_valid():
@@ -90,9 +90,9 @@ def with_draft(
     closed_page: Callable[[HttpRequest, Any], HttpResponse],
     may_open: Callable[..., bool] = may_open,
 ) -> Callable[[Callable[..., HttpResponse]], Callable[..., HttpResponse]]:
-    """For a page behind the signed link of a draft, which it gets as ``request.draft``; ``request.is_proved`` by it.
+    """Decorate a view behind a draft's signed link; sets ``request.draft`` and ``request.is_proved``.
 
-    ``sent_page(draft)``: where one leads that was sent; ``closed_page(request, draft)``: what others are told.
+    ``sent_page(draft)``: where a submitted draft leads. ``closed_page(request, draft)``: the response to other people.
     """
 
     def decorate(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
@@ -120,7 +120,7 @@ def with_draft(
 
 
 def keep_uploads(uploads: Iterable[Any], keep: Callable[[Any], Any]) -> list[str]:
-    """Keeps each file for itself; gives what is wrong with those that were refused."""
+    """Store each file independently and return the errors of rejected ones."""
     refused = []
     for upload in uploads:
         try:
@@ -133,6 +133,6 @@ def keep_uploads(uploads: Iterable[Any], keep: Callable[[Any], Any]) -> list[str
 
 
 def known(request: HttpRequest) -> dict[str, str]:
-    """Who is signed in need not type who they are."""
+    """Initial name and contact for a signed-in user."""
     user = request.user
     return {"name": user.full_name, "contact": user.email or user.mobile} if user.is_authenticated else {}

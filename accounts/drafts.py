@@ -1,8 +1,7 @@
-"""What a stranger writes: a draft behind a signed link, kept as it is typed, sent once, forgotten in time.
+"""Visitors' drafts (``ContactDraft``): opened by a signed link, submitted once, deleted when abandoned.
 
-For models of ``ContactDraft``. Whoever holds a link may write in its draft, without an account. The link that goes out
-by mail or SMS also proves that its reader receives what is sent to the draft's contact. The one in the address bar of
-whoever began does not. A mailed link stops opening once the contact is changed or its account is closed.
+Anyone with the link may edit the draft. The link sent by email or SMS also verifies the contact; the one in the address
+bar does not. A sent link stops working once the contact changes or its account is closed.
 """
 
 import base64
@@ -25,14 +24,14 @@ from filing.made import remove_made
 from filing.models import StoredFile
 from post.tasks.failed_jobs import do_each
 
-KEPT_FOR = dt.timedelta(days=30)  # a link, and a draft that nobody touches
-AT_ONCE = 100  # drafts that one tick forgets
+KEPT_FOR = dt.timedelta(days=30)  # lifetime of links and untouched drafts
+AT_ONCE = 100  # drafts deleted per run
 ID_LENGTH = 22  # of sixteen bytes in base64, without its padding
 MARK_SALT = "accounts.drafts"
 
 
 class AlreadySent(ValidationError):  # noqa: N818  (what happened, not a fault)
-    """The draft was sent before; ``draft`` knows what it became."""
+    """The draft was already submitted; ``draft`` links to the result."""
 
     def __init__(self, draft: ContactDraft) -> None:
         self.draft = draft
@@ -101,7 +100,7 @@ def personal_link_to(rows: QuerySet[Any]) -> PersonalLink:
 
 
 def mark_of(contact: str) -> str:
-    """Keyed: nobody can look for an address of their own that has the mark of somebody else's."""
+    """A keyed hash, so that nobody can search for a colliding address."""
     return link_tokens.mark_of(contact, MARK_SALT)
 
 
@@ -114,14 +113,14 @@ def hold_draft(draft: Any) -> Any:
 
 
 def delete_papers(papers: QuerySet[Any]) -> None:
-    """Rows with a ``file``, and their files: rows now, bytes once that is committed."""
+    """Delete rows with a ``file`` now, and their content on commit."""
     files = list(StoredFile.objects.filter(pk__in=papers.values("file_id")))
     papers.delete()
     remove_made(files)
 
 
 def forget_old_drafts(job: str, model: Any, forget: Callable[[Any, dt.datetime], Any]) -> None:
-    """What the clock does: drafts that nobody touched for thirty days and never sent go, by ``forget(pk, before)``."""
+    """Scheduled job: call ``forget(pk, before)`` for unsent drafts untouched for thirty days."""
     before = timezone.now() - KEPT_FOR
     old = model.objects.filter(sent_at=None, touched_at__lt=before).only("pk")
     do_each(job, old, lambda draft: forget(draft.pk, before), at_once=AT_ONCE)
@@ -129,7 +128,7 @@ def forget_old_drafts(job: str, model: Any, forget: Callable[[Any, dt.datetime],
 
 @transaction.atomic
 def delete_drafts(drafts: QuerySet[Any], papers: str) -> None:
-    """With their papers, under lock: what no longer fits the query, because somebody types again, stays."""
+    """Delete drafts and their attachments under lock, so that one edited meanwhile survives."""
     for draft in drafts.select_for_update(of=("self",)):
         delete_papers(getattr(draft, papers).all())
         draft.delete()

@@ -1,4 +1,4 @@
-"""What an administrator changed on a user: it stands in the book of changes, and the person is told."""
+"""Audit an administrator's changes to a user and notify that user."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
@@ -26,7 +26,7 @@ FLAGS = {
 
 
 def facts_of(user: User | None) -> dict[str, Any]:
-    """How the row stands before it is edited; nothing of a new one."""
+    """A snapshot of the user for comparison; defaults for a new user."""
     if user is None:
         return {"groups": set(), "is_active": True}
     fields = ["email", "mobile", *FLAGS]
@@ -38,7 +38,7 @@ def facts_of(user: User | None) -> dict[str, Any]:
 
 @transaction.atomic
 def settle_edit(user: User, before: dict[str, Any], by: User) -> None:
-    """Write down roles and rights that were given or taken, let new addresses wait for their proof, tell the person."""
+    """Audit changed roles and rights, mark new addresses as unverified, and notify the user."""
     follow_roles(user)
     after = facts_of(user)
     given, taken = sorted(after["groups"] - before["groups"]), sorted(before["groups"] - after["groups"])

@@ -1,5 +1,7 @@
-"""Who is given a role or a task is told, with the address of the desk. Who has proved no address yet is invited by that
-letter: its link proves the address and opens the account, once."""
+"""Notify people of a new role or task.
+
+Users without a verified address get a one-time link that verifies it and signs them in.
+"""
 
 import datetime as dt
 import uuid
@@ -39,9 +41,9 @@ LINK = PersonalLink(
 
 @transaction.atomic
 def tell_appointed(user: User, what: Callable[[], str], page: str = "accounts:home") -> Message | None:
-    """Write to somebody what they were given: ``what()`` is a whole sentence, made in the person's language.
+    """Notify a user of an appointment. ``what()`` returns a full sentence and runs in their language.
 
-    ``page`` names the desk where it is done. People of the sample get nothing: their addresses are invented.
+    ``page`` names the page to link to. Sample users get nothing, because their addresses are invented.
     """
     if user.is_sample or not user.is_active:
         return None
@@ -79,7 +81,7 @@ def token_of(user: User, address: str) -> str:
 
 
 def find_invited(token: str) -> tuple[User, str] | None:
-    """Who is invited by this link, and at which address. None once the address was proved, changed, or time is over."""
+    """The invited user and address; None once the address is verified or changed, or the link has expired."""
     try:
         link = LINK.open(token)
     except LinkRefusedError:
@@ -89,9 +91,9 @@ def find_invited(token: str) -> tuple[User, str] | None:
 
 @transaction.atomic
 def accept(token: str) -> User | None:
-    """The link was used: the address is proved. Of two who press at once one gets the account."""
+    """Verify the invited address. Only one of two concurrent requests succeeds."""
     found = find_invited(token)
     try:
         return found[0] if found and take_over(*found) else None
-    except ValidationError:  # changed in this very moment
+    except ValidationError:  # changed concurrently
         return None

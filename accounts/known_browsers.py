@@ -1,6 +1,6 @@
-"""A browser in which somebody signed in before: no stranger's guesses shut it out, from its network or at its account.
+"""Stop other people's failed sign-ins from locking a user out of a browser that they used before.
 
-A signed cookie names whom it knows; guesses made with it have a counter of their own.
+A signed cookie lists the browser's users; its attempts have their own rate limit.
 """
 
 import secrets
@@ -13,11 +13,11 @@ from accounts.models import User
 
 COOKIE, SALT = "known_browser", "accounts.known_browser"
 KEPT_FOR = 365 * 24 * 60 * 60  # seconds
-MOST_PEOPLE = 10  # of one browser, such as that of a class room; who came first is forgotten first
+MOST_PEOPLE = 10  # per browser, as in a classroom; the oldest is dropped first
 
 
 def read(request: HttpRequest) -> tuple[str, list[int]]:
-    """The browser's name and whom it knows; a new name and nobody for a cookie that is missing or forged."""
+    """The browser's id and user ids; a new id and no users if the cookie is missing or forged."""
     try:
         name, people = signing.loads(request.COOKIES.get(COOKIE, ""), salt=SALT, max_age=KEPT_FOR)
     except signing.BadSignature:
@@ -26,13 +26,13 @@ def read(request: HttpRequest) -> tuple[str, list[int]]:
 
 
 def counter_of(request: HttpRequest, user: User | None) -> str | None:
-    """The counter of this browser's guesses at this account; None where the person never signed in with it."""
+    """The rate limit key for this browser and user; None if they never signed in with it."""
     name, people = read(request)
     return f"browser {name} user {user.pk}" if user is not None and user.pk in people else None
 
 
 def remember(request: HttpRequest, response: HttpResponseBase, user: User) -> None:
-    """Somebody signed in with this browser."""
+    """Add the user to the browser's cookie."""
     name, people = read(request)
     people = [*(key for key in people if key != user.pk), user.pk][-MOST_PEOPLE:]
     response.set_cookie(

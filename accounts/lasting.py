@@ -1,4 +1,4 @@
-"""A sign-in lasts as long as the portal is used: eight hours after the last page, not after the first."""
+"""Sliding sessions, which expire eight hours after the last request."""
 
 import datetime as dt
 from collections.abc import Callable
@@ -16,7 +16,7 @@ RENEWED_EVERY = dt.timedelta(minutes=10)  # so that hardly any page view writes
 
 
 class SessionStore(DatabaseStore):
-    """Django's, which also remembers when the row that it read ends."""
+    """Also exposes the loaded session's expiry as ``ends_at``."""
 
     ends_at: dt.datetime | None = None
 
@@ -27,7 +27,7 @@ class SessionStore(DatabaseStore):
 
 
 class LastingSessionMiddleware:
-    """Looks only at sessions that the page itself has read, so that public pages stay everybody's."""
+    """Renews only sessions that the view accessed, so that public pages stay cacheable."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response

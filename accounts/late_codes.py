@@ -1,5 +1,4 @@
-"""A one-time code that came too late leads back to where a new one is sent: with a word, and still on the way to the
-page that one wanted."""
+"""Explain that a one-time code has expired, and preserve the destination while a new one is requested."""
 
 from collections.abc import Callable
 from functools import wraps
@@ -25,9 +24,9 @@ BEGINNINGS = (
 def explained(
     view: Callable[[HttpRequest], HttpResponseBase], begin_at: str = ""
 ) -> Callable[[HttpRequest], HttpResponseBase]:
-    """allauth's page for a code, which sends who is late back without a word. ``begin_at``: where to, if not there.
+    """Wrap an allauth code view, which redirects silently on expiry. ``begin_at`` overrides the redirect.
 
-    The page that one wanted may be one of those where codes are asked for: who came in is not late.
+    A successful sign-in may lead to the same pages and must not count as expiry.
     """
 
     @wraps(view)

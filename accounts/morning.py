@@ -1,4 +1,4 @@
-"""The morning letter: what was added to the work that waits for a person at the desk; once a week, what still waits."""
+"""The morning digest of new pending tasks, with a weekly reminder of old ones."""
 
 import datetime as dt
 
@@ -23,7 +23,7 @@ WEEK = dt.timedelta(days=7)
 
 
 def write_letters() -> None:
-    """What the clock does: look once a day at what waits for each person who has work here. Two queries when done."""
+    """Scheduled job: check each user's pending tasks once a day. Two queries when all are checked."""
     if timezone.localtime().hour < HOUR:
         return
     people = get_user_model().objects.filter(is_active=True, email__isnull=False)
@@ -32,7 +32,7 @@ def write_letters() -> None:
 
 
 def tell(user: User) -> None:
-    """Write to one person if more waits than the day before, or if a week passed since the last letter."""
+    """Send the digest if more is pending than the day before, or the last one was a week ago."""
     day = today()
     with translation.override(user.language):
         items = [item for item in items_for(user) if item.count and item.is_task]

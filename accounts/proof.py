@@ -1,7 +1,7 @@
-"""Whose an account is: of who proved its address. Until then, whatever somebody set there opens nothing.
+"""An account belongs to the person who verifies its address; credentials set before that grant nothing.
 
-Every way on which an address becomes confirmed ends here, save one: who is signed in, or has just given the password,
-and types the code, is the one who set what stands there.
+All verification goes through here, except by a user who is signed in or has just given the password, since the
+credentials are then their own.
 """
 
 import datetime as dt
@@ -24,14 +24,14 @@ from filing.services import record_change
 
 
 def proved_addresses(user: User | None) -> set[str]:
-    """The e-mail addresses and the mobile number that were proved. One query, also for nobody: time tells nothing."""
+    """The verified email addresses and mobile number. Queries even for None, to avoid a timing leak."""
     key = user.pk if user else 0
     found = set(EmailAddress.objects.filter(user_id=key, verified=True).values_list("email", flat=True))
     return found | {user.mobile} if user and user.mobile and user.is_mobile_verified else found
 
 
 def never_confirmed(before: dt.datetime) -> QuerySet[User]:
-    """Who signed up before this moment and never typed the code: nobody ever got in. Who was invited stays."""
+    """Users who signed up before this time and never verified an address, excluding invited ones."""
     confirmed = EmailAddress.objects.filter(user=OuterRef("pk"), verified=True)
     return get_user_model().objects.filter(
         ~Exists(confirmed),
@@ -46,9 +46,9 @@ def never_confirmed(before: dt.datetime) -> QuerySet[User]:
 
 
 def opens(contact: str, user: User | None) -> bool:
-    """Whether who is reached at this address may enter the account by it.
+    """Whether this address may be used to sign in.
 
-    An address that was typed beside a proved one is a mere claim: a slip must not open the account to a stranger.
+    An unverified address beside a verified one may not: a typo must not let a stranger in.
     """
     proved = proved_addresses(user)
     return user is not None and (contact in proved or not proved)
@@ -56,10 +56,10 @@ def opens(contact: str, user: User | None) -> bool:
 
 @transaction.atomic
 def take_over(user: User, contact: str) -> bool:
-    """``contact`` has just been proved. Where it was not before, what was set on the account until then goes.
+    """Mark ``contact`` as verified. If it was not, reset the credentials and return True.
 
-    That is the password, the second factors and all sessions: a stranger may have set them. Gives whether it was so.
-    Raises ValidationError when the address was taken off the account, or another proved, while the code was under way.
+    A stranger may have created the password, second factors and sessions. Raises ValidationError if the address was
+    removed, or another verified, after the code was sent.
     """
     get_user_model().objects.select_for_update().get(pk=user.pk)
     user.refresh_from_db(fields=["email", "mobile", "is_mobile_verified"])
@@ -82,7 +82,7 @@ def take_over(user: User, contact: str) -> bool:
 
 
 def confirm(user: User, contact: str) -> None:
-    """Note that this address of the account is proved; of its other addresses nothing is said."""
+    """Mark this address of the account as verified."""
     if "@" in contact:
         EmailAddress.objects.filter(user=user).exclude(email=contact).delete()
         facts = {"verified": True, "primary": True}
@@ -103,7 +103,7 @@ def settle_addresses(user: User, before: Iterable[str] = ()) -> None:
 
 
 def note_earlier(user: User, address: str | None) -> None:
-    """This address was the person's until now."""
+    """Record a former address of the user."""
     if address:
         facts = {"until": timezone.now(), "is_replaced": False}
         user.earlier_addresses.update_or_create(address=address, defaults=facts)
@@ -111,15 +111,15 @@ def note_earlier(user: User, address: str | None) -> None:
 
 @transaction.atomic
 def give_up_claim(contact: str, to: User | None = None) -> None:
-    """Take an address off the account that only claims it, so that its owner can have one of their own.
+    """Remove an unverified address from another account, so that its owner can use it.
 
-    ``to``: the owner has an account and adds the address to it; a sign-up that nobody ever confirmed goes then.
+    ``to``: the owner's existing account. A sign-up that was never verified is then deleted.
     """
     user = get_user_model().objects.find(contact)
     if user is None or user == to:
         return
     if to is not None and never_confirmed(timezone.now()).filter(pk=user.pk).exists():
-        with suppress(ProtectedError), transaction.atomic():  # what acted under it stays, and the address with it
+        with suppress(ProtectedError), transaction.atomic():  # a referenced account is not deleted
             user.delete()
         return
     if opens(contact, user):
@@ -134,7 +134,7 @@ def give_up_claim(contact: str, to: User | None = None) -> None:
 
 @transaction.atomic
 def note_new_addresses(user: User, before: dict[str, str | None]) -> list[str]:
-    """Addresses that somebody else typed on this account wait for their proof. Gives the new ones."""
+    """Mark addresses entered by somebody else as unverified, and return them."""
     new = [value for name in ("email", "mobile") if (value := getattr(user, name)) and value != before.get(name)]
     if user.email != before.get("email"):
         EmailAddress.objects.filter(user=user).exclude(email=user.email or "").delete()

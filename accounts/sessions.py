@@ -1,4 +1,4 @@
-"""Signing in and out outside allauth's pages: whatever is begun here stands in the person's list, and ends with it."""
+"""Sign in and out outside allauth's views, keeping its list of user sessions in sync."""
 
 import time
 
@@ -12,13 +12,13 @@ SIGNED_IN_AT = "signed_in_at"
 
 
 def begin_session(request: HttpRequest, user: User) -> None:
-    """Sign in who has just proved an address of the account by a link."""
+    """Sign in a user who has just verified an address by link."""
     get_adapter(request).login(request, user)
     request.session[SIGNED_IN_AT] = time.time()
     UserSession.objects.create_from_request(request)
 
 
 def end_sessions(user: User) -> None:
-    """Whoever is signed in with this account is signed out, everywhere."""
+    """Sign the user out on all devices."""
     for session in UserSession.objects.filter(user=user):
         session.end()

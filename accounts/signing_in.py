@@ -15,7 +15,7 @@ from accounts.demo_sign_in import offered_accounts
 
 
 class SignInView(LoginView):
-    """An address that comes without a password is asked for one, whether anybody knows it or not."""
+    """Asks for a password whether or not the address has an account."""
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "sample_account" in request.POST:
@@ -44,7 +44,7 @@ class SignInView(LoginView):
 
 
 class SecondFactorView(AuthenticateView):
-    """allauth offers a passkey to everybody; here only to who has one."""
+    """Offers a passkey only to users who have one, unlike allauth."""
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         if not is_mfa_enabled(self.stage.login.user, [Authenticator.Type.WEBAUTHN]):

@@ -1,6 +1,6 @@
-"""Where people land after signing in: each room says what it asks of them and what it has for them, one page draws it.
+"""The start page after sign-in, built from the tasks and panels of each app.
 
-A room calls ``on_start.register(order, provider)`` in ``AppConfig.ready()``. ``provider(user)`` gives any of ``Ask``,
+An app calls ``on_start.register(order, provider)`` in ``AppConfig.ready()``. ``provider(user)`` returns any of ``Ask``,
 ``Panel`` and ``Place``, in a number of queries that does not grow with its rows. What is empty is not shown.
 """
 
@@ -23,7 +23,7 @@ HASTE = [Kind.PERSON, Kind.LATE, Kind.MEETING, Kind.REST]
 
 @dataclass(frozen=True, kw_only=True)
 class Offer:
-    """A row that links to one thing. ``facts``: short texts below its title; ``button`` stands in for them.
+    """A row that links to one thing. ``facts``: short texts below its title; ``button`` replaces them.
 
     ``state``: a status and its word. ``icon``: a name in ``core.icons``.
     """
@@ -39,10 +39,7 @@ class Offer:
 
 @dataclass(frozen=True, kw_only=True)
 class Ask(Offer):
-    """What is asked of the person. ``due`` is its last day; what has none says ``since`` when it waits.
-
-    The earliest day stands first. ``place``: the key of the ``Place`` that it is asked of.
-    """
+    """A task for the user, sorted by its ``due`` date or else by ``since``. ``place``: the key of its ``Place``."""
 
     due: dt.date | None = None
     since: dt.date | None = None
@@ -55,10 +52,10 @@ class Ask(Offer):
 
 @dataclass(frozen=True, kw_only=True)
 class Panel:
-    """What a room has for the person: rows and, below them, links. Nothing without rows is shown.
+    """A list of rows with links below it. Empty panels are hidden.
 
-    A ``template`` with its ``context`` takes the place of the rows. ``is_aside``: after the others.
-    ``is_first``: before the tasks. Rows of panels with the same title and place are shown together.
+    A ``template`` with its ``context`` takes the place of the rows. ``is_aside``: after the others. ``is_first``:
+    before the tasks. Rows of panels with the same title and place are shown together.
     """
 
     title: str
@@ -73,7 +70,7 @@ class Panel:
 
 @dataclass(frozen=True, kw_only=True)
 class Place:
-    """Something the person acts for, such as a firm, under its own heading; ``template`` says how it stands.
+    """Something the person acts for, such as a firm, under its own heading; ``template`` shows its status.
 
     ``navigation``: a template with the links to its other pages. Both read ``context``. ``links``: plain ones.
     """
@@ -91,7 +88,7 @@ Part = Ask | Panel | Place
 
 
 class Providers:
-    """What rooms above put on the page, in a fixed order."""
+    """An ordered registry of start page providers."""
 
     def __init__(self) -> None:
         self._providers: list[tuple[int, Callable[..., Iterable[Part]]]] = []
@@ -128,9 +125,9 @@ class Group:
 
 
 def groups_for(user: Any) -> list[Group]:
-    """One group for who acts for one firm or none. Else what is asked, then each place, then what is the person's own.
+    """One group for a user with at most one firm; otherwise tasks, each place, then personal panels.
 
-    The last group stands always: the page puts beside it what everybody finds there.
+    The last group always exists, because the page adds the common links to it.
     """
     with sharing_lookups():
         parts = on_start.of(user)
@@ -158,19 +155,19 @@ def combined(panels: Iterable[Panel]) -> list[Panel]:
 
 
 def urgency(ask: Ask) -> tuple[bool, dt.date]:
-    """The earliest day first; without any day last."""
+    """Sort key: earliest date first, undated last."""
     day = ask.due or ask.since
     return day is None, day or dt.date.max
 
 
 def own_pages(user: Any) -> list[Panel]:
-    """The pages that rooms register by their names alone."""
+    """A panel of the pages that apps register by name."""
     ways = own_pages_for(user)
     return [Panel(title=_("Your pages"), template=WAYS, context={"ways": ways})] if ways else []
 
 
 def waits_at_the_desk(user: Any) -> list[Panel]:
-    """For staff: the first of what waits, as the desk orders it; the desk has all of it. The queries of the queues."""
+    """The most urgent admin tasks of a staff user, in dashboard order. Runs the dashboard queues' queries."""
     if not can_open_admin(user):
         return []
     items = [item for item in items_for(user) if item.count and item.is_task]

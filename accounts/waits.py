@@ -1,4 +1,4 @@
-"""How long somebody must wait who was refused: counted from what allauth's limits remember, and said in words."""
+"""Calculate and format the remaining wait after a rate limit is hit."""
 
 import math
 import time
@@ -15,9 +15,9 @@ from accounts.models import canonical
 from persian.digits import localised
 
 ACCOUNT = "allauth.account"
-LONG = 90  # seconds or minutes: from there on the next greater unit is named
+LONG = 90  # seconds or minutes above which the next unit is used
 CODES = ("confirm_email", "verify_phone")
-ACTIONS = {  # what may have refused a page of the account
+ACTIONS = {  # the rate limits of each account view
     "login": ("login_failed", "network", "known_browser", *CODES),
     "account_login": ("login_failed", "network", "known_browser", *CODES),
     "account_signup": ("signup", *CODES),
@@ -53,12 +53,12 @@ def seconds_left(
 
 
 def note_wait(request: HttpRequest, seconds: int) -> None:
-    """Whoever refuses notes for how long; the page and the form say it."""
+    """Record the wait on the request, for the page or form to show."""
     request.must_wait = max(seconds, getattr(request, "must_wait", 0))  # type: ignore[attr-defined]
 
 
 def wait_of(request: HttpRequest | None) -> int:
-    """The seconds that were noted, else those that allauth's own limits ask of this page, for whoever was named."""
+    """The recorded wait in seconds, or else the longest under allauth's limits for this view."""
     if request is None:
         return 0
     if noted := getattr(request, "must_wait", 0):
@@ -76,7 +76,7 @@ def wait_of(request: HttpRequest | None) -> int:
 
 
 def named(request: HttpRequest) -> Iterator[str]:
-    """The counters' keys on this page: addresses that were typed or are being confirmed, and who signs in."""
+    """The request's rate limit keys: typed or pending addresses, and the user signing in."""
     for field in ("login", "email", "phone", "recipient"):
         if typed := request.POST.get(field):
             yield from (value for value in canonical(typed).values() if value)
@@ -92,7 +92,7 @@ def named(request: HttpRequest) -> Iterator[str]:
 
 
 def states(begun: dict[str, Any] | None) -> Iterator[dict[str, Any]]:
-    """A sign-in that was begun, and what each of its steps keeps."""
+    """Yield the state of a pending sign-in and of each of its stages."""
     if begun:
         yield begun
         steps = begun.get("state", {}).get("stages", {}).values()
@@ -113,7 +113,7 @@ def words_of(seconds: int) -> str:
 
 
 def too_many(seconds: int) -> str:
-    """The refusal with its true wait; without one it was a code that three wrong tries made void."""
+    """The rate limit message. No wait means that three wrong attempts invalidated the code."""
     if not seconds:
         return _(
             "Too many incorrect attempts. This code is no longer valid, but you can request a new one straight away."
@@ -122,7 +122,7 @@ def too_many(seconds: int) -> str:
 
 
 def too_many_passwords(seconds: int) -> str:
-    """As above where a password was typed: a code opens at once."""
+    """The rate limit message for passwords; signing in by code still works."""
     return _(
         "Too many incorrect passwords for this account or from this network. You can sign in with a code now, or try "
         "a password again in %(wait)s."

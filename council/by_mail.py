@@ -16,4 +16,4 @@ def mail_kind() -> Kind:
 
 
 def nothing(*_arguments: Any) -> None:
-    """What the way of deciding does, and what undoes it."""
+    """A no-op: deciding by mail has no effect to apply or undo."""

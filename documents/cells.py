@@ -1,8 +1,8 @@
 """Cell and line contents of printed documents: plain data that both the PDF and the Word writer accept.
 
-A text is a string, or a list of a letter and what it says: ``p`` Persian on an English page, ``c`` a code, ``n`` a
-number, ``s`` a status, ``m`` quiet words, ``b`` strong ones, ``+`` several below each other, ``j`` several in one line,
-``k`` the sample mark, ``bar`` three percents as a bar. Nothing in it can be markup.
+A text is a string, or a list of a tag and its content: ``p`` Persian on an English page, ``c`` a code, ``n`` a number,
+``s`` a status, ``m`` muted text, ``b`` bold text, ``+`` several below each other, ``j`` several in one line, ``k`` the
+sample mark, ``bar`` three percents as a bar. Nothing in it can be markup.
 """
 
 from typing import Any
@@ -11,12 +11,12 @@ Cell = Any  # a string, or a list as above
 
 
 def code(text: str | None) -> Cell:
-    """A key, a hash, a file's name: Latin, in its own order."""
+    """A key, hash or file name, shown left to right."""
     return ["c", text or "—"]
 
 
 def figure(text: str) -> Cell:
-    """A number as it is written in the language of the page."""
+    """An already localised number."""
     return ["n", text]
 
 
@@ -29,10 +29,10 @@ def strong(text: str) -> Cell:
 
 
 def stacked(*cells: Cell) -> Cell:
-    """Below each other; what is empty is left out."""
+    """The non-empty cells, one per line."""
     return ["+", [cell for cell in cells if cell not in ("", None)]]
 
 
 def beside(*cells: Cell) -> Cell:
-    """Beside each other; what is empty is left out."""
+    """The non-empty cells on one line."""
     return ["j", [cell for cell in cells if cell not in ("", None)]]

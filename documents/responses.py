@@ -6,7 +6,7 @@ from filing.file_types import DOCX
 
 
 def word_response(content: bytes, name: str) -> HttpResponse:
-    """A Word file as a download; ``name`` without its ending."""
+    """A Word file as a download; ``name`` without its extension."""
     response = HttpResponse(content, content_type=DOCX)
     response.headers["Content-Disposition"] = f'attachment; filename="{name}.docx"'
     return response

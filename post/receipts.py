@@ -1,4 +1,4 @@
-"""Whether an SMS arrived, asked of the provider that took it. One that did not counts as given up, as a letter does."""
+"""Poll SMS delivery reports. An undelivered SMS is marked as failed, like a bounced email."""
 
 import datetime as dt
 from typing import Any
@@ -11,20 +11,20 @@ from post.channels import sms_gateway, within
 from post.models import Message
 from post.tasks import heartbeat
 
-EVERY = 5 * 60 - 5  # seconds; the clock comes each minute
-CALLS = 5  # of one look
+EVERY = 5 * 60 - 5  # seconds; the scheduler runs every minute
+CALLS = 5  # per poll
 KNOWN_FOR = dt.timedelta(hours=47)  # providers forget after two days
 
 
 def look_now_and_then() -> None:
-    """What the clock does, where the gateway can tell."""
+    """Scheduled job: poll delivery reports, if the gateway has them."""
     gateway = sms_gateway()
     if hasattr(gateway, "reports") and cache.add("post/receipts", 1, EVERY):
         read_reports(gateway)
 
 
 def read_reports(gateway: Any) -> None:
-    """Ask for those whose time has come, the longest waiting first. The rest is asked for at the next look."""
+    """Fetch a limited batch of due reports, oldest first."""
     name, at_once = type(gateway).__name__, getattr(gateway, "reports_at_once", 1)
     forget_strangers(name)
     due = list(Message.objects.filter(ask_at__lte=timezone.now()).order_by("ask_at")[: at_once * CALLS])
@@ -35,13 +35,13 @@ def read_reports(gateway: Any) -> None:
 
 
 def forget_strangers(name: str) -> None:
-    """Another gateway took them: this provider would tell of somebody else's message."""
+    """Stop polling messages sent through another gateway: their ids mean other messages at this one."""
     asked = Message.objects.filter(ask_at__isnull=False)
     asked.exclude(provider_id__startswith=f"{name} ").update(ask_at=None)
 
 
 def note_reports(rows: dict[str, Message], found: dict[str, str]) -> None:
-    """``found``: '' for an id that arrived, else why it did not. What is on its way is asked for later and later."""
+    """``found`` maps ids to '' (delivered) or a failure reason. Pending messages are polled with backoff."""
     now = timezone.now()
     arrived = [row.pk for key, row in rows.items() if found.get(key) == ""]
     Message.objects.filter(pk__in=arrived).update(arrived_at=now, ask_at=None)

@@ -1,4 +1,4 @@
-"""What others than its reader may see of a letter: all but what opens that person's own pages."""
+"""Redact personal links from messages shown to anyone but their recipient."""
 
 import re
 from urllib.parse import urlsplit
@@ -8,13 +8,13 @@ from django.urls import Resolver404, resolve
 from django.utils import translation
 
 HIDDEN = "…"
-SECRETS = ("token", "code")  # an address that opens for whoever knows it calls its secret by one of these names
+SECRETS = ("token", "code")  # names of URL parameters that grant access
 LINK = re.compile(r"https?://[^\s<>\"«»]+")
 AFTER_A_LINK = ".,;:!?)]،؛؟"
 
 
 def hide_links(text: str) -> str:
-    """The text with «…» for each secret of a personal link, also where it stands beside the link."""
+    """Replace each personal link's secret with “…” wherever it occurs in the text."""
     secrets = {secret for link in LINK.findall(text) for secret in secrets_of(link)}
     for secret in sorted(secrets, key=len, reverse=True):
         text = text.replace(secret, HIDDEN)
@@ -22,7 +22,7 @@ def hide_links(text: str) -> str:
 
 
 def secrets_of(link: str) -> list[str]:
-    """What opens this address of the portal by itself; the host is not asked, because portals move."""
+    """The secret parameters of a portal URL. The host is ignored, because it may have changed."""
     path = urlsplit(link.rstrip(AFTER_A_LINK)).path
     language = translation.get_language_from_path(path) or settings.LANGUAGE_CODE
     with translation.override(language):

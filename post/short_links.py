@@ -1,4 +1,4 @@
-"""Short addresses for SMS: a part of a Persian one has 70 signs, and a personal link alone may be longer."""
+"""Short links for SMS: a Persian segment has 70 characters, and a personal link alone may be longer."""
 
 import base64
 import hashlib
@@ -13,16 +13,16 @@ from post.models import ShortLink
 from post.redaction import AFTER_A_LINK, LINK
 
 SIGNS = string.ascii_letters + string.digits
-LENGTH = 10  # as many as 59 coin tosses
+LENGTH = 10  # 59 bits
 
 
 def shorten(text: str) -> str:
-    """The text with a short address in place of each longer one of the portal; the same link always has the same."""
+    """Shorten the portal's links in the text. A link always gets the same short URL."""
     return LINK.sub(lambda found: short_address(found[0]), text)
 
 
 def short_address(link: str) -> str:
-    """Of a link of ours that gets shorter by it; any other stays as it is."""
+    """The short URL of a portal link. External and already short links are unchanged."""
     address, rest = link.rstrip(AFTER_A_LINK), ""
     rest = link[len(address) :]
     path = address.removeprefix(settings.SITE_URL)
@@ -36,13 +36,13 @@ def short_address(link: str) -> str:
 
 
 def target_of(code: str) -> str | None:
-    """The address, always one of the portal; None for a code that leads nowhere."""
+    """The portal URL for a code, or None."""
     found = ShortLink.objects.filter(code_hash=hash_of(code)).first()
     return settings.SITE_URL + key_of(code).decrypt(found.target).decode() if found else None
 
 
 def code_of(path: str) -> str:
-    """Nobody without the portal's key can tell it from chance."""
+    """Derive a code that is unguessable without the secret key."""
     number = int.from_bytes(salted_hmac("post.short_links", path, algorithm="sha256").digest())
     signs = []
     for _place in range(LENGTH):

@@ -1,4 +1,4 @@
-"""What only staff can mend at the provider of SMS stands at the desk, beside the work that was set aside."""
+"""List SMS provider problems that only staff can fix among the failed jobs."""
 
 import datetime as dt
 
@@ -10,7 +10,7 @@ from post.gateways.responses import own_sentence
 from post.models import Message, SetAside
 
 CODES, TEXTS = _("One-time codes by SMS"), _("SMS")
-KEPT = dt.timedelta(days=1)  # after the last message that met it
+KEPT = dt.timedelta(days=1)  # after the last failure
 
 
 def job_of(message: Message) -> str:
@@ -18,7 +18,7 @@ def job_of(message: Message) -> str:
 
 
 def ask_for_help(message: Message, error: Exception) -> None:
-    """Until the next one leaves. The machine's watcher writes to the administrators when it is met again."""
+    """Record the problem until a message succeeds. The monitor alerts administrators if it recurs."""
     problem = own_sentence(str(error)) or type(error).__name__
     row = settings.SMS_GATEWAY.rpartition(".")[2]
     aside, _is_new = SetAside.objects.get_or_create(job=job_of(message), row=row)

@@ -1,4 +1,4 @@
-"""The short addresses of SMS."""
+"""Redirects for SMS short links."""
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from django.utils.translation import gettext as _
@@ -11,7 +11,7 @@ from post.short_links import target_of
 @require_safe
 @never_cache
 def follow(request: HttpRequest, code: str) -> HttpResponse:
-    """To the page, which says itself whether its link still opens."""
+    """Redirect to the target, which checks its own token."""
     address = target_of(code)
     if address is None:
         raise Http404(_("This short link is not valid."))

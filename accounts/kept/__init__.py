@@ -1,5 +1,5 @@
-"""What was typed into a form that could not be taken: kept for a day for the person who typed it, and offered again.
+"""Save form input for a day when the session has expired, and offer it again after sign-in.
 
-Each form says whose page it stands on (``templatetags/kept_forms.py``). One that arrives after the sign-in has ended,
-or with the token of an earlier one, is kept (``middleware.py``, ``views.py``); after signing in it is sent as it was.
+Each form names its user (``templatetags/kept_forms.py``). A POST with an expired session or a stale CSRF token is saved
+(``middleware.py``, ``views.py``) and can be resubmitted unchanged.
 """

@@ -1,4 +1,4 @@
-"""One kept form: what is left out of it, where it lies, and who gets it back."""
+"""Filter, store and retrieve saved form input."""
 
 import hashlib
 import re
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from django.http import HttpRequest, QueryDict
 
 KEPT_FOR = 24 * 60 * 60  # seconds
-LONGEST = 1_000_000  # signs
+LONGEST = 1_000_000  # characters
 SENDER, KEY = "typed_by", "kept_form"
 OF_THE_PAGE = {"csrfmiddlewaretoken", SENDER, KEY}
 SECRET = re.compile(r"(^|-)(code|otp)$|password", re.IGNORECASE)
@@ -36,7 +36,7 @@ class KeptForm:
 
     @property
     def texts(self) -> list[str]:
-        """What the person recognises it by; the words of the admin's buttons are none of it."""
+        """Typed texts by which the user can recognise the form, without button labels."""
         typed = [value for name, value in self.fields if not name.startswith("_")]
         return [value for value in typed if WORDS.search(value)][:MOST_SHOWN]
 
@@ -46,7 +46,7 @@ def sign_sender(user_id: int) -> str:
 
 
 def sender_of(posted: "QueryDict") -> int | None:
-    """Whose page the form stood on; None for a page of nobody, or when it was tampered with."""
+    """The id of the user for whom the form was rendered; None if absent or forged."""
     try:
         return int(signing.Signer(salt="accounts.kept").unsign(posted.get(SENDER, "")))
     except (signing.BadSignature, ValueError):
@@ -72,7 +72,7 @@ def place(user_id: int, key: str) -> str:
 
 
 def keep(form: KeptForm, user_id: int) -> None:
-    """The same form again is the same one. The table of the cache forgets it after a day by itself."""
+    """Cache the form for a day. Identical input shares one entry."""
     cache.set(place(user_id, form.key), form, KEPT_FOR)
     cache.set(newest_place(user_id), form.key, KEPT_FOR)
 
@@ -82,7 +82,7 @@ def newest_place(user_id: int) -> str:
 
 
 def newest(user_id: int) -> str | None:
-    """The key of what this person typed last and has neither sent nor deleted: for who signs in by another way."""
+    """The key of the user's latest pending form, for when they sign in by another route."""
     key = cache.get(newest_place(user_id))
     return key if key and find(user_id, key) else None
 

@@ -10,11 +10,11 @@ from django.utils.http import urlencode
 from accounts.kept import forms
 
 SIGN_IN = {"account_login", "accounts:login", "admin:login"}
-HIDDEN = {403, 404}  # what nobody may see; the person may, once they are signed in
+HIDDEN = {403, 404}  # may succeed after sign-in
 
 
 class KeptFormMiddleware:
-    """Costs nothing but for posts. A view with ``keeps_typed`` has a better way of its own."""
+    """Acts only on POST. Views marked ``keeps_typed`` preserve input themselves."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
@@ -32,7 +32,7 @@ class KeptFormMiddleware:
 
 
 def is_shut_out(request: HttpRequest, response: HttpResponse) -> bool:
-    """Whether a page of somebody was sent by nobody, and refused for that. Scripts look after their own posts."""
+    """Whether a user's form was rejected because they are signed out. Scripts handle their own requests."""
     if request.headers.get("Sec-Fetch-Mode", "navigate") != "navigate" or forms.SENDER not in request.POST:
         return False
     if getattr(getattr(request.resolver_match, "func", None), "keeps_typed", False):
@@ -50,7 +50,7 @@ def leads_to_sign_in(response: HttpResponse) -> bool:
 
 
 def ask_to_sign_in(request: HttpRequest) -> HttpResponse | None:
-    """Keep the form for whose page it stood on, and lead over the sign-in to it. None when there is nothing to keep."""
+    """Save the form and redirect to it through sign-in. None if there is nothing to save."""
     sender, form = forms.sender_of(request.POST), forms.read_form(request)
     if sender is None or form is None:
         return None

@@ -1,4 +1,4 @@
-"""The page on which a kept form is sent again, and the page for a form whose token is none."""
+"""Views for resubmitting a saved form and for CSRF failures."""
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -15,7 +15,7 @@ from core.admin.pages import read_or_write
 @read_or_write
 @login_required
 def kept_form(request: HttpRequest, key: str) -> HttpResponse:
-    """What this person typed before the sign-in ended, to be sent as it was; POST throws it away."""
+    """Offer the saved input for resubmission; POST discards it."""
     person = request.user.pk or 0
     form = forms.find(person, key)
     if request.method == "POST":
@@ -32,9 +32,9 @@ def kept_form(request: HttpRequest, key: str) -> HttpResponse:
 
 
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
-    """A form without a valid token. One from our own page is offered again at once; a foreign one is not even read.
+    """Offer a same-origin form again after a CSRF failure. Cross-origin input is not read.
 
-    Pages lose their token when somebody signs in anew in another tab, or when the browser forgets its cookies.
+    Tokens go stale after a sign-in in another tab, or when cookies are cleared.
     """
     context: dict[str, object] = {"here": request.get_full_path()}
     if reason == REASON_NO_CSRF_COOKIE or reason.startswith("CSRF token"):

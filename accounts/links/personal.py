@@ -111,7 +111,7 @@ class PersonalLink:
             return next((holder for holder in holders if claim.was_sent_to(holder.address)), None)
         if not (claim.user_id and holders):
             return None
-        # A token of 0.2.0 names the user but not the address, so it may lie in a mailbox that they have given up.
+        # A token of 0.2.0 names the user but not the address, so it may be in a mailbox that they have given up.
         moved = EarlierAddress.objects.filter(user_id=claim.user_id, until__gt=timezone.now() - self.lifetime)
         return None if moved.exists() else holders[0]
 

@@ -1,4 +1,4 @@
-"""Django's ``{% csrf_token %}``, and beside it whose page the form stands on. Every template has it (settings)."""
+"""A built-in replacement for ``{% csrf_token %}`` that also identifies the form's user."""
 
 from django import template
 from django.template.defaulttags import CsrfTokenNode

@@ -1,4 +1,4 @@
-"""The desk of decisions by mail: what is prepared, what runs, what came of it."""
+"""Admin pages for decisions by mail."""
 
 import datetime as dt
 from typing import Any
@@ -63,7 +63,7 @@ FORMS: dict[str, type[forms.Form]] = {
 
 
 def pages() -> list[Any]:
-    """The addresses below the decisions in admin."""
+    """URL patterns under the decision admin."""
     return [
         path("by-mail/", ballot_list, name="council_decision_by_mail"),
         path("<int:object_id>/ballot/", ballot_detail, name="council_decision_ballot"),
@@ -80,7 +80,7 @@ def proposals(user: Any) -> Any:
 @require_http_methods(["GET", "HEAD", "POST"])
 @permission_required("council.adopt_decision", raise_exception=True)
 def ballot_list(request: HttpRequest) -> HttpResponse:
-    """What waits and what was decided, and the form for one more proposal."""
+    """List pending and decided ballots, with the form for a new proposal."""
     form = ProposalForm(request.POST or None)
     if form.is_valid():
         with refusal_in(form, at_fields=True):
@@ -197,7 +197,7 @@ def progress_of(ballot: Ballot, user: Any) -> dict[str, Any]:
 @require_POST
 @permission_required("council.adopt_decision", raise_exception=True)
 def ballot_record(request: HttpRequest, object_id: int, pk: int) -> HttpResponse:
-    """A vote that came by telephone or on paper."""
+    """Record a vote given by phone or on paper."""
     rows = BallotPaper.objects.select_related("ballot__decision", "seat")
     paper = get_object_or_404(rows, pk=pk, ballot__decision=object_id)
     with refusal_told(request):
@@ -209,7 +209,6 @@ def ballot_record(request: HttpRequest, object_id: int, pk: int) -> HttpResponse
 @require_POST
 @permission_required("council.adopt_decision", raise_exception=True)
 def ballot_close(request: HttpRequest, object_id: int) -> HttpResponse:
-    """Record the result."""
     decision = get_object_or_404(proposals(request.user), pk=object_id)
     with refusal_told(request):
         seen = request.POST.get("seen", "")

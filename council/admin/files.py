@@ -1,4 +1,4 @@
-"""The page of a meeting's files: papers at the meeting and its items, and the signed scan of the minutes."""
+"""The admin page for a meeting's attachments and signed minutes."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ from persian.forms import NormalisedCharField
 
 
 class PaperForm(forms.Form):
-    """A paper while the minutes are open."""
+    """Upload an attachment while the minutes are open."""
 
     upload = forms.FileField(label=gettext_lazy("file"), widget=forms.FileInput({"accept": ACCEPTED}))
     caption = NormalisedCharField(label=gettext_lazy("file description"), max_length=200, required=False)
@@ -51,7 +51,7 @@ class ScanForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 @permission_required("council.change_meeting", raise_exception=True)
 def meeting_files(request: HttpRequest, object_id: int) -> HttpResponse:
-    """What is kept at the meeting, and the form for one more file. ``?item=``: the item from which somebody came."""
+    """List and upload a meeting's files. ``?item=`` preselects an agenda item."""
     meeting = find_meeting(object_id)
     is_settled = meeting.state in services.SETTLED
     posted = (request.POST, request.FILES) if request.method == "POST" else ()
@@ -77,7 +77,7 @@ def meeting_files(request: HttpRequest, object_id: int) -> HttpResponse:
 
 
 def add(request: HttpRequest, meeting: Meeting, form: Any) -> bool:
-    """Whether the file was kept; the form says why it was not."""
+    """Store the file and return True, or add the errors to the form."""
     data = form.cleaned_data
     with refusal_in(form, at_fields=True):
         if isinstance(form, ScanForm):

@@ -1,4 +1,4 @@
-"""The texts of the office."""
+"""Admin for the office's public texts."""
 
 from typing import Any
 
@@ -29,7 +29,7 @@ class SitePageForm(VersionedModelForm):
                 self.initial[field] = self.initial.get(field) or self.given[field]
 
     def clean(self) -> dict[str, Any]:
-        """What was left as it came stays the portal's own text, and follows it."""
+        """Store unchanged default texts as empty, so that they follow later changes of the default."""
         data = super().clean() or self.cleaned_data
         return data | {field: "" for field, text in self.given.items() if data.get(field) == text}
 

@@ -1,4 +1,4 @@
-"""Taking an adopted decision back: the page says what that undoes, or why it cannot be, before anybody does it."""
+"""Revoke an adopted decision, with a preview of the effects or obstacles."""
 
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
@@ -48,7 +48,7 @@ def decision_revoke(request: HttpRequest, object_id: int) -> HttpResponse:
 @require_POST
 @permission_required("council.publish_meeting", raise_exception=True)
 def meeting_take_back(request: HttpRequest, object_id: int) -> HttpResponse:
-    """Take back the meeting's last step, with the reason."""
+    """Undo the meeting's last step, with the reason."""
     meeting = find_meeting(object_id)
     with refusal_told(request):
         moved = services.take_back_step(meeting=meeting, by=request.user, why=request.POST.get("why", ""))

@@ -1,1 +1,1 @@
-"""The call to a meeting: whom it reaches, what it says, and the answer that comes back by a link or on paper."""
+"""Meeting invitations: recipients, content and replies."""

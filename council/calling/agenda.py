@@ -20,15 +20,14 @@ def with_proposals(items: QuerySet[AgendaItem]) -> QuerySet[AgendaItem]:
 
 
 def read_agenda(meeting: Meeting) -> list[Any]:
-    """The items of a meeting with their ``proposals``. Two queries; none where the meeting was asked before."""
+    """The items of a meeting with their ``proposals``. Two queries; none if already prefetched."""
     prefetch_related_objects([meeting], Prefetch("agenda", with_proposals(AgendaItem.objects.all())))
     return list(meeting.agenda.all())
 
 
 def proposed_texts(item: Any, user: Any = None) -> list[str]:
-    """What is proposed under an item, in the reader's language.
+    """The localised proposals of an item; empty if they were not prefetched.
 
-    None for an item that was read without its proposals. A confidential text is for who signed in and reads drafts;
-    letters, links and paper say until when it is closed.
+    Confidential texts are shown only to users who may read drafts. Messages, links and printouts show the embargo date.
     """
     return [one.text for one in shown_proposals(item, user)]

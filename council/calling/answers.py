@@ -1,4 +1,4 @@
-"""What a member answers, in the member's own words."""
+"""Labels for replies to an invitation."""
 
 from typing import Any
 

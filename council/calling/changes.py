@@ -1,4 +1,4 @@
-"""What of a called meeting is other than its last invitation said."""
+"""Changes to a meeting since its last invitation."""
 
 import datetime as dt
 import hashlib
@@ -18,7 +18,7 @@ from persian.jalali import format_day
 
 @dataclass(frozen=True)
 class Former:
-    """What the last invitation said. ``agenda`` is None where it went out before agendas were kept with them."""
+    """The meeting as of its last invitation. ``agenda`` is None for old invitations that did not store it."""
 
     held_on: dt.date
     starts_at: dt.time | None
@@ -30,7 +30,7 @@ class Former:
 
 
 def kept(agenda: list[Any]) -> list[list[Any]]:
-    """What an invitation keeps of the agenda: each item's key and titles, and a print of what is proposed under it."""
+    """The agenda snapshot for an invitation: each item's id, titles and a fingerprint of its proposals."""
     return [[item.pk, item.title, item.title_en, print_of(item.proposals)] for item in agenda]
 
 
@@ -40,7 +40,7 @@ def print_of(proposals: list[Any]) -> str:
 
 
 def said_by(invitation: Invitation, meeting: Meeting) -> Former | None:
-    """The meeting as it stood when this invitation, the first of its round, went out; None if unknown. Two queries."""
+    """The meeting as it was when this invitation, the first of its round, went out; None if unknown. Two queries."""
     then = meeting.history.filter(history_date__lte=invitation.invited_at).order_by("-history_date").first()
     if then is None:
         return None
@@ -51,13 +51,13 @@ def said_by(invitation: Invitation, meeting: Meeting) -> Former | None:
 
 
 def is_same_time(former: Former, meeting: Meeting) -> bool:
-    """Whether an answer to the former invitation still says who comes."""
+    """Whether the time is unchanged, so that earlier replies still apply."""
     times = (meeting.held_on, meeting.starts_at, meeting.ends_at)
     return not former.was_cancelled and times == (former.held_on, former.starts_at, former.ends_at)
 
 
 def changed_names(former: Former, meeting: Meeting, agenda: list[Any]) -> list[str]:
-    """In a word each: «day», «place», «agenda»."""
+    """Labels of the changed fields, such as “place” and “agenda”."""
     names = ["held_on", "starts_at", "ends_at", "place"]
     changed = [name for name in names if getattr(former, name) != getattr(meeting, name)]
     words = [str(column_in_words("council.meeting", name)) for name in changed]
@@ -65,7 +65,7 @@ def changed_names(former: Former, meeting: Meeting, agenda: list[Any]) -> list[s
 
 
 def changed_lines(former: Former, meeting: Meeting, agenda: list[Any]) -> list[str]:
-    """A line each, with what was said before; the letter says below what holds now."""
+    """One line per change with its former value; the message lists the current values below."""
     lines = [_("The meeting was cancelled, but will now go ahead.")] if former.was_cancelled else []
     for words, was, now in (
         (_("Date (previously %(former)s)"), format_day(former.held_on, "full"), format_day(meeting.held_on, "full")),
@@ -91,7 +91,7 @@ def hours(meeting: Meeting | Former) -> str:
 
 
 def agenda_lines(former: Former, agenda: list[Any]) -> list[str]:
-    """What is new, gone or worded otherwise; that alone the order is another where nothing else is."""
+    """Added, removed and reworded items. Reordering is mentioned only if nothing else changed."""
     if former.agenda is None:
         return []
     now = kept(agenda)

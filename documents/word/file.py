@@ -1,7 +1,7 @@
 """Build a Word document from top to bottom, with its header and footer.
 
-Paragraphs and runs say their direction themselves, so that they keep it wherever they are copied; how they look is said
-by styles alone (``styles.py``), so that a letterhead's template looks its own way.
+Paragraphs and runs carry their own direction, so it survives copying. Appearance comes only from styles
+(``styles.py``), so a letterhead template can override it.
 """
 
 import datetime as dt
@@ -28,11 +28,11 @@ PAGE, MARGIN = (Cm(21), Cm(29.7)), Cm(2)
 TEXT_WIDTH = Emu(PAGE[0] - 2 * MARGIN)
 LOGO_SIDE = Cm(2)
 CURRENT_WORD = "15"  # Word opens a file for any earlier version in compatibility mode
-TWENTIETH = 635  # of a point, in the units of pictures
+TWENTIETH = 635  # EMUs per twentieth of a point
 
 
 class WordFile:
-    """``marks``: what the head of every page says beside the title; ``foot``: lines below every page."""
+    """``marks``: labels beside the title in the page header. ``foot``: the footer's lines."""
 
     def __init__(
         self,
@@ -58,7 +58,7 @@ class WordFile:
         section = self.document.sections[0]
         section.page_width, section.page_height = PAGE
         section.left_margin = section.right_margin = section.top_margin = section.bottom_margin = MARGIN
-        self.last = self.document.element.body[-1]  # the facts of the section stand behind all that is written
+        self.last = self.document.element.body[-1]  # the section properties must stay last
         if self.is_rtl:
             self.last.find(qn("w:cols")).addnext(markup.made("w:bidi"))
         named = ["j", [title, *(["k", mark] for mark in marks if mark)]]
@@ -111,7 +111,7 @@ class WordFile:
             paragraph.get_or_add_pPr().keepNext_val = True
 
     def facts(self, rows: Iterable[Sequence[Cell]]) -> None:
-        """Pairs of what and which, without lines around them."""
+        """A borderless table of labels and values."""
         read = [self.read([["m", name], value]) for name, value in rows]
         self.write_table([], read, [1, 3.4])
 
@@ -138,7 +138,7 @@ class WordFile:
         self.write([table, markup.paragraph([], "TableText", is_rtl=self.is_rtl)])  # else two tables become one
 
     def picture(self, content: bytes, words: str, width: Emu = TEXT_WIDTH) -> None:
-        """``words`` stand for it where it is not seen."""
+        """``words`` is the alternative text."""
         self.document.add_picture(io.BytesIO(content), width=width)
         paragraph = self.last.getprevious()
         paragraph.xpath(".//wp:docPr")[0].set("descr", words)
@@ -152,7 +152,7 @@ class WordFile:
         self.write([tables.side_by_side(text, [picture], TEXT_WIDTH // TWENTIETH, is_rtl=self.is_rtl)])
 
     def content(self) -> bytes:
-        """The same words give the same bytes on one machine."""
+        """The file's bytes, reproducible on one machine."""
         out = io.BytesIO()
         self.document.save(out)
         return fixed_archive(out.getvalue(), self.moment, ZIP_DEFLATED)

@@ -27,7 +27,7 @@ def paragraph(
     is_at_end: bool = False,
     new_page: bool = False,
 ) -> Element:
-    """A wholly Persian one on an English page is read from right to left, too; in a cell it stays at its side."""
+    """An all-Persian paragraph in an English document is right to left, but keeps its alignment in a cell."""
     turns = not is_rtl and bool(line) and all(run.is_rtl for run in line)
     facts = made("w:pPr", made("w:pStyle", val=style))
     if with_next:
@@ -37,7 +37,7 @@ def paragraph(
     if is_rtl or turns:
         facts.append(made("w:bidi"))
     if is_at_end or (turns and is_cell):
-        facts.append(made("w:jc", val="right"))  # where lines end: Word turns the sides of such paragraphs round
+        facts.append(made("w:jc", val="right"))  # Word mirrors alignment in right-to-left paragraphs
     return made("w:p", facts, *(run_of(run) for run in line))
 
 
@@ -49,7 +49,7 @@ def run_of(run: Run) -> Element:
 
 
 def run_facts(run: Run) -> list[Element]:
-    """Its style, its direction, and whether its signs are set in the font of Persian."""
+    """Run properties: style, direction and use of the complex-script font."""
     facts = [made("w:rStyle", val=run.style)] if run.style else []
     if run.is_rtl:
         facts.append(made("w:rtl"))
@@ -59,5 +59,5 @@ def run_facts(run: Run) -> list[Element]:
 
 
 def field(name: str, *, is_rtl: bool) -> Element:
-    """What the word processor counts itself: ``PAGE``, ``NUMPAGES``."""
+    """A field that Word computes: ``PAGE`` or ``NUMPAGES``."""
     return made("w:fldSimple", run_of(Run("1", is_rtl)), instr=name)

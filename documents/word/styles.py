@@ -85,5 +85,5 @@ def set_size(style: CharacterStyle, latin: int, persian: int) -> None:
 
 
 def set_bold(style: CharacterStyle) -> None:
-    """Also of Persian letters, which Word asks for apart."""
+    """Word has a separate bold flag for Persian text."""
     style.font.bold = style.font.cs_bold = True

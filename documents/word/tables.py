@@ -13,10 +13,10 @@ MOST_ON_ONE_PAGE = 15  # rows with room to sign
 def table(
     head: Cells, rows: Sequence[Cells], shares: Sequence[float], total: int, *, is_rtl: bool, height: int = 0
 ) -> Element:
-    """``shares`` and ``total``: see ``widths.py``. Without a head it has no lines either.
+    """``shares`` and ``total``: see ``widths.py``. A table without a header has no borders.
 
-    ``height``: of each row at least, in points. Such rows are for signatures, and stay together.
-    Columns of figures stand at their end, their heads with them.
+    ``height``: the minimum row height, in points. Such rows are for signatures, and stay together. Numeric columns and
+    their headers are end-aligned.
     """
     widths = column_widths(shares, head, rows, total)
     ends = [any(is_figure(line) for row in rows for line in row[place]) for place in range(len(widths))]

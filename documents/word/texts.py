@@ -10,9 +10,9 @@ from dataclasses import dataclass, replace
 from documents.cells import Cell
 
 STYLES = {"m": "Quiet", "b": "Strong", "s": "Strong", "k": "Mark"}
-# How a piece is held: from left to right, from right to left, or as its own first letter says.
+# Unicode isolates: left to right, right to left, and by first strong character.
 HOLDS = {"\u2066": False, "\u2067": True, "\u2068": None}
-MOVING = re.compile(r"[^\w.,٫٬]")  # a sign that the letters around it can move
+MOVING = re.compile(r"[^\w.,٫٬]")  # a character without a direction of its own
 MARKS = {False: "\u200e", True: "\u200f"}
 HELD = re.compile("([\u2066-\u2068])([^\u2066-\u2069]*)\u2069")
 UNWRITABLE = re.compile(
@@ -24,7 +24,7 @@ LETTER = re.compile("([A-Za-z\u00c0-\u024f])|[\u0590-\u05ff\u0621-\u064a\u0671-\
 
 @dataclass(frozen=True)
 class Run:
-    """``is_rtl``: read from right to left, whatever stands around it."""
+    """A text run with an explicit direction."""
 
     text: str
     is_rtl: bool
@@ -64,7 +64,7 @@ def joined(cells: list[Cell], *, is_rtl: bool) -> Line:
 
 
 def runs_of(text: str, *, is_rtl: bool) -> Line:
-    """A line of text, with each piece that is held in its own order as a run of its own."""
+    """Split a line into runs at its directional isolates."""
     found, place = [], 0
     for held in HELD.finditer(text):
         found.append(run_of(text[place : held.start()], is_rtl=is_rtl))
@@ -79,14 +79,14 @@ def runs_of(text: str, *, is_rtl: bool) -> Line:
 
 
 def run_of(text: str, *, is_rtl: bool) -> Run:
-    """Read as its first letter says; on a Persian page as soon as there is a Persian one."""
+    """The direction is that of the first letter; on a Persian page any Persian letter makes it right to left."""
     latin = [bool(letter[1]) for letter in LETTER.finditer(text)]
     found = (not all(latin) if is_rtl else not latin[0]) if latin else is_rtl
     return held_run(text, is_rtl=found, page_is_rtl=is_rtl)
 
 
 def held_run(text: str, *, is_rtl: bool, page_is_rtl: bool) -> Run:
-    """Against the direction of the page, signs at its ends need a letter that nobody sees, or they change sides."""
+    """Add direction marks to a run that opposes the page, or its outer punctuation would change sides."""
     text = written(text)
     if is_rtl != page_is_rtl and MOVING.search(text):
         mark = MARKS[is_rtl]
@@ -95,5 +95,5 @@ def held_run(text: str, *, is_rtl: bool, page_is_rtl: bool) -> Run:
 
 
 def written(text: str) -> str:
-    """Without signs that nobody sees or that no XML can hold."""
+    """Strip invisible characters and those invalid in XML."""
     return UNWRITABLE.sub("", text)

@@ -17,7 +17,7 @@ from post.tasks import heartbeat
 logger = logging.getLogger(__name__)
 
 WAITS = [dt.timedelta(minutes=minutes) for minutes in (1, 5, 15, 60, 360, 1440)]
-SOLVED_AFTER = dt.timedelta(minutes=10)  # due so long ago and not tried: the job does not meet it any more
+SOLVED_AFTER = dt.timedelta(minutes=10)  # overdue this long without a retry: the job no longer selects it
 
 
 def do_each(
@@ -29,10 +29,10 @@ def do_each(
     name: Callable[[Any], str] | None = None,
     is_writing: bool = True,
 ) -> list[Any]:
-    """What ``work(row)`` gave for each row that could be dealt with; ``job`` is the name that the clock knows.
+    """Run ``work(row)`` for each row of the scheduled ``job`` and return the successful results.
 
-    Each row that writes has a savepoint of its own. One that fails rests for a while, and is none of the ``at_once``
-    that are taken meanwhile. One query more, where there are rows.
+    Each writing row has its own savepoint. A failed row is skipped until its retry and does not count towards
+    ``at_once``. Costs one extra query if there are rows.
     """
     rows, name = list(rows), name or name_of
     if not rows:
@@ -58,7 +58,7 @@ def do_each(
 def do_together(
     job: str, rows: list[Any], work: Callable[[list[Any]], Any], *, name: Callable[[Any], str] | None = None
 ) -> None:
-    """``work(rows)`` in one transaction; where that fails, the rows one by one, so that one stops no other."""
+    """Run ``work(rows)`` in one transaction; on failure retry row by row, so that one cannot block the rest."""
     try:
         with transaction.atomic():
             work(rows)
@@ -68,7 +68,7 @@ def do_together(
 
 
 def write_letters(job: str, rows: Iterable[Any], make: Callable[[Any], Message | None]) -> None:
-    """Put the letters that ``make(row)`` gives into the outbox; one that cannot be made or written stops no other."""
+    """Queue the message ``make(row)`` for each row, isolating failures."""
     letters = [letter for letter in do_each(job, rows, make, is_writing=False) if letter is not None]
     if letters:
         do_together(job, letters, send_missing, name=name_of_message)
@@ -82,12 +82,12 @@ def name_of_message(message: Message) -> str:
 
 
 def name_of(row: Any) -> str:
-    """``accounts.user/12``; what is no row of a table names itself."""
+    """``accounts.user/12`` for a model instance, otherwise ``str(row)``."""
     return f"{row._meta.label_lower}/{row.pk}" if isinstance(row, models.Model) else str(row)
 
 
 def set_aside(job: str, row: str, error: Exception) -> SetAside:
-    """Note that this failed once more. ``row`` is empty where the job failed as a whole."""
+    """Record a failure and schedule the retry. ``row`` is empty if the whole job failed."""
     aside, _is_new = SetAside.objects.get_or_create(job=job, row=row)
     aside.next_try_at = timezone.now() + WAITS[min(aside.tries, len(WAITS) - 1)]
     aside.tries += 1
@@ -97,5 +97,5 @@ def set_aside(job: str, row: str, error: Exception) -> SetAside:
 
 
 def forget_solved() -> None:
-    """Take away what no job met when its time came: somebody mended it, or it is gone."""
+    """Delete failures that were not retried when due: the row was fixed or deleted."""
     SetAside.objects.filter(next_try_at__lt=timezone.now() - SOLVED_AFTER).delete()

@@ -13,20 +13,19 @@ _moved: dict[int, float] = {}
 
 
 def move() -> None:
-    """This thread has done another step of its work."""
+    """Record that this thread made progress."""
     _moved[threading.get_ident()] = time.monotonic()
 
 
 def is_moving() -> bool:
-    """Whether no thread that ever moved stands still."""
-    return all(time.monotonic() - moved < STUCK_AFTER for moved in list(_moved.values()))  # others add theirs
+    """Whether every known thread made progress recently."""
+    return all(time.monotonic() - moved < STUCK_AFTER for moved in list(_moved.values()))  # copied for thread safety
 
 
 def show_life() -> None:
-    """Write down that the work goes on."""
     SignOfLife.objects.update_or_create(name=WORKER, defaults={"at": timezone.now()})
 
 
 def last_sign() -> SignOfLife | None:
-    """When the worker, or a clock in its place, was last at work."""
+    """The last heartbeat of the worker, or of the scheduler that replaces it."""
     return SignOfLife.objects.filter(name=WORKER).first()

@@ -14,24 +14,24 @@ from django.db import connections
 from core import maintenance
 
 logger = logging.getLogger(__name__)
-SILENT_AFTER = 120  # seconds without a sign
-END_WITHIN = 10  # seconds from the word to the end
-AGAIN_AFTER = 2  # seconds, so that one that cannot begin does not keep the machine busy
+SILENT_AFTER = 120  # seconds without a heartbeat
+END_WITHIN = 10  # seconds between SIGTERM and SIGKILL
+AGAIN_AFTER = 2  # seconds; avoids a busy restart loop
 LOOK = 0.5
 
 
 def watch(work: Callable[[Connection], None]) -> None:
-    """Run ``work(line)`` in a process of its own for as long as this one is not told to end.
+    """Run and restart ``work(line)`` in a child process until signalled to stop.
 
-    It sends anything over the line at least every ``SILENT_AFTER`` seconds, and ends by itself when the line is closed.
-    During an upgrade there is none. After it this process ends too: whoever begins it again begins the new release.
+    The child must write to the pipe every ``SILENT_AFTER`` seconds and exit when it closes. No child runs during an
+    upgrade. Afterwards the supervisor exits too, so that it is restarted with the new release.
     """
     told: list[int] = []
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda number, _frame: told.append(number))
     while not told and not maintenance.is_outdated():
         if maintenance.is_resting():
-            time.sleep(LOOK)  # nothing tells when the file goes
+            time.sleep(LOOK)  # the flag file must be polled
             continue
         close_connections()
         ear, mouth = multiprocessing.Pipe(duplex=False)
@@ -43,11 +43,11 @@ def watch(work: Callable[[Connection], None]) -> None:
         ear.close()
         if not told and not maintenance.is_resting():
             logger.error("the worker ended with %s; a new one begins", process.exitcode)
-            time.sleep(AGAIN_AFTER)  # nothing is there to wait for
+            time.sleep(AGAIN_AFTER)  # a plain delay, with no event to wait for
 
 
 def close_connections() -> None:
-    """No two processes may share one."""
+    """Close database connections, which must not be shared across a fork."""
     connection: Any  # only PostgreSQL's has a pool
     for connection in connections.all(initialized_only=True):
         connection.close()
@@ -56,12 +56,12 @@ def close_connections() -> None:
 
 
 def begin(work: Callable[[Connection], None], ear: Connection, mouth: Connection) -> None:
-    ear.close()  # or this process would never learn that nobody listens any more
+    ear.close()  # otherwise the child would not notice the supervisor's exit
     work(mouth)
 
 
 def listen(process: BaseProcess, ear: Connection, told: list[int]) -> None:
-    """Until it ends, falls silent, has to leave the tables alone, or this process is told to end."""
+    """Wait until the child exits or hangs, maintenance starts, or a stop signal arrives."""
     heard = time.monotonic()
     while process.is_alive() and not told and not maintenance.is_resting():
         if wait([ear, process.sentinel], LOOK) and ear.poll():
@@ -77,7 +77,7 @@ def listen(process: BaseProcess, ear: Connection, told: list[int]) -> None:
 
 
 def end(process: BaseProcess, told: list[int]) -> None:
-    """Politely, then for good."""
+    """Stop the child: SIGTERM first on shutdown or maintenance, then SIGKILL."""
     if told or maintenance.is_resting():
         process.terminate()
     process.join(END_WITHIN)

@@ -26,9 +26,9 @@ BEAT = 10  # seconds
 
 
 def work(line: Connection, *, every: float) -> None:
-    """All of it until SIGTERM or SIGINT, or until nobody listens at the other end of the line.
+    """Run until SIGTERM, SIGINT or the supervisor's exit.
 
-    What is being done then is given up, and its job goes back into the queue; a letter that is on its way may finish.
+    The running job is then aborted and requeued; a message being sent may finish.
     """
     stop = threading.Event()
 
@@ -51,12 +51,12 @@ def work(line: Connection, *, every: float) -> None:
     except KeyboardInterrupt:
         logger.info("the worker was told to end")
     for sender in senders:
-        if sender.is_alive():  # the word may come before it has begun
+        if sender.is_alive():  # the signal may arrive before it starts
             sender.join(END_WITHIN / 2 / len(senders))
 
 
 def send_letters(stop: threading.Event, every: float, channel: str) -> None:
-    """Those of one channel."""
+    """The delivery loop of one channel."""
     resting: dict[str, object] = {}
     while not stop.is_set():
         heartbeat.move()
@@ -65,7 +65,7 @@ def send_letters(stop: threading.Event, every: float, channel: str) -> None:
 
 
 def go_on(stop: threading.Event) -> bool:
-    """Whether another letter may be begun."""
+    """Record progress and return whether to send another message."""
     heartbeat.move()
     return not stop.is_set()
 
@@ -91,7 +91,7 @@ def run_clock() -> None:
 
 
 def attempt(one: Callable[[], object]) -> None:
-    """A database that is away for a while must not end the worker, nor one failure the next work."""
+    """Log failures, so that neither a database outage nor one failed job stops the worker."""
     try:
         one()
     except Exception:
@@ -99,14 +99,14 @@ def attempt(one: Callable[[], object]) -> None:
 
 
 def beat(stop: threading.Event, line: Connection) -> None:
-    """Tell the watching process and everybody who looks that work goes on.
+    """Send heartbeats to the supervisor and the database.
 
-    Silent once a thread stands still or only a new process can send SMS: then the watching one begins anew.
+    Stops when a thread or the SMS channel is stuck, so that the supervisor restarts the worker.
     """
     while not stop.is_set() and heartbeat.is_moving() and not channels.is_stuck():
         try:
             line.send_bytes(b".")
-        except OSError:  # whoever watched is gone
+        except OSError:  # the supervisor is gone
             os.kill(os.getpid(), signal.SIGTERM)
             return
         attempt(heartbeat.show_life)
@@ -114,6 +114,6 @@ def beat(stop: threading.Event, line: Connection) -> None:
 
 
 def rest(stop: threading.Event, seconds: float) -> None:
-    """Without the connection: one that broke meanwhile must not break the next round too."""
+    """Close stale connections and wait, so that a broken one does not fail the next round."""
     close_old_connections()
     stop.wait(seconds)

@@ -18,7 +18,7 @@ from spreadsheets.importing.wizard import import_steps
 
 
 class ImportingAdmin(ListedAdmin):
-    """Put it first. ``import_about``: what a row has to say; ``import_help``: the page of the help."""
+    """Mixin; list it first. ``import_about`` describes a row, and ``import_help`` names the help page."""
 
     change_list_template = "admin/filing/importing_list.html"
     import_permission = ""
@@ -27,11 +27,11 @@ class ImportingAdmin(ListedAdmin):
     import_help = ""
 
     def importer(self, request: HttpRequest) -> Importer:
-        """What becomes of the rows. Each list has its own, so there is none to fall back on."""
+        """Subclasses must return their importer."""
         raise NotImplementedError
 
     def blank_sheet(self) -> BlankSheet:
-        """The file to fill in, with this list's own columns; as above."""
+        """Subclasses must return the blank template with their columns."""
         raise NotImplementedError
 
     def get_urls(self) -> list[Any]:

@@ -18,9 +18,9 @@ LEAVE_OUT_REST = "leave-out-rest"
 def take_answers(
     said: QueryDict, answers: Answers, columns: Mapping[str, Column], sheets: Iterable[tuple[str, list[dict[str, Any]]]]
 ) -> None:
-    """Adds to the ``answers`` what was ``said``. ``sheets``: the kind of each, and its ``Table.shown()``.
+    """Add the submitted data to ``answers``. ``sheets``: the kind of each, and its ``Table.shown()``.
 
-    A column counts as matched by hand only if the person changed it. Raises ValidationError when two heads are to be
+    A column counts as matched by hand only if the person changed it. Raises ValidationError when two headings map to
     the same column.
     """
     for number, (kind, heads) in enumerate(sheets):

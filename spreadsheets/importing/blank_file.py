@@ -1,6 +1,6 @@
 """The blank import template: right to left in Persian, frozen headings, drop-downs, and codes and dates as text.
 
-What can be chosen stands on a hidden sheet, because a rule of a cell holds no long lists.
+Choices are on a hidden sheet, because a validation rule cannot hold long lists.
 """
 
 from collections.abc import Sequence
@@ -17,14 +17,14 @@ from persian.wording import released
 from spreadsheets.export.spreadsheets import FORMULA_STARTS
 
 CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-FILLED = 2_000  # rows that have the rules
+FILLED = 2_000  # rows with data validation
 TEXT = "@"
-NO_TITLE = dict.fromkeys(map(ord, "[]:*?/\\'"), " ")  # signs that the name of a sheet may not have
+NO_TITLE = dict.fromkeys(map(ord, "[]:*?/\\'"), " ")  # forbidden in sheet names
 
 
 @dataclass(frozen=True)
 class BlankColumn:
-    """``choices`` are offered; with ``of`` (sheet, column) what stands there is. ``is_number``: it is reckoned with."""
+    """A column whose drop-down lists ``choices``, or the values of the (sheet, column) in ``of``."""
 
     title: Any
     width: int = 16
@@ -36,7 +36,7 @@ class BlankColumn:
 
 @dataclass(frozen=True)
 class BlankSheet:
-    """``rows``: what stands there already."""
+    """``rows`` are prefilled."""
 
     title: Any
     columns: Sequence[BlankColumn]
@@ -102,7 +102,7 @@ def write_column(page: Any, place: int, column: BlankColumn, choices: Any) -> No
 
 
 def range_of(made: list[Any], offered: Any, column: BlankColumn) -> str:
-    """Where the choices stand: in a column of another sheet, or written down on the hidden one."""
+    """The cell range of the choices: a column of another sheet, or one added to the hidden sheet."""
     from openpyxl.utils import get_column_letter  # noqa: PLC0415  (slow to import)
 
     if column.of:

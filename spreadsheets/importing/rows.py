@@ -123,7 +123,7 @@ class Line:
         self.checked.skipped.add(reason, self.sheet.name, self.row)
 
     def read(self, name: str, reader: Callable[[Any], Any]) -> Any:
-        """None, with the reason among the problems, for what cannot be read."""
+        """Parse a cell; on failure record the problem and return None."""
         try:
             return reader(self.cell(name))
         except ValidationError as refusal:
@@ -165,7 +165,7 @@ class Line:
         return None if value is None else round(value, 6)
 
     def choice(self, name: str, words: Choices, choices: Iterable[tuple[str, Any]], **asked: Any) -> str:
-        """The key of one of the ``words`` (see ``words_of``); what is none of them is asked once, see ``Unknown``."""
+        """The key that the cell matches in ``words`` (see ``words_of``). Unknown values are asked about once."""
         text = self.text(name)
         return self.known(name, text, words, choices, **asked) if text else ""
 
@@ -207,7 +207,7 @@ def lines_of(sheet: Sheet, checked: Checked, answers: Answers) -> Iterator[Line]
 
 
 def words_of(choices: Iterable[tuple[str, Any]]) -> Choices:
-    """Every way to say a choice: its key, and its label in either language, also without what explains it."""
+    """Map each spelling to its choice: the key, and the label in either language with or without its explanation."""
     found: Choices = {}
     current: Choices = {}
     for key, label in choices:

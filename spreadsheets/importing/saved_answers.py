@@ -10,7 +10,7 @@ EVERYTHING = "*"  # words that were too many to ask
 
 
 def recalled(key: str, kinds: Iterable[str]) -> Answers:
-    """What was said before of lists with this key; ``kinds`` as in ``Importer``. One query."""
+    """The saved answers for this importer key; ``kinds`` as in ``Importer``. One query."""
     named = {of_kind(key, kind): kind for kind in kinds}
     answers = Answers({kind: {} for kind in named.values()})
     for row in ListWord.objects.filter(of__in=[key, *named]):
@@ -22,7 +22,7 @@ def recalled(key: str, kinds: Iterable[str]) -> Answers:
 
 
 def remember(key: str, answers: Answers, *, with_nameless: bool = False) -> None:
-    """The last word counts. ``with_nameless``: what was left out too, where no word can be a person's name."""
+    """Save answers, replacing older ones. ``with_nameless``: also ignored values, where none can be personal names."""
     said = [
         *((of_kind(key, kind), "", words) for kind, words in answers.heads.items()),
         *((key, column, words) for column, words in answers.words.items()),

@@ -30,9 +30,9 @@ class Answers:
 
 @dataclass(frozen=True)
 class Missing:
-    """What the file does not say and one answer says for the whole list. Without ``choices`` it is typed.
+    """A value missing from the file, asked for once for all rows. Without ``choices`` it is typed.
 
-    ``is_column``: each row has its own, so that only a column can say it. ``said``: what was answered before, or is
+    ``is_column``: each row has its own, so that only a column can supply it. ``said``: what was answered before, or is
     proposed; without it no choice is selected.
     """
 
@@ -62,7 +62,7 @@ class Unknown:
 
 
 class Changed(str):
-    """A text of the preview, and the ``old`` one whose place it takes."""
+    """A preview text with the ``old`` value that it replaces."""
 
     def __new__(cls, text: str, old: str) -> Self:
         made = super().__new__(cls, text)
@@ -141,7 +141,7 @@ class Importer:
 
     @cached_property
     def columns(self) -> dict[str, Column]:
-        """All columns, whichever list they stand in; the first one gives the title."""
+        """The columns of all kinds by name; the first definition wins."""
         found: dict[str, Column] = {}
         for column in (column for kind in self.kinds for column in kind.columns):
             found.setdefault(column.name, column)

@@ -1,6 +1,6 @@
 """The import wizard view: upload, questions, preview and confirmation.
 
-Nothing of the file is kept: the list goes along with the page, signed, and is checked anew at each step.
+The file is not stored: its signed rows travel with the form and are validated again at each step.
 """
 
 import uuid
@@ -35,7 +35,7 @@ from spreadsheets.reading.signed_table import packed_table, unpacked_table
 
 REFUSED, PREVIEWED = 422, 50
 SALT = "import.2."  # its number changes with the layout of what is sealed
-KEPT_FOR = 8 * 60 * 60  # seconds between the file and its word, as long as a sign-in lasts
+KEPT_FOR = 8 * 60 * 60  # seconds from upload to confirmation; the length of a session
 
 
 class FileForm(forms.Form):
@@ -44,7 +44,7 @@ class FileForm(forms.Form):
 
 @dataclass
 class Sent:
-    """A list on its way through the steps. ``key``: of the file, so that it is written once."""
+    """The wizard's state. ``key`` identifies the upload, so that it is imported once."""
 
     sheets: list[Sheet]
     answers: Answers
@@ -92,7 +92,7 @@ def undo_page(request: HttpRequest, undo: Undo, template: str, context: dict[str
 
 
 def opened(upload: Any, importer: Importer) -> Sent:
-    """A new file with what was answered before. Raises ValidationError for one that cannot be read."""
+    """Read an upload and load the saved answers. Raises ValidationError if it is unreadable."""
     content = upload.read()
     answers = recalled(importer.key, [kind.name for kind in importer.kinds])
     answers = without_references(answers, importer)
@@ -113,7 +113,7 @@ def without_references(answers: Answers, importer: Importer) -> Answers:
 
 
 def reopened(request: HttpRequest, importer: Importer) -> Sent | None:
-    """The list that came with the page; None when it is too old, or another's."""
+    """The state posted with the form; None if it is expired, forged or another user's."""
     try:
         facts = signing.loads(request.POST["list"], salt=SALT + importer.key, max_age=KEPT_FOR)
     except signing.BadSignature:
@@ -126,7 +126,7 @@ def reopened(request: HttpRequest, importer: Importer) -> Sent | None:
 
 
 def is_answered(request: HttpRequest, importer: Importer, sent: Sent) -> bool:
-    """Takes over what was answered, for the next file too. False, with the reason told, when it cannot be so."""
+    """Apply and save the posted answers. Shows an error and returns False if they are invalid."""
     survey(sent.sheets, importer.kinds, sent.answers, Checked())  # places the columns as the page showed them
     heads = [(sheet.kind, sheet.table.shown()) for sheet in sent.sheets]
     try:
@@ -158,7 +158,7 @@ def check(importer: Importer, sent: Sent) -> Checked:
 
 
 def written(request: HttpRequest, importer: Importer, sent: Sent, checked: Checked) -> bool:
-    """All or nothing; of the same page sent twice the first one writes. False, with the reason told, when refused."""
+    """Import atomically and idempotently. Shows an error and returns False on rejection."""
     try:
         with transaction.atomic():
             is_first = claim(f"import {importer.key}", sent.key, user=request.user).is_first
@@ -204,14 +204,14 @@ def page(
 
 
 def file_facts(form: FileForm, most: int) -> dict[str, Any]:
-    """What the page says where a file is chosen."""
+    """Context for the upload step."""
     return {"form": form, "most": most, "most_megabytes": MAX_BYTES // 2**20}
 
 
 def shown(
     checked: Checked | None, columns: Iterable[Column], heads: list[dict[str, Any]], *, is_matching: bool
 ) -> dict[str, Any]:
-    """What the page says of a file: what is open or wrong, or what would be written. ``heads``: as ``shown_heads``."""
+    """Context for the questions, problems or preview. ``heads``: as in ``shown_heads``."""
     is_good = checked is not None and checked.is_good
     asks = is_matching or (checked is not None and not checked.problems and not is_good)
     missing = checked.missing if checked else []

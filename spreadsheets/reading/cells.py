@@ -26,7 +26,7 @@ REASONS = (ERROR, UNCOMPUTED, MERGED, SHORTENED, LOST, LOST_DAY)
 ERRORS = re.compile(r"#(?:N/A|REF!|VALUE!|DIV/0!|NAME\?|NULL!|NUM!|SPILL!|CALC!)|Err:\d{3}", re.IGNORECASE)
 EXPONENT = re.compile(r"\d(?:[.,٫]\d+)?E\+?\d{1,3}|#{3,}", re.IGNORECASE)
 WITH_POINT = re.compile(r"\d+\.0", re.ASCII)  # how programs write a whole number
-SUSPECT = re.compile(r"[#?]|err:|\.0\Z|\de", re.IGNORECASE)  # all others are as they stand
+SUSPECT = re.compile(r"[#?]|err:|\.0\Z|\de", re.IGNORECASE)  # other texts need no check
 QUESTION_MARKS = re.compile(r"[?\s]*\?\?[?\s]*")
 TEXT_GUARD = re.compile(r'="([^"]*)"')  # how programs keep Excel from turning a code into a number
 # A replacement character, a question mark inside a Persian word, or UTF-8 that was opened as Windows-1252 or -1256.
@@ -34,16 +34,16 @@ GARBLED = re.compile(r"\ufffd|[ء-ی]\?+[ء-ی]|(?:[ØÙÚÛ][^\x00-\x7f]){2}|[�
 FULL_WIDTH = {code: code - 0xFEE0 for code in range(0xFF01, 0xFF5F)}  # to ASCII; some keyboards write them
 NO_SIGNS = "\u200c\u200e\u200f\ufeff \t\r\n\u00a0-–—−ـ_"
 NONE = {"ندارد", "نداریم", "نامشخص", "نامعلوم", "هیچ", "فاقد", "ندارم", "none", "n/a", "null", "unknown"}
-OLDEST_YEAR = 1600  # of a day that is Gregorian
+OLDEST_YEAR = 1600  # earlier years are not Gregorian
 JULIAN_BEGIN = 1_753_507  # days from March of the year -4800 to the first one that Python counts
 LARGEST_WHOLE = 10**15  # spreadsheets keep fifteen digits
-LONGEST = 10_000  # signs; no field takes more
-LONGEST_FAULT = 40  # signs; longer ones are texts
+LONGEST = 10_000  # characters; no field takes more
+LONGEST_FAULT = 40  # characters; longer ones are texts
 
 
 @dataclass(frozen=True)
 class Fault:
-    """A cell that cannot be believed, and why.
+    """An unreliable cell, with the reason.
 
     A merged cell has the ``origin`` that it shows, and ``is_across`` if that comes from another column.
     """
@@ -100,7 +100,7 @@ def judged(value: Any) -> Any:
 
 
 def as_typed(day: dt.date) -> str:
-    """LibreOffice takes ``1403-02-26`` for a day of the Julian calendar, which then was in use: the day as typed."""
+    """Recover the typed date: LibreOffice reads ``1403-02-26`` as a date in the Julian calendar."""
     count = day.toordinal() + JULIAN_BEGIN
     year = (4 * count + 3) // 1461
     rest = count - 1461 * year // 4
@@ -129,7 +129,7 @@ def whole_number(text: str) -> str:
 
 
 def cell_text(value: Any) -> str:
-    """What a cell says as text: whole numbers of a spreadsheet come as floats. ValidationError for a fault."""
+    """The cell as text, with whole floats as integers. Raises ValidationError for a ``Fault``."""
     if value is None:
         return ""
     if isinstance(value, Fault):
@@ -142,7 +142,7 @@ def cell_text(value: Any) -> str:
 
 
 def is_blank(value: Any) -> bool:
-    """Empty, or a dash that somebody drew to say so."""
+    """Whether the cell is empty or a placeholder dash."""
     return value is None or (isinstance(value, str) and not value.strip(NO_SIGNS))
 
 

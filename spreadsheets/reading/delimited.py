@@ -8,7 +8,7 @@ from itertools import islice
 from typing import Any
 
 SEPARATORS = ",;\t|"
-SAMPLED = 50  # rows that show which sign parts the cells
+SAMPLED = 50  # rows used to detect the delimiter
 
 
 def text_rows(text: str) -> Iterator[tuple[Any, ...]]:
@@ -23,7 +23,7 @@ def text_rows(text: str) -> Iterator[tuple[Any, ...]]:
 
 
 def separator_of(text: str) -> str:
-    """The sign that parts most rows into the same number of cells, and into most of them."""
+    """The delimiter that splits rows most consistently, then into the most cells."""
 
     def found(separator: str) -> tuple[int, int]:
         try:

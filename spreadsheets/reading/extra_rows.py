@@ -104,7 +104,7 @@ class RowSorter:
 
 
 def is_heads(cells: tuple[Any, ...], heads: list[str]) -> bool:
-    """Whether whatever stands there is the name of its column."""
+    """Whether the row repeats the headings."""
     named = 0
     for head, cell in zip(heads, cells, strict=False):
         if not is_nothing(cell):
@@ -116,7 +116,7 @@ def is_heads(cells: tuple[Any, ...], heads: list[str]) -> bool:
 
 
 def why_under_heads(cells: Iterable[Any]) -> str:
-    """Why the row right under the heads belongs to them; '' for one that does not."""
+    """Why the row below the headings is part of them; '' if it is not."""
     texts = [plain(cell_text(cell)) for cell in cells if not (is_nothing(cell) or isinstance(cell, Fault))]
     if texts and all(UNIT.fullmatch(text) or IN_BRACKETS.fullmatch(text) for text in texts):
         return _("Column units.")

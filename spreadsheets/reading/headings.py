@@ -26,7 +26,7 @@ class Headings:
 
 
 def find_heads(rows: Iterable[Any], columns: Columns) -> tuple[int, tuple[int, int]]:
-    """The first row that names most columns; where none is known, the first with most texts. Its place and worth."""
+    """Index and score of the header row: the first with most known columns, or else with most texts."""
     best, worth = 0, (0, 0)
     for place, row in enumerate(islice(rows, SEARCHED)):
         texts = [cell for cell in row[:MAX_COLUMNS] if isinstance(cell, str) and not is_blank(cell) and len(cell) < 200]

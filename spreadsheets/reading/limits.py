@@ -22,7 +22,7 @@ MAX_OLD_CELLS = 5_000_000  # empty ones too, in all sheets of an XLS file
 MAX_STRINGS = 30 * MAX_ROWS
 MAX_TAGS = 50 * MAX_ROWS  # of a web page
 CHUNK = 1024 * 1024
-ABOVE = 100  # rows of titles over the heads
+ABOVE = 100  # title rows above the headings
 # Cells that hold something; a border is nothing. BI is the sixty-first column.
 FILLED = rb"[^>]*(?<!/)>(?!</)"
 FAR = rb'r="(?:[A-Z]{3,}|[C-Z][A-Z]|B[J-Z])\d+"'
@@ -45,7 +45,7 @@ OLD_EXCEL = b"\xd0\xcf\x11\xe0"
 
 
 def refuse_hostile(content: bytes, name: str) -> None:
-    """Raises ValidationError, in the reader's words, when the file is too large or is not what it says."""
+    """Raises ValidationError if the file is too large or not of its declared type."""
     if len(content) > MAX_BYTES:
         megabytes = localised(MAX_BYTES // (1024 * 1024))
         raise refused(_("The file is larger than %(limit)s MB. Upload it in parts.") % {"limit": megabytes})
@@ -85,7 +85,7 @@ def too_many_rows(most: int = MAX_ROWS) -> ValidationError:
 
 
 def refuse_far_cells(content: bytes) -> None:
-    """XLS: the reader makes room for every cell up to the last one, a gigabyte for a single one in the far corner."""
+    """XLS: the reader allocates every cell up to the last one, a gigabyte for a single one in the far corner."""
     corners: dict[int, tuple[int, int]] = {}
     for sheet, row, column in old_cells(content):
         bottom, right = corners.get(sheet, (0, 0))
@@ -160,7 +160,7 @@ def refuse_markup(text: str) -> None:
 
 
 def refuse_archive(content: bytes) -> None:
-    """The parts' sizes by the archive's own list, then each part as it unpacks, never more than was said."""
+    """Check the archive's declared sizes, then each part while unpacking at most its declared size."""
     try:
         archive = zipfile.ZipFile(io.BytesIO(content))
         parts = archive.infolist()

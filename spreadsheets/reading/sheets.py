@@ -32,7 +32,7 @@ class Kind:
     """One of the lists that a file may hold. It is known by its required columns.
 
     Kinds of one ``subject`` are ways to write the same. ``before``: a column, and what ambiguous headings mean that
-    stand before it, by their key: «برنامه، وزن، فعالیت، وزن» has two weights. ``refine(table, names)`` corrects the
+    come before it, by their key: «برنامه، وزن، فعالیت، وزن» has two weights. ``refine(table, names)`` corrects the
     fields that the headings suggest, by the other columns and by what the cells hold.
     """
 
@@ -56,7 +56,7 @@ class Kind:
         empty: Collection[int] = (),
         table: Table | None = None,
     ) -> Placement:
-        """The column of each head; what a person matched by hand counts wherever it stands."""
+        """Map headings to columns. The user's matches apply in any position."""
         names = columns.candidates(heads)
         if self.before and self.before[0] in names:
             for place, head in enumerate(heads[: names.index(self.before[0])]):
@@ -71,7 +71,7 @@ class Kind:
 
 @dataclass
 class Sheet:
-    """``kind``: the name of the list that stands on it; ``name``: what the sheet is called, '' in a text.
+    """``kind``: the name of the list on it; ``name``: what the sheet is called, '' for a text file.
 
     ``is_doubtful``: it only resembles the main sheet, so the person is asked. ``unread``: on a file's first sheet, the
     sheets that were not read, with the reason. ``groups``: by row, the group that it inherits. ``title``: its name,
@@ -157,7 +157,7 @@ def book_sheets(book: Book, known: list[tuple[Kind, Columns]], most: int = MAX_R
 
 
 def best_kind(name: str, grid: Grid, known: list[tuple[Kind, Columns]]) -> Found:
-    """As which of the lists the sheet is understood best; of two alike the first."""
+    """The kind that best fits the sheet; the first wins a tie."""
     found = []
     for kind, columns in known:
         heads = find_headings(grid.rows[: SEARCHED + 2], columns).texts

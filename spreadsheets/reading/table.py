@@ -64,7 +64,7 @@ class Table:
 
     @property
     def unread(self) -> list[str]:
-        """The columns that are passed over, known or not."""
+        """The headings of ignored and unknown columns."""
         pairs = zip(self.heads, self.names, strict=True)
         return [head for head, name in pairs if head and name in (None, PASSED)]
 
@@ -98,7 +98,7 @@ class Table:
         return [cell for cell in cells if not (says_nothing(cell) or isinstance(cell, Fault))]
 
     def listed(self) -> Iterator[tuple[int, dict[str, Any]]]:
-        """Each row with something in a column that is known: its number, and its cells by column."""
+        """Yield the number and values of each row that has data in a known column."""
         for number, cells in self.rows:
             if self.is_read(cells):
                 yield number, self.values(cells)
@@ -150,7 +150,7 @@ def read_table(content: bytes, columns: Columns) -> Table:
 
 @contextmanager
 def faults_told() -> Iterator[None]:
-    """Whatever a file makes the libraries stumble over becomes a ValidationError that says what to do."""
+    """Convert any parser exception into a ValidationError with advice."""
     try:
         yield
     except csv.Error as error:
@@ -162,7 +162,7 @@ def faults_told() -> Iterator[None]:
         raise ValidationError(text, code="refused") from error
     except ValidationError:
         raise
-    except Exception as error:  # the libraries raise whatever a damaged file makes them stumble over
+    except Exception as error:  # parsers raise arbitrary exceptions on damaged files
         logger.warning("a list could not be read", exc_info=True)
         raise damaged() from error
 

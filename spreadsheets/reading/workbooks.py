@@ -97,7 +97,7 @@ class Book:
         return self.parsed[name]
 
     def rows(self, name: str, most: int | None = None) -> Iterator[list[Any]]:
-        """From the sheet's first row on, so that places are those that people see. ``most``: no more than so many."""
+        """Yield up to ``most`` rows, padded so that positions match the spreadsheet's."""
         sheet = self.sheet(name)
         if sheet.start is None:
             return
@@ -106,7 +106,7 @@ class Book:
             yield []
         for number, row in enumerate(sheet.to_python(skip_empty_area=True, nrows=most), first):
             cells = [""] * left + row
-            if self.parts and dt.time() in row:  # as what calamine reads a day before 1900
+            if self.parts and dt.time() in row:  # how calamine reads dates before 1900
                 cells = [self.old_days(name).get((number, at), cell) for at, cell in enumerate(cells)]
             yield cells
 
