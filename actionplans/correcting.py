@@ -1,4 +1,4 @@
-"""What of an approved plan can be corrected when it was a slip: its title and objective, and titles in it.
+"""Correctable values of an approved plan: its title, its objective and the titles of its parts.
 
 Baselines stay as they were approved; what they meant changes by a decision only.
 """
@@ -56,7 +56,7 @@ def indicator_kind() -> Correctable:
 
 
 def held(model: Any, pk: int) -> Any:
-    """The plan first, as an adopted decision does it."""
+    """Lock the plan and then the row, in the same order as adoption does."""
     plan = model.objects.values("plan").get(pk=pk)["plan"]
     ActionPlan.objects.select_for_update(of=("self",)).get(pk=plan)
     return model.objects.select_for_update(of=("self",)).select_related("plan__year").get(pk=pk)
@@ -77,7 +77,7 @@ def refuse(plan: Any) -> None:
 
 
 def refuse_part(row: Any) -> None:
-    """An activity or indicator that the council approved with its plan."""
+    """Require an activity or indicator that the council approved with its plan."""
     refuse(row.plan)
     if not row.baseline_rows.exists():
         raise ValidationError(

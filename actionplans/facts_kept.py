@@ -1,10 +1,10 @@
-"""What the figures of whole years rest on, kept by each process under the newest ids of the tables it comes from.
+"""In-process cache of the facts behind yearly figures, validated by the source tables' newest ids.
 
-Entries, verifications, baselines, revocations and corrections are append-only: while their newest ids stay, so does
-every figure. A new entry is read alone, after a verdict its activity anew. Of each activity stay the entries that count
-at the end of a month, when its plan stopped, or now: a dozen, however many were written. Another day is read as ever.
+Entries, verifications, baselines, revocations and corrections are append-only, so unchanged ids mean unchanged figures.
+A new entry is loaded alone; a verdict reloads its activity. Per activity, only the entries in effect at each month's
+end, at the plan's stop and now are cached: about a dozen. Other dates are read from the database.
 
-What a transaction reads may still be taken back, so none of it is kept. A process that begins rebuilds everything.
+Reads inside a transaction may be rolled back and are never cached. A new process starts empty.
 """
 
 import datetime as dt
@@ -25,11 +25,11 @@ from council.models import Revocation
 from filing.models import ValueCorrection
 from persian import jalali
 
-# Of two transactions the later one may bring the lower ids: so many of the newest are looked over after each change.
+# Transactions may commit out of id order, so this many of the newest rows are rechecked after each change.
 WINDOW = 1000
 FEW = 200  # activities that are read by their ids; more are read with their whole plans
 MOST_FACTS = 50  # years as the public and as staff see them, and single plans
-# By which columns rows are known again, because a restored backup gives an id to another one.
+# Columns that identify a row, because ids are reused after restoring a backup.
 SEEN = {
     ProgressEntry: ("activity__plan", "activity", "recorded_at"),
     Verification: ("entry__activity__plan", "entry__activity", "at"),
@@ -46,7 +46,7 @@ Days = list[dt.date]
 
 
 class Line(NamedTuple):
-    """One activity: the entries that count on the kept days, and what became known only after each of them."""
+    """One activity: the entries that count on the cached dates, and what became known only after each of them."""
 
     entries: list[EntryFacts]
     later: dict[dt.date, LaterKnown]
@@ -63,7 +63,7 @@ class KeptPlan:
     changed: dict[int, int] = field(default_factory=dict)  # by activity the first entry that has to be read; 0 for all
 
     def note(self, activity: int, first: int) -> None:
-        """An entry that comes behind all that are known is added to them."""
+        """Mark an activity as changed. A newer entry is appended; an older one forces a full reload."""
         first = first if first > self.lines.get(activity, NO_LINE).newest else 0
         self.changed[activity] = min(first, self.changed.get(activity, first))
 
@@ -88,7 +88,7 @@ class KeptFacts:
             return [self.of_year(year, plans) for year, plans, _day in asked]
 
     def look(self) -> None:
-        """Notice what was written since the last look."""
+        """Invalidate what changed since the last check."""
         mark = read_mark()
         if mark == self.mark:
             return
@@ -109,7 +109,7 @@ class KeptFacts:
         self.mark, self.seen, self.baselines, self.facts = mark, seen, {}, {}
 
     def of_year(self, year: Any, plans: list[Any]) -> YearFacts:
-        """The same object as last time if it holds the same, because its figures are kept with it."""
+        """Reuse the previous object if it is equal, because computed figures are cached on it."""
         own = tuple((plan.pk, plan.number, plan.stopped_on) for plan in plans)
         key = (year.pk, year.start, year.end, year.approved_on, own)
         if key not in self.facts:
@@ -158,12 +158,12 @@ def may_be_taken_back() -> bool:
 
 
 def is_kept(year: Any, day: dt.date) -> bool:
-    """Nobody reports what is still to come: from today on the newest entries count."""
+    """Whether the date is cached: a month's end, or today and later, since no report is dated in the future."""
     return day >= jalali.today() or day in jalali.month_ends(year.year)
 
 
 def read_mark() -> dict[type, Any]:
-    """Of each table the newest id, how many rows its window holds, and what tells the newest row. One query."""
+    """Per table: the newest id, the row count of its window and the newest row's identity. One query."""
     parts = []
     for model, column in MARKED.items():
         table, key = model._meta.db_table, model._meta.pk.column
@@ -191,7 +191,7 @@ def rows_since(model: Any, newest: int, seen: dict[int, Any]) -> dict[int, tuple
 
 
 def goes_on(before: dict[int, Any], now: dict[int, Any], newest: int) -> bool:
-    """Whether all rows that were seen are there still, as they were."""
+    """Whether all previously seen rows still exist unchanged."""
     return all(now.get(pk) == row for pk, row in before.items() if pk > newest - WINDOW)
 
 

@@ -1,4 +1,4 @@
-"""The rows behind the figures as plain values by plan, because instances cost more than the sums."""
+"""Load the rows behind the figures as plain values: model instances would cost more than the arithmetic."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -106,7 +106,7 @@ def activity_facts(
     finish: Any,
     profile: str,
 ) -> ActivityFacts:
-    """With the titles as they were approved, slips corrected."""
+    """With the titles as they were approved, plus corrections."""
     return ActivityFacts(
         activity=activity,
         weight=weight,

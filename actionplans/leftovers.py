@@ -1,4 +1,4 @@
-"""What is open in a year: for who closes it, and for who plans the next one from it."""
+"""A year's open items, for closing it and for planning the next."""
 
 import datetime as dt
 import hashlib
@@ -26,9 +26,9 @@ from council.models import Decision, Meeting, ProgramYear
 
 @dataclass(frozen=True)
 class OpenInYear:
-    """Every open thing of a year, by what happens to it when the year is closed."""
+    """A year's open items, grouped by what closing does to them."""
 
-    proposed: list[Decision]  # refuses the closing: a closed year takes no decisions
+    proposed: list[Decision]  # these block closing: a closed year takes no decisions
     entries: list[ProgressEntry]
     readings: list[IndicatorReading]
     returned: list[Activity]
@@ -37,11 +37,11 @@ class OpenInYear:
     unpaid: list[Any]  # commitments with ``paid``
     pledged: list[Funding]
     meetings: list[Meeting]
-    visits: list[dt.date]  # the days on which one was due that nobody made
+    visits: list[dt.date]  # due dates of missed visits
 
     @property
     def version(self) -> str:
-        """What a page shows and sends back: another one once anything came in or was done."""
+        """A digest of the open items, posted back to detect changes since the page was rendered."""
         rows = [(field.name, row) for field in fields(self) for row in getattr(self, field.name)]
         keys = [f"{name}:{getattr(row, 'pk', row)}" for name, row in rows]
         return hashlib.sha256("\n".join(keys).encode()).hexdigest()[:16]
@@ -84,8 +84,7 @@ def unfinished_activities(year: ProgramYear) -> ActivityQuerySet:
     """The activities of a year that are not complete yet, in the order of their plans. One query.
 
     Each has ``standing``: its newest figure in percent, None before the first report. Those of stopped plans and those
-    that a later baseline dropped are not among them. Whoever takes one along into another year writes it down there in
-    ``Activity.continues``.
+    that a later baseline dropped are not among them. A copy in another year refers back by ``Activity.continues``.
     """
     rows = Activity.objects.filter(plan__year=year, plan__approved_by__isnull=False)
     rows = rows.exclude(plan__state=ActionPlan.State.STOPPED).in_newest_baseline()

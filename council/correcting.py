@@ -1,5 +1,6 @@
-"""What of the council's public rows can be corrected when it was a slip: the meeting's day, hours and place, and typing
-errors in a decision. What a decision means changes by a later decision only.
+"""Correctable council values: a meeting's date, times and place, and typos in a decision.
+
+Only a later decision can change a decision's meaning.
 """
 
 import datetime as dt

@@ -23,7 +23,7 @@ def facts_of(message: Message) -> dict[str, Any]:
 
 
 def rows_invited_by(message: Message) -> list[Invitation]:
-    """The recipient's rows, if the meeting still stands as the message says and this is their address.
+    """The recipient's rows, if the meeting still matches the message and this is their address.
 
     Notice of a change still goes out on the day itself: a meeting that was brought forward begins at once.
     """

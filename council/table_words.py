@@ -1,4 +1,4 @@
-"""What rooms above can say at the council's table: the council itself knows no plans and no figures."""
+"""Registry of report texts for meetings, supplied by higher apps: this app knows no plans or figures."""
 
 from collections.abc import Callable
 

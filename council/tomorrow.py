@@ -1,4 +1,4 @@
-"""The day before a meeting everybody who was invited and did not excuse themselves is reminded of it."""
+"""Remind invitees the day before a meeting, unless they declined."""
 
 import datetime as dt
 from functools import partial
@@ -13,11 +13,11 @@ from post.services import written
 from post.tasks.failed_jobs import do_each
 
 JOB = "reminders of meetings"
-FIRST_HOUR = 8  # nobody is told of tomorrow at midnight
+FIRST_HOUR = 8  # no reminders at night
 
 
 def remind_of_meetings() -> None:
-    """What the clock does; safe to run again. One query while no meeting is near, three when all were written to."""
+    """Idempotent scheduled job. One query if no meeting is due, three once everyone is reminded."""
     if timezone.localtime().hour < FIRST_HOUR:
         return
     near = Meeting.objects.filter(state=Meeting.State.CALLED, held_on=today() + dt.timedelta(days=1))
@@ -26,7 +26,7 @@ def remind_of_meetings() -> None:
 
 
 def remind_of(meeting: Meeting) -> None:
-    """Who was invited today has just read of it."""
+    """Skips people who were invited today."""
     rows = list(meeting.invitations.select_related("seat__user", "seat__alternate_for").order_by("-round", "pk"))
     newest = [row for row in rows if row.round == rows[0].round]
     coming = {row.seat_id: row for row in newest if row.answer != Invitation.Answer.APOLOGY}

@@ -1,4 +1,4 @@
-"""Closing a year on one page: what is open in it, what happens to each, and what goes along into the next year."""
+"""The page for closing a year: its open items, and which of them carry over."""
 
 import datetime as dt
 from collections.abc import Iterable
@@ -28,7 +28,7 @@ CLOSED, GOES_ON, ENDS = ProgramYear.State.CLOSED, Activity.AfterYear.GOES_ON, Ac
 
 @dataclass(frozen=True)
 class Kind:
-    """One kind of open things: what happens to them, and each with the page where it is settled."""
+    """One kind of open item: what closing does to them, and a link to resolve each."""
 
     title: str
     fate: str
@@ -38,7 +38,7 @@ class Kind:
 
 @for_who_may("council.close_year")
 def year_close(request: HttpRequest, year: int) -> HttpResponse:
-    """GET shows what is open; POST closes the year, or says anew what becomes of what a closed one left unfinished."""
+    """GET lists open items. POST closes the year or, if it is closed, updates which activities carry over."""
     row = get_object_or_404(ProgramYear, year=year)
     if request.method != "POST":
         return page(request, row)
@@ -57,7 +57,7 @@ def keys_of(values: Iterable[str]) -> list[int]:
 
 
 def settle(request: HttpRequest, year: ProgramYear, ending: set[Activity]) -> HttpResponse:
-    """Of a closed year: each unfinished activity as it was ticked."""
+    """Save whether each unfinished activity of a closed year ends or carries over."""
     for activity in left_behind(year):
         with refusal_told(request):
             services.decide_leftover(activity=activity, after=ENDS if activity in ending else GOES_ON, by=request.user)
@@ -66,13 +66,13 @@ def settle(request: HttpRequest, year: ProgramYear, ending: set[Activity]) -> Ht
 
 
 def left_behind(year: ProgramYear) -> models.QuerySet[Activity]:
-    """What the closing left unfinished and no later year has taken along."""
+    """Unfinished activities that no later year continues."""
     rows = Activity.objects.filter(plan__year=year, continued_by=None).exclude(after_year="")
     return rows.with_standing(as_of=year.end).select_related("plan__year").order_by("plan__number", "number")
 
 
 def taken_along(year: ProgramYear) -> models.QuerySet[Activity]:
-    """The activities of later years with which unfinished ones of this year go on already."""
+    """Later years' activities that continue this year's."""
     rows = Activity.objects.filter(continues__plan__year=year).select_related("plan__year", "continues__plan")
     return rows.order_by("continues__plan__number", "continues__number", "pk")
 
@@ -93,7 +93,7 @@ def kind_of_taken(rows: Iterable[Activity]) -> Kind:
 
 
 def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = ()) -> HttpResponse:
-    """``ending``: what was ticked on a page that comes back."""
+    """``ending``: the ticked activities, when the form is shown again."""
     found, is_closed = open_in(year), year.state == CLOSED
     visits = visits_url(year, request.user.has_perm("actionplans.record_visit"))
     taken = [] if is_closed else list(taken_along(year))
@@ -114,7 +114,7 @@ def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = (
 
 
 def kinds_of(found: OpenInYear, visits: str) -> list[Kind]:
-    """What is open beside unfinished activities, in words. What refuses the closing comes first.
+    """Open items other than unfinished activities, blocking ones first.
 
     ``visits``: where this reader records or reads the supervisor's visits.
     """
@@ -207,7 +207,7 @@ def board_url(meeting: int) -> str:
 
 
 def report_url(row: ProgressEntry | IndicatorReading) -> str:
-    """Where everybody at the desk may read it."""
+    """An admin URL of the report that all staff may open."""
     if isinstance(row, ProgressEntry):
         return reverse("admin:actionplans_activity_progress", args=[row.activity_id])
     return reverse("admin:actionplans_indicatorreading_change", args=[row.pk])

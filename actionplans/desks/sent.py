@@ -1,4 +1,4 @@
-"""What lead institutions sent, on the progress desk: taken over into a row by one press, or passed over with a word."""
+"""Accept or dismiss lead institutions' reports on the progress entry page."""
 
 from typing import Any
 
@@ -17,7 +17,7 @@ from persian.numbers import number
 
 
 class AnswerForm(Refusable):
-    """The word to a sender whose report is passed over; empty is «not answered yet»."""
+    """The reply to a dismissed report. Empty leaves it unanswered."""
 
     hides_optional = True
 
@@ -29,13 +29,13 @@ class AnswerForm(Refusable):
 
 
 def sent_in(year: ProgramYear) -> list[LeadReport]:
-    """What nobody answered yet, the newest first. One query."""
+    """Unanswered reports, newest first. One query."""
     rows = LeadReport.objects.waiting().filter(activity__plan__year=year)
     return list(rows.select_related("activity__plan", "institution", "sent_by", "file").order_by("-pk"))
 
 
 def with_taken(request: HttpRequest, reports: list[LeadReport]) -> QueryDict:
-    """What was typed, with the report of the pressed button in its row. A figure that stands there already stays."""
+    """The POST data with the chosen report copied into its row. A figure already typed is not replaced."""
     data: Any = request.POST
     if "take" not in data:
         return data
@@ -56,14 +56,14 @@ def with_taken(request: HttpRequest, reports: list[LeadReport]) -> QueryDict:
 
 
 def answer_forms(data: QueryDict, reports: list[LeadReport]) -> list[AnswerForm]:
-    """Those in which a word stands, and the one whose button was pressed."""
+    """The forms that have a reply or whose button was clicked."""
     free = [one for one in reports if str(one.pk) not in data.getlist(f"a{one.activity_id}-taken")]
     found = [AnswerForm(data, report=report) for report in free]
     return [one for one in found if one["answer"].value() or str(one.report.pk) == data.get("pass")]
 
 
 def answer(request: HttpRequest, found: list[AnswerForm]) -> list[AnswerForm]:
-    """Pass these reports over; gives the forms that were refused, with the reason."""
+    """Dismiss the reports and return the forms with errors."""
     failed = []
     for form in found:
         try:
@@ -84,7 +84,7 @@ def answer(request: HttpRequest, found: list[AnswerForm]) -> list[AnswerForm]:
 
 
 def refuse_answered(taken: list[LeadReport], asked: list[str]) -> None:
-    """Raises ValidationError when a report that the row takes over is not there any more."""
+    """Raises ValidationError if a report being accepted was answered or withdrawn meanwhile."""
     if len(taken) < len(set(asked)):
         text = _("The institution’s report has since been answered or withdrawn. Check the row, then record it.")
         raise ValidationError(text, code="answered")

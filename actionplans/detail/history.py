@@ -72,7 +72,7 @@ def history_of(plan: ActionPlan, user: Any) -> list[Event]:
 
 
 def edit_events(plan: ActionPlan, recorded: list[Event]) -> Iterator[Event]:
-    """Decisions and corrections write historical records too; those are told by their own events."""
+    """Decisions and corrections write historical records too; those have their own events."""
     told = [change for event in recorded for change in event.changes]
 
     def is_told(change: Change) -> bool:
@@ -221,7 +221,7 @@ class CouncilHistory:
         )
 
     def proposal_events(self) -> Iterator[Event]:
-        """Each version of each proposal. One from before proposals had a history is shown as it stands."""
+        """Each version of each proposal. One from before proposals had a history is shown as it is now."""
         with_history = {record.id for record in self.records}
         for proposal in self.proposals.values():
             decision = self.decisions[proposal.decision_id]

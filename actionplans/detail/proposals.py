@@ -1,4 +1,4 @@
-"""Where a plan's proposal stands, and the links to it."""
+"""The status of a plan's proposal, and links to it."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Tells a typing mistake from a change of meaning. In doubt it says no, and the council decides."""
+"""Distinguish a typo from a change of meaning. Doubtful cases go to the council."""
 
 import re
 from difflib import SequenceMatcher

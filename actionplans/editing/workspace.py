@@ -1,4 +1,4 @@
-"""What the editor opens: the plan as it stands, its pending proposal, and how much of it this user may change."""
+"""What the editor opens: the current plan, its pending proposal, and how much of it this user may change."""
 
 import datetime as dt
 from dataclasses import dataclass

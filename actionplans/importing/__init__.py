@@ -1,1 +1,1 @@
-"""Lists of this room out of spreadsheets: a year's plans, payments, readings of indicators."""
+"""Spreadsheet imports of plans, payments and indicator readings."""

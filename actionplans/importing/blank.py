@@ -1,4 +1,4 @@
-"""The file for a year's plans, empty or with the plans of another year: what goes out here comes in again."""
+"""The import template for plans, blank or filled with a year's plans."""
 
 from collections.abc import Iterable, Sequence
 from typing import IO, Any
@@ -12,7 +12,7 @@ from persian.wording import released
 from spreadsheets.export.labels import export_label
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet, blank_file
 
-BETWEEN = "؛ "  # items of one cell; a comma may stand in a name
+BETWEEN = "؛ "  # list separator; names may contain commas
 WIDE, LONG = 28, 44
 
 
@@ -91,7 +91,7 @@ def sheet_of_money(plans: Sequence[ActionPlan], institutions: list[str]) -> Blan
 
 
 def of_plans() -> BlankColumn:
-    """Offers the titles that stand on the first sheet."""
+    """A column that offers the first sheet's plan titles."""
     return BlankColumn(PLAN["plan_title"].title, LONG, of=(0, 0))
 
 

@@ -1,7 +1,7 @@
-"""What a year's plans are called in a spreadsheet: on one sheet with their activities, or on a sheet each.
+"""Columns for importing plans, from one sheet or several.
 
-A column has one name wherever it stands; what its head may be differs: «عنوان» is a plan's title among plans and an
-activity's among activities.
+A column has one name, but its headings vary by sheet: «عنوان» is a plan's title among plans and an activity's among
+activities.
 """
 
 from dataclasses import replace
@@ -187,7 +187,7 @@ ANY_WEIGHT = ("وزن", "ضریب", "ضریب وزنی", "درصد وزنی", "�
 
 
 def columns_of(*groups: dict[str, Column], required: tuple[str, ...], **others: tuple[Any, ...]) -> tuple[Column, ...]:
-    """``others``: what further heads mean on this sheet."""
+    """``others``: additional headings on this sheet."""
     return tuple(
         replace(column, others=(*column.others, *others.get(name, ())), is_required=name in required)
         for group in groups

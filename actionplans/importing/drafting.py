@@ -1,4 +1,4 @@
-"""From what a file says to drafts of one year: weights in percent, days in that year, plans that are there already."""
+"""Turn imported rows into a year's draft plans, resolving weights, dates and existing plans."""
 
 from functools import partial
 from typing import Any
@@ -24,7 +24,7 @@ from spreadsheets.reading.columns import head_key
 from spreadsheets.reading.sheets import Sheet
 
 NOBODY = "-"
-EXISTING = "existing"  # the answer to what becomes of drafts that are there
+EXISTING = "existing"  # key of the question about existing drafts
 REPLACE, KEEP = "replace", "keep"
 COLUMN_OF = {"title": "plan_title", "title_en": "plan_title_en", "weight": "plan_weight"}
 COLUMN_OF_ACTIVITY = {"title": "activity", "title_en": "activity_en"}
@@ -33,7 +33,6 @@ COLUMN_OF_FUNDING = {"pledged": "amount", "kind": "funding_kind"}
 
 
 def plans_importer(year: ProgramYear, by: Any) -> Importer:
-    """Plans out of a spreadsheet into drafts of this year."""
     write = partial(write_plans, year=year, by=by)
     return Importer("plans", KINDS, partial(check_plans, year=year), write, undo=UndoPlans(str(year.year)))
 
@@ -80,9 +79,9 @@ def settle_payer(file: PlansOfFile, checked: Checked, answers: Answers) -> None:
         line.skip(_("The amount is skipped because the row does not say who pays."))
 
 
-# Plans that are there -----------------------------------------------------------
+# Existing plans --------------------------------------------------------------
 def settle_existing(plans: list[ReadPlan], year: ProgramYear, answers: Answers, checked: Checked) -> list[ReadPlan]:
-    """Those that are written. A draft of the same title is replaced if the person says so; others stay as they are."""
+    """The plans to write. A draft with the same title is replaced only if the user agrees."""
     olds = list(year.plans.all())
     there, by_number = {head_key(plan.title): plan for plan in olds}, {plan.number: plan for plan in olds}
     for plan in plans:
@@ -154,7 +153,7 @@ def draft_of(plan: ReadPlan) -> Draft:
 
 
 def refuse_values(plan: ReadPlan, draft: Draft) -> None:
-    """What the models say of their columns, told at those of the file."""
+    """Report model validation errors at the file's columns."""
     refuse_row(plan.line, draft.plan, COLUMN_OF, ["year", "number"])
     for line, activity in plan.activities:
         refuse_row(line, activity, COLUMN_OF_ACTIVITY, ["plan", "number"])

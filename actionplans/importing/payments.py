@@ -1,4 +1,4 @@
-"""Payments of approved commitments, as the books of an institution list them."""
+"""Import payments of approved commitments from an institution's accounts."""
 
 import datetime as dt
 import re

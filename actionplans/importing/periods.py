@@ -33,7 +33,7 @@ ONE_DAY = dt.timedelta(days=1)
 
 
 def period_of(cell: Any, year: int) -> Period:
-    """First and last day. ``year``: of what names none. Raises ValueError for what is no time."""
+    """First and last day of a period. ``year`` is the default year. Raises ValueError if unreadable."""
     if isinstance(cell, dt.date):
         return day_of(cell), day_of(cell)
     text = plain(cell_text(cell))
@@ -52,7 +52,7 @@ def period_of(cell: Any, year: int) -> Period:
 
 
 def range_of(text: str, year: int) -> Period | None:
-    """«مهر تا آذر», «مهر-آذر». Where only the end names a year, the start may lie in the year before."""
+    """«مهر تا آذر», «مهر-آذر». Where only the end names a year, the start may be in the year before."""
     between = BETWEEN_DAYS.fullmatch(text)
     parts = list(between.groups()) if between else TO.split(text.removeprefix("از "))
     if len(parts) != 2 and all(map(months_of, text.split("-"))):

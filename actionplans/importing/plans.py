@@ -1,4 +1,4 @@
-"""A file's rows as draft plans: whichever sheet they stand on, each row adds what it says to its plan."""
+"""Collect the rows of all sheets into draft plans."""
 
 from dataclasses import dataclass, field
 from decimal import Decimal
@@ -30,7 +30,7 @@ NO_MARK = ("0", "False", "خیر", "no")
 
 @dataclass
 class ReadPlan:
-    """A plan as the rows of the file say it. ``line``: where it stood first; ``there``: the draft that it replaces."""
+    """A plan read from the file. ``line``: its first row. ``there``: the draft that it replaces."""
 
     line: Line
     number: int | None = None
@@ -49,8 +49,8 @@ class ReadPlan:
 class PlansOfFile:
     """All plans of a file, found again by number or title. A row without either belongs to the plan above it.
 
-    ``unpaid``: rows with an amount of which nobody says who pays. ``year``: in which the days lie that name no year.
-    ``bare``: the columns of weights in which no cell says that it is a percent.
+    ``unpaid``: rows with an amount but no payer. ``year``: the default for dates. ``bare``: the columns of weights
+    without a percent sign.
     """
 
     def __init__(self, checked: Checked, answers: Answers, year: int) -> None:
@@ -120,7 +120,7 @@ class PlansOfFile:
         return weight
 
     def add_facts(self, line: Line, plan: ReadPlan) -> None:
-        """What is said of the plan itself counts where it is said first; partners and sectors add up."""
+        """The first value of each plan field wins; partners and sectors accumulate."""
         texts = {"plan_title_en": "title_en", "objective": "objective", "contact": "contact"}
         for column, name in texts.items():
             if is_first(line, plan, column):
@@ -130,7 +130,7 @@ class PlansOfFile:
         if is_first(line, plan, "lead"):
             otherwise = _("this is a person: use as the contact")
             plan.values["lead"] = self.words.institutions.one(line, "lead", otherwise=otherwise)
-            if plan.values["lead"] is None:  # a person, perhaps: what was written is not lost
+            if plan.values["lead"] is None:  # may be a person's name, so preserve the text
                 plan.values.setdefault("contact", line.text("lead"))
         if line.has("sections"):
             plan.sections = list(dict.fromkeys([*plan.sections, *self.words.sections(line)]))
@@ -154,7 +154,7 @@ class PlansOfFile:
         return Activity(**values)
 
     def days(self, line: Line, name: str) -> Period:
-        """First and last day of what the column says; else of the column that says both."""
+        """First and last day from the column, falling back to the period column."""
         if name in line.merged and line.merged[name].is_across:  # one period over both columns
             name = "start" if name == "finish" else "finish"
         return line.read(name if line.has(name) else "period", lambda cell: period_of(cell, self.year)) or NEVER
@@ -186,7 +186,7 @@ class PlansOfFile:
         return Indicator(title=line.text("indicator"), unit=unit, **figures, **chosen)
 
     def add_funding(self, line: Line, plan: ReadPlan, amount: int) -> None:
-        """Who pays is said by the row, or by one answer for the whole list."""
+        """Who pays comes from the row, or from one answer for the whole list."""
         payer = self.words.institutions.one(line, "institution", otherwise=_("skip these amounts"))
         if payer is None:
             self.unpaid += [] if line.has("institution") else [line]

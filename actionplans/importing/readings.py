@@ -1,4 +1,4 @@
-"""Readings of indicators: what each stood at on a day."""
+"""Import indicator readings."""
 
 import datetime as dt
 from collections import defaultdict
@@ -122,7 +122,7 @@ class Readings(Records):
         return (Missing("as_of", _("As of"), hint=_("A Jalali date, such as 1403/06/31.")),)
 
     def read(self, line: Line) -> IndicatorReading:
-        if not line.has("value"):  # the file to fill in names all indicators
+        if not line.has("value"):  # the template lists every indicator
             line.refuse_merged("value")
             raise PassedOver(_("The row has no value."))
         day = line.day("as_of")

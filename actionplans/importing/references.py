@@ -38,7 +38,7 @@ def named(number: str, title: str) -> tuple[int | None, str]:
 
 
 def year_said(line: Line) -> int | None:
-    """Of which year the row is, where it says so: in a column of its own, or by the portal's own key of the plan."""
+    """The row's year, if stated in a column or in the plan's key."""
     for name in ("year", "plan_number", "plan_title"):
         text = plain(line.text(name)) if line.has(name) else ""
         found = KEY.fullmatch(text)

@@ -24,7 +24,7 @@ FIGURES = {"amount", "weight", "plan_weight", "money_unit"}
 
 @dataclass(frozen=True)
 class PlanRow:
-    """``number`` and ``title``: of its plan, said by the row or inherited. ``is_plan``: it is the plan's own row."""
+    """``number`` and ``title``: of its plan, stated in the row or inherited. ``is_plan``: it is the plan's own row."""
 
     line: Line
     number: int | None = None
@@ -92,7 +92,7 @@ def plan_row(line: Line, outline_number: int | None, above: PlanRow | None) -> P
 def rows_of_year(rows: list[PlanRow], year: int) -> list[PlanRow]:
     """Of a file with several years: this year's rows, else the latest year's. The others are named.
 
-    A row's year is the one that it states, that of its sheet's name, or that in which all its days lie.
+    A row's year is the one that it states, that of its sheet's name, or that in which all its dates fall.
     """
     stated = [row.year or named_year(row.line.sheet.name) for row in rows]
     by_days = [year_of_days([row.line], is_strict=True) for row in rows]
@@ -109,7 +109,7 @@ def rows_of_year(rows: list[PlanRow], year: int) -> list[PlanRow]:
 
 
 def year_of_days(lines: list[Line], *, is_strict: bool = False) -> int | None:
-    """The year in which most days lie, or all if ``is_strict``; None where no day names its year."""
+    """The year in which most dates fall, or all if ``is_strict``; None where no day names its year."""
     said = [line.cells[name] for line in lines for name in ("start", "finish", "period") if line.has(name)]
     if is_strict:  # a period may name two years
         said += [part for cell in said if isinstance(cell, str) for part in re.findall(r"1[34]\d\d", plain(cell))]

@@ -1,4 +1,4 @@
-"""Weights and days of a file as drafts of one year have them: percents that add up, days in that year."""
+"""Normalise imported weights to percentages and move dates into the year."""
 
 from collections import Counter
 from collections.abc import Collection, Sequence
@@ -65,7 +65,7 @@ def are_fractions(weights: list[Decimal | None], sums: list[Decimal], checked: C
 
 
 def settle_plans(plans: list[ReadPlan], checked: Checked) -> None:
-    """Plans without weights get those of their activities, if these are parts of the year; else each the same."""
+    """Without weights, plans get their activities' sums if those are shares of the year; otherwise equal weights."""
     sums = [sum_of([activity.weight for _line, activity in plan.activities]) for plan in plans]
     weights = [plan.weight for plan in plans]
     if not any(weights) and plans:
@@ -81,7 +81,7 @@ def settle_plans(plans: list[ReadPlan], checked: Checked) -> None:
 
 
 def of_a_plan(weights: Sequence[Decimal | None], plan: ReadPlan) -> list[Decimal]:
-    """Parts of the year become parts of the plan."""
+    """Convert shares of the year to shares of the plan."""
     said = [weight or Decimal(0) for weight in weights]
     total = sum_of(said)
     are_parts_of_year = plan.weight and total and is_near(total, plan.weight) and not is_near(total, FULL)
@@ -92,7 +92,7 @@ def of_a_plan(weights: Sequence[Decimal | None], plan: ReadPlan) -> list[Decimal
 
 
 def whole(weights: list[Decimal]) -> list[Decimal]:
-    """33.33 three times is 100; what is really less stays so."""
+    """Scale weights that nearly sum to 100, such as three times 33.33; only round others."""
     return of_whole(weights) if is_near(sum_of(weights), FULL) else rounded(weights)
 
 
@@ -102,7 +102,7 @@ def is_near(one: Decimal, other: Decimal) -> bool:
 
 # Days -------------------------------------------------------------------------
 def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked) -> None:
-    """Days of another year are moved into this one; where none is said, the whole year is."""
+    """Shift dates of another year into this one. Missing dates default to the whole year."""
     activities = [one for plan in plans for one in plan.activities]
     said = Counter(year_of(day) for _line, one in activities for day in (one.start, one.finish) if day)
     from_year = said.most_common(1)[0][0] if said else year.year
@@ -137,7 +137,7 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked) -> N
 
 
 def cut(activity: Any, year: ProgramYear) -> bool:
-    """Whether something had to be cut away so that it lies inside the year."""
+    """Clamp the dates to the year and return whether they changed."""
     start, finish = activity.start, activity.finish
     activity.start = min(max(start, year.start), year.end)
     activity.finish = max(min(finish, year.end), year.start)

@@ -1,4 +1,4 @@
-"""What the preview says of the drafts that a file would write."""
+"""The import preview for draft plans."""
 
 from decimal import Decimal
 
@@ -36,7 +36,7 @@ def show(checked: Checked, drafts: list[Draft]) -> None:
 
 
 def shown_rows(draft: Draft) -> list[list[str]]:
-    """The plan, then its activities, indicators and pledges, as they will stand there."""
+    """Preview rows for the plan, its activities, indicators and pledges."""
     plan = draft.plan
     facts = [plan.lead, plan.get_pillar_display(), *draft.sections, *draft.partners, plan.contact, plan.objective]
     rows = [[plan.title, "", number(plan.weight, 2), "", "", _(", ").join(str(fact) for fact in facts if fact)]]

@@ -1,4 +1,4 @@
-"""The page on which a year's plans come in by a spreadsheet, and the file that is filled in."""
+"""Views for importing plans and downloading the template."""
 
 from django.contrib.auth.decorators import permission_required
 from django.http import FileResponse, HttpRequest, HttpResponse
@@ -20,7 +20,7 @@ from spreadsheets.importing.wizard import import_steps
 
 @for_who_may("actionplans.add_actionplan")
 def plans_import(request: HttpRequest, year: int) -> HttpResponse:
-    """Plans with activities, days, indicators and budgets into drafts of the year."""
+    """Import plans with their activities, indicators and budgets as drafts of the year."""
     of_year = get_object_or_404(ProgramYear, year=year)
     return import_steps(
         request,

@@ -1,4 +1,4 @@
-"""What stands in a cell for an institution, a section, a pillar or a kind; what is unknown is asked."""
+"""Match cells to institutions, sectors, pillars and kinds, asking about unknown values."""
 
 from functools import cache, cached_property
 from typing import Any

@@ -1,1 +1,1 @@
-"""Who leads a plan: the page on which an institution's people report to the facilitator, and the letters to them."""
+"""Reports from lead institutions to the facilitator: their page and notifications."""

@@ -1,4 +1,4 @@
-"""What the page of a lead institution sends: one row for each activity, an empty one says nothing."""
+"""The lead institution's report form: one row per activity; empty rows are ignored."""
 
 from typing import Any
 
@@ -32,6 +32,6 @@ class LeadForm(WithFile):
         return any(text.strip() for text in typed) or bool(uploads or self.data.getlist(self.add_prefix("kept")))
 
     def fingerprint(self, *, key: str, by: Any) -> str:
-        """What makes this row of this page one of a kind: only the same post again repeats it."""
+        """The idempotency key of this row's submission."""
         data, files = self.cleaned_data, [file.sha256 for file in self.kept]
         return one_of_a_kind("lead", by.pk, key, self.line.pk, data["text"], data["percent"], *files)

@@ -1,4 +1,4 @@
-"""Letters to the people of lead institutions: what was passed over and why; once a month, that reports are gathered."""
+"""Notifications to lead institutions: dismissed reports and the monthly reminder."""
 
 import datetime as dt
 from collections import Counter, defaultdict
@@ -19,7 +19,7 @@ from post.services import letter, send_letter, written
 from post.tasks.failed_jobs import write_letters
 
 JOB = "reports of lead institutions"
-LAST_DAYS = 5  # of a month: then its progress is gathered
+LAST_DAYS = 5  # reminders go out in the month's last days
 
 
 def can_be_written_to(person: Any) -> bool:
@@ -32,7 +32,7 @@ def greeting(person: Any) -> dict[str, str]:
 
 
 def tell_passed_over(report: LeadReport) -> None:
-    """One letter to who sent it, with the facilitator's answer."""
+    """Send the facilitator's reply to the report's author."""
     person = report.sent_by
     if can_be_written_to(person):
         with translation.override(person.language):
@@ -49,8 +49,9 @@ def tell_passed_over(report: LeadReport) -> None:
 
 
 def ask_for_reports() -> None:
-    """What the clock does in the last days of a Jalali month: one letter to each person whose institution leads
-    something that is under way, unless it sent word on all of it this month. No query on other days.
+    """Scheduled job for the last days of a Jalali month; no query on other days.
+
+    Reminds each person whose institution has not reported on all its running activities this month.
     """
     day = today()
     year, month, _day = to_jalali(day)
@@ -66,7 +67,7 @@ def ask_for_reports() -> None:
 
 
 def people_to_ask(day: dt.date, *, since: dt.date) -> Counter[int]:
-    """How many activities await word from each person, by the id of the account. Three queries at most."""
+    """The number of activities awaiting a report, by user id. At most three queries."""
     by_institution = Counter(awaiting_word(day, since=since).order_by().values_list("plan__lead", flat=True))
     if not by_institution:
         return Counter()
@@ -80,7 +81,7 @@ def people_to_ask(day: dt.date, *, since: dt.date) -> Counter[int]:
 
 
 def monthly(person: Any, key: str, count: int, month: int) -> Message | None:
-    """None for who types the progress of all plans anyway."""
+    """The reminder; None for users who are unreachable or record all progress themselves."""
     if person.has_perm("actionplans.record_progress") or not can_be_written_to(person):
         return None
     with translation.override(person.language):

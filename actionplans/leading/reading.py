@@ -15,7 +15,7 @@ from actionplans.working_years import running_years
 from council.models import Institution, ProgramYear
 from persian.jalali import month_bounds, to_jalali, today
 
-SENT_SHOWN = 3  # of an activity, the newest
+SENT_SHOWN = 3  # latest reports per activity
 
 
 @dataclass
@@ -39,7 +39,7 @@ class LedPlan:
 
 
 def own_pages(user: Any) -> list[Desk]:
-    """The page, offered to who speaks for the lead of a plan of a running year. One query."""
+    """The page, for representatives of a plan's lead institution in a running year. One query."""
     plans = ActionPlan.objects.approved().not_stopped(today()).filter(year__state=ProgramYear.State.RUNNING)
     led = plans.filter(lead__in=institutions_of(user).values("pk"))
     return [Desk(_("Your institution’s plans"), reverse("actionplans:own"))] if led.exists() else []

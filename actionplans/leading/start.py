@@ -1,4 +1,4 @@
-"""Where people land: the month's word on the activities that their institution leads."""
+"""Start page task: the lead institution's monthly report."""
 
 from typing import Any
 
@@ -14,7 +14,7 @@ from persian.numbers import number
 
 
 def word_awaited(user: Any) -> list[Ask]:
-    """As the letters ask it in the last days of a month. One query; none for who types the progress of all plans."""
+    """Uses the same rule as the monthly reminder. One query; none for staff who record all progress."""
     if user.is_staff and user.has_perm("actionplans.record_progress"):
         return []
     day = today()

@@ -1,4 +1,4 @@
-"""«Plans of your institution»: what is due, and word on it to the facilitator. Works without script."""
+"""The page on which a lead institution reports to the facilitator. Works without JavaScript."""
 
 import uuid
 from typing import Any
@@ -76,7 +76,7 @@ def has_text_for_closed_rows(request: HttpRequest, lines: list[Any]) -> bool:
 
 
 def filled_forms(request: HttpRequest, lines: list[Any]) -> list[LeadForm]:
-    """The rows in which anything stands, with their files kept."""
+    """The forms of non-empty rows, with their uploads stored."""
     forms = []
     for line in lines:
         form = LeadForm(request.POST, line=line)
@@ -88,7 +88,7 @@ def filled_forms(request: HttpRequest, lines: list[Any]) -> list[LeadForm]:
 
 
 def send(request: HttpRequest, forms: list[LeadForm]) -> list[LeadForm]:
-    """Send each complete row; gives those that were refused. The same post twice sends once."""
+    """Submit each valid row idempotently and return the rejected forms."""
     failed = [form for form in forms if not (form.is_valid() and send_row(request, form))]
     if count := len(forms) - len(failed):
         text = ngettext(
@@ -116,7 +116,7 @@ def send_row(request: HttpRequest, form: LeadForm) -> bool:
 
 
 def withdraw(request: HttpRequest) -> None:
-    """Take back what was sent, while nobody answered; another institution's report is not found."""
+    """Withdraw an unanswered report of one of the user's institutions."""
     own = LeadReport.objects.filter(institution__in=institutions_of(request.user).values("pk"))
     key = request.POST["withdraw"]
     report = own.filter(pk=int(key)).first() if key.isascii() and key.isdecimal() and len(key) < 19 else None
@@ -129,7 +129,7 @@ def withdraw(request: HttpRequest) -> None:
 
 
 def show(request: HttpRequest, institutions: list[Any], plans: list[Any], refused: list[LeadForm]) -> HttpResponse:
-    """``refused``: rows as they were typed, each at its activity again."""
+    """``refused``: bound forms to show again at their activities."""
     typed = {form.line.pk: form for form in refused}
     for plan in plans:
         for line in plan.lines():

@@ -18,7 +18,7 @@ class IndicatorQuerySet(models.QuerySet["Indicator"]):
 
 
 class Indicator(models.Model):
-    """What a plan moves, measured: from a baseline value towards a target.
+    """A measure of a plan's results, from a baseline value towards a target.
 
     An amendment that changes what it measures retires it with its readings (``is_removed``), and adds one that
     ``replaces`` it.

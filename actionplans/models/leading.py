@@ -19,7 +19,7 @@ from persian.jalali import today
 
 
 def institutions_of(user: Any) -> models.QuerySet[Institution]:
-    """Those for which a person speaks today: as an agent whom staff appointed, or from a seat of the council."""
+    """The institutions that the user represents today, as an appointed agent or through a council seat."""
     if not user.is_authenticated:
         return Institution.objects.none()
     agencies = InstitutionAgent.objects.institutions_of(user)
@@ -29,21 +29,20 @@ def institutions_of(user: Any) -> models.QuerySet[Institution]:
 
 class LeadReportQuerySet(models.QuerySet["LeadReport"]):
     def visible_to(self, user: Any) -> "LeadReportQuerySet":
-        """Who types the month's progress, and who speaks for the institution that sent it; nobody else, ever."""
+        """Only for users who record progress, and representatives of the sending institution."""
         if user.has_perm("actionplans.record_progress"):
             return self
         return self.filter(institution__in=institutions_of(user).values("pk"))
 
     def waiting(self) -> "LeadReportQuerySet":
-        """Neither taken over into the report nor passed over."""
+        """Reports awaiting acceptance or dismissal."""
         return self.filter(state=LeadReport.State.SENT)
 
 
 class LeadReport(models.Model):
-    """What an institution says of an activity of a plan that it leads. It counts nowhere and is never public.
+    """A lead institution's report on an activity. It affects no figure and is never public.
 
-    The facilitator takes it over into a progress entry, which is reported and verified like any other, or passes it
-    over with an ``answer``.
+    The facilitator accepts it into a progress entry, verified like any other, or dismisses it with an ``answer``.
     """
 
     class State(models.TextChoices):
@@ -104,6 +103,6 @@ class LeadReport(models.Model):
 
     @property
     def key(self) -> str:
-        """The natural key: activity, and the how-manieth report of a lead institution on it."""
+        """The natural key: the activity and the report's sequence number."""
         ordinal = LeadReport.objects.filter(activity=self.activity_id, pk__lte=self.pk).count()
         return f"{self.activity.key}/lead#{ordinal}"

@@ -1,1 +1,1 @@
-"""A year planned in an hour: opened, begun from what is there, weighed on one page, put to the council."""
+"""Year planning: open a year, draft and weight its plans, and propose them to the council."""

@@ -1,4 +1,4 @@
-"""What approval will ask of a year's plans, said while it can still be mended."""
+"""Warn of obstacles to approval while the plans can still be edited."""
 
 from collections.abc import Sequence
 from decimal import Decimal
@@ -16,7 +16,7 @@ from persian.numbers import number
 
 
 def open_points(year: ProgramYear, plans: Sequence[ActionPlan], *, is_rebalanced: bool = False) -> list[str]:
-    """What still stands against approving these drafts together, in words; three queries and two for each plan."""
+    """The obstacles to approving these drafts together; three queries and two for each plan."""
     said = []
     for plan in plans:
         try:
@@ -53,7 +53,7 @@ def reached_targets(plans: Sequence[ActionPlan]) -> list[str]:
 
 
 def weights_asked(year: ProgramYear) -> str:
-    """What the weights on the council's table still lack, in words; nothing when they sum to 100. Two queries."""
+    """A warning if the proposed weights do not sum to 100; otherwise ''. Two queries."""
     total = sum_with(year, [])
     if year.state == ProgramYear.State.PLANNING or total == FULL:
         return ""
@@ -65,7 +65,7 @@ def weights_asked(year: ProgramYear) -> str:
 
 
 def sum_with(year: ProgramYear, plans: Sequence[ActionPlan]) -> Decimal:
-    """The weights that count once these are approved, with all that is approved or on the council's table already."""
+    """The total weight of these plans and all approved or proposed ones."""
     keys = {plan.pk for plan in plans}
     drafts = set(year.plans.proposable().values_list("pk", flat=True))
     open_changes = PlanProposal.objects.filter(undecided(), plan__year=year)

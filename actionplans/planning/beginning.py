@@ -1,4 +1,4 @@
-"""The page on which a year begins: what is taken along from an earlier one, and from ideas and gaps."""
+"""Start a year's drafts from earlier plans, ideas and gaps."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""From what a plan can begin, beside last year's: each room above registers its own, such as adopted ideas."""
+"""Registry of other sources of draft plans, such as adopted ideas."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -41,7 +41,7 @@ def kinds_for(user: Any) -> dict[str, Beginning]:
 
 
 def give_back(plan: ActionPlan, by: Any) -> None:
-    """Of every kind, whoever drops the plan. Called in the transaction that does."""
+    """Release every source of a dropped plan, whatever the user's permissions. Call it in the same transaction."""
     for kind in _kinds.values():
         if kind.give_back:
             kind.give_back(plan=plan, by=by)

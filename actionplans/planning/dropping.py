@@ -1,4 +1,4 @@
-"""A draft plan that is not wanted after all: it goes, and what it began from is offered again."""
+"""Delete a draft plan and make its source available again."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ from filing.services import record_change
 
 @transaction.atomic
 def drop_draft(*, plan: ActionPlan, by: Any) -> None:
-    """With its activities, indicators and pledges. Raises ValidationError when the council has or had it."""
+    """Delete a draft with its parts. Raises ValidationError if it is or was before the council."""
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=plan.pk)
     if plan.state != ActionPlan.State.DRAFT:
         text = _("%(plan)s is %(state)s and is no longer a draft.")

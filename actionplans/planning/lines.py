@@ -1,4 +1,4 @@
-"""The lines of the planning page: each draft plan and each activity is a form of its own that knows its version."""
+"""The planning page's forms: one versioned form per draft plan and activity."""
 
 from collections.abc import Callable
 from decimal import Decimal
@@ -29,7 +29,7 @@ WEIGHT: dict[str, Any] = {"label": gettext_lazy("weight"), "widget": FigureInput
 
 
 class PlanLine(VersionedModelForm):
-    use_required_attribute = False  # an empty line says nothing
+    use_required_attribute = False  # empty rows are allowed
     weight = PercentField(**WEIGHT)
     deletion_field = "remove"
     remove = forms.BooleanField(label=gettext_lazy("Remove the plan"), required=False)
@@ -69,12 +69,12 @@ class ActivityLine(VersionedModelForm):
 
 
 def count_new(posted: Any, name_of: Callable[[int], str]) -> int:
-    """One empty line, or as many as the page was sent with: it grows while somebody writes."""
+    """The number of extra rows: one, or as many as were posted, since the page adds rows."""
     return next((place for place in range(1, MOST_NEW) if name_of(place) not in (posted or {})), MOST_NEW)
 
 
 def new_plan(place: int) -> str:
-    """What the boxes of a new plan begin with."""
+    """The form prefix of a new plan."""
     return f"new{place or ''}"
 
 
@@ -106,12 +106,12 @@ class PlanLines:
 
     @property
     def boxes(self) -> str:
-        """Which boxes hold the weights of the activities."""
+        """A CSS selector for the activities' weight inputs."""
         return f"input[name^=a{self.plan.pk}-][name$=-weight]"
 
 
 class Sheet:
-    """All plans of a year that are no baseline yet, as one page sends them; the others only count in the sum."""
+    """The forms for a year's unapproved plans. Other plans only count towards the total."""
 
     def __init__(self, year: ProgramYear, posted: Any = None) -> None:
         self.year, self.posted = year, posted
@@ -141,7 +141,7 @@ class Sheet:
 
     @cached_property
     def changed(self) -> list[VersionedModelForm]:
-        """Only what somebody typed is looked at."""
+        """The forms that the user changed."""
         there = [form for lines in self.plans for form in ([lines.form] if is_removed(lines.form) else lines.forms)]
         return [form for form in (*there, *self.new) if form.has_changed()]
 
@@ -160,7 +160,7 @@ class Sheet:
 
     @property
     def errors(self) -> list[tuple[str, str]]:
-        """(address of the box, what is wrong) of everything that was refused."""
+        """(anchor, message) for each error."""
         return [
             (f"#{form[name if name in form.fields else 'title'].id_for_label}", " ".join(map(str, reasons)))
             for form in (self.changed if self.posted is not None else ())
@@ -169,7 +169,7 @@ class Sheet:
 
     @transaction.atomic
     def save(self, by: Any) -> None:
-        """All of it or nothing. Raises RowChanged when somebody was faster, and ValidationError."""
+        """Save atomically. Raises RowChanged after a concurrent edit, or ValidationError."""
         year = hold_open_year(self.year)
         for form in self.changed:
             row = form.instance
@@ -210,7 +210,7 @@ def refuse_decided(row: Any) -> None:
 
 
 def typed_sum(lines: list[Any]) -> Decimal | None:
-    """Of the weights as they stand in the boxes; None where one cannot be read."""
+    """The sum of the typed weights; None if one is invalid."""
     weights = []
     for line in lines:
         if is_removed(line):

@@ -1,4 +1,4 @@
-"""Plans on their way to the council: to a proposal that is there, to a new one, or to a new meeting."""
+"""Propose plans to the council, in an existing proposal, a new one or a new meeting."""
 
 from copy import copy
 from typing import Any
@@ -32,8 +32,8 @@ from persian.numbers import rial
 class ProposalForm(YearWeightsForm):
     """Which plans go to which proposed decision, with their budgets and, in a full year, the others' weights.
 
-    ``asks``: what approval would still ask, told once before it is done.
-    ``may_table``: whether this person may also write a new proposal.
+    ``asks``: obstacles to approval, shown once as a warning. ``may_table``: whether this person may also write a new
+    proposal.
     """
 
     decision = forms.ModelChoiceField(
@@ -135,7 +135,7 @@ class ProposalForm(YearWeightsForm):
 
     @transaction.atomic
     def propose(self, by: Any) -> Decision:
-        """Gives the decision that takes the plans. Raises ValidationError."""
+        """Return the decision that the plans were added to. Raises ValidationError."""
         said = self.cleaned_data
         decision = said["decision"] or new_proposal(self.year, len(said["plans"]), said.get("meeting"), said["held_on"])
         self.discard_deferred(by)
@@ -161,7 +161,7 @@ def open_meetings(year: ProgramYear) -> Any:
 
 
 def new_proposal(year: ProgramYear, count: int, meeting: Meeting | None, held_on: Any) -> Decision:
-    """Its words stand in the minutes, in both languages. They give no count, as plans may be withdrawn."""
+    """Its text appears in the minutes in both languages. It gives no count, as plans may be withdrawn."""
     texts = {}
     for language, column in (("fa", ""), ("en", "_en")):
         with translation.override(language):

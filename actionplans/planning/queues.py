@@ -1,4 +1,4 @@
-"""What a year to come wants next stands among what waits: to be planned, to be approved, to be started."""
+"""Dashboard tasks for an upcoming year: plan it, approve it, start it."""
 
 import datetime as dt
 from typing import Any
@@ -83,7 +83,7 @@ def waiting_items(user: Any) -> list[WaitingItem]:
 
 
 def is_on_its_way(last: ProgramYear, *, is_open: bool) -> bool:
-    """Its plans are on the council's table, or there is no year to plan."""
+    """Whether plans are already proposed, or there is no further year to plan."""
     if is_open:
         return last.plans.exclude(pk__in=last.plans.proposable().values("pk")).exists()
     return not Cluster.objects.filter(Q(years__gt=last.ordinal) | Q(handed_over_on__isnull=False)).exists()

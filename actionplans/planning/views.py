@@ -1,4 +1,4 @@
-"""The way from an empty year to the council's table."""
+"""Views for planning a year and proposing its plans."""
 
 from typing import Any
 
@@ -60,7 +60,7 @@ def planning(request: HttpRequest) -> HttpResponse:
 
 @for_who_may("actionplans.add_actionplan")
 def year_begin(request: HttpRequest, year: int) -> HttpResponse:
-    """Choose what goes along: plans and activities of last year, adopted ideas, open gaps."""
+    """Choose what to copy: plans and activities of last year, adopted ideas, open gaps."""
     of_year = get_object_or_404(ProgramYear, year=year)
     if request.method == "POST":
         with refusal_told(request):
@@ -102,7 +102,7 @@ def year_sheet(request: HttpRequest, year: int) -> HttpResponse:
 
 
 def saved(request: HttpRequest, year: ProgramYear) -> tuple[Sheet, list[str]]:
-    """The page as it was sent, written if nothing in it was wrong; who lost a race sees the other's values."""
+    """Save the posted forms if valid. After a concurrent edit, the other user's values are shown."""
     for _try in range(TRIES):
         sheet = Sheet(year, request.POST)
         if not sheet.is_valid():
@@ -118,7 +118,7 @@ def saved(request: HttpRequest, year: ProgramYear) -> tuple[Sheet, list[str]]:
 
 
 def next_page(request: HttpRequest, year: ProgramYear) -> str:
-    """Everything was saved; now what the person pressed."""
+    """Perform the clicked action after saving, and return the redirect URL."""
     act = request.POST.get("act")
     if act == "spread":
         scale_weights(request, year)
@@ -147,7 +147,7 @@ def scale_weights(request: HttpRequest, year: ProgramYear) -> None:
 
 @for_who_may("actionplans.propose_plan")
 def plans_propose(request: HttpRequest, year: int) -> HttpResponse:
-    """Choose draft plans and where the council decides on them; says first what approval would still ask."""
+    """Choose draft plans and where the council decides on them; warns of obstacles to approval first."""
     of_year = get_object_or_404(ProgramYear, year=year)
     may_table = request.user.has_perms(["council.add_decision", "council.add_agendaitem", "council.add_meeting"])
     form = ProposalForm(request.POST or None, year=of_year, may_table=may_table, initial=asked_plans(request, of_year))
@@ -168,7 +168,7 @@ def plans_propose(request: HttpRequest, year: int) -> HttpResponse:
 
 
 def asked_plans(request: HttpRequest, year: ProgramYear) -> dict[str, Any]:
-    """Who comes from a proposal or from the planning means all drafts; who comes from the list those ticked there."""
+    """Preselect the plans ticked in the list, or all drafts when coming from a proposal or the planning page."""
     decision, plans = request.GET.get("decision", ""), request.GET.getlist("plan")
     if (decision or "all" in request.GET) and not plans:
         plans = [str(key) for key in year.plans.proposable().values_list("pk", flat=True)]

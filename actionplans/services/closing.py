@@ -59,7 +59,7 @@ def close_year(*, year: ProgramYear, by: Any, seen: str | None = None, ending: I
 
 
 def closed_states(year: ProgramYear, plans: list[ActionPlan]) -> list[tuple[ActionPlan, str]]:
-    """Each plan with what it is in a closed year, by what is verified for its last day. Two queries."""
+    """Each plan's state after closing, from its verified progress on the year's last day. Two queries."""
     if not plans:
         return []
     facts = figures.facts_of(year, plans, up_to=year.end)
@@ -91,7 +91,7 @@ def settle_leftovers(plan: ActionPlan, *, by: Any) -> None:
 
 @transaction.atomic
 def decide_leftover(*, activity: Activity, after: str, by: Any) -> None:
-    """Say anew whether what a closed year left unfinished goes on in the next one or ends. Raises ValidationError."""
+    """Change whether a closed year's unfinished activity carries over or ends. Raises ValidationError."""
     year = held_year(activity.plan.year)
     activity = Activity.objects.select_for_update(of=("self",)).select_related("plan__year").get(pk=activity.pk)
     if year.state != State.CLOSED or not activity.after_year or after not in AfterYear.values:
@@ -102,7 +102,7 @@ def decide_leftover(*, activity: Activity, after: str, by: Any) -> None:
 
 
 def say_after(activity: Activity, after: str, *, by: Any, why: str = "") -> None:
-    """Write what becomes of an unfinished activity after its year, with a line in the book; nothing when it is said."""
+    """Set ``after_year`` and write an audit entry, unless it is unchanged."""
     if activity.after_year != after:
         old, activity.after_year = activity.after_year, after
         activity.row_version += 1

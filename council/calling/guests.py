@@ -1,4 +1,4 @@
-"""Who is called to a meeting, and where a letter reaches them."""
+"""The invitees of a meeting and their addresses."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -21,7 +21,7 @@ class Guest:
 
     @property
     def account(self) -> Any:
-        """The account that may be written to, if a seat has one that is in use."""
+        """The first active account linked to their seats, if any."""
         return next((seat.user for seat in self.seats if seat.user and seat.user.is_active), None)
 
     @property
@@ -40,7 +40,7 @@ class Guest:
 
     @property
     def address(self) -> str:
-        """Where a letter goes: a mail, else a short message; empty where neither reaches them."""
+        """The email address, otherwise the mobile number, otherwise ''."""
         return self.email or self.mobile
 
     @property

@@ -1,7 +1,7 @@
 """The signed links by which a member answers an invitation without signing in.
 
-A link names the meeting, the seat and the person that it was sent to, so it answers for nobody else: not for who took
-the seat over, nor from a mailbox that was a mistake. It takes answers until the meeting begins.
+A link names the meeting, the seat and the person that it was sent to, so it answers for nobody else: neither for a
+successor in the seat, nor from a mistyped address. It takes answers until the meeting begins.
 """
 
 import datetime as dt
@@ -17,7 +17,7 @@ from council.documents.calendar import has_begun
 from council.models import Invitation, Meeting
 
 SALT = "council.answer"  # of the links of release 0.2.0
-OPEN = ""  # a link that names no answer lets choose
+OPEN = ""  # no preselected answer
 
 
 @dataclass(frozen=True)
@@ -26,7 +26,7 @@ class Invited:
 
     meeting: Meeting
     rows: list[Invitation]
-    answer: str  # the one that the link proposes
+    answer: str  # preselected by the link
 
     @property
     def guest(self) -> Guest:
@@ -42,7 +42,7 @@ def takes_answers(meeting: Meeting) -> bool:
 
 
 def answer_links(meeting: Meeting, guest: Guest) -> dict[str, str]:
-    """A whole address for each answer, and one that lets choose, in the language that is active."""
+    """An absolute URL for each answer and one with no preselection, in the active language."""
     answers = [OPEN, *filter(None, Invitation.Answer.values)]
     return {answer or "any": absolute("council:answer", answer_token(meeting, guest, answer)) for answer in answers}
 
@@ -98,9 +98,9 @@ ANSWER_LINK = PersonalLink(
 
 
 def newest_rows(meeting: Meeting, rows: list[Invitation] | None = None) -> list[Invitation]:
-    """Those of the last call whose seats are held on the day of the meeting still.
+    """The latest round's invitations whose seats are still held on the meeting's date.
 
-    ``rows``: the invitations of the meeting, newest round first, where they are read already.
+    ``rows``: the meeting's invitations, newest round first, if already loaded.
     """
     if rows is None:
         related = ["seat__user", "seat__institution", "seat__alternate_for", "message"]

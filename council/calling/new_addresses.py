@@ -1,4 +1,4 @@
-"""Invitations follow a member's address: whoever is reached elsewhere now gets the invitation there."""
+"""Resend invitations when a member's address changes."""
 
 from functools import partial
 

@@ -24,9 +24,9 @@ TEMPLATE = Path(__file__).with_name("invitation.typ")
 
 
 def unreached(meeting: Meeting, rows: list[Invitation] | None = None) -> list[Guest]:
-    """Who was invited last without an address, or by a letter that was given up. One query; none before the call.
+    """Invitees of the latest round with no address or an undelivered message. At most one query.
 
-    ``rows``: the invitations of the meeting, newest round first, where they are read already.
+    ``rows``: the meeting's invitations, newest round first, if already loaded.
     """
     if meeting.state != Meeting.State.CALLED:
         return []
@@ -41,7 +41,7 @@ def invitations_pdf(meeting: Meeting, guests: list[Guest]) -> bytes:
 
 
 def paper_data(meeting: Meeting, guests: list[Guest]) -> dict[str, Any]:
-    """All that the template sets: it formats nothing itself."""
+    """Preformatted data for the PDF template."""
     day = meeting.held_on
     facts = [
         (_("Date"), format_day(day, "full")),

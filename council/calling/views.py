@@ -1,4 +1,4 @@
-"""The page behind the links of an invitation: the meeting with its agenda, and the answer at one press."""
+"""The page linked from an invitation: the agenda and a one-click reply."""
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
@@ -18,7 +18,7 @@ from council.desk.forms import AnswerForm
 @read_or_write
 @link_view(ANSWER_LINK)
 def answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
-    """Looking answers nothing: mail programs open links by themselves. The button does, as often as one likes."""
+    """Only POST records a reply, because mail clients prefetch links. The reply can be changed."""
     invited = link.subject
     if invited.is_over:
         context = {"room": "council", "invited": invited, "form": AnswerForm(invited.rows[0])}

@@ -1,4 +1,4 @@
-"""Frozen minutes with the right values in their place: what was a slip is corrected, the document itself stays."""
+"""Apply corrections to confirmed minutes for display. The stored document never changes."""
 
 from typing import Any
 
@@ -8,7 +8,7 @@ from council.models import Decision, Meeting
 from filing.models import ValueCorrection
 
 DAYS_AND_PLACE = {"held_on", "starts_at", "place"}
-SELDOM_SAID = {"ended_at", "next_on", "next_place"}  # in the document only where they say something
+SELDOM_SAID = {"ended_at", "next_on", "next_place"}  # omitted from the document when empty
 CLOCKS = {"starts_at", "ended_at"}
 OWN = DAYS_AND_PLACE | SELDOM_SAID
 
@@ -22,7 +22,7 @@ def slips_of(meeting: Meeting, document: dict[str, Any]) -> list[ValueCorrection
 
 
 def with_corrections(document: dict[str, Any], slips: list[ValueCorrection]) -> dict[str, Any]:
-    """The same document, as it reads with the corrections."""
+    """The document with the corrections applied."""
     if not slips:
         return document
     facts: dict[str, dict[str, Any]] = {"": {}}

@@ -1,4 +1,4 @@
-"""Minutes for the letterhead of an office: the words and figures of the PDF, as a Word file that can be edited."""
+"""The minutes as an editable Word file with the PDF's content, for an office's letterhead."""
 
 import datetime as dt
 from typing import Any
@@ -53,7 +53,7 @@ def write_minutes(reading: Reading) -> bytes:
 
 
 def foot(reading: Reading, data: Words) -> Cell:
-    """Who edits the file changes nothing in what was confirmed: that is said below every page."""
+    """The footer, which marks the file as an editable copy of the confirmed minutes."""
     if reading.frozen is None:
         return data["foot"]
     return stacked(_("Editable copy. Checksum (SHA-256) of the finalised minutes:"), code(data["hash"]))
@@ -170,7 +170,7 @@ def write_action_items(file: WordFile, data: Words) -> None:
 
 
 def write_signatures(file: WordFile, data: Words) -> None:
-    """Who was there in a seat, with room to sign, on one page with the end of the text."""
+    """The attendees' signature table, on the same page as the end of the text."""
     labels = data["labels"]
     present = [row for row in data["attendances"] if row["is_present"] and row["role"]]
     file.keep_with_next()

@@ -1,4 +1,4 @@
-"""The quick line, sent beside the page while the next one is typed: it is answered with the parts that it changed."""
+"""Quick entry: each line is posted in the background, and the response holds the changed fragments."""
 
 from django.contrib.auth.decorators import permission_required
 from django.core.exceptions import ValidationError
@@ -23,10 +23,9 @@ REFUSED = 422
 @require_POST
 @permission_required("council.change_meeting", raise_exception=True)
 def meeting_line(request: HttpRequest, object_id: int) -> HttpResponse:
-    """Save the form and add the line, or do neither and say why.
+    """Save the form and add the line atomically. Idempotent, in case a response is lost.
 
-    A refusal without a reason means that a box needs to be seen: the script then sends the form in the plain way. A
-    line that arrives twice, because its answer was lost, is written once.
+    A rejection without a reason means a field error: the script then submits the form normally.
     """
     posted, user = request.POST, request.user
     meeting = find_meeting(object_id, user)
@@ -57,13 +56,13 @@ def meeting_line(request: HttpRequest, object_id: int) -> HttpResponse:
 
 
 def changed_items(board: Board, in_work: set[int | None]) -> set[int | None] | None:
-    """What is drawn again: where something was written, and what is or was in work. None: the whole page."""
+    """The items to render again: edited ones, and the current and previous one. None means the whole page."""
     written = board.written_items
     return None if written is None or board.added_to is None else written | in_work | {board.added_to}
 
 
 def next_open(meeting: Meeting) -> int | None:
-    """The item that is in work once the one before it is dealt with: the first open one, else the last."""
+    """The next item to work on: the first open one, otherwise the last."""
     items = meeting.agenda.order_by("order", "pk")
     found = items.filter(state=AgendaItem.State.OPEN).first() or items.last()
     return found.pk if found else None

@@ -1,5 +1,6 @@
-"""The boxes of what few meetings have to say: who presided, the end, the next meeting; who spoke for themselves, who
-declared an interest, why an item was put off. The page keeps them folded.
+"""The meeting editor's rarely used fields, which are collapsed by default.
+
+They are the chair, end time and next meeting, and an item's statements, declared interests and reason for deferral.
 """
 
 from typing import Any
@@ -14,7 +15,7 @@ ONLINE = kinds.Choice([("", ""), ("1", "")])
 
 
 def meeting_cells(reader: Any, seats: list[Seat]) -> dict[str, Cell]:
-    """What is said of the meeting as a whole, besides its day and place."""
+    """The meeting's own fields, other than its date and place."""
     meeting, presider = reader.meeting, str(reader.meeting.presider_id or "")
     row = rows.MeetingRow(meeting, seats)
     known = {str(seat.pk): str(seat) for seat in seats}

@@ -72,7 +72,7 @@ def missing_for(board: Board, state: State) -> str:
 
 
 def stages_of(meeting: Meeting) -> list[tuple[State, bool]]:
-    """The states that a meeting passes through, each with whether it lies behind it."""
+    """The states that a meeting passes through, each with whether it is already past."""
     states = [State.CANCELLED] if meeting.state == State.CANCELLED else [State.DRAFT, *LABELS]
     reached = states.index(State(meeting.state))
     return [(state, place < reached) for place, state in enumerate(states)]

@@ -1,1 +1,1 @@
-"""The council's composition out of a spreadsheet, and what institutions are called in any list."""
+"""Import council seats from a spreadsheet, and match institution names in any import."""

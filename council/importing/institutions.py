@@ -1,4 +1,4 @@
-"""Which institution a cell of a list means; what is unknown is asked with all of them to choose from."""
+"""Match a cell to an institution, asking the user about unknown names."""
 
 from collections.abc import Callable, Iterable
 from functools import cached_property
@@ -32,7 +32,7 @@ class Institutions:
 
 
 def names_of(rows: Iterable[Any], names: Callable[[Any], tuple[str, ...]]) -> dict[str, str]:
-    """By each name the row's own key, its first name; a name that two rows share means neither."""
+    """Map each name to its row's key, which is the first of its names. Ambiguous names are dropped."""
     found: dict[str, str] = {}
     keys = {}
     for own, *others in map(names, rows):

@@ -67,7 +67,7 @@ def seats_importer() -> Importer:
 
 
 class Seats(Records):
-    """Whoever holds a seat of the same role at that time is passed over."""
+    """Skips people who already hold a seat of the same role at that time."""
 
     heads = tuple(one.title for one in COLUMNS if one.name in SHOWN)
 

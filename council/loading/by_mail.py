@@ -1,4 +1,4 @@
-"""What the sample's council decided by mail between its meetings: sent, answered and recorded in the past."""
+"""Load the sample's past decisions by mail."""
 
 import datetime as dt
 from typing import Any
@@ -24,7 +24,7 @@ BY_MAIL = (
 
 
 def load_by_mail(place: Place, row: dict[str, Any], context: Context) -> None:
-    """A proposal with every member's answer, and its result. Who is not named was for it, a day after it was sent."""
+    """Load a ballot with its votes and result. Unlisted members vote in favour a day after it was sent."""
     by, sent_on = context.account(place, "facilitator"), row["sent_on"]
     with place:
         meeting = row_between(sent_on)

@@ -1,7 +1,6 @@
-"""TOML as people write it: what is plainly meant is understood, and all mistakes are told, each with its line.
+"""A lenient TOML parser that reports every error with its line.
 
-``tomllib`` stops at the first one. Here the statement that it names is mended or, after a note, left out, and the rest
-is read again.
+``tomllib`` stops at the first error, so that statement is repaired, or reported and dropped, and parsing is retried.
 """
 
 import re
@@ -26,7 +25,7 @@ KEY_PARTS = re.compile(r"[^.\[\]]+|\[\d+\]")
 
 @dataclass
 class Reading:
-    """What a text holds: its table, the mistakes as (line, reason), and the text as it was understood."""
+    """The parsed table, the errors as (line, reason), and the repaired text."""
 
     table: dict[str, Any]
     text: str
@@ -35,7 +34,7 @@ class Reading:
     is_too_deep: bool = False
 
     def misses(self, key: str) -> bool:
-        """Whether this key stands in a line of its table, or in a head, that was left out: then it is not missing."""
+        """Whether the key was in a dropped line or table header, and so should not be reported as missing."""
         table, _dot, name = key.rpartition(".")
         first = self.line_of(table)
         lines = self.text.split("\n")
@@ -62,7 +61,7 @@ class Reading:
 
 
 def read_toml(text: str) -> Reading:
-    """Read all of it. Numbers with a point stay exact."""
+    """Parse the whole text. Decimals stay exact."""
     reading = Reading({}, text.replace("\r\n", "\n") + "\n")
     try:
         read_statements(reading)
@@ -105,7 +104,7 @@ def mend_or_leave_out(reading: Reading, error: tomllib.TOMLDecodeError) -> None:
 
 
 def mend(line: str) -> str:
-    """Persian digits, days and curly quotation marks outside a text: ``years = ۳`` → ``years = 3``."""
+    """Repair Persian digits, dates and curly quotes outside strings: ``years = ۳`` → ``years = 3``."""
     parts = ASSIGNMENT.fullmatch(line)
     if parts is None:
         return line
@@ -126,7 +125,7 @@ def statement_start(lines: list[str], last: int) -> int:
     """The first line of the statement that ends, or fails, in line ``last``: all before it can be read by itself."""
     long_texts = [number for number, line in enumerate(lines[:last], 1) if '"""' in line or "'''" in line]
     if long_texts and not is_whole("\n".join(lines[: long_texts[-1]])):
-        return long_texts[-1]  # the last one that opens, and nothing closes it
+        return long_texts[-1]  # an unclosed multi-line string
     first = last
     while first > 1 and not is_whole("\n".join(lines[: first - 1])):
         first -= 1
@@ -144,7 +143,7 @@ def is_whole(text: str) -> bool:
 
 
 def whole_beginning(lines: list[str], count: int) -> dict[str, Any]:
-    """What the first ``count`` lines hold, with the rest of a value that begins in them."""
+    """Parse the first ``count`` lines, extended to the end of an unfinished value."""
     for end in range(count, len(lines) + 1):
         try:
             return parse("\n".join(lines[:end]))
@@ -168,7 +167,7 @@ def holds(table: Any, parts: list[str]) -> bool:
 
 
 def reason(statement: list[str], error: str) -> str:
-    """What is wrong with it and what to write, as far as its look tells."""
+    """Guess the statement's mistake and suggest a fix."""
     line = statement[0].strip()
     name, equals, value = (part.strip() for part in line.partition("="))
     if re.search("Cannot overwrite|Cannot declare|Duplicate", error):

@@ -1,4 +1,4 @@
-"""Deciding by mail between meetings: the rule for it, what was sent round, and what each member answered."""
+"""Models for decisions by mail: the voting rule, ballots and votes."""
 
 import datetime as dt
 from fractions import Fraction
@@ -28,7 +28,7 @@ class MailRuleQuerySet(models.QuerySet):
 
 
 class MailRule(models.Model):
-    """How many must answer, and how many of whom must agree. Dated, because rules change; it begins a rule of its own.
+    """The quorum and majority for decisions by mail. A change is a new row with its own start date.
 
     At least ``answers`` of the members with a vote have to answer. A decision passes when more than ``majority`` is for
     it, or everybody where that is one: of all members with a vote, or of those who voted for or against.
@@ -101,7 +101,7 @@ class BallotQuerySet(models.QuerySet):
         return self.running().filter(periods.in_force(day, start=None, end="last_day"))
 
     def over(self, day: dt.date) -> "BallotQuerySet":
-        """Running ones whose last day is over: somebody records the result."""
+        """Running ballots past their last day, whose result is still to be recorded."""
         return self.running().filter(last_day__lt=day)
 
 

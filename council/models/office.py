@@ -1,4 +1,4 @@
-"""What the office of the cluster tells everybody in its own words."""
+"""Editable public texts of the cluster's office."""
 
 from django.db import models
 from django.utils import timezone
@@ -11,7 +11,7 @@ MARKDOWN = _("Start a line with # for a heading or - for a list item. Leave a bl
 
 
 class SitePage(models.Model):
-    """A text in Markdown; as long as it is blank, the page shows the one that comes with the portal."""
+    """A Markdown page. While it is blank, the bundled default is shown."""
 
     class Key(models.TextChoices):
         ABOUT = "about", _("About the cluster")

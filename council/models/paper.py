@@ -1,4 +1,4 @@
-"""What is kept beside the minutes: papers of an agenda item or of the whole meeting, and the signed scan."""
+"""Meeting attachments and the scan of the signed minutes."""
 
 from typing import Any
 
@@ -14,7 +14,7 @@ from persian.fields import NormalisedCharField, optional_link, part_of, required
 
 class MeetingFileQuerySet(models.QuerySet):
     def visible_to(self, user: Any) -> "MeetingFileQuerySet":
-        """All of them for who reads drafts and confidential words; the public has those of published minutes.
+        """All files for users who may read drafts and confidential texts; otherwise those of published minutes.
 
         The files of a confidential item are confidential, and so is a scan of minutes that hold one: it shows every
         word.
@@ -28,8 +28,6 @@ class MeetingFileQuerySet(models.QuerySet):
 
 
 class MeetingFile(models.Model):
-    """A file at a meeting, or at one of its items."""
-
     class Kind(models.TextChoices):
         PAPER = "paper", _("document")
         SCAN = "scan", _("scan of the signed minutes")

@@ -1,4 +1,4 @@
-"""An adopted decision that did not hold: it stays as it is, and a row of its own says why it was taken back."""
+"""Revocations of adopted decisions. The decision's own row never changes."""
 
 from django.db import models
 from django.db.models import Q
@@ -13,9 +13,9 @@ from persian.fields import NormalisedTextField, user_link
 
 
 class Revocation(models.Model):
-    """Takes an adopted decision back before its minutes are published; later only a further decision does. Append-only.
+    """Revokes a decision before its minutes are published; after that only a new decision can.
 
-    From then on nothing rests on the decision: ``Decision.objects.adopted()`` knows it no more. Its number stays taken.
+    Append-only. ``Decision.objects.adopted()`` excludes the decision, and its number is not reused.
     """
 
     decision = models.OneToOneField(

@@ -1,4 +1,4 @@
-"""What a search in the register of decisions compares."""
+"""Search text for the register of decisions."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -8,9 +8,9 @@ from persian.text import search_key
 
 
 class DecisionWords(models.Model):
-    """Number and words of an adopted decision as ``search_key()`` writes them: no database folds Persian so.
+    """An adopted decision's number and text, normalised by ``search_key()``: databases cannot fold Persian.
 
-    Written when it is adopted or corrected. The clock adds what is missing.
+    Written on adoption and correction. A scheduled job adds missing rows.
     """
 
     decision = models.OneToOneField(Decision, on_delete=models.CASCADE, primary_key=True, related_name="words")

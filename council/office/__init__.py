@@ -1,1 +1,1 @@
-"""Whom one can ask: the office's address on each page and letter, its form, and its texts."""
+"""The office's contact details, contact form and public texts."""

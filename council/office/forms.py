@@ -1,5 +1,3 @@
-"""What somebody writes to the office."""
-
 from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy

@@ -1,4 +1,4 @@
-"""What strangers write to the office, as a letter that can be answered."""
+"""Forward contact form messages to the office as emails that can be replied to."""
 
 import hashlib
 
@@ -15,7 +15,7 @@ from post.services import send_letter
 def readers() -> list[tuple[str, str]]:
     """(address, language): the office's own address, else those of the facilitators. At most two queries.
 
-    Nobody reads what is sent to the address of a sample.
+    Sample addresses are skipped, because nobody reads them.
     """
     own = Cluster.objects.filter(has_sample_office=False).exclude(office_email="")
     office = own.values_list("office_email", flat=True).first()

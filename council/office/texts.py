@@ -1,4 +1,4 @@
-"""The texts of the office as pages: Markdown, without any HTML of its own and without pictures."""
+"""Render the office's Markdown texts, without raw HTML or images."""
 
 from functools import cache
 from typing import TYPE_CHECKING
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 @cache
 def _reader() -> "MarkdownIt":
-    """Lines in angle brackets stay text, and links lead to web pages, telephones and mail only."""
+    """A Markdown parser that escapes HTML and rejects unsafe link schemes."""
     from markdown_it import MarkdownIt  # noqa: PLC0415  (needed by a few pages only)
 
     return MarkdownIt("commonmark", {"html": False}).disable("image").enable("table")
@@ -32,7 +32,7 @@ def as_html(text: str) -> SafeString:
 
 
 def text_of(name: str, cluster: Cluster | None) -> str:
-    """What the office wrote, else the text that comes with the portal."""
+    """The office's text, or the bundled default."""
     written = SitePage.objects.filter(name=name).first()
     return (written and written.shown_text) or given_text(name, get_language() or "fa", cluster)
 

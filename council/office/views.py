@@ -27,7 +27,7 @@ throttle = Throttle("office", {"begin": STRANGERS["begin"]})
 @require_safe
 @public_page
 def site_page(request: HttpRequest, name: str) -> HttpResponse:
-    """Two queries, the frame's among them."""
+    """Two queries, including the base template's."""
     text = text_of(name, Cluster.objects.first())
     fees = fee_panels.of("", request.user) if name == SitePage.Key.JOINING else []
     context = {"title": SitePage.Key(name).label, "text": as_html(text), "fees": fees}
@@ -37,7 +37,7 @@ def site_page(request: HttpRequest, name: str) -> HttpResponse:
 @never_cache
 @read_or_write
 def contact(request: HttpRequest) -> HttpResponse:
-    """What is written goes to the office's address, else to the facilitators, and can be answered from there."""
+    """The contact form, which writes to the office or else to the facilitators."""
     form, can_write = WriteForm(request.POST or None, initial=door.known(request)), bool(readers())
     if request.method == "POST" and not can_write:
         return closed_form(request, _("You cannot contact the secretariat from this page at the moment."), form=form)

@@ -28,7 +28,7 @@ def decisions_between(request: HttpRequest, year: int) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 @link_view(BALLOT_LINK)
 def ballot_answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
-    """The proposal and the three answers, for who got the link. The vote may be changed until the last day is over."""
+    """The voting page behind a personal link. A vote may be changed through the last day."""
     paper = link.subject
     form = VoteForm(paper, request.POST if request.method == "POST" else None, initial={"choice": paper.choice})
     if form.record(request):

@@ -1,7 +1,7 @@
 """Deciding between meetings: a proposal goes to every member with a vote, and its result is recorded like any decision.
 
-What is decided so stands under a row of its own in each year, number 0 among the meetings (``Meeting.BETWEEN``); the
-decisions are numbered there: ``1403/00-01``.
+These decisions belong to each year's placeholder meeting 0 (``Meeting.BETWEEN``); the decisions are numbered there:
+``1403/00-01``.
 """
 
 import datetime as dt
@@ -40,7 +40,7 @@ write_to = ballot_messages.write_to  # its name in release 0.2.0
 
 
 def row_between(day: dt.date) -> Meeting:
-    """The row of the day's year for what is decided between meetings, made when it is first needed."""
+    """Get or create the placeholder meeting for decisions by mail in the year of ``day``."""
     year = ProgramYear.objects.select_for_update().filter(start__lte=day, end__gte=day).first()
     if year is None:
         text = _("%(day)s is not in any programme year. Open the year first, under “Year planning” in the admin.")
@@ -253,7 +253,7 @@ def close_ballot(*, decision: Decision, by: Any, seen_changes: str | None = None
 
 
 def count(decision: Decision, ballot: Ballot, papers: list[BallotPaper]) -> dict[str, Any]:
-    """Write the counts, and give what is frozen of the ballot: the rule, every member, every vote."""
+    """Set the vote counts and return the ballot's snapshot: rule, members and votes."""
     given = [paper.choice for paper in papers]
     decision.votes_for, decision.votes_against, decision.votes_abstain = map(given.count, Choice.values)
     rule, answered = ballot.rule, sum(map(bool, given))

@@ -1,4 +1,4 @@
-"""Files at a meeting and at its items: papers while the minutes are open, their signed scan once they are confirmed."""
+"""Add and remove meeting files: attachments while the minutes are open, the signed scan once confirmed."""
 
 from typing import Any
 
@@ -18,7 +18,7 @@ ADDED, REMOVED = "file added", "file removed"
 def add_file(
     *, meeting: Meeting, upload: Any, by: Any, item: AgendaItem | None = None, caption: str = ""
 ) -> MeetingFile:
-    """Keep a paper; it becomes public with the minutes, which name it with its hash. Raises ValidationError."""
+    """Store an attachment; it becomes public with the minutes, which name it with its hash. Raises ValidationError."""
     meeting = hold_meeting(meeting)
     require_open(meeting)
     if item is not None and item.meeting_id != meeting.pk:
@@ -28,7 +28,7 @@ def add_file(
 
 @transaction.atomic
 def add_scan(*, meeting: Meeting, upload: Any, by: Any) -> MeetingFile:
-    """Keep the signed minutes beside the document that was confirmed. Raises ValidationError."""
+    """Store the signed scan of confirmed minutes. Raises ValidationError."""
     meeting = hold_meeting(meeting)
     if meeting.state not in SETTLED:
         text = _("Finalise, print and sign the minutes first. The scan is stored alongside the finalised version.")
@@ -47,7 +47,7 @@ def keep(meeting: Meeting, kind: str, upload: Any, by: Any, **more: Any) -> Meet
 
 @transaction.atomic
 def drop_file(*, row: MeetingFile, by: Any) -> None:
-    """Take a paper away while the minutes are open, and a wrong scan at any time. Raises ValidationError."""
+    """Remove an attachment while the minutes are open, and a wrong scan at any time. Raises ValidationError."""
     meeting = hold_meeting(row.meeting)
     if row.kind == MeetingFile.Kind.PAPER:
         require_open(meeting)
@@ -56,7 +56,7 @@ def drop_file(*, row: MeetingFile, by: Any) -> None:
 
 
 def tell(row: MeetingFile, by: Any, what: str) -> None:
-    """A line in the book with the hash; who edits the meeting sees that it moved on."""
+    """Write an audit entry with the file's hash, and bump the meeting's version so that editors notice."""
     why = f"{row.file.name} SHA-256 {row.file.sha256}"
     record_change(row.meeting, by=by, old=row.meeting.state, new=what, why=why)
     raise_version(row.meeting)

@@ -1,4 +1,4 @@
-"""Taking an adopted decision back, before its minutes are published: a row of its own, and each effect undone."""
+"""Revoke an adopted decision and undo its effects, before its minutes are published."""
 
 from typing import Any
 
@@ -19,17 +19,16 @@ REVOKED = "taken back"
 
 @transaction.atomic
 def revoke_decision(*, decision: Decision, by: Any, why: str) -> Revocation:
-    """The decision did not hold: everything that it did is put back, or nothing is. Raises ValidationError.
+    """Undo all of a decision's effects atomically and cancel its action items. Raises ValidationError.
 
-    The decision itself never changes and keeps its number. Its meeting is held first, so the minutes are confirmed or
-    published either before, and refuse this, or afterwards, and tell it. What follows from it as action items is called
-    off.
+    The decision is unchanged and keeps its number. The meeting is locked first, so a concurrent confirmation of the
+    minutes either blocks the revocation or includes it.
     """
     meeting, decision = lock(decision)
     require_revocable(meeting, decision)
     revocation = Revocation(decision=decision, reason=normalise(why), by=by)
     revocation.full_clean()
-    revocation.save(force_insert=True)  # first, so that whoever undoes something sees the world without the decision
+    revocation.save(force_insert=True)  # first, so that undo handlers see the decision as revoked
     effects.undo_all(decision, by, revocation.reason)
     for item in ActionItem.objects.open().filter(decision=decision).order_by("pk"):
         note = _("Decision %(number)s was revoked.") % {"number": reference(decision.number)}
@@ -40,7 +39,7 @@ def revoke_decision(*, decision: Decision, by: Any, why: str) -> Revocation:
 
 
 def require_revocable(meeting: Meeting, decision: Decision) -> None:
-    """Only an adopted decision, once, on which no later one rests, and not after its minutes were closed."""
+    """Require a decision in force, with no dependent later decision and with open minutes."""
     if not decision.is_in_force:
         raise ValidationError(_("Only an adopted decision can be revoked, and only once."), code="decided")
     if decision.source_id:

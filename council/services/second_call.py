@@ -22,8 +22,8 @@ UNTAKEN = NOT_VOTED_ON  # released name
 def call_second_time(*, meeting: Meeting, held_on: dt.date, by: Any) -> Meeting:
     """A draft under the quorum of the second call, with the unfinished items and their proposals.
 
-    The proposals themselves move, so that plans, money and people that wait for them go along; in the first meeting
-    their items stand as put off. Raises ValidationError.
+    The proposals themselves move, so that plans, money and people linked to them follow; in the first meeting their
+    items are marked as deferred. Raises ValidationError.
     """
     meeting = hold_meeting(meeting)
     require_missed(meeting)
@@ -42,7 +42,7 @@ def call_second_time(*, meeting: Meeting, held_on: dt.date, by: Any) -> Meeting:
 
 
 def require_missed(meeting: Meeting) -> None:
-    """It was held for the first time, it is recorded who was there, and they were too few."""
+    """Require a held first call whose recorded attendance missed the quorum."""
     if meeting.state != Meeting.State.HELD or meeting.call != FIRST:
         raise ValidationError(
             _("A second call is possible only if the first-call meeting was held and its minutes are still open.")

@@ -1,4 +1,4 @@
-"""A proposal on the council's table: its agenda item, and the meeting if there is none yet."""
+"""Put a proposal on an agenda, creating the meeting if needed."""
 
 import datetime as dt
 
@@ -24,7 +24,7 @@ def add_meeting(*, held_on: dt.date) -> Meeting:
 
 
 def hold_year_of(held_on: dt.date) -> ProgramYear:
-    """The programme year of a day, its row held, so that two meetings take two numbers. Raises ValidationError."""
+    """Lock the programme year of a date, so that meeting numbers are unique. Raises ValidationError."""
     year = ProgramYear.objects.select_for_update().filter(start__lte=held_on, end__gte=held_on).first()
     if year is None:
         text = _(

@@ -1,4 +1,4 @@
-"""A meeting's last step is taken back with a reason, until its minutes are published."""
+"""Undo a meeting's last step, with a reason, until its minutes are published."""
 
 from collections.abc import Callable
 from typing import Any
@@ -18,7 +18,7 @@ State = Meeting.State
 
 @transaction.atomic
 def take_back_step(*, meeting: Meeting, by: Any, why: str) -> Meeting:
-    """Confirmed → held → as it was before it; cancelled → draft. The book keeps both. Raises ValidationError."""
+    """Confirmed → held → the state before; cancelled → draft. Audited. Raises ValidationError."""
     why = normalise(why, one_line=True)
     if not why:
         raise ValidationError({"why": _("Give a reason for undoing this.")})
@@ -34,13 +34,13 @@ def take_back_step(*, meeting: Meeting, by: Any, why: str) -> Meeting:
 
 
 def unconfirm(meeting: Meeting, by: Any, why: str) -> str:
-    """The frozen document is kept among those that were taken back."""
+    """The confirmed document is retained as a withdrawn version."""
     Minutes.objects.filter(meeting=meeting).set_aside(by=by, why=why)
     return State.HELD
 
 
 def unhold(meeting: Meeting, by: Any, why: str) -> str:
-    """What was decided at it is taken back before."""
+    """The meeting's decisions must be revoked first."""
     decided = Decision.objects.filter(agenda_item__meeting=meeting)
     if decided.adopted().exists() or decided.filter(state=Decision.State.REJECTED).exists():
         text = _("This meeting has recorded decisions. Revoke them first.")
@@ -51,7 +51,7 @@ def unhold(meeting: Meeting, by: Any, why: str) -> str:
 
 
 def uncancel(meeting: Meeting, by: Any, why: str) -> str:
-    """It is planned again, and called anew: who was invited was told that it does not take place."""
+    """Back to draft: invitees were told of the cancellation and must be invited again."""
     return State.DRAFT
 
 

@@ -1,4 +1,4 @@
-"""Once minutes are published every member gets them in one letter, with what that member has to do by them."""
+"""Send published minutes to each council member, with their action items."""
 
 import datetime as dt
 
@@ -19,9 +19,9 @@ NEWS_FOR = dt.timedelta(days=180)  # minutes of an older meeting are entered for
 
 
 def tell_minutes(meeting: Meeting) -> None:
-    """Write to who held a seat on the day of the meeting or holds one today. Called by the step that publishes.
+    """Notify those who held a seat on the meeting's date or hold one today. Called on publication.
 
-    Each letter has one key, so that nobody is told twice, whatever happens to the minutes later. A sample tells nobody.
+    Message keys prevent duplicates whatever later happens to the minutes. Sample meetings send nothing.
     """
     if meeting.is_sample or meeting.source_id or meeting.held_on < today() - NEWS_FOR:
         return
@@ -35,7 +35,7 @@ def tell_minutes(meeting: Meeting) -> None:
 
 
 def is_theirs(task: ActionItem, guest: Guest) -> bool:
-    """Whether they own it by their seat, or stand today for the institution that does."""
+    """Whether they own it by their seat, or currently represent the institution that does."""
     standing = [seat for seat in guest.seats if seat.alternate_for_id is None and seat.is_in_force(today())]
     institutions = {seat.institution_id for seat in standing if seat.institution_id}
     return task.seat_id in {seat.pk for seat in guest.seats} or task.institution_id in institutions

@@ -1,4 +1,4 @@
-"""Keeping what the register's search compares."""
+"""Maintain the search text of decisions."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -10,7 +10,7 @@ AT_A_TIME = 500
 
 
 def keep_words(decisions: Iterable[Decision]) -> None:
-    """Write the words of these decisions as they are now. One query for each 500."""
+    """Upsert the search text of these decisions. One query per 500."""
     rows = [DecisionWords(decision=decision, key=key_of(decision)) for decision in decisions]
     DecisionWords.objects.bulk_create(
         rows, batch_size=AT_A_TIME, update_conflicts=True, unique_fields=["decision"], update_fields=["key"]
@@ -22,7 +22,7 @@ def follow_correction(decision: Any, _correction: Any, _by: Any) -> None:
 
 
 def keep_missing() -> int:
-    """Those that another way than ``adopt_decision()`` brought in, such as the release before. Gives how many."""
+    """Index decisions that bypassed ``adopt_decision()``, as in an earlier release. Returns their number."""
     missing = Decision.objects.filter(state=Decision.State.ADOPTED, words=None).only("number", "text", "text_en")
     found = list(missing.order_by("pk")[: 20 * AT_A_TIME])
     keep_words(found)
