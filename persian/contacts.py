@@ -28,6 +28,7 @@ AREA_LAST = re.compile(r"(\d{8})\s*[-–/ ]\s*(0\d\d)")
 LAST_LINE = r" ?(?:[-–—~/]|الی|تا) ?"
 LINE_RANGES = (
     re.compile(rf"(?P<first>.+\d){LAST_LINE}(?:\d{{1,4}}|[1-9]\d{{7}})"),
+    re.compile(r"(?P<first>.+?\d)(?:(?: ?[و،,] ?\d{1,2})+|[ (]+(?:\d{1,2} ?خط|خط ویژه)\)?)"),
     re.compile(rf"\d{{1,2}}{LAST_LINE}(?P<first>.+)"),  # as a right-to-left line shows it
     re.compile(rf"(?P<first>\d{{8}}){LAST_LINE}\d{{1,2}}[- (]+(?P<area>0\d\d)\)?"),
 )

@@ -78,8 +78,9 @@ class Debts:
                 rest -= part
         for payment in transfer.payments:
             self.left[payment.subject] -= payment.amount
-        if accounts and self.left[accounts[0].subject] and entry.amount * IMPLAUSIBLE < accounts[0].fee:
-            transfer.line.warn(_("The amount is less than a thousandth of the fee. Check the unit."))
+        is_tiny = any(entry.amount * IMPLAUSIBLE <= account.fee for account in accounts)
+        if is_tiny and self.left[accounts[0].subject]:
+            transfer.line.warn(_("The amount is a thousandth of the fee or less. Check the unit."))
 
     def total(self, accounts: list[Account]) -> int:
         return sum(self.left[account.subject] for account in accounts)

@@ -36,9 +36,9 @@ _UNITS = [
     "نوزده",
     "بیست",
 ]
-_CARDINALS = {word: value for value, word in enumerate(_UNITS, 1)} | {"سی": 30, "سی و یک": 31}
-_CARDINALS |= {f"بیست و {word}": 20 + value for value, word in enumerate(_UNITS[:9], 1)}
-NUMBERS = _CARDINALS | {f"{word}م": value for word, value in _CARDINALS.items()}
+CARDINALS = {word: value for value, word in enumerate(_UNITS, 1)} | {"سی": 30, "سی و یک": 31}
+CARDINALS |= {f"بیست و {word}": 20 + value for value, word in enumerate(_UNITS[:9], 1)}
+NUMBERS = CARDINALS | {f"{word}م": value for word, value in CARDINALS.items()}
 NUMBERS |= {"اول": 1, "سوم": 3, "بیست و سوم": 23, "سی ام": 30, "هیجدهم": 18}
 NUMBER = "|".join([r"\d{1,2}", *sorted(NUMBERS, key=len, reverse=True)])
 
@@ -63,6 +63,7 @@ PURPOSE = re.compile(
 )
 RANGE = re.compile(r"[^\n.]{0,20}?(?<!\w)(?:تا|لغایت|الی|به)(?!\w)(?=[^\n.]{0,45}\Z)")
 DOCUMENTS_AFTER = re.compile(r"[^\n.،؛]{0,25}?(?:اسناد(?: \w+)? را (?:دریافت|خرید)|نسبت به (?:دریافت|خرید) اسناد)")
+OPENING = re.compile(r"(?:شروع|آغاز)(?: (?:مهلت|زمان|تاریخ))? \Z")
 NEW_FIELD = re.compile(r"\n.*(?:\n|(?<!\d):)")
 
 
@@ -130,6 +131,8 @@ def purpose_of(before: str) -> tuple[str, str]:
     rest = before[phrases[-1].end() :] if phrases else ""
     if not phrases or len(rest) > LONGEST_GAP or NEW_FIELD.search(rest):
         return "", ""
+    if OPENING.search(before[: phrases[-1].start()]):  # the first day for bids
+        return "other", rest
     return phrases[-1].lastgroup or "", rest
 
 

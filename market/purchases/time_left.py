@@ -6,6 +6,7 @@ import re
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from market.purchases.notice_deadline import CARDINALS
 from persian.digits import localised
 from persian.jalali import format_day
 from persian.text import search_key
@@ -15,9 +16,11 @@ from spreadsheets.reading.columns import FILE_ANSWER
 
 COPIED_AT = f"{FILE_ANSWER}copied_at"
 SECONDS = {"روز": 86_400, "ساعت": 3600, "دقیقه": 60, "ثانیه": 1, "day": 86_400, "hour": 3600, "minute": 60, "second": 1}
+SECONDS |= {"هفته": 604_800, "week": 604_800}
+IN_WORDS = re.compile(rf"\b(?:{'|'.join(sorted(CARDINALS, key=len, reverse=True))})\b")
 PART = re.compile(rf"(?<![\d:])(\d{{1,3}}) ?({'|'.join(SECONDS)})s?")
 CLOCK = re.compile(r"(?<!\d)(\d\d?):(\d\d)(?::\d\d)?")
-FILLER = re.compile(r"[\s,،:و-]|and|باقی|مانده|دیگر|است|left|remaining")
+FILLER = re.compile(r"[\s,،:و-]|and|باقی|مانده|دیگر|است|حدودا?|about|left|remaining")
 EXPIRED = re.compile("منقضی|پایان یافته|به پایان رسیده|اتمام مهلت|تمام شده|expired")
 
 
@@ -26,6 +29,7 @@ def time_left(cell: object) -> dt.timedelta | None:
     text = search_key(cell) if isinstance(cell, str) else ""
     if EXPIRED.search(text):
         return dt.timedelta()
+    text = IN_WORDS.sub(lambda word: str(CARDINALS[word[0]]), text)
     if not PART.search(text):
         return None
     text = CLOCK.sub(r"\1 hour \2 minute", text)

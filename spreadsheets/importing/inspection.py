@@ -21,9 +21,10 @@ from spreadsheets.reading.table import Table
 
 INCLUDE, OMIT = "include", "omit"
 DITTO = re.compile(
-    r"""(?:["'“”„«»″〃] ?){1,3}|(?:[’/,،\\] ?){2,3}|همان|ایضا|(?:مانند|مثل|همان) (?:بالا|قبلی?|فوق)|ditto"""
+    r"""(?:["'“”„«»″〃] ?){1,3}|(?:[’/,،\\] ?){2,3}|همان|ایضا|ditto"""
+    "|(?:مانند|همانند|مثل|همان|مشابه|به ?شرح) (?:ردیف )?(?:بالا|قبلی?|فوق)|(?:same )?as above"
 )
-LONGEST_DITTO = 10
+LONGEST_DITTO = 20
 DEFAULT_SHEET_NAME = re.compile(r"(?:sheet|table|برگه?|کاربرگ|ورق|شیت|جدول) ?\d*|(?:سال )?1[34]\d\d")
 
 
@@ -130,7 +131,11 @@ def fill_ditto_marks(sheet: Sheet, checked: Checked) -> None:
 
 
 def is_ditto(cell: Any) -> bool:
-    return isinstance(cell, str) and 0 < len(cell) <= LONGEST_DITTO and bool(DITTO.fullmatch(search_key(cell)))
+    return (
+        isinstance(cell, str)
+        and 0 < len(cell) <= LONGEST_DITTO
+        and bool(DITTO.fullmatch(search_key(cell).strip("-–—_() ")))
+    )
 
 
 def leave_out_hidden(sheet: Sheet, answers: Answers, checked: Checked) -> None:

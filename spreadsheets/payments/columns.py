@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from persian.jalali import today
 from persian.text import plain, search_key
 from persian.wording import gettext_lazy as _
-from spreadsheets.importing.money import amount_of
+from spreadsheets.importing.money import amount_of, factors_in
 from spreadsheets.importing.values import day_of
 from spreadsheets.payments import words
 from spreadsheets.reading.cells import cell_text, says_nothing
@@ -21,7 +21,7 @@ SUM = "(?:جمع|کل)?(?:مبلغ|میزان|وجه)?(?:گردش)?"
 FEE = f"{SUM}حقعضویت(?:سالانه|سالیانه)?|dues|(?:membership|annual)fee"
 PAID = (
     f"{SUM}(?:حقعضویت)?(?:(?:پرداخت|واریز|دریافت|وصول)(?:ی|شده|ها)?|بستانکار){{1,2}}(?:تاکنون|بهحساب)?"
-    "|(?:amount|total)?(?:paid(?:in)?|received|credits?|deposits?|moneyin)(?:amount)?"
+    "|(?:مبلغ|وجه|گردش)(?:ورودی|وارده)|(?:amount|total)?(?:paid(?:in)?|received|credits?|deposits?|moneyin)(?:amount)?"
 )
 AMOUNT = Column(
     "amount",
@@ -43,7 +43,7 @@ MEANINGS = (
         "debit",
         _("Amount withdrawn"),
         pattern=f"{SUM}(?:برداشت(?:ی|شده|ها)?|بدهکار){{1,2}}(?:ازحساب)?"
-        "|(?:amount)?(?:debits?|withdrawals?|(?:paid|money)out)(?:amount)?",
+        "|(?:مبلغ|وجه|گردش)(?:خروجی|صادره)|(?:amount)?(?:debits?|withdrawals?|(?:paid|money)out)(?:amount)?",
     ),
     Column(
         "owed",
@@ -84,8 +84,17 @@ MEANINGS = (
         pattern="(?:شرح|توضیح|جزییات|ملاحظات|یادداشت).{0,12}|description|details|particulars|narrative|memo|notes?|remarks?",
     ),
 )
-PAYING = re.compile("پرداخت|واریز|دریافت|وصول|تسویه|قسط|علی ?الحساب|بیعانه|paid|received")
-STATUS = re.compile(r"وضعیت|نتیجه|\bتایید(?! ?کننده)|کد (?:پاسخ|خطا)|status|result|confirmed|cleared")
+PAYING = re.compile("پرداخت|واریز|دریافت|وصول|تسویه|قسط|علی ?الحساب|بیعانه|اخذ|paid|received|payment|instal")
+WAS_PAID = re.compile(f"(?:{PAYING.pattern}) ?شده")
+PART = re.compile(
+    rf"نوبت|مرحله|نقد|\b(?:چک|{words.MONTH})\b|مبلغ (?:\d|اول|دوم|سوم)|امسال|پارسال|سال (?:جاری|قبل|گذشته)"
+)
+NOT_PAID = re.compile(
+    r"شماره|شناسه|سریال|پیگیری|رهگیری|مرجع|تاریخ|زمان|ساعت|مهلت|سررسید|تعداد|درصد|شعبه|کننده|کارمزد|مانده|بدهی|نشده|قابل"
+    r"|\b(?:کد|ش|id|no|number|code|ref|reference|date|time|balance)\b"
+)
+MARKS = {"*", "x", "×"}
+STATUS = re.compile(r"وضعیت|نتیجه|سرانجام|\bتایید(?! ?کننده)|کد (?:پاسخ|خطا)|status|result|confirmed|cleared")
 OTHER_SUBJECT = re.compile(
     "(?<!حق )عضو|شرکت|بنگاه|پروانه|برنامه|طرح|پروژه|فعالیت|تاریخ|مبلغ|اعتبار|شماره|کد تایید"
     "|member|firm|plan|project|date|amount"
@@ -123,11 +132,12 @@ def is_headed(pattern: str, head: str) -> bool:
 def refine_columns(table: Table, suggested: list[str | None]) -> list[str | None]:
     """Beside a column of what was paid, a fee or a bare amount is what was owed.
 
-    An unknown column of money beside a fee may be what was paid, so it becomes a rival, which is asked about.
+    An unknown column that may hold payments, or any of money beside a fee, becomes a rival, which is asked about.
     """
     names = [by_content(table, at, name) for at, name in enumerate(suggested)]
     amounts = [at for at, name in enumerate(names) if name == "amount"]
     paid = [at for at in amounts if is_headed(PAID, table.heads[at])]
+    possible = [at for at, name in enumerate(names) if name is None and may_hold_payments(table, at)]
     is_clear, paid = bool(paid), paid or [at for at in amounts if not is_headed(FEE, table.heads[at])]
     for at, name in enumerate(names):
         if paid and name == "amount" and at not in paid:
@@ -136,7 +146,9 @@ def refine_columns(table: Table, suggested: list[str | None]) -> list[str | None
             names[at] = "paid_on"
         elif name is None and not is_clear and DISCOUNT.search(search_key(table.heads[at])):
             names[at] = "returned"  # so each of its values is asked about
-        elif name is None and amounts and not is_clear and (not paid or PAYING.search(search_key(table.heads[at]))):
+        elif at in possible and (len(amounts + possible) > 1 or WAS_PAID.search(search_key(table.heads[at]))):
+            names[at] = "amount"
+        elif name is None and amounts and not paid:
             names[at] = "amount" if holds_money(table.column(at)) else None
     for name in ("owed", "balance"):  # of an opening and a closing figure the last counts
         for at in [at for at, other in enumerate(names) if other == name][:-1]:
@@ -151,11 +163,32 @@ def by_content(table: Table, place: int, name: str | None) -> str | None:
     texts = {search_key(cell_text(cell)) for cell in table.column(place)}
     if name == "amount":
         is_mark = texts and not any(re.search(r"\d|ریال|تومان|میلیون", text) for text in texts)
-        return "status" if is_mark and is_headed(PAID, table.heads[place]) else name
+        is_status = (is_mark or is_flag(table, place, texts)) and is_headed(PAID, table.heads[place])
+        return "status" if is_status else name
     head = search_key(table.heads[place])
+    texts = {"yes"} if is_flag(table, place, texts) else texts
     if MATURITY.search(head) and any(map(is_future, table.column(place))):
         return "returned"  # a post-dated cheque is asked about
     return meaning_of(head, texts) if texts else None
+
+
+def is_flag(table: Table, place: int, texts: set[str]) -> bool:
+    """Ones and zeros are yes and no, unless the heading or a title in millions makes them numbers."""
+    head = search_key(table.heads[place])
+    if texts - {"0"} != {"1"} or factors_in(head) or re.search("مبلغ|تعداد|شماره|نوبت|amount", head):
+        return False
+    in_millions = any(factor >= 10**6 for _row, title in table.titles for factor in factors_in(title))
+    return not (in_millions and head.endswith("ی"))  # «پرداختی» is a sum; «پرداخت شده» may be either
+
+
+def may_hold_payments(table: Table, place: int) -> bool:
+    """Whether a column has sums under a heading that names paying, an instalment or a year."""
+    head = search_key(table.heads[place])
+    if NOT_PAID.search(head) or not (PAYING.search(head) or PART.search(head) or words.years_in(head)):
+        return False
+    figures = list(filter(None, map(figure_of, table.column(place))))
+    is_numbering = head in ("قسط", "نوبت", "مرحله", "نوبت پرداخت", "مرحله پرداخت") and max(figures, default=0) < 100
+    return bool(figures) and not is_numbering
 
 
 def meaning_of(head: str, texts: set[str]) -> str | None:
@@ -165,7 +198,7 @@ def meaning_of(head: str, texts: set[str]) -> str | None:
     are_directions = all(words.INCOMING.fullmatch(text) or words.OUTGOING.fullmatch(text) for text in texts)
     if are_directions or any(map(words.DIRECTION.fullmatch, texts)) or texts == {"دریافت", "پرداخت"}:
         return "direction"
-    has_marks = any(words.YES.fullmatch(text) or words.NO.fullmatch(text) or text in ("*", "x", "×") for text in texts)
+    has_marks = any(words.YES.fullmatch(text) or words.NO.fullmatch(text) or text in MARKS for text in texts)
     if has_marks and words.RETURNED.search(head):
         return "returned"
     is_status = (STATUS.search(head) and not OTHER_SUBJECT.search(head)) or (has_marks and PAYING.search(head))

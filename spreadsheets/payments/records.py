@@ -19,6 +19,7 @@ from spreadsheets.importing.rows import Line
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.payments import words
 from spreadsheets.payments.columns import figure_of, unsigned
+from spreadsheets.payments.dates import payment_day
 from spreadsheets.payments.duplicates import IMPORT, SKIP, Transfer, without_duplicates
 from spreadsheets.payments.statement import Statement, description_of
 from spreadsheets.reading.cells import Fault
@@ -64,7 +65,7 @@ class PaymentRecords(Records):
         statement.require_amount(line)
         is_banks_own = words.BANKS_OWN.search(search_key(description_of(line)))
         is_footer = not re.search(r"\d", quiet.text("paid_on")) or (
-            statement.figures[line.row] is None and not quiet.day("paid_on")
+            statement.figures[line.row] is None and not payment_day(quiet)
         )
         if statement.is_from_bank and (is_banks_own or is_footer) and not self.payer_of(quiet):
             self.amount_of(quiet)  # for the file's total
@@ -85,7 +86,7 @@ class PaymentRecords(Records):
         if amount is not None and amount <= 0:
             line.skip(_("Nothing was paid in this row."))
             return None
-        day = line.day("paid_on")
+        day = payment_day(line)
         if payer and not line.has("amount"):
             line.refuse("amount", _("Enter the amount of the payment."))
         if payer and day is None and "paid_on" not in line.bad:
@@ -120,6 +121,8 @@ class PaymentRecords(Records):
     def finish(self) -> None:
         self.amounts.finish()
         self.remainders.finish()
+        for statement in self.statements.values():
+            statement.warn_about_other_payments()
 
     def settle(self, rows: list[tuple[Line, Transfer]]) -> list[tuple[Line, Transfer]]:
         transfers = [transfer for _line, transfer in rows]

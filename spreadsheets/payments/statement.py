@@ -8,15 +8,15 @@ from functools import cached_property
 
 from django.utils.translation import gettext as _
 
-from persian.jalali import read_year, year_of
+from persian.jalali import year_of
 from persian.text import search_key
 from spreadsheets.importing.records import PassedOver
 from spreadsheets.importing.rows import Line, lines_of
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.payments import words
-from spreadsheets.payments.columns import FEE, PAID, PAYING, figure_of, is_headed
-from spreadsheets.reading.cells import cell_text
-from spreadsheets.reading.columns import question_key
+from spreadsheets.payments.columns import FEE, PAID, PAYING, figure_of, is_headed, may_hold_payments
+from spreadsheets.payments.dates import payment_day, years_of_cell
+from spreadsheets.reading.columns import PASSED, question_key
 from spreadsheets.reading.sheets import Sheet
 
 RECEIVED, OWED = "received", "owed"
@@ -43,6 +43,13 @@ def text_above(texts: list[tuple[int, str]], line: Line) -> str:
     return texts[count - 1][1] if count else ""
 
 
+def relative_years(key: str, line: Line) -> list[int]:
+    """“This year” and “last year”, counted from the date of the payment."""
+    ago = [count for count, pattern in enumerate(words.YEARS_AGO) if pattern.search(key)]
+    day = payment_day(line.quiet()) if ago else None
+    return sorted(year_of(day) - count for count in ago) if day else []
+
+
 def require_received(line: Line, name: str, text: str) -> None:
     """Ask once what an unknown word means. Raises PassedOver unless its rows are payments."""
     if not line.known(name, text, {}, [(RECEIVED, _("the money was received"))], _("skip these rows")):
@@ -59,7 +66,7 @@ class Statement:
         self.figures = {line.row: figure_of(line.cell("amount")) for line in self.lines}
         self.is_signed = any(figure and figure < 0 for figure in self.figures.values())
         self.has_statuses = any(
-            words.SUCCEEDED.fullmatch(one) or words.YES.fullmatch(one) for one in self.distinct("status")
+            not (words.FAILED.search(one) or words.NO.fullmatch(one)) for one in self.distinct("status")
         )
         self.has_deposits = any(map(words.INCOMING.search, self.distinct("direction")))
         self.is_from_bank = self.is_signed or bool(
@@ -71,6 +78,14 @@ class Statement:
 
     def distinct(self, name: str) -> set[str]:
         return {search_key(text) for line in self.lines for text in values_of(line, name)}
+
+    def warn_about_other_payments(self) -> None:
+        """Of several columns for years or instalments, one is imported at a time."""
+        table = self.sheet.table
+        text = _("The amounts under “%(head)s” are not imported. If they are payments, import that column separately.")
+        for at, name in enumerate(table.names):
+            if name in (None, PASSED) and may_hold_payments(table, at):
+                self.checked.warnings.add(text % {"head": table.heads[at]}, self.sheet.name)
 
     @cached_property
     def lists_debts(self) -> bool:
@@ -142,16 +157,15 @@ class Statement:
     def years(self, line: Line) -> list[int]:
         """The years that the row's money is for, by the nearest text that says so."""
         if line.has("year"):
-            years = line.read("year", lambda cell: words.years_in(cell_text(cell)) or [read_year(cell_text(cell))])
-            return list(filter(None, years or []))
+            return line.read("year", years_of_cell) or []
         text = description_of(line)
         key = search_key(text)
         if (line.has("purpose") or "سال" in key or words.FOR_YEAR.search(key)) and (years := words.years_in(text)):
             return years
-        ago = [count for count, pattern in enumerate(words.YEARS_AGO) if pattern.search(key)]
-        if ago and (line.has("purpose") or words.FOR_YEAR.search(key)) and (day := line.quiet().day("paid_on")):
-            return sorted(year_of(day) - count for count in ago)
-        return words.years_in(text_above(self.year_headings, line)) or self.stated_years
+        if (line.has("purpose") or words.FOR_YEAR.search(key)) and (years := relative_years(key, line)):
+            return years
+        years = words.years_in(text_above(self.year_headings, line)) or self.stated_years
+        return years or relative_years(self.subject, line)
 
     def returned_section(self, line: Line) -> str:
         """A subheading, title or sheet name such as «چک‌های برگشتی», where rows have no status of their own."""
@@ -168,10 +182,14 @@ class Statement:
         return [*(text for _row, text in self.sheet.table.titles), self.sheet.title]
 
     @cached_property
+    def subject(self) -> str:
+        """The search keys of the amount's heading and of the titles that say what the money is for."""
+        return " · ".join([search_key(self.head), *filter(words.FOR_YEAR.search, map(search_key, self.titles))])
+
+    @cached_property
     def stated_years(self) -> list[int]:
-        telling = [text for text in self.titles if words.FOR_YEAR.search(search_key(text))]
         owed = self.lines[0].head("owed") if self.lines else ""
-        return words.years_in(self.head) or words.years_in(owed) or words.years_in(" · ".join(telling))
+        return words.years_in(self.head) or words.years_in(owed) or words.years_in(self.subject)
 
     @cached_property
     def mentioned_years(self) -> list[int]:

@@ -17,6 +17,7 @@ RETURNED = re.compile(
     r"\b(?:نا ?موفق|غیر ?موفق|برگشت|بازگشت|عودت|مرجوع|استرداد|مسترد|ابطال|باطل|لغو|کنسل|رد ?شد|واخواست|اصلاحیه"
     r"|(?:پرداخت|واریز|دریافت|وصول|انجام|تایید|پاس|نقد) ?ن(?:شد|کرد)|عدم (?:پرداخت|وصول|موجودی|تایید)"
     r"|در (?:انتظار|جریان وصول)|بخشود|معاف\b(?! از (?:کارمزد|مالیات))|قول\b|قرار (?:است|شد)|خواهد|waived|promised"
+    r"|(?:کسری?|فاقد) موجودی|بلا ?محل|insufficient"
     r"|fail|unsuccessful|bounced|returned|revers|refund|cancel|void|declined|rejected|unpaid|not paid|pending)"
 )
 FAILED = re.compile(rf"{RETURNED.pattern}|\A(?:رد\Z|خطا|انصراف|منقضی|معلق|در حال|نشده?\Z|error|expired|nok\Z)")

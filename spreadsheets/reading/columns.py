@@ -130,7 +130,13 @@ class Columns:
         if found := self.by_key(head_key(bare)) or self.by_key(head_key(UNIT_AT_END.sub("", bare))):
             return found
         dated = self.columns.get(self.by_key(head_key(YEAR.sub("", bare))) or "")
-        return dated.name if dated and dated.is_month else self.by_pattern(bare)
+        return dated.name if dated and dated.is_month else self.by_pattern(bare) or self.in_both_languages(bare)
+
+    def in_both_languages(self, head: str) -> str | None:
+        """«بستانکار Credit», if both halves name the same field."""
+        halves = re.sub("[a-z]", "", head), re.sub("[^a-z ]", "", head)
+        names = {self.by_key(head_key(half)) or self.by_pattern(half) for half in halves}
+        return names.pop() if len(names) == 1 else None
 
     def title(self, name: str) -> str:
         return str(self.columns[name].title)

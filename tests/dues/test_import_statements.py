@@ -87,6 +87,10 @@ def test_a_row_without_incoming_money_is_skipped_and_listed(upload, case):
         ("مبلغ|وصول شد؟", "100|بله", "50|خیر"),
         ("مبلغ|پرداخت نشده؟", "100|خیر", "50|بله"),
         ("مبلغ|تسویه|وضعیت عضویت", "100|✓|فعال", "50|✗|فعال"),
+        ("مبلغ ورودی|مبلغ خروجی", "100|", "|50"),
+        ("بستانکار Credit|بدهکار Debit", "100|", "|50"),
+        ("مبلغ|سرانجام چک", "100|", "50|کسر موجودی"),
+        ("مبلغ کل|نقداً اخذ شده", "300|100", "300|0"),
         ("مبلغ|D/C", "100|C", "50|D"),
         ("پرداختی", "100", "پرداخت نشده"),
         ("Amount|Paid", "300|100", "300|0"),
@@ -111,6 +115,7 @@ def test_what_is_not_certain_is_asked_without_a_default(upload, case):
         ("حق عضویت|مانده", ["300|200"], "owed"),
         ("حق عضویت|آورده", ["300000 ریال|100000 ریال"], "1"),
         ("مبلغ|تسویه تا امروز", ["300000 ریال|100000 ریال"], "1"),
+        ("مبلغ|پرداخت تا امروز", ["300|100"], "1"),
         ("مبلغ|کد وضعیت", ["100|-51"], "received"),
         ("مبلغ|تأیید خزانه‌دار", ["100|دارد", "50|ندارد"], ""),
         ("مبلغ|دسته", ["100|درآمد", "50|هزینه"], ""),
@@ -127,11 +132,43 @@ def test_what_is_not_certain_is_asked_without_a_default(upload, case):
             assert (written(wizard.choose(answer)), ListWord.objects.count()) == ([(1403, 100)], 0)
 
 
+def test_ones_and_zeros_are_a_status(upload, case):
+    for head, unpaid in [("پرداخت شده", "0"), ("Paid", ""), ("تسویه", "0")]:
+        with case(head=head):
+            wizard = upload(f"{LIST}مبلغ|{head}", ROW + "100|1", f"{ROW}50|{unpaid}")
+            wizard.press("answer", dict(zip(wizard.questions, ["received", ""], strict=True)))
+            assert written(wizard) == [(1403, 100)]
+    assert written(upload(LIST + "حق عضویت|مبلغ پرداختی", ROW + "300|1")) == [(1403, 1)]
+
+
+def test_several_paid_columns_raise_a_question_and_a_warning(upload, case):
+    for first, second in [("پرداختی 1403", "پرداختی 1404"), ("پرداختی", "قسط دوم"), ("قسط اول", "قسط دوم")]:
+        with case(first=first):
+            wizard = upload(f"{LIST}{first}|{second}", ROW + "100|50").choose("0")
+            assert f"“{second}” are not imported" in told(wizard, "warnings")
+            assert written(wizard) == [(1403, 100)]
+
+
+def test_a_short_year_is_a_recent_jalali_one(upload):
+    assert upload(LIST + "مبلغ", "کارون|25/01/20|100").problems
+    wizard = upload(LIST + "مبلغ", "کارون|۰۴/۰۱/۲۰ 10:22|100")
+    assert "year is shortened" in told(wizard, "warnings")
+    wizard.press("write")
+    assert Payment.objects.get().paid_on == dt.date(2025, 4, 9)
+
+
+def test_thousands_taken_for_rials_give_a_warning(upload):
+    assert "Check the unit" in told(upload(LIST + "مبلغ", ROW + "300 ریال"), "warnings")
+
+
 def test_money_goes_to_the_named_year_else_the_equal_debt_else_the_oldest(upload, case):
     for title, heads, cells, expected in [
         ("", "مبلغ|سال", "300|1404", [(1404, 300)]),
         ("", "مبلغ|سال", "700|۱۴۰۳ و ۱۴۰۴", [(1403, 300), (1404, 400)]),
         ("", "مبلغ|شرح", "300|حق عضویت ۱۴۰۴", [(1404, 300)]),
+        ("", "مبلغ|سال", "300|404", [(1404, 300)]),
+        ("", "مبلغ|قسط|شناسه واریز", "300|2|5000", [(1403, 300)]),
+        ("حق عضویت سال جاری", "مبلغ", "300", [(1404, 300)]),
         ("", "مبلغ|دوره", "300|1404", [(1404, 300)]),
         ("", "مبلغ|حق عضویت سال", "300|1404", [(1404, 300)]),
         ("", "مبلغ|عضو از سال", "300|1404", [(1403, 300)]),
@@ -201,7 +238,7 @@ def test_equal_rows_are_flagged_and_a_second_import_adds_nothing(upload):
     lines = [LIST + "مبلغ", ROW + "200", ROW + "200", ROW + "40 ریال"]
     wizard = upload(*lines)
 
-    assert [text[:24] for text in wizard.items("warnings")] == ["Row 4: This payment appe", "Row 5: The amount is les"]
+    assert [text[:24] for text in wizard.items("warnings")] == ["Row 4: This payment appe", "Row 5: The amount is a t"]
     assert len(written(wizard)) == 4
     assert "Rows 3 to 5: This payment is already recorded." in told(upload(*lines))
 
@@ -292,6 +329,7 @@ def test_refusals_name_their_cause(upload, treasurer):
     rows = [["نام", "تاریخ", "مبلغ (ریال)", "سال"], ["کارون", DAY, 5000, 1402]]
     assert Wizard(treasurer, "dues", rows).problems == [(2, "سال", "This member has no dues for 1402.")]
     assert "Member: choose its column" in upload("مودی|تاریخ|واریز|برداشت", ROW + "5|").text()
+    assert "choose its column" in upload(LIST + "تعهد پرداخت", ROW + "100").text()
     assert "at most 2000 rows" in upload("x\n" * 90_000).problems[0]
 
 
