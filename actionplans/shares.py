@@ -1,4 +1,4 @@
-"""Weights as offices write them: percents, parts of one, parts of the whole year. Drafts have percents that add up."""
+"""Convert weights written as percentages, fractions or shares of the year to percentages that add up."""
 
 from collections.abc import Iterable, Sequence
 from decimal import Decimal

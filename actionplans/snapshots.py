@@ -120,7 +120,7 @@ def snapshot_of(plan: ActionPlan) -> Snapshot:
 
 
 def snapshot_of_baseline(baseline: Baseline, activities: Iterable[Any], targets: Iterable[Any]) -> Snapshot:
-    """What a baseline holds. It stands in for ``PlanProposal.before`` where that was not stored yet."""
+    """What a baseline holds. It replaces ``PlanProposal.before`` where that was not stored yet."""
     words = getattr(baseline, "words", None)
     plan = {name: getattr(words, name, NOT_RECORDED) for name in ("title", "title_en", "objective", "objective_en")}
     found = {PLAN: plan | {"weight": plain(baseline.weight), "lead": NOT_RECORDED}}

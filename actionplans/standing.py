@@ -1,4 +1,4 @@
-"""How a plan of a closed year reads: «closed at 93 %»."""
+"""Status labels for plans of closed years, such as “closed at 93%”."""
 
 import datetime as dt
 from collections.abc import Iterable
@@ -14,7 +14,7 @@ from persian.numbers import percent
 
 
 def word_of(plan: ActionPlan, figures: PlanFigures, day: dt.date) -> str:
-    """For the mark of a plan's status on a page about ``day``; empty where the status says it."""
+    """The label of a plan that was closed as of ``day``; otherwise ''."""
     return closed_at(figures.verified) if plan.state == ActionPlan.State.CLOSED and day >= plan.year.end else ""
 
 

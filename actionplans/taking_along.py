@@ -1,4 +1,4 @@
-"""The plans of a year as they stood last, for whoever begins another year from them."""
+"""A year's plans in their latest form, for copying to another year."""
 
 from django.db.models import Prefetch, QuerySet
 
@@ -7,7 +7,7 @@ from council.models import ProgramYear
 
 
 def plans_of(year: ProgramYear | None) -> QuerySet[ActionPlan]:
-    """With all that hangs on them, activities without those that a later baseline dropped. Seven queries."""
+    """The plans with their parts, except activities that a later baseline dropped. Seven queries."""
     activities = Activity.objects.filter(plan__approved_by=None) | Activity.objects.in_newest_baseline()
     plans = ActionPlan.objects.filter(year=year).select_related("lead").order_by("number")
     return plans.prefetch_related(

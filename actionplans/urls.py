@@ -1,4 +1,4 @@
-"""What of the plans is neither public nor at the desk of staff."""
+"""URLs of plan pages that are neither public nor in the admin."""
 
 from django.urls import path
 

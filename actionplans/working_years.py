@@ -21,7 +21,7 @@ def years_at_work() -> list[ProgramYear]:
 
 
 def pending() -> Q:
-    """Closed years in which something waits: for a verdict, for a corrected report, for money, for the next year."""
+    """Closed years with something awaiting verification, correction, payment or carry-over."""
     here = OuterRef("pk")
     waits = (
         Exists(ProgressEntry.objects.waiting().filter(activity__plan__year=here))
@@ -35,14 +35,14 @@ def pending() -> Q:
 
 @dataclass(frozen=True)
 class YearChoice:
-    """One year in the switch of a desk."""
+    """An entry in the admin's year switcher."""
 
     year: ProgramYear
     is_chosen: bool
 
 
 def year_choices(chosen: ProgramYear | None) -> list[YearChoice]:
-    """The years between which a desk switches, newest first: empty while there is nothing to choose. One query."""
+    """The year switcher's entries, newest first; empty if there is no choice. One query."""
     if chosen is None:
         return []
     years = {year.pk: year for year in [*years_at_work(), chosen]}

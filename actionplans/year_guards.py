@@ -1,4 +1,4 @@
-"""What in the rooms above rests on a closed year: each says so before the closing is taken back."""
+"""Registry of checks by which higher apps prevent reopening a closed year."""
 
 from collections.abc import Callable
 

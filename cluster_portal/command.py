@@ -1,7 +1,6 @@
 """The ``cluster-portal`` command of the installed package: the demo, the web server and all management commands.
 
-What the portal keeps lies in the folder where it is called. ``--folder`` names another: then it is as if it had been
-called there.
+Data is stored in the working directory, which ``--folder`` changes.
 """
 
 import gettext
@@ -28,7 +27,7 @@ HELP = (["help"], ["--help"], ["-h"])
 
 
 class FolderError(Exception):
-    """Why the portal cannot work there, in one sentence."""
+    """The data folder is unusable."""
 
 
 def main() -> None:
@@ -52,7 +51,7 @@ def main() -> None:
 
 
 def go_to(folder: Path) -> None:
-    """Processes that are started from here find the folder by its variable, and relative names by standing in it."""
+    """Change to the folder and export it, so that child processes and relative paths use it."""
     _ = words_of(command_language())
     place = folder.expanduser().resolve()
     if not place.is_dir():
@@ -70,14 +69,14 @@ def go_to(folder: Path) -> None:
 
 
 def words_of(language: str) -> Callable[[str], str]:
-    """What translates without Django, which has no settings yet."""
+    """A gettext function that works before Django is configured."""
     if language != "fa":
         return gettext.NullTranslations().gettext
     return gettext.translation("django", PROGRAM / "locale", [language]).gettext
 
 
 def what_next() -> str:
-    """In both languages: nobody has said yet which one they read."""
+    """Getting-started text in both languages, since the user's is not known yet."""
     lines = [f"Cluster portal {portal_version()}"]
     for language in ("en", "fa"):
         _ = words_of(language)
@@ -116,7 +115,7 @@ def no_settings() -> str:
 
 
 def serve(words: list[str]) -> None:
-    """The demo with all its processes, or the pages alone as a server needs them."""
+    """Run the whole demo, or only the web server."""
     parser = ArgumentParser(prog=f"cluster-portal {words[0]}", description=SERVERS[words[0]])
     parser.add_argument("--port", help="the port on this machine (default: PORT, a local SITE_URL's, or 8000)")
     if words[0] == "demo":
@@ -127,7 +126,7 @@ def serve(words: list[str]) -> None:
         os.environ["DEMO_SAMPLE"] = sample
     if port is not None:
         os.environ["PORT"] = port
-        os.environ.pop("BIND", None)  # it would win
+        os.environ.pop("BIND", None)  # it would override the port
     if words[0] == "demo":
         sys.argv = ["cluster-portal"]
         runpy.run_path(str(PROGRAM / "deploy" / "demo.py"), run_name="__main__")
@@ -162,18 +161,18 @@ def use_real_port(port: str | None) -> None:
 
 
 def serve_pages() -> None:
-    """With threads, because browsers may come without a proxy that waits for them."""
+    """Use threads, because there may be no proxy to buffer slow clients."""
     os.environ.setdefault("WEB_THREADS", "8")
     os.environ.setdefault("DATABASE_POOL", os.environ["WEB_THREADS"])
     from gunicorn.app.wsgiapp import run  # noqa: PLC0415  (other commands do not need it)
 
-    sys.path.append(os.environ["PORTAL_FOLDER"])  # or gunicorn puts it before the rooms
+    sys.path.append(os.environ["PORTAL_FOLDER"])  # or gunicorn puts it before the apps
     sys.argv = ["gunicorn", "-c", str(PROGRAM / "gunicorn.conf.py")]
     run()
 
 
 def manage(words: list[str]) -> None:
-    from manage import main as call  # noqa: PLC0415  (it lies beside the rooms and loads Django's commands)
+    from manage import main as call  # noqa: PLC0415 (loads Django's commands)
 
     sys.argv = ["cluster-portal", *words]
     call()

@@ -6,9 +6,7 @@ from django.middleware.locale import LocaleMiddleware
 
 
 class LanguageMiddleware(LocaleMiddleware):
-    """Django's, which tells caches that Persian pages depend on the browser's language. Ours do not: with
-    ``prefix_default_language=False`` it never looks there.
-    """
+    """Omits ``Vary: Accept-Language``: with ``prefix_default_language=False`` the header is never read."""
 
     def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
         before = response.headers.get("Vary")

@@ -1,6 +1,6 @@
 """The static error pages that nginx serves by itself: 413, 429 and 503.
 
-``collectstatic`` writes these files, so that they always name the style sheet that lies beside them.
+``collectstatic`` writes these files, so that they always name the current style sheet.
 """
 
 from django.template import loader

@@ -9,12 +9,13 @@ from django.template import Origin
 from django.template.loaders.filesystem import Loader
 from django.utils.translation import gettext, override
 
-SOURCES: dict[str, bytes] = {}  # of our templates by their path, packed
+SOURCES: dict[str, bytes] = {}  # compressed template sources by path
 
 
 class KeptTemplates(Loader):
-    """Our templates as they were when the portal began. Each is compiled for whoever first needs it: all of them would
-    take a sixth of the memory.
+    """Loads templates as they were at startup.
+
+    They are compiled on first use, because compiling all would take a sixth of the memory.
     """
 
     def get_contents(self, origin: Origin) -> str:
@@ -23,9 +24,9 @@ class KeptTemplates(Loader):
 
 
 def read_all_files() -> None:
-    """Templates, texts and names of static files, which are else read when the first visitor needs them.
+    """Preload templates, translations and the static files manifest.
 
-    Over a slow line an upgrade takes many minutes between the new files and the new processes.
+    On a slow connection, an upgrade replaces the files many minutes before it restarts the processes.
     """
     for language, _name in settings.LANGUAGES:
         with override(language):

@@ -22,7 +22,7 @@ logger = logging.getLogger(__name__)
 
 
 def prepare() -> None:
-    """Draw the heaviest pages, and keep what came of it from being looked through for garbage and copied."""
+    """Render the heaviest pages, then freeze the heap so that forked workers share it."""
     if not maintenance.is_resting():
         with override(settings.LANGUAGE_CODE):
             for path in heaviest_pages():
@@ -35,14 +35,14 @@ def prepare() -> None:
 
 
 def set_apart() -> None:
-    """What is loaded by now is looked through for garbage no more."""
+    """Exclude everything loaded so far from garbage collection."""
     gc.collect()
     gc.freeze()
-    gc.collect()  # counts what is left: Python looks again once that has grown by a quarter, not all that was loaded
+    gc.collect()  # resets the full-collection threshold (25% growth) to count only unfrozen objects
 
 
 def hang_up() -> None:
-    """Two processes cannot share a connection."""
+    """Close database connections, which must not be shared across a fork."""
     for connection in connections.all(initialized_only=True):
         connection.close()
         getattr(connection, "close_pool", connection.close)()
@@ -57,7 +57,7 @@ def heaviest_pages() -> list[str]:
         year = ProgramYear.objects.visible_to(AnonymousUser()).current()
         plan = year and year.plans.filter(approved_by__isnull=False).first()
     except DatabaseError:
-        return []  # it is away, or not made yet: the portal starts all the same
+        return []  # start even if the database is down or not migrated
     if year:
         paths += [reverse(name, args=[year.year]) for name in ("reports:year_detail", "reports:year_plans")]
     if plan:
@@ -66,11 +66,11 @@ def heaviest_pages() -> list[str]:
 
 
 def draw(path: str) -> None:
-    """As nobody would see it."""
+    """Render a page as an anonymous user."""
     request = WSGIRequest({"REQUEST_METHOD": "GET", "PATH_INFO": path, "wsgi.input": io.BytesIO()})
     request.user = AnonymousUser()
     try:
         view, arguments, named = resolve(path)
         view(request, *arguments, **named)
-    except Exception:  # a page that fails must not keep the portal from its others
+    except Exception:  # one failing page must not prevent startup
         logger.exception(("%s could not be rendered during warm-up"), path)

@@ -1,6 +1,6 @@
-"""``make deploy-check``: the kit as this machine would run it, started for real and given what machines meet.
+"""``make deploy-check``: start the deployment kit on this machine and test it under failures.
 
-One line a check; the exit status says whether all held. What this machine does not allow is called untried.
+Prints one line per check and exits non-zero if any fails. Checks that cannot run here are reported as untried.
 """
 
 import email
@@ -29,8 +29,8 @@ sys.path.append(str(ROOT))
 from tests.post.mail_server import MailServer
 
 MB = 1024 * 1024
-FRESH_FOR = 10  # seconds that a public page may be kept
-KEPT = ["/", "/en/", "/council/"]  # opened once, then left alone until only a copy of them is to be had
+FRESH_FOR = 10  # seconds that a public page may be cached
+KEPT = ["/", "/en/", "/council/"]  # fetched once, then left to go stale in the cache
 PUBLIC = ["/members/", "/en/members/", "/market/", "/en/council/"]
 EXPOSURE = 20  # tenths; systemd counts from 0 (closed) to 100, and an ordinary service has 96
 SLOW = 40
@@ -39,7 +39,7 @@ BOTH_LANGUAGES = ["درگاه", "The portal"]
 
 
 class UntriedError(Exception):
-    """What this machine does not let us do."""
+    """The check cannot run on this machine."""
 
 
 def expect(what: object, otherwise: str) -> None:
@@ -48,7 +48,7 @@ def expect(what: object, otherwise: str) -> None:
 
 
 class Checks:
-    """In this order: what comes later rests on what was there before (pages that were kept, a letter on its way)."""
+    """Order matters: later checks use the cached pages and queued messages of earlier ones."""
 
     def __init__(self, machine: Machine, mail: ExitStack) -> None:
         self.machine, self.mail = machine, mail
@@ -245,7 +245,7 @@ class Checks:
         """while the portal is stopped: public pages from the copy, a page in both languages for the rest"""
         self.machine.stop(self.machine.web)
         try:
-            self.anybody.get(f"{self.draft}/documents/")  # nginx must not write down which one it could not give
+            self.anybody.get(f"{self.draft}/documents/")  # nginx must not log this secret URL
             pages = [visitor.get("/") for visitor in (self.anybody, self.staff)]
             expect({page.status for page in pages} == {200}, str([page.status for page in pages]))
             for page in (
@@ -304,7 +304,7 @@ class Checks:
 
 
 def move_to_a_room_of_its_own() -> None:
-    """What is mounted there goes with the last process in it, whatever ends that one."""
+    """Re-execute in a private mount namespace, so that mounts vanish however the process ends."""
     room = ["unshare", "--mount"]
     if os.geteuid() or "IN_A_ROOM" in os.environ or not shutil.which(room[0]):
         return
@@ -326,7 +326,7 @@ def main() -> int:
 
 
 def said(check: Callable[[], None]) -> bool:
-    """The line of a check, and whether it held."""
+    """Run a check, print its result and return whether it passed."""
     begun, words = time.monotonic(), " ".join((check.__doc__ or "").split())
     try:
         check()

@@ -1,11 +1,8 @@
-"""Templates read like prose, and what two of them need is an include.
+"""Check templates for long lines and for duplication that should be an include.
 
-No line is longer than that of the code.
-
-What they repeat is counted: runs of twelve or more tags, of HTML and of Django, that are the same but for the
-words that are read. Passed over is what every page begins with (extends, load, block), each element that holds nothing
-but a text, such as the head of a column, and the prose of the help.
-``python deploy/check_templates.py repeats`` lists them.
+The line limit is that of the code. A duplicate is a run of twelve or more HTML or Django tags that differ only in their
+text. Boilerplate (extends, load, block), text-only elements and help pages are ignored. ``python
+deploy/check_templates.py repeats`` lists duplicates.
 """
 
 import re
@@ -23,7 +20,7 @@ DJANGO = r"\{%.*?%\}|\{\{.*?\}\}"
 TAG = re.compile(rf"{DJANGO}|</?[a-zA-Z](?:{DJANGO}|\"(?:{DJANGO}|[^\"])*\"|[^>\"])*>", re.DOTALL)
 WORDS = re.compile(r'(?<=translate )"[^"]*"|(?<=_\()"[^"]*"')
 TEXT = r"\{% translate [^%]*%\}|\{% blocktranslate [^%]*%\}.*?\{% endblocktranslate %\}"
-SAYING = re.compile(rf"<(\w+)\b[^<>{{}}]*>\s*(?:{TEXT})\s*</\1>", re.DOTALL)  # an element that only says something
+SAYING = re.compile(rf"<(\w+)\b[^<>{{}}]*>\s*(?:{TEXT})\s*</\1>", re.DOTALL)  # a text-only element
 
 
 def problems(templates: Path) -> list[str]:
@@ -38,7 +35,7 @@ def problems(templates: Path) -> list[str]:
 
 
 def tags(text: str) -> list[tuple[str, int]]:
-    """Each tag with its line, without the words that are read."""
+    """Each tag with its line number, without visible text."""
     for pattern in (COMMENT, SAYING):
         text = pattern.sub(lambda part: "\n" * part[0].count("\n"), text)
     found = [(" ".join(tag[0].split()), text.count("\n", 0, tag.start()) + 1) for tag in TAG.finditer(text)]

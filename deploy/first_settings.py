@@ -1,4 +1,4 @@
-"""Ask what only a person knows, and write the first ``.env``. Needs Python alone: nothing is installed yet."""
+"""Prompt for settings and write the first ``.env``. Uses only the standard library: nothing is installed yet."""
 
 import getpass
 import os
@@ -14,7 +14,7 @@ ENV_FILE = Path(__file__).resolve().parent.parent / ".env"  # unless another is 
 HOST = re.compile(r"(?=.{4,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z][a-z0-9-]*[a-z0-9]")
 SERVER = re.compile(r"([\w.-]+)(?::(\d{1,5}))?", re.ASCII)
 ADDRESS = re.compile(r"[^@\s<>]+@[^@\s<>]+\.[^@\s<>]+")
-SCHEMES = {"25": "smtp", "465": "smtp+ssl"}  # any other port speaks plainly first and then turns to TLS
+SCHEMES = {"25": "smtp", "465": "smtp+ssl"}  # other ports use STARTTLS
 SUBMISSION = "587"
 Answer = TypeVar("Answer")
 
@@ -51,7 +51,7 @@ def main(file: Path) -> None:
 
 
 def asked(question: str, understood: Callable[[str], Answer]) -> Answer:
-    """The same question until the answer is one."""
+    """Prompt until the answer is valid."""
     while True:
         try:
             return understood(input(f"{question}: "))
@@ -60,7 +60,7 @@ def asked(question: str, understood: Callable[[str], Answer]) -> Answer:
 
 
 def secretly(question: str) -> str:
-    """Not shown while it is typed; from a file it is read as any other line."""
+    """Read without echo on a terminal, otherwise as a plain line."""
     return getpass.getpass(f"{question}: ") if sys.stdin.isatty() else input()
 
 

@@ -70,7 +70,7 @@ class Machine:
         self.has_small_disk = False
 
     def __enter__(self) -> "Machine":
-        """All of it runs and has a page. What was started before a failure ends too."""
+        """Start all services. On failure, stop those already started."""
         try:
             self.prepare()
             self.start_web()
@@ -134,7 +134,7 @@ class Machine:
         if done.returncode:
             raise MachineError(f"`{' '.join(map(str, command))}` failed:\n{done.stdout}{done.stderr}")
 
-    # What runs ---------------------------------------------------------------------------------------------------
+    # Processes -------------------------------------------------------------------
     def unit(self, name: str) -> subprocess.Popen:
         """The process that a unit describes, as far as that needs no systemd."""
         lines = (self.folder / f"etc/systemd/system/cluster-portal-{name}.service").read_text().splitlines()

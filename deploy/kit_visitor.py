@@ -1,4 +1,4 @@
-"""Somebody with a browser, as far as the check of the kit needs one: cookies, forms, files, TLS that is verified."""
+"""A minimal HTTP client for the deployment check, with cookies, forms, uploads and verified TLS."""
 
 import http.client
 import secrets
@@ -32,7 +32,7 @@ class Answer:
 
 
 class Visitor:
-    """``address`` is that of the visitor's own network: any of 127.0.0.0/8."""
+    """``address`` is the source address, in 127.0.0.0/8."""
 
     def __init__(self, machine: Machine, address: str = "127.0.0.1") -> None:
         self.machine, self.address = machine, address

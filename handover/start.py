@@ -1,4 +1,4 @@
-"""Where people land: duties that their network is asked to take on."""
+"""Start page tasks: duties that the user's network is asked to accept."""
 
 from typing import Any
 

@@ -34,7 +34,7 @@ def idea_with_code(typed: str) -> Any:
 
 
 def claim_of_code(typed: str) -> Claim | None:
-    """A tracking code stands for the one person it was sent to. A firm's code was sent to several, so names nobody."""
+    """A tracking code identifies the one person it was sent to. A firm's code was sent to several, so names nobody."""
     idea = idea_with_code(typed)
     if idea is None:
         return None

@@ -1,4 +1,4 @@
-"""Where people land: what is asked about their ideas."""
+"""Start page tasks: questions about the user's ideas."""
 
 from typing import Any
 

@@ -1,7 +1,6 @@
-"""Which capabilities fit each other: the same one, a part of it, or the branch that it is in.
+"""Capability matching: a capability matches itself, its descendants and its ancestors.
 
-Who names a part does the work in that part; who names only the branch says that they do all of it. The relation is the
-same from both sides.
+A firm that names only a branch claims all of it. The relation is symmetric.
 """
 
 from collections import defaultdict
@@ -30,7 +29,7 @@ def relatives(own: QuerySet[Any]) -> set[int]:
 
 
 def line_up(key: int | None, parents: Mapping[int, int | None]) -> list[int]:
-    """The capability and those above it; a circle, which no form allows, ends where it began."""
+    """The capability and its ancestors. Stops at a cycle, although forms prevent those."""
     line: list[int] = []
     while key is not None and key not in line:
         line.append(key)
@@ -60,12 +59,12 @@ def read_tree() -> tuple[dict[int, Capability], dict[int | None, list[int]]]:
 
 
 def section_of(key: int, rows: Mapping[int, Capability]) -> int | None:
-    """The section of a capability: its own, else that of the nearest one above it. ``rows``: all, by number."""
+    """A capability's sector, inherited from its nearest ancestor if unset. ``rows``: all capabilities by id."""
     parents = {pk: row.parent_id for pk, row in rows.items()}
     found = (rows[pk].section_id for pk in line_up(key, parents))
     return next((section for section in found if section), None)
 
 
 def in_section(section: int, rows: Mapping[int, Capability]) -> list[int]:
-    """The capabilities that belong to this section."""
+    """The capabilities that belong to this sector."""
     return [pk for pk in rows if section_of(pk, rows) == section]

@@ -1,4 +1,4 @@
-"""Who is in a network with a firm: only these it asks to answer a buyer together, or to buy together."""
+"""Firms that share a network. Only these can bid or buy jointly."""
 
 from django.db.models import Q, QuerySet
 

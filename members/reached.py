@@ -1,4 +1,4 @@
-"""Whether anybody at a firm got the letters that ask whether its profile is still right."""
+"""Find firms that did not receive their profile confirmation requests."""
 
 import datetime as dt
 from collections.abc import Iterable
@@ -11,10 +11,9 @@ DID_NOT_ARRIVE = {Message.State.WAITING, Message.State.FAILED}
 
 
 def asked_in_vain(firms: Iterable[Firm]) -> set[int]:
-    """The keys of those whose newest letters all stand among the messages that did not arrive. One query, or none.
+    """Ids of firms whose latest requests all failed, so that nobody knows of the expiry. At most one query.
 
-    Nobody there knows that the profile ends. A message that staff have seen to counts no more; nor does a firm that was
-    never written to.
+    Ignores failures that staff have handled, and firms that were never asked.
     """
     terms = {str(firm.pk): str(firm.confirmed_until) for firm in firms}
     if not terms:

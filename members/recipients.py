@@ -78,8 +78,8 @@ def audience_of(
 ) -> Audience:
     """The recipients of each firm for one kind of message, in one query.
 
-    ``acted`` maps a firm's id to the people who acted for it in the matter: they are told whatever the firm chose, as
-    long as they represent it. Firms that are not active members are ``excluded``, unless ``members_only`` is False
+    ``acted`` maps a firm's id to the people who acted for it in the matter: they are notified whatever the firm chose,
+    as long as they represent it. Firms that are not active members are ``excluded``, unless ``members_only`` is False
     (the outcome of something they took part in) or the message is about the membership itself.
     """
     distinct = list({firm.pk: firm for firm in firms}.values())
@@ -141,7 +141,7 @@ def _id(user: UserOrId) -> int | None:
 
 
 def _recipients(firm: Firm, rows: list[Representative], topic: Topic, acted: Collection[int | None]) -> list[Recipient]:
-    """If none of the chosen people can be reached, everybody is told rather than nobody."""
+    """If none of the chosen people can be reached, everybody is notified rather than nobody."""
     current = [(row, recipient_for(row.user)) for row in rows if row.is_current and row.user.is_active]
     reachable = [(row, person) for row, person in current if person.address]
     if not reachable:

@@ -1,4 +1,4 @@
-"""How much the sales of the same firms changed from one year to the next, if that can be told safely. No queries.
+"""How much the sales of the same firms changed from one year to the next, if that can be shown safely. No queries.
 
 Only the percentage is published, never the two sums. It still is an equation about the firms' amounts, so it is checked
 together with every total and table row of both years and with the percentages of the years around them.

@@ -1,8 +1,8 @@
-"""Where a firm's people land: their firms, and what is asked of each.
+"""Start page content for representatives: their firms and each firm's tasks.
 
-Rooms above add what they have for a firm: ``firms_on_start.register(order, provider)`` in ``AppConfig.ready()``.
-``provider(firms, user)`` gives ``Ask`` and ``Panel`` whose ``place`` is the firm's tracking code, for all firms in a
-fixed number of queries. ``firms`` have their capabilities at hand.
+Higher apps add their own: ``firms_on_start.register(order, provider)`` in ``AppConfig.ready()``. ``provider(firms,
+user)`` returns ``Ask`` and ``Panel`` whose ``place`` is the firm's tracking code, for all firms in a fixed number of
+queries. ``firms`` have their capabilities prefetched.
 """
 
 import datetime as dt
@@ -27,7 +27,7 @@ from persian.numbers import number
 
 firms_on_start = Providers()
 State = Firm.State
-ASKED_BEFORE = dt.timedelta(days=30)  # the profile's year is over: as the letters say it
+ASKED_BEFORE = dt.timedelta(days=30)  # before the profile expires, as in the reminders
 
 
 @shared_lookup
@@ -47,7 +47,7 @@ def firm_parts(user: Any) -> list[Part]:
 
 
 def joining() -> Panel:
-    """For who acts for no firm."""
+    """The membership offer for users without a firm."""
     facts = [_("Companies and licensed shops in the province can join if they work in the cluster’s fields.")]
     register = Offer(
         title=_("Do you have a firm?"),
@@ -91,7 +91,7 @@ def place_of(firm: Firm) -> Place:
 
 
 def asked_by_reviewers(firms: list[Firm]) -> list[Ask]:
-    """Papers and answers that an application lacks, and applications that can be sent anew. One query."""
+    """Applications that need more information or can be resubmitted. One query."""
     words: dict[str, tuple[str, str]] = {
         State.MORE_INFORMATION: (_("The reviewers need more information"), _("Respond")),
         State.REJECTED: (_("The application was rejected"), _("See why")),
@@ -117,7 +117,7 @@ def told_on(firms: list[Firm]) -> Any:
 
 
 def profiles_to_confirm(firms: list[Firm], user: Any) -> list[Ask]:
-    """Once a year, as the letters ask for it. No query."""
+    """Annual profile confirmations that are due. No query."""
     due = [firm for firm in firms if is_active(firm) and firm.confirmed_until]
     return [
         Ask(
@@ -133,7 +133,7 @@ def profiles_to_confirm(firms: list[Firm], user: Any) -> list[Ask]:
 
 
 def returns_due(firms: list[Firm]) -> list[Ask]:
-    """Open rounds of years in which a firm was a member, and for which it has not filed. Two queries."""
+    """Unanswered open surveys for years in which the firm was a member. Two queries."""
     if not modules.is_on("surveys"):
         return []
     rounds = list(ReturnRound.objects.open().select_related("year"))

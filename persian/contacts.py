@@ -1,7 +1,7 @@
-"""How people are reached: one reader each for e-mail addresses, telephones, mobile numbers and addresses of websites.
+"""Parsers for email addresses, phone numbers, mobile numbers and website URLs.
 
-A reader takes what was typed, pasted or taken for a number by a spreadsheet, and gives what we keep: '' for nothing. It
-raises ValidationError, which says what to write, for what has no certain meaning.
+Each takes typed, pasted or spreadsheet-formatted input and returns the stored form, or '' for empty input. Invalid or
+ambiguous input raises ValidationError.
 """
 
 import re
@@ -33,7 +33,7 @@ LINE_RANGES = (
     re.compile(rf"(?P<first>\d{{8}}){LAST_LINE}\d{{1,2}}[- (]+(?P<area>0\d\d)\)?"),
 )
 PHONE_SIGNS = re.compile(r"[-–—−\s\d()+./_]+", re.ASCII)
-LONGEST_PHONE = 60  # signs of one number, however it is written
+LONGEST_PHONE = 60  # characters, including formatting
 
 
 def read_email(text: str) -> str:
@@ -56,7 +56,7 @@ def not_an_email() -> ValidationError:
 
 
 def is_host(name: str) -> bool:
-    """Whether letters can be sent there: Django also takes commas and invisible signs for letters of a name."""
+    """Whether the host name is valid. Django's validator also accepts commas and invisible characters."""
     try:
         name.encode("idna")
     except UnicodeError:
@@ -116,8 +116,8 @@ def first_line(typed: str) -> str:
 
 
 def dialled_number(typed: str) -> str:
-    """As it is dialled in Iran, with its first zero; '' for what is no telephone."""
-    if turned := AREA_LAST.fullmatch(typed):  # how a line from right to left shows it
+    """The number as dialled in Iran, with its leading zero; '' if invalid."""
+    if turned := AREA_LAST.fullmatch(typed):  # as displayed in right-to-left text
         typed = turned[2] + turned[1]
     digits = re.sub(r"\D", "", typed)
     is_abroad = typed.startswith(("+", "00")) or typed.endswith("+")
@@ -141,7 +141,7 @@ def read_mobile(text: str) -> str:
 
 
 def mobile_of(phone: str) -> str:
-    """Where an SMS can be sent: the number as ``read_mobile`` gives it, '' for a telephone that takes none."""
+    """Like ``read_mobile``, but returns '' for anything that is not a mobile number."""
     try:
         number = read_phone(phone)
     except ValidationError:
@@ -150,7 +150,7 @@ def mobile_of(phone: str) -> str:
 
 
 def tidy(read: Reader, text: str) -> str:
-    """What we keep of a text that nobody checked: as it is read, else without what nobody sees."""
+    """Parse unvalidated text; if that fails, only normalise it."""
     try:
         return read(text)
     except ValidationError:

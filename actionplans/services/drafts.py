@@ -1,4 +1,4 @@
-"""Whole plans at once, as drafts of a year: out of a spreadsheet, or taken along from another year."""
+"""Write whole plans as drafts of a year, from an import or a copy of another year."""
 
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -26,10 +26,7 @@ KEPT_OF_PLAN = KEPT | {"year", "state", "is_sample"}
 
 @dataclass
 class Draft:
-    """A plan that is not written yet, with all that hangs on it. Its number is given if the year has it free.
-
-    ``there``: the draft whose place it takes.
-    """
+    """An unsaved plan with its parts. Its number is used if it is free. ``there``: the draft that it replaces."""
 
     plan: ActionPlan
     sections: Sequence[Section] = ()
@@ -42,7 +39,7 @@ class Draft:
 
 @transaction.atomic
 def write_drafts(*, year: ProgramYear, drafts: Sequence[Draft], by: Any) -> list[ActionPlan]:
-    """All or none. Raises ValidationError when the year is closed. Gives the plans."""
+    """Save atomically and return the plans. Raises ValidationError if the year is closed."""
     year = hold_open_year(year)
     return [replace_draft(draft.there, draft, by) if draft.there else write_draft(year, draft, by) for draft in drafts]
 
@@ -95,9 +92,9 @@ def named_errors(plan: ActionPlan, row: ActionPlan | Activity | Indicator | Fund
 
 
 def replace_draft(plan: ActionPlan, draft: Draft, by: Any) -> ActionPlan:
-    """The plan takes over what the draft says and keeps what it does not; of two rows with one title the old one stays.
+    """Merge the draft into the plan. Omitted values are retained, and rows with the same title are reused.
 
-    Raises ValidationError when the council has it meanwhile, or an adopted idea stands behind what would go.
+    Raises ValidationError if the plan was proposed meanwhile, or an adopted idea depends on a row to be deleted.
     """
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=plan.pk)
     if plan.state != ActionPlan.State.DRAFT:
@@ -117,7 +114,7 @@ def replace_draft(plan: ActionPlan, draft: Draft, by: Any) -> ActionPlan:
 
 
 def merged(there: Iterable[Any], rows: list[Any], key: Callable[[Any], Any], *, keeps: bool = False) -> list[Any]:
-    """Rows that are there take over the new values, others go unless one ``keeps`` them. Gives those that are new."""
+    """Update matching rows, delete the others unless ``keeps``, and return the new ones."""
     new: dict[Any, deque[Any]] = defaultdict(deque)
     for row in rows:
         new[key(row)].append(row)
@@ -136,7 +133,7 @@ def merged(there: Iterable[Any], rows: list[Any], key: Callable[[Any], Any], *, 
 
 
 def take_over(row: Any, said: Any, kept: frozenset[str]) -> None:
-    """What is blank in the new one says nothing."""
+    """Copy the non-blank values to the row and save it."""
     for field_ in row._meta.concrete_fields:
         value = getattr(said, field_.attname)
         if field_.name not in kept and value not in (None, ""):
@@ -147,7 +144,7 @@ def take_over(row: Any, said: Any, kept: frozenset[str]) -> None:
 
 
 def hold_open_year(year: ProgramYear) -> ProgramYear:
-    """The year, held, so that two who add plans never take one number. Raises ValidationError when it is closed."""
+    """Lock the year, so that plan numbers are unique. Raises ValidationError if it is closed."""
     year = ProgramYear.objects.select_for_update().get(pk=year.pk)
     if year.state == ProgramYear.State.CLOSED:
         raise ValidationError(_("The year %(year)s is closed.") % {"year": localised(year.year)})

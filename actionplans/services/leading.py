@@ -1,4 +1,4 @@
-"""What lead institutions send, and the facilitator's answer: taken over into an entry, or passed over with a word."""
+"""Submit, accept, dismiss and withdraw lead institutions' reports."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -19,10 +19,10 @@ State = LeadReport.State
 
 @transaction.atomic
 def send_lead_report(*, activity: Activity, text: str, percent: Any, by: Any, file: StoredFile | None = None) -> Any:
-    """Send word on an activity of a running plan to the facilitator; ``percent``: how much is done, 0 to 100.
+    """Report on an activity of a running plan; ``percent`` is 0 to 100.
 
-    Raises PermissionDenied for who speaks for another institution than the plan's lead, ValidationError by field. Not
-    guarded against being sent twice: that is the page's.
+    Raises PermissionDenied unless ``by`` represents the plan's lead, and ValidationError by field. Not idempotent: the
+    view guards against repeats.
     """
     hold_year(activity.plan.year_id)
     activity = Activity.objects.select_related("plan__year", "plan__lead").get(pk=activity.pk)
@@ -42,7 +42,7 @@ def send_lead_report(*, activity: Activity, text: str, percent: Any, by: Any, fi
 
 @transaction.atomic
 def take_over(*, reports: Iterable[LeadReport], entry: ProgressEntry, by: Any) -> None:
-    """Note that the entry says what these reports said. Raises ValidationError when one was answered meanwhile."""
+    """Mark the reports as accepted into the entry. Raises ValidationError if one was answered meanwhile."""
     for report in held(reports):
         require_waiting(report)
         move_row(report, State.TAKEN, by=by, entry=entry, answered_by=by, answered_at=timezone.now())
@@ -50,7 +50,7 @@ def take_over(*, reports: Iterable[LeadReport], entry: ProgressEntry, by: Any) -
 
 @transaction.atomic
 def pass_over(*, report: LeadReport, answer: str, by: Any) -> None:
-    """Leave a report out, and tell its sender why, by one letter. Raises ValidationError."""
+    """Dismiss a report and send its author the reason. Raises ValidationError."""
     if not answer.strip():
         raise ValidationError({"answer": _("Write a reply telling the sender why.")}, code="answer")
     for row in held([report]):
@@ -62,7 +62,7 @@ def pass_over(*, report: LeadReport, answer: str, by: Any) -> None:
 
 @transaction.atomic
 def withdraw_lead_report(*, report: LeadReport, by: Any) -> None:
-    """The institution takes back what it sent, as long as nobody answered. Raises ValidationError."""
+    """Withdraw an unanswered report. Raises ValidationError."""
     for row in held([report]):
         require_waiting(row)
         move_row(row, State.WITHDRAWN, by=by)

@@ -1,4 +1,4 @@
-"""The next programme year, and the plans that it takes along from the one before."""
+"""Open the next programme year and copy earlier plans into it."""
 
 from collections.abc import Callable, Mapping, Sequence
 from decimal import Decimal
@@ -28,7 +28,7 @@ def open_year(*, by: Any, expected: int | None = None) -> ProgramYear:
 
     ``expected``: the year that the page offered. If it is open already, it is returned and no other is opened.
     """
-    cluster = Cluster.objects.select_for_update().first()  # of two at once one opens the year
+    cluster = Cluster.objects.select_for_update().first()  # serialises concurrent calls
     if expected and (opened := ProgramYear.objects.filter(year=expected).first()):
         return opened
     last = ProgramYear.objects.order_by("-year").first()

@@ -21,7 +21,7 @@ from persian.jalali import format_day
 def follow_date(change: DateChange) -> list[str]:
     """Move baselines, stops and the approval of years. Returns one sentence for each change.
 
-    Raises ValidationError if the new date would put a plan's baselines out of order, lie outside its year, or leave
+    Raises ValidationError if the new date would put a plan's baselines out of order, fall outside its year, or leave
     days on which the weights do not sum to 100.
     """
     meeting = change.decision.agenda_item.meeting

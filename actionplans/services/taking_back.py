@@ -1,4 +1,4 @@
-"""A year's last step is taken back, with a reason, as long as nothing rests on it."""
+"""Undo a year's last step, with a reason, while nothing depends on it."""
 
 from collections.abc import Callable
 from typing import Any
@@ -21,7 +21,7 @@ State, Plan = ProgramYear.State, ActionPlan.State
 
 @transaction.atomic
 def take_back_step(*, year: ProgramYear, by: Any, why: str) -> ProgramYear:
-    """Closed → running → approved → in planning: one step, with its reason in the book. Raises ValidationError."""
+    """Closed → running → approved → in planning: one step, with its reason in the audit log. Raises ValidationError."""
     why = normalise(why, one_line=True)
     if not why:
         raise ValidationError({"why": _("Give a reason for undoing this.")})
@@ -34,7 +34,7 @@ def take_back_step(*, year: ProgramYear, by: Any, why: str) -> ProgramYear:
 
 
 def reopen(year: ProgramYear, *, by: Any, why: str) -> None:
-    """The plans run again; what a later year took along stays there."""
+    """Set the plans running again. Copies in later years are unaffected."""
     year_guards.refuse(year)
     write_year(year, State.RUNNING, by=by, why=why)
     for plan in held_plans(year, [Plan.COMPLETED, Plan.CLOSED]):

@@ -1,4 +1,4 @@
-"""What is put back when the council's decision on plans or money is taken back, or why that is impossible by now."""
+"""Undo the effects of a revoked decision on plans and funding."""
 
 from collections.abc import Callable
 from typing import Any
@@ -35,7 +35,7 @@ FROZEN = ("title", "title_en", "weight", "start", "finish", "profile")
 
 
 def undo_plans(decision: Decision, by: Any, why: str) -> None:
-    """Each plan is as it was before the decision. The years are held first, as the adoption does. ValidationError."""
+    """Restore each plan's earlier state. Locks the years first, as adoption does. Raises ValidationError."""
     subjects.require_unlocked(Q(plan_proposals__plan__in=decision.plan_proposals.values("plan")))
     proposals = list(decision.plan_proposals.order_by("plan__number"))
     touched = ProgramYear.objects.filter(plans__proposals__decision=decision)
@@ -57,7 +57,7 @@ def undo_plans(decision: Decision, by: Any, why: str) -> None:
 
 
 def refuse_later_baseline(plan: ActionPlan, decision: Decision) -> None:
-    """Another decision changed the plan since: it rests on this one."""
+    """Raises ValidationError if a later decision changed the plan."""
     own = Baseline.ever.filter(plan=plan, decision=decision).order_by("-version").first()
     later = own and plan.baselines.filter(version__gt=own.version).select_related("decision").first()
     if later:
@@ -66,7 +66,7 @@ def refuse_later_baseline(plan: ActionPlan, decision: Decision) -> None:
 
 
 def require_balance(year: Any) -> None:
-    """Without the decision the weights of an approved year still sum to 100, or the year's approval comes first."""
+    """Require an approved year's weights to sum to 100 without the decision."""
     try:
         check_plan_weights(year, approved_on=year.approved_on, since=max(year.approved_on, year.start))
     except ValidationError as refusal:
@@ -200,7 +200,7 @@ def undo_stop(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None:
 
 
 def undo_fundings(decision: Decision, by: Any, why: str) -> None:
-    """Its commitments are only pledged again and on no decision. Raises ValidationError once one is paid."""
+    """Return its commitments to pledged and unlink them. Raises ValidationError if one has payments."""
     for funding in held_all(decision=decision, approved__isnull=False):
         if funding.payments.counting().exists():
             text = _("%(funding)s has already been partly paid. Reverse the payments first.")

@@ -1,4 +1,4 @@
-"""The rows of a year and its plans, held, and a year's new state with its line in the book."""
+"""Lock a year and its plans, and record its state changes."""
 
 from typing import Any
 

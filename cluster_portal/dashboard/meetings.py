@@ -113,7 +113,7 @@ def answers_to(meeting: Meeting) -> str:
 
 
 def said_of_quorum(meeting: Meeting) -> str:
-    """Who said they come, against what the rule of that day needs. Four queries."""
+    """Expected attendance compared with the quorum on that date. Four queries."""
     coming = [Invitation.Answer.COMING, Invitation.Answer.ALTERNATE]
     seats = meeting.invitations.filter(answer__in=coming).values("seat").distinct().count()
     needed = quorum_of(meeting).needed

@@ -67,7 +67,7 @@ class Menu:
 
     @cached_property
     def here(self) -> Place | None:
-        """The menu page that this request shows, or lies below."""
+        """The menu page that this request shows, or is below."""
         return self._named or self.place_of(self.request.path)
 
     @property
@@ -91,7 +91,7 @@ class Menu:
         return max(below, key=lambda place: len(place.tab.url), default=None)
 
     def badges(self, items: Iterable[WaitingItem]) -> dict[str, str]:
-        """How many replies are awaited, by the key of the link and of the section that each queue lies below."""
+        """How many replies are awaited, by the key of the link and of the section that each queue belongs to."""
         counts: Counter[str] = Counter()
         for item in items:
             if item.kind == Kind.PERSON and item.count and (place := self.place_of(item.url)):

@@ -39,7 +39,7 @@ def with_banner(parser: Parser, token: Token) -> BannerNode:
 
 
 def shows_sample(context: template.Context) -> bool:
-    """Whether sample content stands on the page: as its view says by ``sample``, else by the rows that it was given."""
+    """Whether the page shows sample data: the context's ``sample`` flag, or else any sample row in it."""
     if "sample" in context:
         return bool(context["sample"])
     return has_sample(context.flatten().values())
@@ -47,9 +47,9 @@ def shows_sample(context: template.Context) -> bool:
 
 def is_sample(value: Any) -> bool:
     """A sample row, one that belongs to a sample row read with it, or several values with a sample among them."""
-    kind = type(value)  # its class itself: asking a lazy user what it is would open the session
+    kind = type(value)  # isinstance() on a lazy user would access the session
     if issubclass(kind, Model):
-        # Only rows above it that were read already: asking for more would cost queries.
+        # Follow only relations that are already loaded, to avoid queries.
         above = [field.name for field in kind._meta.fields if isinstance(field, ForeignKey) and field.is_cached(value)]
         return any(getattr(row, "is_sample", False) for row in (value, *(getattr(value, name) for name in above)))
     if issubclass(kind, dict):

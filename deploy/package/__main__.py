@@ -1,6 +1,6 @@
 """``cluster-portal``, also as ``python -m cluster_portal_program``.
 
-Only here does this folder come on the path: its rooms have plain names, such as ``post`` and ``search``, which other
+Only here does this folder come on the path: its apps have plain names, such as ``post`` and ``search``, which other
 packages may have too.
 """
 

@@ -1,4 +1,4 @@
-"""What the wheel needs, as ``requirements.in`` says it: hatchling asks while it builds."""
+"""A hatchling hook that reads the wheel's dependencies from ``requirements.in``."""
 
 from pathlib import Path
 from typing import Any

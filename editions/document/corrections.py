@@ -1,4 +1,4 @@
-"""What was corrected in a year's plans, meetings and decisions after it was public, and what was taken back."""
+"""Corrections and revocations of a year's published plans, meetings and decisions."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ KINDS = {
 def correction_rows(year: ProgramYear) -> list[dict[str, Any]]:
     """By subject and day; texts as they are, days in ISO form. Two queries.
 
-    A confidential decision is left out: what was corrected in its words would tell them.
+    A confidential decision is left out: a correction would reveal its text.
     """
     keys = Q(object_key__startswith=f"{year.year}/") | Q(object_key__startswith=f"{year.year}-")
     closed = Decision.objects.filter(confidential_until__gte=today()).values("pk")

@@ -1,4 +1,4 @@
-"""The parts of the printed state: what a council reads before it begins, on two pages. The rest stands on the site."""
+"""The sections of the two-page status report for council members. Details are on the site."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ from persian.jalali import format_day
 from persian.numbers import points_between
 
 Block = dict[str, Any]
-LONGEST = 130  # signs of what somebody typed
+LONGEST = 130  # characters of user text
 INSTITUTIONS, DECISIONS = 7, 6
 
 
@@ -92,7 +92,7 @@ def late_line(plan: Document, said: Said, overdue: int, reader: Reader) -> list[
 
 
 def typed(text: str, reader: Reader) -> Cell:
-    """In English where somebody wrote it so."""
+    """The shortened text, in English if it has a translation."""
     english = reader.document["in_english"].get(text) if reader.words.is_english else ""
     return cut(english) if english else reader.persian(cut(text))
 
@@ -151,7 +151,7 @@ def decisions(reader: Reader) -> Iterator[Block]:
 
 
 def more(reader: Reader) -> Iterator[Block]:
-    """Where the rest is read."""
+    """A link to the full figures."""
     edition = reader.document["edition"]
     page = absolute("reports:year_detail", edition["year"])
     day = format_day(date_of(edition["as_of"]), "iso")
@@ -159,7 +159,7 @@ def more(reader: Reader) -> Iterator[Block]:
 
 
 def short(pair: Document) -> Document:
-    """A text of two languages, each at most so long."""
+    """Truncate a bilingual text."""
     return {language: cut(text) for language, text in pair.items()}
 
 

@@ -1,4 +1,4 @@
-"""The state of the cluster as PDF and as Word file, with what the yearly report prints of a year, and as workbook."""
+"""Export the status report as PDF, Word or Excel, using the annual report's content."""
 
 from pathlib import Path
 from typing import Any
@@ -57,7 +57,7 @@ def state_word(document: Document) -> bytes:
 
 @released()
 def state_workbook(document: Document) -> bytes:
-    """Every table of the year as an edition would hold it; the last sheet says that nothing of it is final."""
+    """Every table of the year as a final report would hold it; the last sheet says that nothing of it is final."""
     data, reader = state_data(document), Reader(document, get_language())
     day, year = reader.document["edition"]["as_of"], document["edition"]["year"]
     page = absolute("reports:year_detail", year) + f"?as_of={format_day(date_of(day), 'iso')}"
@@ -68,7 +68,7 @@ def state_workbook(document: Document) -> bytes:
 
 
 def state_data(document: Document) -> dict[str, Any]:
-    """All that the files to read say."""
+    """The content shared by the PDF and Word files."""
     reader = Reader(document, get_language())
     day, is_sample = document["edition"]["as_of"], document["edition"]["is_sample"]
     found = date_of(day)

@@ -1,4 +1,4 @@
-"""A living year as the document of an edition that will never be frozen: everybody's view of it on one day."""
+"""Build an unsaved annual report document from a running year's public data on a date."""
 
 import datetime as dt
 from itertools import chain
@@ -13,14 +13,17 @@ Document = dict[str, Any]
 
 
 def state_document(year: ProgramYear, day: dt.date) -> Document:
-    """Some forty queries, whatever the size of the year. Nothing is written. ``in_english``: what no edition holds."""
+    """Some forty queries, whatever the size of the year.
+
+    Nothing is written. ``in_english``: translations that final reports lack.
+    """
     document = edition_document(YearEdition(year=year, number=0, as_of=day), no_chain)
     document["in_english"] = reasons_in_english(year)
     return document
 
 
 def reasons_in_english(year: ProgramYear) -> dict[str, str]:
-    """What was typed of obstacles and corrective actions: editions keep the Persian words alone. One query."""
+    """English translations of obstacles and corrective actions; final reports store only Persian. One query."""
     pairs = [("obstacle", "obstacle_en"), ("corrective_action", "corrective_action_en")]
     rows = ProgressEntry.objects.filter(activity__plan__year=year).exclude(obstacle_en="", corrective_action_en="")
     return {row[text]: row[english] for row in rows.values(*chain(*pairs)) for text, english in pairs if row[english]}

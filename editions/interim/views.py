@@ -1,4 +1,4 @@
-"""The state of the cluster on a day, for everybody: read as the document of an edition that will never be frozen."""
+"""Public downloads of the status report for a date."""
 
 import datetime as dt
 from collections.abc import Callable
@@ -47,7 +47,7 @@ def state_workbook(request: HttpRequest, year: int) -> HttpResponse:
 
 
 def of_day(request: HttpRequest, number: int, made: Callable[[dict, str], HttpResponse]) -> HttpResponse:
-    """``?as_of=`` as on the page of the year: its day, else today; a day without figures is refused in words."""
+    """Takes ``?as_of=`` like the year's page. A date without figures gets an explanation."""
     _years, year = find_year(request, number)
     try:
         day = asked_day(year, request.GET.get("as_of")) or default_day(year)
@@ -95,9 +95,9 @@ def files_of_day(year: ProgramYear, day: dt.date, words: Words) -> list[dict[str
 
 
 def words_for_meeting(meeting: Meeting) -> str:
-    """What the minutes can say of the day of the meeting, or of today before it. Minutes are written in Persian.
+    """A status summary for the minutes, and so in Persian, as of the meeting's date or today if earlier.
 
-    Years before that still run are spoken of too; one that is only being planned has nothing to say beside them.
+    Includes earlier years that still run; a year in planning is then omitted.
     """
     late = [year for year in running_years() if year.end < meeting.held_on]
     years = late if late and meeting.year.state == ProgramYear.State.PLANNING else [meeting.year, *late]

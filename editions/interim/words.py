@@ -1,4 +1,4 @@
-"""What is said of a day in sentences."""
+"""The status report's summary sentences."""
 
 import re
 
@@ -13,13 +13,13 @@ from persian.numbers import points_between, rial_in_words
 
 
 def headline(reader: Reader) -> list[str]:
-    """Progress and plans, money, decisions: a sentence or two each; nothing is said of what nobody recorded."""
+    """Summarise progress, money and decisions, omitting those without data."""
     document = reader.document
     return [text for text in (progress_words(reader), money_words(document), decision_words(reader)) if text]
 
 
 def sentences(reader: Reader) -> str:
-    """The same with each plan that is late and why, a line each: plain text that minutes can hold."""
+    """The summary and a line per late plan, as plain text for the minutes."""
     first, *rest = headline(reader)
     late = [late_words(plan, said, reader) for plan, said in late_plans(reader.document)]
     return re.sub(f"[{TURNING}]", "", "\n".join([first, *late, *rest]))
@@ -52,7 +52,7 @@ def late_words(plan: Document, said: Said, reader: Reader) -> str:
 
 
 def ended(text: str) -> str:
-    """What people typed, as one sentence among others."""
+    """Collapse whitespace and add a final full stop if needed."""
     text = " ".join(text.split())
     return text if text.endswith((".", "!", "؟", "?", "…")) else f"{text}."
 

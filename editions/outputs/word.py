@@ -1,6 +1,6 @@
 """The report as a Word file for an office's letterhead: the words and figures of the PDF, as a copy to edit.
 
-It is none of the edition's files: it is drawn from the document when somebody asks for it, and says so.
+It is rendered on request, is not one of the final report's stored files, and is marked as a copy.
 """
 
 from collections.abc import Iterable
@@ -69,13 +69,13 @@ def copy_note(sha256: str) -> Cell:
 
 
 def write_tiles(file: WordFile, tiles: Iterable[list[str]]) -> None:
-    """Headline figures: what, how much, and what belongs to it."""
+    """A table of the headline figures."""
     rows = [[name, strong(value), quiet(note)] for name, value, note in tiles]
     file.table([_("Figure"), _("Value"), _("Note")], [2, 1.6, 3], rows)
 
 
 def write_blocks(file: WordFile, blocks: Iterable[Block], language: str) -> None:
-    """What ``blocks.typ`` sets, in the order of the report."""
+    """The Word equivalent of ``blocks.typ``."""
     level = 1
     for block in blocks:
         kind = block["kind"]
@@ -115,7 +115,7 @@ def write_figure(file: WordFile, block: Block, language: str) -> None:
 
 
 def write_table(file: WordFile, block: Block) -> None:
-    """Without the column that shows as a bar what the columns beside it say."""
+    """Omits bar columns, which only repeat the figures beside them."""
     shown = [place for place in range(len(block["head"])) if not any(is_bar(row[place]) for row in block["rows"])]
     head, widths, *rows = ([row[place] for place in shown] for row in (block["head"], block["widths"], *block["rows"]))
     foot = block["foot"] and [block["foot"][place] for place in shown]

@@ -1,6 +1,6 @@
-"""Whether a file says the same as one of its edition, though a program has saved it anew.
+"""Check whether a re-saved file has the same content as a final report's file.
 
-Only what bears an edition's mark comes here, and only where it is not much larger than the original.
+Only for files that carry the report's mark and are not much larger than the original.
 """
 
 import io
@@ -23,7 +23,7 @@ from spreadsheets.reading.limits import refuse_hostile
 from spreadsheets.reading.table import BOOKS, faults_told
 from spreadsheets.reading.workbooks import Book
 
-ROOM = 8  # times as large as the original may a file be: UTF-16 and loose zips need more
+ROOM = 8  # maximum size relative to the original; UTF-16 and weak compression need more
 LEAST_ROOM = 1024 * 1024
 DAY = re.compile(r"\d{1,4}([-/.])\d{1,2}\1\d{1,4}", re.ASCII)
 
@@ -50,7 +50,7 @@ def is_like(content: bytes, row: EditionFile) -> bool:
 
 
 def size_of(content: bytes) -> int:
-    """As it unpacks, by what the archive says of itself; ``refuse_hostile`` holds it to that."""
+    """The unpacked size that the archive declares; ``refuse_hostile`` enforces it."""
     if not content.startswith(b"PK"):
         return len(content)
     with zipfile.ZipFile(io.BytesIO(content)) as archive:
@@ -68,7 +68,7 @@ def said_in(content: bytes) -> list[list[str]]:
 
 
 def texts_of(row: Iterable[Any]) -> Iterator[str]:
-    """Numbers and days in one form, because each program writes them in its own; blank cells say nothing."""
+    """Normalise numbers and dates, whose format varies by program, and skip blank cells."""
     for cell in row:
         text = normalise(cell_text(cell), one_line=True)
         if DAY.fullmatch(text):

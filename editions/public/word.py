@@ -1,4 +1,4 @@
-"""The report of an edition for a letterhead: drawn from the frozen document for whoever asks, and kept nowhere."""
+"""A final report as a Word file, rendered on request and not stored."""
 
 import json
 

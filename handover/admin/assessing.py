@@ -1,4 +1,4 @@
-"""All criteria on one page: a score, a sentence and evidence for each, looked at once more before it is public."""
+"""Assess all criteria on one page, with a review step before publication."""
 
 import datetime as dt
 import uuid
@@ -34,8 +34,6 @@ class RefusedError(Exception):
 
 
 class DayForm(forms.Form):
-    """The day of all scores of the page."""
-
     as_of = JalaliDateField(label=gettext_lazy("Assessment date"))
 
     def clean_as_of(self) -> dt.date:
@@ -46,7 +44,7 @@ class DayForm(forms.Form):
 
 
 class ScoreForm(AssessForm):
-    """One criterion of the page; without a score, a sentence and a file nothing is said of it."""
+    """One criterion's score, note and evidence. An empty form is skipped."""
 
     hides_optional = True
 
@@ -95,7 +93,7 @@ def assess_list(request: HttpRequest) -> HttpResponse:
 
 
 def bind(request: HttpRequest, criteria: list[Any]) -> list[Any]:
-    """Give each criterion what was typed for it, its files kept; gives those of which something was said."""
+    """Bind each criterion's form, store its uploads, and return the criteria that were filled in."""
     scored = []
     for criterion in criteria:
         form = ScoreForm(request.POST, criterion=criterion)
@@ -108,7 +106,7 @@ def bind(request: HttpRequest, criteria: list[Any]) -> list[Any]:
 
 
 def confirm(request: HttpRequest, scored: list[Any], day: DayForm) -> HttpResponse | None:
-    """Write the scores that were looked at, all or none; None when one is refused. The same press twice writes once."""
+    """Save the reviewed scores atomically and idempotently. None if one is rejected."""
     typed = sorted(f"{name}={values}" for name, values in request.POST.lists() if name.startswith(("c", "as_of")))
     typed = [line for line in typed if not line.startswith("csrf")]
     try:
@@ -127,7 +125,7 @@ def confirm(request: HttpRequest, scored: list[Any], day: DayForm) -> HttpRespon
 
 
 def write(scored: list[Any], day: dt.date, *, by: Any) -> None:
-    """Raises RefusedError; the reasons stand in the forms."""
+    """Raises RefusedError; the reasons are added to the forms."""
     for criterion in scored:
         data = criterion.form.cleaned_data
         evidence = [(file, data["caption"]) for file in criterion.form.kept]
@@ -142,7 +140,7 @@ def write(scored: list[Any], day: dt.date, *, by: Any) -> None:
 
 
 def review(request: HttpRequest, criteria: list[Any], scored: list[Any], day: DayForm) -> HttpResponse:
-    """The page in between: what everybody will read from the moment it is confirmed. Writes nothing."""
+    """Preview what will be published. Writes nothing."""
     as_of, before = day.cleaned_data["as_of"], readiness_of(criteria)
     carried = [("as_of", request.POST["as_of"]), ("waits", request.POST.get("waits", ""))]
     for criterion in scored:
@@ -162,7 +160,7 @@ def review(request: HttpRequest, criteria: list[Any], scored: list[Any], day: Da
 
 
 def listing(request: HttpRequest, criteria: list[Any], day: DayForm, *, problem: str = "") -> HttpResponse:
-    """The page itself; what was typed stands in its boxes."""
+    """Render the form, preserving the input."""
     waits = (request.POST or request.GET).get("waits") == "1"
     rows = [row for row in criteria if not waits or is_stale(row) or hasattr(row, "form")]
     refused = [row.form for row in rows if hasattr(row, "form") and row.form.errors]

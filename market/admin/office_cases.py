@@ -1,4 +1,4 @@
-"""What the office itself reported, put right by its people until somebody has checked it."""
+"""Let staff correct cases that the office reported, until they are verified."""
 
 from typing import Any
 

@@ -46,7 +46,7 @@ def inherit_findings(*, plan: ActionPlan, by: User) -> None:
 
 @transaction.atomic
 def plan_of_gap(*, row: Finding, year: ProgramYear, by: Any) -> ActionPlan:
-    """A draft that is to remedy the gap, with its words and its section, without weight and activities."""
+    """Create a draft plan from the gap's text and sector, without weight or activities."""
     plan = ActionPlan(
         title=row.title,
         title_en=row.title_en,
@@ -62,7 +62,7 @@ def plan_of_gap(*, row: Finding, year: ProgramYear, by: Any) -> ActionPlan:
 
 @transaction.atomic
 def free_gaps(*, plan: ActionPlan, by: Any) -> None:
-    """The draft is dropped: it remedies nothing."""
+    """Unlink a dropped draft from its gaps."""
     for link in FindingPlan.objects.filter(plan=plan).select_related("finding"):
         if link.finding.is_open:
             unlink_plan(link=link, by=by)

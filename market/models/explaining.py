@@ -1,6 +1,6 @@
-"""What is said of an open need after its first words: questions of firms with the buyer's answers, and addenda.
+"""Clarifications of a buyer request: questions, answers and addenda.
 
-Nothing of it is rewritten: what was wrong is put right by a further addendum.
+They are never edited; a further addendum corrects a mistake.
 """
 
 from typing import Any
@@ -19,7 +19,7 @@ from persian.fields import NormalisedTextField, part_of, required_link, user_lin
 
 class NeedQuestionQuerySet(models.QuerySet["NeedQuestion"]):
     def visible_to(self, user: Any) -> "NeedQuestionQuerySet":
-        """With its answer a question is everybody's who sees the need; before that its firm's and the buyer's."""
+        """Answered questions are as visible as the request; others only to the asking firm and the buyer."""
         seen = self.filter(need__in=Need.objects.visible_to(user).values("pk"))
         own = Q(firm__in=Firm.objects.of(user).values("pk"))
         asked = Q(need__in=Need.objects.run_by(user).values("pk")) if user.is_authenticated else Q(pk__in=[])
@@ -33,7 +33,7 @@ class NeedQuestionQuerySet(models.QuerySet["NeedQuestion"]):
 
 
 class NeedQuestion(models.Model):
-    """Which firm asked stands on no page, the buyer's neither: offers are sealed, and so is who thinks of one."""
+    """The asking firm is never shown, even to the buyer: bids are sealed, and so is interest in bidding."""
 
     need = part_of(Need, _("buyer request"), related_name="questions")
     firm = required_link(Firm, _("firm"), related_name="need_questions")
@@ -64,7 +64,7 @@ class NeedQuestion(models.Model):
 
     @property
     def key(self) -> str:
-        """How the book names it: without the firm."""
+        """The audit log key, which must not identify the firm."""
         return f"{self.need.number}/{self.pk}"
 
 

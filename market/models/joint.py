@@ -1,4 +1,4 @@
-"""Who answers a need together with the firm that wrote the answer."""
+"""Partners in a joint bid."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ from persian.fields import NormalisedCharField, part_of, required_link
 
 class AnswerPartnerQuerySet(models.QuerySet["AnswerPartner"]):
     def visible_to(self, user: Any) -> "AnswerPartnerQuerySet":
-        """Those of the answers that this person reads, and what their own firms are asked."""
+        """Partners of bids that the user may see, and invitations to the user's firms."""
         if not user.is_authenticated:
             return self.none()
         answers = NeedAnswer.objects.visible_to(user).values("pk")
@@ -25,22 +25,22 @@ class AnswerPartnerQuerySet(models.QuerySet["AnswerPartner"]):
         return self.filter(confirmed_at__isnull=False)
 
     def waiting(self, now: Any) -> "AnswerPartnerQuerySet":
-        """Asked and not answered yet, while the need is open."""
+        """Unanswered invitations for open requests."""
         needs = {"answer__need__state": "open", "answer__need__deadline__gt": now}
         return self.filter(confirmed_at=None, answer__state=NeedAnswer.State.SUBMITTED, **needs)
 
 
 def with_partners(answers: models.QuerySet[NeedAnswer]) -> models.QuerySet[NeedAnswer]:
-    """The answers with ``joined``: the partners that confirmed. One query more."""
+    """Prefetch each bid's confirmed partners as ``joined``. One extra query."""
     partners = AnswerPartner.objects.confirmed().select_related("firm")
     return answers.prefetch_related(models.Prefetch("partners", partners, to_attr="joined"))
 
 
 class AnswerPartner(models.Model):
-    """A firm of the same network that is asked to stand behind an answer; what nobody else bears is the leader's.
+    """A firm of the same network invited to join a bid. The leader has the remaining share.
 
-    It is a partner once it confirmed. A change of the answer, or of its share, asks it anew (``asked_at``). Who goes
-    is taken out.
+    It is a partner once it confirms, and must confirm again if the bid or its share changes (``asked_at``). Leaving
+    deletes the row.
     """
 
     answer = part_of(NeedAnswer, _("bid"), related_name="partners")
@@ -72,7 +72,7 @@ class AnswerPartner(models.Model):
 
     @property
     def key(self) -> str:
-        """How the book names it: without the firm, as the answer."""
+        """The audit log key, which must not identify the firm."""
         return f"{self.answer.key}/{self.pk}"
 
     @property
@@ -83,5 +83,5 @@ class AnswerPartner(models.Model):
 
     @property
     def stamp(self) -> str:
-        """What a page showed when somebody confirms on it."""
+        """The invitation's version, to detect confirmation from a stale page."""
         return f"{self.asked_at:%Y%m%d%H%M%S%f}"

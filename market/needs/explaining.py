@@ -1,4 +1,4 @@
-"""Questions, answers and addenda as pages show and take them."""
+"""Forms and page context for questions, answers and addenda."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ from accounts.throttle import Throttle
 from market.models import Need, NeedQuestion
 from persian.forms import NormalisedCharField
 
-# Each of them is a letter, or one to many firms.
+# Each action sends a message, possibly to many firms.
 throttle = Throttle("needs", {"ask": "5/10m/key,20/d/key", "add": "5/10m/key,10/d/key"})
 
 
@@ -42,13 +42,13 @@ class ReplyForm(forms.Form):
     question = forms.IntegerField(min_value=1, widget=forms.HiddenInput)
 
     def __init__(self, data: Any = None, *, asked: int) -> None:
-        """Several of these forms stand on one page. ``asked``: the key of the question."""
+        """Several of these forms share one page. ``asked``: the key of the question."""
         super().__init__(data, auto_id=f"id_reply{asked}_%s", initial={"question": asked})
         self.asked = asked
 
 
 def is_too_often(request: Any, form: forms.Form, action: str, key: str) -> bool:
-    """Whether a good form comes too soon after others; it then says so."""
+    """Whether a valid form exceeds the rate limit; if so, adds an error."""
     if not form.is_valid() or throttle.may(request, action, key=key):
         return False
     form.add_error(None, _("You have sent several messages in a short time. Wait a few minutes and try again."))
@@ -56,14 +56,14 @@ def is_too_often(request: Any, form: forms.Form, action: str, key: str) -> bool:
 
 
 def said_of(need: Need, questions: Any) -> dict[str, Any]:
-    """What was said of the need after its first words. ``questions``: those that this page shows. Two queries."""
+    """Context with the request's addenda and the given questions. Two queries."""
     return {"addenda": list(need.addenda.all()), "questions": list(questions)}
 
 
 def replies(need: Need, refused: ReplyForm | None = None) -> list[tuple[NeedQuestion, ReplyForm]]:
-    """The questions that wait, each with the form of its answer, the oldest first. One query.
+    """Unanswered questions with their reply forms, oldest first. One query.
 
-    ``refused`` comes back as it was typed, also where its question waits no longer.
+    The ``refused`` form is shown with its input, even if its question has since been answered.
     """
     key = refused.asked if refused else 0
     shown = Q(answered_at__isnull=True) | Q(pk=key) if need.is_open else Q(pk=key)

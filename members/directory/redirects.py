@@ -1,4 +1,4 @@
-"""The public addresses of a record that was merged lead to the one that was kept."""
+"""Redirect a merged record's public URLs to the surviving record."""
 
 from collections.abc import Callable
 from functools import wraps
@@ -12,7 +12,7 @@ View = Callable[..., HttpResponse]
 
 
 def successor_of(slug: str) -> tuple[str] | None:
-    """The slug of the record that was kept, if it is listed: a redirect must not tell that an unlisted one exists."""
+    """The slug of the surviving record, if it is listed: a redirect must not reveal that an unlisted one exists."""
     return DirectoryEntry.objects.filter(firm__merged_records__slug=slug).values_list("slug").first()
 
 

@@ -1,4 +1,4 @@
-"""Writing to a firm from its public page, and what was written at the firm's own desk."""
+"""Send an enquiry from a firm's public page, and read enquiries in its account."""
 
 import uuid
 from collections.abc import Sequence
@@ -59,7 +59,7 @@ class ReplyForm(forms.Form):
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def firm_write(request: HttpRequest, slug: str) -> HttpResponse:
-    """To listed firms only: of others nobody knows here that they are there."""
+    """Only for listed firms, so that unlisted ones are not revealed."""
     if request.method == "POST" and not DirectoryEntry.objects.filter(slug=slug).exists():
         reason = _("This firm is not listed in the directory, so your message was not sent.")
         return closed_form(request, reason, back=reverse("members:firm_list"), form=EnquiryForm(), status=404)
@@ -70,7 +70,7 @@ def firm_write(request: HttpRequest, slug: str) -> HttpResponse:
 
 
 def writing_page(request: HttpRequest, firm: Firm, *, name: str, trail: Sequence[str], room: str) -> HttpResponse:
-    """For pages on which the reader knows of the firm. ``trail``: words and address of the two pages above this one."""
+    """The enquiry form for a firm that the user may see. ``trail``: labels and URLs of two breadcrumbs."""
     form = EnquiryForm(request.POST or None, initial=door.known(request))
     if request.method == "POST" and form.is_valid():
         facts = form.cleaned_data
@@ -93,7 +93,7 @@ def writing_page(request: HttpRequest, firm: Firm, *, name: str, trail: Sequence
 
 @transaction.atomic
 def pass_on_once(request: HttpRequest, firm: Firm, facts: dict[str, Any]) -> None:
-    """The same page sent again passes nothing on. Raises ValidationError."""
+    """Send the enquiry idempotently. Raises ValidationError."""
     if claim("write to firm", firm.pk, form_key(request), user=None).is_first:
         write_to_firm(firm=firm, **facts)
 

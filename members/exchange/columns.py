@@ -45,7 +45,7 @@ def column(name: str, title: Any, others: str = "", kind: Text | None = None, **
     return FirmColumn(name, title, tuple(others.split("، ")) if others else (), kind=kind or Text(), **more)
 
 
-# One row is one firm. Contacts are in it, so that who may export firms sees what who may read them sees.
+# One row per firm. Contacts are included: an export shows what the view permission shows.
 ALL = [
     column(
         "name", _("Name of the firm"), "نام، نام شرکت، شرکت، نام واحد، نام واحد صنفی، نام مؤسسه، نام مجموعه، "
@@ -129,7 +129,7 @@ ALL = [
 COLUMNS = {one.name: one for one in ALL}
 LIST = "firms"  # under which answers are remembered
 REQUIRED = tuple(one.name for one in ALL if one.is_required)
-GIVEN_ONLY = ("tracking_code", "state")  # stand in an export; an import reads past them
+GIVEN_ONLY = ("tracking_code", "state")  # exported, but ignored on import
 LISTS = ("sections", "capabilities")
 PAGE = column("page", _("address of its page"), "slug")  # by which the public list names a firm
 # A list that only changes firms needs none of the columns that new firms require.
@@ -137,7 +137,7 @@ FIRMS = Kind(LIST, _("Firms"), (*(replace(one, is_required=False) for one in ALL
 
 
 class FirmColumns(Columns):
-    """The columns of one file, which has lists of its own. ``matched``, ``words``: what a person said of it."""
+    """One file's columns, with their own lookup caches. ``matched`` and ``words`` are the user's answers."""
 
     def __init__(self, matched: dict[str, str] | None = None, words: dict[str, dict[str, str]] | None = None) -> None:
         columns = deepcopy([*ALL, PAGE])

@@ -1,4 +1,4 @@
-"""What a cell of a firms' spreadsheet holds: ``read`` makes a value of it, ``write`` a text, without loss."""
+"""Cell types for firm spreadsheets: ``read`` parses and ``write`` formats, losslessly."""
 
 import datetime as dt
 import re
@@ -22,7 +22,7 @@ from spreadsheets.export.labels import export_label
 from spreadsheets.importing.values import day_of, split_names
 from spreadsheets.reading.cells import cell_text, says_nothing
 
-SEPARATOR = "؛ "  # between the items of a list; a comma may stand in a name
+SEPARATOR = "؛ "  # list separator; names may contain commas
 BETWEEN = re.compile(r"[؛;|\n]")
 OTHERS = "*"
 YES, NO = "بله", "خیر"
@@ -32,7 +32,7 @@ SIZES = ((Firm.Size.MICRO, 10), (Firm.Size.SMALL, 50), (Firm.Size.MEDIUM, 151)) 
 
 
 def unknown(message: Any, text: str, **more: Any) -> ValidationError:
-    """A word that a person may explain: see ``learn``."""
+    """The error for an unknown value that the user can map: see ``learn``."""
     return ValidationError(message, code="unknown", params={"text": text[:80]} | more)
 
 
@@ -44,10 +44,10 @@ class Text:
         return ()
 
     def learn(self, said: dict[str, str]) -> None:
-        """What a person said that words of the file mean: {word, or * for all others: choice, '' for nothing}."""
+        """Apply the user's mappings: {word, or * for all others: choice, or '' to ignore}."""
 
     def left_out(self, cell: Any) -> list[str]:
-        """The words of a cell that the person said mean nothing."""
+        """The cell's words that the user chose to ignore."""
         return []
 
     def read(self, cell: Any) -> Any:
@@ -63,7 +63,7 @@ class Lines(Text):
 
 
 class Plain(Text):
-    """An address or a number that is written in Latin signs."""
+    """Text whose digits are converted to Latin."""
 
     def read(self, cell: Any) -> str:
         return to_latin(super().read(cell))
@@ -103,7 +103,7 @@ class PastDay(Text):
 
 
 class Choice(Text):
-    """A choice by its value, by its words in either language, with or without what stands after the colon, or ``more``.
+    """A choice by its value, by its words in either language, with or without the text after the colon, or ``more``.
 
     ``more``: {value: further words, with commas between}.
     """
@@ -113,7 +113,7 @@ class Choice(Text):
 
     @cached_property
     def words(self) -> dict[str, str]:
-        """Every way to say a choice; made once, not for each row."""
+        """Every accepted spelling of each choice."""
         found = {search_key(word): value for value, words in self.more.items() for word in words.split("، ")}
         current: dict[str, str] = {}
         for value, label in self.choices:

@@ -1,4 +1,4 @@
-"""Licence numbers that lost their first zeros in a spreadsheet, where no firm that is there tells what they were."""
+"""Restore leading zeros that a spreadsheet dropped from new firms' licence numbers."""
 
 from typing import Any
 
@@ -8,11 +8,11 @@ from django.db.models.functions import Length
 from members.exchange.rows import Row
 from members.models import Firm
 
-MORE_DIGITS = 3  # that are offered where nothing says how many there were
+MORE_DIGITS = 3  # extra lengths offered when the true one is unknown
 
 
 def pad_licences(rows: list[Row], digits: int) -> None:
-    """``digits``: how many a licence number has, as the person said."""
+    """Pad licence numbers with zeros to the length that the user gave."""
     for row in rows:
         licence = row.values.get("licence_number", "")
         if licence.isdecimal():
@@ -20,9 +20,9 @@ def pad_licences(rows: list[Row], digits: int) -> None:
 
 
 def lost_zeros(rows: list[Row]) -> dict[str, Any] | None:
-    """What is asked of new firms: how many numbers look short, and how the first of them could be right. One query.
+    """Data for the question about lost zeros: how many numbers look short, and fixes for the first. One query.
 
-    Short is a number where a longer one begins with a zero; where no licence is known, each that came as a number.
+    A number is short if a longer one starts with zero or, when no licence is known, if its cell was numeric.
     """
     guilds = [row for row in rows if row.legal_kind == Firm.LegalKind.GUILD]
     numbered = [row for row in guilds if row.values.get("licence_number", "").isdecimal()]

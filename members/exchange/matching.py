@@ -16,14 +16,14 @@ from spreadsheets.importing.spec import Answers, Changed, Checked, Missing, Unkn
 from spreadsheets.importing.wizard import shown
 from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
 
-TYPED = ("city",)  # what one answer says for the whole list without a choice
+TYPED = ("city",)  # typed once for the whole file
 ANSWERS = ("same", "other")
 State = ImportJob.State
 MATCHED = COLUMNS | {LAST_NAME.name: LAST_NAME}  # what a column of the file can be
 
 
 def shown_job(job: ImportJob) -> dict[str, Any]:
-    """The context of ``admin/filing/import.html`` for this file as it stands now."""
+    """The context of ``admin/filing/import.html`` for the job's current state."""
     findings, is_matching = job.findings or {}, job.state == State.MATCHING
     checked = None
     if job.state == State.REFUSED:
@@ -49,7 +49,7 @@ def sheets_of(findings: dict[str, Any]) -> list[dict[str, Any]]:
 
 
 def asked(job: ImportJob) -> Checked:
-    """The questions of ``members.exchange.checking`` with what can be chosen, and what was said before."""
+    """The questions of ``members.exchange.checking`` with their choices and earlier answers."""
     questions, said = (job.findings or {}).get("questions", {}), (job.answers or {}).get("values", {})
     columns, checked = FirmColumns(), Checked()
     checked.missing = [Missing(**one) for one in questions.get("layout", [])]
@@ -95,7 +95,7 @@ def cell_of(cell: dict[str, str]) -> str:
 
 
 def answer(request: HttpRequest, job: ImportJob) -> None:
-    """Keeps what was chosen there. Raises ValidationError when something is not answered."""
+    """Save the posted answers. Raises ValidationError if one is missing."""
     findings, known, said = job.findings or {}, job.answers or {}, request.POST
     questions = findings.get("questions", {})
     answers = Answers({LIST: known.get("columns", {})}, known.get("values", {}), known.get("words", {}))
@@ -113,7 +113,7 @@ def answer(request: HttpRequest, job: ImportJob) -> None:
 
 
 def answers_alike(rows: list[dict[str, Any]], said: QueryDict) -> dict[str, str]:
-    """{row: same or other}; what was said of all holds for those that have no answer of their own."""
+    """{row: same or other}. The answer for all rows is the default."""
     keys = ["*", *(str(row.get("key", row["row"])) for row in rows)]
     found = {key: said.get(f"alike-{key}", "") for key in keys}
     found = {key: text for key, text in found.items() if text in ANSWERS}

@@ -1,4 +1,4 @@
-"""What the page of an import says of a checked file: its columns, its first rows as they will be written."""
+"""The preview of a firm import: its columns and first rows."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ PREVIEWED = 20
 
 
 def findings_of(checked: Checked) -> dict[str, Any]:
-    """Beside the rows: what was passed over, and what is asked."""
+    """The file's headings, skipped rows, warnings and questions."""
     return {
         "heads": checked.heads[0]["heads"] if checked.heads else [],
         "sheets": checked.heads,
@@ -27,7 +27,7 @@ def findings_of(checked: Checked) -> dict[str, Any]:
 
 
 def preview_of(checked: Checked) -> list[dict[str, Any]]:
-    """The first rows, what changes before all others."""
+    """The first rows, changed ones first."""
     rows = sorted(checked.rows, key=lambda row: row.action != "changed")
     return [
         {
@@ -41,7 +41,7 @@ def preview_of(checked: Checked) -> list[dict[str, Any]]:
 
 
 def cell_of(row: Row, name: str, checked: Checked) -> dict[str, str]:
-    """The text that will stand there, and the one that stands there now where it is another."""
+    """The cell's new text, and the old one if it differs."""
     new = shown(row.lists.get(name) if name in LISTS else getattr(row.firm, name), name, checked)
     if row.there is None:
         return {"text": new}

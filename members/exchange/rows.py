@@ -1,4 +1,4 @@
-"""One row of a firms' file: what it says, and the firm that comes of it."""
+"""Parse one row of a firm import and build its firm."""
 
 from collections.abc import Callable, Iterable
 from copy import copy
@@ -22,11 +22,11 @@ Refuse = Callable[["Row", str, ValidationError], None]
 
 @dataclass
 class Row:
-    """``values``: what the row says, by column; ``blank``: columns that say nothing here, ``bad`` those with a mistake.
+    """A parsed row. ``values``: by column; ``blank`` and ``bad``: the empty and invalid columns.
 
-    ``code``, ``page``: by which an export names the firm; '' in a file of somebody's own. ``is_number``: the licence
-    came as one. ``there``: the firm that is there already, ``is_named`` by an export; ``is_other``: a person said
-    that it is none that it looks like. ``firm`` and ``lists`` are what comes of it, ``given`` the columns that count.
+    ``code``, ``page``: the firm's identifiers in an export, otherwise ''. ``is_number``: the licence cell was numeric.
+    ``there``: the existing firm, ``is_named`` if matched by those identifiers. ``is_other``: the user rejected similar
+    firms. ``firm`` and ``lists`` are the result, and ``given`` the columns applied.
     """
 
     number: int
@@ -45,7 +45,7 @@ class Row:
     action: str = "new"
     sheet: str = ""  # its name, where the file has several
     may_be_producer: bool = False  # it has no number but a column for a phone, and the cluster allows producers
-    left_out: list[str] = field(default_factory=list)  # words that mean nothing, as the person said
+    left_out: list[str] = field(default_factory=list)  # words that the user chose to ignore
 
     @property
     def key(self) -> str:
@@ -54,7 +54,7 @@ class Row:
 
     @property
     def legal_kind(self) -> str:
-        """As the row says; else by the number that it gives."""
+        """The stated kind, or else the one implied by the row's identifier."""
         if self.may_be_producer and "legal_kind" not in self.values:
             return Kind.PRODUCER
         is_guild = self.values.get("licence_number") and not self.values.get("national_id")
@@ -62,7 +62,7 @@ class Row:
 
     @property
     def identifier(self) -> tuple[str, str | None]:
-        """What makes two rows one firm."""
+        """The key that identifies the firm across rows."""
         if self.legal_kind == Kind.PRODUCER:
             return producer_key(self.mobile, self.name)
         name = "national_id" if self.legal_kind == Kind.COMPANY else "licence_number"
@@ -111,9 +111,9 @@ def read_row(number: int, cells: dict[str, Any], columns: FirmColumns, refuse: R
 
 
 def make_firm(row: Row, emptied: Iterable[str], asked: Iterable[str]) -> dict[str, list[str]]:
-    """The firm as it will be: what is there, with what the row says; gives what the rules of the model refuse.
+    """Build the unsaved firm from the existing one and the row; return validation errors.
 
-    ``emptied``: blank cells that count; ``asked``: columns about which the person is still asked.
+    ``emptied``: blank cells that clear a value. ``asked``: columns with an open question.
     """
     said = row.values | dict.fromkeys(emptied)
     row.given = tuple(said)

@@ -1,4 +1,4 @@
-"""The firms of a file that are there already: known by their numbers, the codes of an export, or a person's word."""
+"""Match imported rows to existing firms by identifier, export code or the user's answer."""
 
 from collections.abc import Collection
 from typing import Any
@@ -24,9 +24,9 @@ GONE = (Firm.State.LEFT, Firm.State.MERGED)  # a former member gets its old reco
 
 
 def find_standing(rows: list[Row], said: dict[str, str]) -> list[dict[str, Any]]:
-    """Gives each row its ``there``, and the pairs about which a person is to be asked.
+    """Set each row's ``there`` and return the doubtful matches.
 
-    ``said``: by row whether it is the firm that it looks like; ``*`` says it of all others.
+    ``said``: the user's answers by row; ``*`` applies to all others.
     """
     doubtful = []
     for start in range(0, len(rows), AT_A_TIME):
@@ -69,7 +69,7 @@ def identifier(firm: Firm) -> tuple[str, str | None]:
 
 
 def is_own(row: Row, firm: Firm | None) -> bool:
-    """Whether the row says by a code of an export that it is this firm; a code beside another number says nothing."""
+    """Whether the row's export code identifies this firm. It does not if their identifiers conflict."""
     if firm is None:
         return False
     if row.legal_kind == Firm.LegalKind.PRODUCER and not firm.is_producer:
@@ -114,7 +114,7 @@ def bare(number: str | None) -> str:
 
 
 def give_back_zeros(row: Row) -> None:
-    """Where the row says what is there but for its first zeros, it says what is there."""
+    """Restore stored values that the row matches except for leading zeros."""
     for name, value in row.values.items() if row.there else ():
         known = getattr(row.there, name)
         if isinstance(known, str) and known.startswith("0") and value == bare(known):
@@ -149,7 +149,7 @@ def names_of(row: Row) -> list[str]:
 
 
 def differs(row: Row, name: str) -> bool:
-    """Whether the row says something else than what is there."""
+    """Whether the row's value differs from the stored one."""
     if name in LISTS:
         said, known = ({item.pk for item in items} for items in (row.lists[name], getattr(row.there, name).all()))
         return not said <= known if row.page else said != known  # the public list names leaves without their branches

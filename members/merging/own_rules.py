@@ -26,7 +26,7 @@ def end_other_access(_retained: Representative, other: Representative, _merge: M
 
 
 def withdraw_pending_change(merge: Merge) -> None:
-    """It was asked of other values than those of the record that is kept."""
+    """The change was requested against values that the surviving record may not have."""
     for change in merge.duplicate.changes.filter(state=FirmChange.State.PENDING):
         decide(change, by=merge.by, state=FirmChange.State.WITHDRAWN)
 

@@ -33,7 +33,7 @@ class Stay:
 
 @dataclass(frozen=True, kw_only=True)
 class Move:
-    """The rows go to the record that is kept; ``before`` and ``after`` run around that.
+    """The rows go to the surviving record; ``before`` and ``after`` run around that.
 
     ``is_confidential``: the preview does not say how many there are. It always shows the ``note``.
     """
@@ -48,10 +48,10 @@ class Move:
 class OnePer(Move):
     """A firm has one row for each value of ``fields``, of the rows that match ``among``.
 
-    Of two rows the one with the higher ``rank`` is retained, in a tie that of the record that is kept.
-    ``settle(retained, other, merge)`` may end or delete the other; if that still clashes, it stays behind.
-    The preview names the conflict by ``subject(row, other)``, unless that is empty, and explains it by ``outcome``.
-    Staff choose between the two if ``describe(row)`` gives a text for both.
+    Of two rows the one with the higher ``rank`` is retained, in a tie that of the surviving record. ``settle(retained,
+    other, merge)`` may end or delete the other; if that still clashes, it stays behind. The preview names the conflict
+    by ``subject(row, other)``, unless that is empty, and explains it by ``outcome``. Staff choose between the two if
+    ``describe(row)`` gives a text for both.
     """
 
     fields: tuple[str, ...] = ()

@@ -1,4 +1,4 @@
-"""What somebody writes to a firm through its public page; the firm's own people read it, nobody else."""
+"""Enquiries sent through a firm's public page."""
 
 from django.conf import settings
 from django.db import models
@@ -11,11 +11,11 @@ from persian.fields import NormalisedCharField, NormalisedTextField, optional_li
 
 class EnquiryQuerySet(models.QuerySet["Enquiry"]):
     def visible_to(self, user: object) -> "EnquiryQuerySet":
-        """The people of the firm alone: staff are not the readers of what customers write."""
+        """Only the firm's representatives; staff do not read customers' messages."""
         return self.filter(firm__in=Firm.objects.of(user).values("pk"))
 
     def waiting(self) -> "EnquiryQuerySet":
-        """Those of which nobody at the firm has said that they are answered."""
+        """Enquiries not marked as answered."""
         return self.filter(answered_at=None)
 
 

@@ -1,4 +1,4 @@
-"""Everybody at a firm is told when a colleague is removed or restored, the colleague included."""
+"""Everybody at a firm is notified when a colleague is removed or restored, the colleague included."""
 
 from django.utils import translation
 from django.utils.translation import gettext as _

@@ -1,4 +1,4 @@
-"""What the people of a firm are told: what a review said, who joined, an invitation, the yearly confirmation."""
+"""Notifications to a firm's representatives: reviews, new colleagues, invitations and annual confirmation."""
 
 from django.utils import translation
 from django.utils.timezone import localdate
@@ -39,10 +39,10 @@ SUBJECTS = {
 
 
 def tell_representatives(review: FirmReview, *, survey: ReturnRound | None = None) -> int:
-    """One message for each of the firm's recipients, in the firm's language. Gives how many.
+    """One message for each of the firm's recipients, in the firm's language. Returns their number.
 
-    Called in the transaction that wrote the review; its number makes the key, so that no cause is told twice.
-    With ``survey``, the message also asks for the member's verdict, which staff cannot enter.
+    Called in the transaction that wrote the review; its number makes the key, so that nothing is sent twice. With
+    ``survey``, the message also asks for the member's verdict, which staff cannot enter.
     """
     firm = review.firm
     people = recipients_of(firm, Topic.MEMBERSHIP)
@@ -139,7 +139,7 @@ def confirmation_key(firm: Firm, user: User, occasion: str) -> str:
 
 
 def ask_to_confirm(firm: Firm, user: User, occasion: str, *, is_over: bool) -> Message:
-    """Whether the firm's profile is still right, with the link that says yes."""
+    """Ask a representative to confirm the firm's profile by link."""
     with translation.override(user.language):
         context = {
             "firm": firm,

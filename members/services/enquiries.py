@@ -1,4 +1,4 @@
-"""Passing on what somebody writes to a firm: kept for its desk, and told by mail and SMS. No contact is published."""
+"""Store enquiries and forward them by email and SMS, without revealing the firm's contacts."""
 
 from typing import Any
 
@@ -29,9 +29,9 @@ def ways_to(firm: Firm) -> list[tuple[str, str]]:
 
 @transaction.atomic
 def write_to_firm(*, firm: Firm, name: str, contact: str, text: str) -> Enquiry:
-    """Keep it and pass it on, with a copy for who wrote it. Raises ValidationError for a firm that nobody reads.
+    """Store and forward an enquiry, with a copy to its author. Raises ValidationError for an unreachable firm.
 
-    A sample firm takes it all the same, so that a demonstration shows what becomes of it.
+    Sample firms accept it anyway, so that the demo can show the result.
     """
     ways = [(address, one) for one in recipients_of(firm, Topic.ENQUIRIES) for address in one.addresses]
     if not ways and not firm.is_sample:
@@ -46,7 +46,7 @@ def write_to_firm(*, firm: Firm, name: str, contact: str, text: str) -> Enquiry:
 
 
 def note_answered(enquiry: Enquiry) -> None:
-    """The firm's word that it has answered; the first one stands."""
+    """Mark the enquiry as answered. The first timestamp is retained."""
     Enquiry.objects.waiting().filter(pk=enquiry.pk).update(answered_at=timezone.now())
 
 

@@ -1,6 +1,6 @@
-"""How firms grew: what those that filed two years running have more in the second, kept with the second year's round.
+"""Growth of firms that answered the survey in two consecutive years, stored with the later survey.
 
-Sums of two years tell nothing of growth by themselves: other firms file each year.
+Yearly totals cannot show growth, because different firms answer each year.
 """
 
 from django.db.models import Count, F, OuterRef, Subquery, Sum
@@ -10,7 +10,7 @@ from members.models import Firm, FirmReturn, ReturnRound
 
 
 def returns_around(firm: Firm, year: int) -> tuple[FirmReturn | None, FirmReturn | None]:
-    """The firm's returns of the year before and of the year after, as far as they count. One query."""
+    """The firm's counted survey responses for the previous and next year. One query."""
     rows = FirmReturn.objects.counted().filter(firm=firm, year__year__in=[year - 1, year + 1]).select_related("year")
     found = {row.year.year: row for row in rows}
     return found.get(year - 1), found.get(year + 1)
@@ -23,7 +23,7 @@ def count_growth(
     following: ReturnRound | None,
     step: int,
 ) -> None:
-    """Count a return in (1) or out (-1) wherever it stands beside the firm's other year. Saves nothing."""
+    """Add (1) or subtract (-1) a response in the growth figures of adjacent years. Saves nothing."""
     before, after = around
     if before:
         own.growth = grown(own.growth, before, filed, step)
@@ -32,7 +32,7 @@ def count_growth(
 
 
 def grown_anew(return_round: ReturnRound) -> list[int]:
-    """The round's growth worked out from the returns themselves. One query."""
+    """Recalculate a survey's growth from its responses. One query."""
     counted = FirmReturn.objects.counted()
     before = counted.filter(firm=OuterRef("firm"), year__year=return_round.year.year - 1)
     rows = counted.filter(year=return_round.year_id).order_by()

@@ -30,10 +30,10 @@ def join_same_firm(
     checklist: tuple = (),
     choices: Mapping[str, str] | None = None,
 ) -> FirmReview:
-    """Whoever sent the application ``firm`` acts for ``other`` from now on; they and the people of ``other`` are told.
+    """Make the applicant of ``firm`` a representative of ``other``, and notify both sides.
 
-    If ``other`` is a former member, it rejoins. ``choices``: as for ``merge_firms()``.
-    Raises ValidationError as every verdict does, and when ``other`` is no look-alike that stands.
+    If ``other`` is a former member, it rejoins. ``choices``: as for ``merge_firms()``. Raises ValidationError as every
+    verdict does, and when ``other`` is not a current possible duplicate.
     """
     if other.state == Firm.State.LEFT:
         facts = {"message": message, "note": note}

@@ -28,10 +28,10 @@ SAME_MESSAGE = ("to", "kind_name", "about")
 def merge_firms(
     *, keep: Firm, duplicate: Firm, by: User, choices: Mapping[str, str] | None = None, seen: str | None = None
 ) -> FirmReview:
-    """Move everything of ``duplicate`` to ``keep``, whose people are told. It cannot be undone.
+    """Move everything of ``duplicate`` to ``keep``, whose people are notified. It cannot be undone.
 
-    ``choices``: by a conflict's key, the id of the row to retain; by a detail's key, the side to take.
-    ``seen``: the ``stamp_of()`` that the preview showed. Raises ValidationError.
+    ``choices``: by a conflict's key, the id of the row to retain; by a detail's key, the side to take. ``seen``: the
+    ``stamp_of()`` that the preview showed. Raises ValidationError.
     """
     keep, duplicate = lock_pair(keep, duplicate)
     require_mergeable(keep, duplicate, by)
@@ -142,7 +142,7 @@ def _retire(duplicate: Firm, keep: Firm) -> None:
 
 
 def _readdress_messages(keep: Firm, duplicate: Firm) -> None:
-    """Whoever was told of something for the old record hears of its changes, and nobody gets a message twice."""
+    """Transfer the old record's messages, so that their recipients get updates but no duplicates."""
     own = set(Message.objects.filter(facts__firm=keep.pk, state=Message.State.WAITING).values_list(*SAME_MESSAGE))
     rows = list(Message.objects.filter(facts__firm=duplicate.pk).only("facts", *SAME_MESSAGE))
     repeated = [row.pk for row in rows if tuple(getattr(row, name) for name in SAME_MESSAGE) in own]

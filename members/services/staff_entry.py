@@ -1,4 +1,4 @@
-"""What staff type for a member: its record, its consent and its survey answers. The member is told each time."""
+"""Staff entry of a member's record, consent and survey answers. The member is notified each time."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any

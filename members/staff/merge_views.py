@@ -53,7 +53,7 @@ class MergeForm(forms.Form):
 
 @for_who_may([EDIT, MERGE])
 def merge_page(request: Any, pk: int) -> HttpResponse:
-    """The record in the address is kept; ``?duplicate=`` names the other."""
+    """The record in the URL survives; ``?duplicate=`` names the other."""
     keep, asked = get_object_or_404(Firm, pk=pk), request.GET.get("duplicate", "")
     if not (asked.isascii() and asked.isdecimal() and len(asked) < 19):
         return choose(request, keep)

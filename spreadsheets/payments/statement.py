@@ -147,7 +147,7 @@ class Statement:
 
     @cached_property
     def returns(self) -> dict[Decimal, list[Line]]:
-        """By amount, the rows that may take back the payment of another row."""
+        """By amount, the rows that may reverse the payment of another row."""
         found = defaultdict(list)
         for line in self.lines:
             if self.is_withdrawal(line) or self.failure(line):

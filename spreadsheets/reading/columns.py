@@ -21,7 +21,7 @@ UNIT_AT_END = re.compile(
 )
 GREGORIAN = re.compile(r"\((?:میلادی|ISO|Gregorian)\)", re.IGNORECASE)
 YEAR = re.compile(r"(?<!\d)1[34]\d\d(?!\d)")
-PASSED = "passed over"  # a column that is known to say nothing for the import
+PASSED = "passed over"  # a column that the import ignores
 NUMBERING = ("ردیف", "شماره ردیف", "ش", "row", "no", "nr", "s.no", "row number")
 SUMS = {"جمع", "جمعکل", "مجموع", "مجموعکل", "total", "grandtotal", "sum"}
 FIRST_NAMES = {"نام", "نامکوچک", "اسم", "name", "firstname", "givenname"}
@@ -35,7 +35,7 @@ FILE_ANSWER = "file_"  # the prefix of answers about the file's layout
 
 
 def head_key(text: str) -> str:
-    """«شناسه‌ي ملّي :» and «شناسه ملی» are one: no spaces, signs, accents or half-spaces; letters of one kind."""
+    """Normalise a heading's spaces, punctuation, diacritics and letters: «شناسه‌ي ملّي :» matches «شناسه ملی»."""
     return SIGNS.sub("", LINKING.sub(" ", search_key(text)))
 
 
@@ -97,7 +97,7 @@ class Placement:
 
 
 class Columns:
-    """All columns of one list. ``matched``: further heads that a person matched by hand, {key of the head: name}."""
+    """The columns of one list. ``matched`` maps heading keys to the columns that the user chose."""
 
     def __init__(self, columns: Iterable[Column], matched: dict[str, str] | None = None) -> None:
         self.columns = {column.name: column for column in columns}
@@ -123,7 +123,7 @@ class Columns:
         return next((name for name, pattern in self.patterns if key and pattern.fullmatch(key)), None)
 
     def named(self, head: str) -> str | None:
-        """The column's name; PASSED for one that says nothing here; None when the head is unknown."""
+        """The column's name; PASSED if it is ignored, None if the heading is unknown."""
         if found := self.by_key(head_key(head)) or self.by_pattern(head):
             return found
         bare = search_key(BRACKETS.sub("", head))  # «تلفن (با کد شهر)»
@@ -142,7 +142,7 @@ class Columns:
         return str(self.columns[name].title)
 
     def is_own(self, head: str) -> bool:
-        """Whether the portal itself calls a column so, or the person said what it is."""
+        """Whether the heading is the portal's own or was matched by the user."""
         key = head_key(head)
         return key in self.own or key in self.matched
 
