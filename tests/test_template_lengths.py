@@ -1,5 +1,7 @@
 """The check of ``make lint`` for templates."""
 
+from django.template.loader import get_template
+
 from deploy.check_templates import problems, repeats
 
 ROW = '<tr>\n<th>{% translate "Town" %}</th>\n<td class="n">{{ firm.town }} {% translate "town" %}</td>\n</tr>\n'
@@ -28,3 +30,11 @@ def test_a_template_that_repeats_itself_is_told(tmp_path):
 
     (tmp_path / "a.html").write_text(ROW * 4)
     assert repeats(tmp_path) == ["templates/a.html:9 repeats templates/a.html:1"]
+
+
+def test_every_template_compiles(settings):
+    """Also those that only a rare state includes."""
+    folder = settings.BASE_DIR / "templates"
+    names = [path.relative_to(folder).as_posix() for path in folder.rglob("*") if path.suffix in {".html", ".txt"}]
+
+    assert len([get_template(name) for name in names]) > 900

@@ -12,10 +12,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 from django.views.decorators.http import require_safe
 
+from core import cluster_settings
 from core.cache.caching import public_page
 from core.governance import gettext_lazy
 from council.documents.addresses import absolute, host
-from council.models import Cluster, Decision
+from council.models import Decision
 from persian.direction import reference
 from persian.jalali import today
 
@@ -45,7 +46,7 @@ class ClusterFeed(Feed):
     page = address = key = ""
 
     def get_object(self, request):
-        return Cluster.objects.first()
+        return cluster_settings.cluster()
 
     def title(self, cluster):
         return f"{self.name}{pgettext('between the items of a list', ', ')}{cluster}" if cluster else str(self.name)

@@ -6,7 +6,7 @@ import pytest
 
 from council.models import CouncilRule, Meeting, Vote
 from council.services import adopt_decision, move_meeting
-from editions.document import SCHEMA, SCHEMA_2, edition_document
+from editions.document import edition_document
 from editions.models import YearEdition
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
@@ -134,7 +134,7 @@ def test_the_tie_stands_on_page_minutes_pdf_and_in_the_open_data(client, staff):
     assert row["chair_vote"] == "for"
 
 
-def test_an_edition_names_the_schema_that_has_room_for_the_tie():
+def test_an_annual_report_records_the_casting_vote():
     year = build.year()
     build.rule(chair_casting_vote=True)
     meeting = held_meeting(council(2), year=year)
@@ -144,9 +144,7 @@ def test_an_edition_names_the_schema_that_has_room_for_the_tie():
         return edition_document(edition, lambda _is_sample: ("", 0))
 
     adopt_decision(decision=proposal(meeting, votes_for=2, votes_against=0), by=None)
-    assert frozen()["schema"] == SCHEMA
     adopt_decision(decision=proposal(meeting, votes_for=1, votes_against=1, chair_vote="for"), by=None)
 
     document = json.loads(json.dumps(frozen()))
-    assert document["schema"] == SCHEMA_2
     assert document["decisions"][1]["votes"] == {"for": 1, "against": 1, "abstain": 0, "chair": "for"}

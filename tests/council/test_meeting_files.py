@@ -54,7 +54,7 @@ def test_papers_of_an_item_and_of_the_meeting_are_added_on_one_page(desk, held, 
         (None, "", "list.pdf", "paper", facilitator.pk),
     ]
     assert StateChange.objects.filter(object_key="1403-02", new="file added").count() == 2
-    assert "فایل‌های این بند (۱)" in desk.get(f"/admin/council/meeting/{held.pk}/board/").text
+    assert "فایل‌ها (۱)" in desk.get(f"/admin/council/meeting/{held.pk}/board/").text
 
 
 def test_who_may_open_them_follows_the_publication(client, held, facilitator, council_member):

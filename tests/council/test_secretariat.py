@@ -11,7 +11,7 @@ from post.models import Message
 from tests import build
 
 pytestmark = pytest.mark.django_db
-SIGNATURE = re.compile(r"\{% signature %\}|\{\{ cluster.signature \}\}")
+SIGNATURE = re.compile(r"\{% signature %\}|\{\{ (cluster\.)?signature \}\}")
 CONTACT = "/contact/"
 SENT = {"name": "نرگس", "contact": "narges@example.org", "text": "پرسشی دارم", "key": "k1"}
 

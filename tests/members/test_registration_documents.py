@@ -65,10 +65,17 @@ def test_the_good_ones_are_kept_and_each_refused_one_is_named(client):
     assert [name for name in ("logo.svg", "page.pdf", "run.pdf.exe") if name in refused] == refused[:3]
 
 
+def test_a_file_of_an_unknown_type_is_stored_as_other(client):
+    token, _draft = begin(client)
+
+    upload(client, token, kind="state")
+
+    assert names() == [("آگهی.pdf", "other")]
+
+
 def test_a_kind_without_a_file_is_refused(client):
     token, _draft = begin(client)
 
-    assert upload(client, token, kind="state").status_code == 422
     assert client.post(address(token, "documents"), {"kind": "other", "go": "add"}).status_code == 422
     assert client.post(address(token, "documents"), {"go": "next"}).headers["Location"] == address(token, "public")
     assert names() == []
