@@ -102,7 +102,7 @@ class KeptFacts:
                 for pk in rows.keys() - self.seen[model].keys():
                     plan, activity, _moment = rows[pk]
                     if plan in self.plans:
-                        is_newest = model is ProgressEntry and pk > (before[model][0] or 0)  # else it was overtaken
+                        is_newest = model is ProgressEntry and pk > (before[model][0] or 0)  # else committed late
                         self.plans[plan].note(activity, pk if is_newest else 0)
         else:
             self.plans = {}

@@ -1,4 +1,4 @@
-"""Which firms a notice is for: asked for all firms when it is sent, and for one firm at its own desk."""
+"""A notice's audience, and the notices that a firm sees in its account."""
 
 import datetime as dt
 from collections import defaultdict
@@ -14,7 +14,7 @@ from members.recipients import Audience, Topic, audience_of
 from notices.models import Notice, NoticeReply, NoticeStop
 from persian.jalali import today
 
-NEWS_STAY = dt.timedelta(days=30)  # on the desks of firms, where no day says how long
+NEWS_STAY = dt.timedelta(days=30)  # how long undated notices are shown
 
 
 def firms_for(notice: Notice) -> QuerySet[Firm]:
@@ -32,7 +32,7 @@ def firms_for(notice: Notice) -> QuerySet[Firm]:
 
 
 def to_write_to(notice: Notice) -> QuerySet[Firm]:
-    """The same without those that want no messages, and without the firm that asks itself."""
+    """``firms_for()`` without unsubscribed firms and the sender."""
     firms = firms_for(notice).exclude(pk__in=NoticeStop.objects.values("firm"))
     return firms.exclude(pk=notice.from_firm_id) if notice.from_firm_id else firms
 
@@ -82,10 +82,9 @@ def parts_of(notice: Notice) -> set[int | None]:
 
 
 def notices_for(firm: Firm) -> list[Notice]:
-    """What stands on the desk of a firm: gatherings and offers that are not over, the news of a month, and its own
-    calls to buy together until it says what came of them.
+    """A firm's current notices: upcoming gatherings, open offers, a month's news and its own open joint purchases.
 
-    One query where there is nothing new in the cluster, at most five.
+    One query if there are none in the cluster, at most five.
     """
     day = today()
     news = Q(held_on=None, last_day=None, sent_at__gte=timezone.now() - NEWS_STAY)

@@ -1,4 +1,4 @@
-"""What notices know of a person and of a firm: how the one is taken out, and the other taken along."""
+"""Erase a person's data and export a firm's data from notices."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -30,7 +30,7 @@ def erase_person(user: Any) -> None:
 
 
 def erase_follows(user: Any) -> None:
-    """Forget each address of this person that follows something."""
+    """Delete the subscriptions of all this person's addresses."""
     for pk in Follower.objects.filter(contact__in=addresses_of(user)).values_list("pk", flat=True):
         unfollow(pk=pk)
 
@@ -41,7 +41,7 @@ def answers_of(firm: Firm, user: Any) -> tuple[list[dict[str, Any]], list[Any]]:
 
 
 def calls_of(firm: Firm, user: Any) -> tuple[list[dict[str, Any]], list[Any]]:
-    """What the firm asked its networks to buy with it. One query."""
+    """The joint purchases that the firm started. One query."""
     return list(Notice.objects.filter(from_firm=firm).order_by("pk").values(*CALL)), []
 
 

@@ -1,4 +1,4 @@
-"""The letters about notices. They leave after all others: one notice to many firms delays nobody's answer."""
+"""Messages about notices. They have the lowest priority, so that bulk sending delays nothing else."""
 
 from collections.abc import Collection, Iterable
 from itertools import starmap
@@ -28,7 +28,7 @@ from post.outcome import Outcome, can_reach, queue
 from post.services import Attachment, letter, written
 
 NEW, CHANGED, CANCELLED, TOMORROW = "new", "changed", "cancelled", "tomorrow"
-CLOSED, BOUGHT, PAUSED, RESUMED = "closed", "bought", "paused", "resumed"  # of what members buy together
+CLOSED, BOUGHT, PAUSED, RESUMED = "closed", "bought", "paused", "resumed"  # for joint purchases
 KINDS = {
     NEW: message_kinds.INVITATION,
     CHANGED: message_kinds.CHANGE,
@@ -128,7 +128,7 @@ def key_for(kind: str, notice: Notice, firm: Firm, person: Recipient) -> str:
 
 
 class Writer:
-    """What all letters of one kind about a notice have in common is worked out once for each language."""
+    """Builds a notice's messages of one kind, caching their shared content per language."""
 
     def __init__(self, kind: str, notice: Notice) -> None:
         self.kind, self.notice, self.cluster = kind, notice, Cluster.objects.first()

@@ -54,7 +54,7 @@ def read_token(notice: Notice, firm: Firm, person: Any = None) -> str:
 
 
 def stop_token(firm: Firm) -> str:
-    """Works for good: nobody should have to sign in to be left alone."""
+    """Never expires: unsubscribing must not need a sign-in."""
     return STOP.token(firm.pk)
 
 

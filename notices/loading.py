@@ -37,7 +37,7 @@ SCHEMAS = {"reported": {}, "sample": {"notice?": [NOTICE]}}
 
 
 def load(data: Any, *, context: Any) -> None:
-    """Write the notices of the files, without letters. Raises DataFileError."""
+    """Write the notices of the files, without sending messages. Raises DataFileError."""
     if not context.is_sample:
         return
     firms = {firm.slug: firm for firm in Firm.objects.filter(is_sample=True)}
@@ -86,7 +86,7 @@ def load_replies(place: Any, row: Any, notice: Notice, firms: dict[str, Firm], c
 
 
 def remove_sample() -> list[int]:
-    """Delete the sample's notices and whatever its firms answered; no file hangs on them."""
+    """Delete the sample's notices and whatever its firms answered; they have no files."""
     notices = Notice.objects.filter(is_sample=True)
     for pk in notices.values_list("pk", flat=True):
         Message.objects.filter(key__regex=rf"^notice-[a-z]+/{pk}/").delete()

@@ -1,4 +1,4 @@
-"""What members are told together, with or without a day on which they meet; what somebody follows by letters."""
+"""Models for notices, replies and subscriptions."""
 
 import datetime as dt
 import re
@@ -43,7 +43,7 @@ def own_senders(user: Any) -> tuple[Any, Any]:
 
 class NoticeQuerySet(models.QuerySet["Notice"]):
     def visible_to(self, user: Any) -> "NoticeQuerySet":
-        """Who reads all of them at the desk; else whoever speaks for the institution, network or firm that wrote."""
+        """All notices with the view permission; otherwise those whose sender the user represents."""
         if user.has_perm(READ):
             return self
         institutions, networks = own_senders(user)
@@ -52,14 +52,14 @@ class NoticeQuerySet(models.QuerySet["Notice"]):
 
 
 class Notice(models.Model):
-    """One text to members. ``told_up_to``: the last firm that the worker wrote to; ``told_at``: when it was done.
-    Both start again, with ``told``, after a correction or a cancellation. ``corrected``: the fields last corrected.
+    """One text to members. ``told_up_to``: the last firm that the worker wrote to; ``told_at``: when it was done. Both
+    start again, with ``told``, after a correction or a cancellation. ``corrected``: the fields last corrected.
 
-    In whose name: an institution's, a network's (``from_network``), else the office's. To whom: the members of a
-    section, those with a capability, those of a network (``to_network``), else all.
+    Sender: an institution, a network (``from_network``), else the office. Audience: the members of a sector, those with
+    a capability, those of a network (``to_network``), else all.
 
     With a ``unit`` it asks the members of a network who else needs something: by a firm or the network itself, until
-    ``last_day``; ``bought`` and what follows say what came of it.
+    ``last_day``; ``bought`` and the fields after it hold the outcome.
     """
 
     class State(models.TextChoices):
@@ -226,7 +226,7 @@ class NoticeReply(models.Model):
 
 
 class NoticeStop(models.Model):
-    """A firm that wants no notices by mail or SMS; they still stand on its desk."""
+    """A firm that wants no notices by mail or SMS; they still appear in its account."""
 
     firm = models.OneToOneField(Firm, on_delete=models.CASCADE, related_name="notice_stop", verbose_name=_("firm"))
     since = models.DateTimeField(_("since"), default=timezone.now)
@@ -241,15 +241,15 @@ class NoticeStop(models.Model):
 
 class FollowerQuerySet(models.QuerySet["Follower"]):
     def due(self, now: Any) -> "FollowerQuerySet":
-        """Proved addresses whose next look has come, the longest waiting first."""
+        """Verified followers whose digest is due, oldest first."""
         return self.filter(confirmed_at__isnull=False, next_at__lte=now).order_by("next_at", "pk")
 
 
 class Follower(ContactProof):
-    """An address that is told of what it follows, without an account. It goes with the last thing that it follows.
+    """A subscribed address without an account, deleted with its last subscription.
 
-    ``id`` comes from the address (``following.links``): whoever begins anew can still leave by an old letter.
-    ``next_at``: when it is looked at again, so that it gets one letter a day, or one SMS a week.
+    ``id`` derives from the address (``following.links``), so old unsubscribe links work after resubscribing.
+    ``next_at``: when the next digest is due, daily by email or weekly by SMS.
     """
 
     id = models.UUIDField(primary_key=True, editable=False)
@@ -270,7 +270,7 @@ class Follower(ContactProof):
 
 
 class Follow(models.Model):
-    """One thing that an address follows, such as ``plan-1403-3``. What is new up to ``told_until`` was told."""
+    """A subscription to a topic such as ``plan-1403-3``. News up to ``told_until`` has been sent."""
 
     follower = part_of(Follower, _("follower"), related_name="follows")
     topic = models.CharField(_("topic followed"), max_length=100)

@@ -19,7 +19,7 @@ OFFICE = "office"
 
 @dataclass(frozen=True)
 class Sender:
-    """One name to write in; ``key`` is its value in the form."""
+    """A sender that the user can choose; ``key`` is its form value."""
 
     key: str
     name: str
@@ -47,8 +47,9 @@ def senders_of(user: Any) -> list[Sender]:
 
 
 def buyers_of(user: Any) -> list[Sender]:
-    """Who may ask the members of a network to buy together: firms that are in it, and who speaks for it. A query for
-    each firm of the person, and two.
+    """The user's senders for a joint purchase: their firms in a network, and networks that they represent.
+
+    Two queries, plus one per firm.
     """
     found = []
     for firm in Firm.objects.of(user).filter(state=Firm.State.ACTIVE).order_by("sort_text", "pk"):

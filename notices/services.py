@@ -1,4 +1,4 @@
-"""A notice's way: sent once, written to firm after firm by the worker, answered, called off or held."""
+"""Send, answer, correct and cancel notices, and record attendance."""
 
 import datetime as dt
 from collections.abc import Mapping
@@ -24,8 +24,8 @@ from post.outcome import Outcome
 from post.services import written
 from post.tasks.failed_jobs import do_each
 
-AT_A_TIME = 200  # letters of one step of the worker
-MOST, WITHIN = 4, dt.timedelta(days=30)  # notices of one institution or network; the office writes when it has to
+AT_A_TIME = 200  # messages per batch
+MOST, WITHIN = 4, dt.timedelta(days=30)  # limit per sender; the office is exempt
 JOB = "notices to members"
 CORRECTABLE = (
     "held_on", "starts_at", "ends_at", "place", "place_en", "last_day", "unit",
@@ -36,7 +36,7 @@ takes_answers, to_write_to = states.takes_answers, audience.to_write_to  # names
 
 @transaction.atomic
 def send_notice(*, notice: Notice, by: Any) -> Notice:
-    """Write a new notice down; the worker writes to the firms. Raises ValidationError."""
+    """Save a notice; the worker sends its messages. Raises ValidationError."""
     require_day_to_come(notice)
     require_few(notice)
     notice.by = by
@@ -55,7 +55,7 @@ def require_day_to_come(notice: Notice) -> None:
 
 
 def require_few(notice: Notice) -> None:
-    """Members are left in peace: who is not the office writes to them a few times a month."""
+    """Limit senders other than the office to a few notices a month, to protect members from spam."""
     name = {"institution": notice.institution, "from_network": notice.from_network, "from_firm": notice.from_firm}
     if not any(name.values()):
         return
@@ -68,10 +68,10 @@ def require_few(notice: Notice) -> None:
 
 
 def write_letters() -> int:
-    """What the worker does: write to the next firms of a notice. Gives how many it wrote to.
+    """Background job: queue a notice's next batch of messages and return its size.
 
-    A person gets one message about each version of a notice: the outbox holds its key. The place in the list is kept
-    on the notice, so that a step costs the same at any number of firms.
+    A person gets one message about each version of a notice: the outbox holds its key. The cursor is stored on the
+    notice, so that a step costs the same at any number of firms.
     """
     return sum(do_each(JOB, untold().order_by("sent_at", "pk").only("pk"), write_next, at_once=1))
 
@@ -106,7 +106,7 @@ def answer_notice(
     amount: Decimal | None = None,
     by: Any = None,
 ) -> NoticeReply:
-    """The firm's word, which it may change until the day of the gathering, or the last day for answers.
+    """Save the firm's reply, which it may change until the day of the gathering, or the last day for answers.
 
     ``amount``: how much it needs of what is bought together. ``by``: the account of the person who answers.
     """
@@ -128,7 +128,7 @@ def require_open(notice: Notice) -> None:
 
 @transaction.atomic
 def correct_notice(*, notice: Notice, values: Mapping[str, Any], by: Any) -> Outcome | None:
-    """Change the text, time or place. Answers are retained, and whoever knows of the notice is told once.
+    """Change the text, time or place. Answers are retained, and earlier recipients are notified once.
 
     Returns what was queued, or None if nothing differs. Raises ValidationError.
     """
@@ -167,7 +167,7 @@ def has_amounts(notice: Notice) -> bool:
 
 
 def cancel_notice(*, notice: Notice, why: str, by: Any) -> Notice:
-    """Cancel a gathering or a joint purchase: whoever knows of it is told why. Raises ValidationError."""
+    """Cancel a gathering or a joint purchase and send its recipients the reason. Raises ValidationError."""
     return cancel_and_tell(notice=notice, why=why, by=by)[0]
 
 
@@ -199,10 +199,7 @@ def others_in(notice: Notice) -> Any:
 
 @transaction.atomic
 def note_who_came(*, notice: Notice, came: Mapping[int, int | None], others: int) -> int:
-    """How many of each firm were there, by the keys of their answers; ``others``: people nobody had announced.
-
-    Gives how many people there were. Raises ValidationError.
-    """
+    """Record attendance by reply id, plus unannounced ``others``. Returns the total. Raises ValidationError."""
     found = Notice.objects.select_for_update(of=("self",)).get(pk=notice.pk)
     if found.held_on is None or found.held_on > today():
         raise ValidationError(_("Attendance can be recorded only on or after the date of the gathering."))
@@ -218,7 +215,7 @@ def note_who_came(*, notice: Notice, came: Mapping[int, int | None], others: int
 
 
 def remind() -> None:
-    """What the clock does on the day before: who comes is reminded, once, as the outbox knows."""
+    """Scheduled job: remind attendees the day before. Message keys prevent duplicates."""
     tomorrow = today() + dt.timedelta(days=1)
     rows = Notice.objects.filter(held_on=tomorrow, state=Notice.State.SENT, is_sample=False)
     do_each("reminders of gatherings", rows, remind_of)

@@ -1,4 +1,4 @@
-"""The addresses of notices: for who writes to members, behind the links of their letters, and for followers."""
+"""URLs for senders, recipients and followers."""
 
 from django.urls import path
 

@@ -17,7 +17,7 @@ class WebLogger(Logger):
             handler.setFormatter(chosen_formatter())
 
     def atoms(self, resp: Any, req: Any, environ: dict[str, Any], request_time: Any) -> dict[str, Any]:
-        """Without headers, which hold cookies, and with the page instead of its address."""
+        """Omit headers, which hold cookies, and log the URL pattern instead of the path."""
         found = super().atoms(resp, req, environ, request_time)
         atoms = {name: value for name, value in found.items() if not name.startswith("{")}
         page, referer = page_of(environ.get("PATH_INFO", "")), environ.get("HTTP_REFERER")
@@ -36,7 +36,7 @@ def page_of(path: str) -> str:
 
 
 def chosen_formatter() -> logging.Formatter:
-    """As ``LOG_FORMAT`` says. A setting that is wrong is told by the portal itself, a moment later."""
+    """The formatter for ``LOG_FORMAT``. Invalid settings are reported by Django a moment later."""
     from django.conf import settings  # noqa: PLC0415  (as above)
 
     try:

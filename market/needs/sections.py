@@ -1,4 +1,4 @@
-"""To which sections of the cluster a need belongs: the chosen ones, else those of the capabilities it asks for."""
+"""A request's sectors: the chosen ones, otherwise those of its capabilities."""
 
 from collections.abc import Iterable, Sequence
 
@@ -11,7 +11,7 @@ from members.models import Capability
 
 
 def of_section(needs: QuerySet[Need], section: Section | None, rows: dict[int, Capability]) -> QuerySet[Need]:
-    """The needs that belong to the section; all of them for None. No query by itself."""
+    """Filter requests by sector; None leaves them all. Runs no query."""
     if section is None:
         return needs
     asked = Need.capabilities.through.objects.filter(capability_id__in=in_section(section.pk, rows)).values("need_id")
@@ -20,7 +20,7 @@ def of_section(needs: QuerySet[Need], section: Section | None, rows: dict[int, C
 
 
 def sections_of(need: Need, rows: dict[int, Capability], asked: Iterable[Capability]) -> Sequence[Section]:
-    """The sections of one need that asks for these capabilities. One query."""
+    """The sectors of a request with these capabilities. One query."""
     chosen = need.sections.through.objects.filter(need=need, section=OuterRef("pk"))
     sections = Section.objects.annotate(is_chosen=Exists(chosen))
     derived = {section_of(row.pk, rows) for row in asked}

@@ -1,4 +1,4 @@
-"""Where people land: requests of buyers that their firm can supply, offers that won, outcomes that are owed."""
+"""Start page content: matching requests, winning bids and outcomes to report."""
 
 import datetime as dt
 from typing import Any
@@ -17,7 +17,7 @@ from members.models import Capability, Firm
 from members.start import for_firm
 from persian.jalali import format_day, today
 
-MOST, SHOWN = 50, 3  # needs that are read, and of them for each firm
+MOST, SHOWN = 50, 3  # requests loaded, and shown per firm
 WON_SHOWN = dt.timedelta(days=30)
 WITH_ANSWER = ("firm", "answer__firm", "answer__need__institution")
 
@@ -62,7 +62,7 @@ def lines_of_capabilities() -> dict[int, set[int]]:
 
 
 def is_able(firm: Firm, asked: int, lines: dict[int, set[int]]) -> bool:
-    """Whether the firm does what is asked, as ``matching_needs()`` says it: the same, a part of it, or its branch."""
+    """Whether the firm has the capability, a descendant or an ancestor, as in ``matching_needs()``."""
     return any(own.pk in lines[asked] or asked in lines[own.pk] for own in firm.capabilities.all())
 
 
@@ -115,7 +115,7 @@ def facts_of(need: Need) -> list[str]:
 
 
 def outcomes_owed(user: Any) -> list[Part]:
-    """Requests of the person's own institutions of which nobody said what came. One query."""
+    """Requests of the user's institutions that lack an outcome. One query."""
     needs = Need.objects.without_outcome(timezone.now())
     needs = needs.filter(institution__in=represented_institutions(user)).order_by("deadline", "pk")
     return [

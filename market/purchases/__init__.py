@@ -1,1 +1,1 @@
-"""Purchases of the state: offers are made in its procurement system, here the firms that can supply hear of them."""
+"""Tenders: the portal notifies matching firms, which bid in the state procurement system."""

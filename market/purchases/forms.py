@@ -1,4 +1,4 @@
-"""What is told of a state purchase: typed, or read out of its notice."""
+"""Tender forms, typed or prefilled from the notice."""
 
 from typing import Any
 
@@ -26,7 +26,7 @@ LONGEST_NOTICE = 20_000
 
 
 class PurchaseForm(DeadlineForm, forms.ModelForm):
-    """``filled()`` puts what the notice says into the boxes that are still empty."""
+    """``filled()`` prefills empty fields from the notice."""
 
     use_required_attribute = False
 
@@ -80,7 +80,7 @@ class PurchaseForm(DeadlineForm, forms.ModelForm):
         self.fields["text"].required = False
 
     def hold_back(self) -> None:
-        """Show what is in the boxes without a word about those that are empty: nobody has sent it yet."""
+        """Show the values without validation errors, since the form is not submitted yet."""
         self._errors, self.cleaned_data = ErrorDict(), {}
 
     def mark_unread(self) -> list[forms.BoundField]:
@@ -134,7 +134,7 @@ class TenderCorrectionForm(MergingForm, PurchaseForm):
 
 
 def filled(data: QueryDict) -> QueryDict:
-    """What was sent, with the notice's own words where nothing was typed or ticked."""
+    """The POST data with empty fields filled from the notice."""
     data = data.copy()
     notice = data.get("notice", "")[:LONGEST_NOTICE]
     found = read_notice(notice)
@@ -145,14 +145,14 @@ def filled(data: QueryDict) -> QueryDict:
         data["deadline_1"] = found.get("deadline_1", LAST_MINUTE)  # a day alone, unless its time is unclear
     if not data.getlist("capabilities"):
         buyer = data.get("buyer_name", "").strip()
-        rest = notice.replace(buyer, " ") if buyer else notice  # a school's repairs are no training
+        rest = notice.replace(buyer, " ") if buyer else notice  # the buyer's name must not match a capability
         able = capabilities_in(" ".join([data.get("title", ""), data.get("text", "")])) or capabilities_in(rest)
         data.setlist("capabilities", [str(row.pk) for row in able])
     return data
 
 
 class WonForm(CaseForm):
-    """Who won, and for how much; the rest is known and folded."""
+    """The winner and amount. Other fields are prefilled and collapsed."""
 
     helper = laid_out(
         Group("winner", "amount", "decided_on", "reasons", title=_("Who won?")),

@@ -1,4 +1,4 @@
-"""Purchases out of a list, such as the week's notices that a union gathers."""
+"""Import tenders from a spreadsheet, such as a union's weekly list."""
 
 import datetime as dt
 from collections.abc import Iterator, Sequence
@@ -75,7 +75,7 @@ LAST_MINUTE = dt.time(23, 59)
 
 
 def purchases_importer(by: Any, tellers: Sequence[Institution], *, key: str = "purchases") -> Importer:
-    """``tellers``: in whose name the purchases may be told; of several one is chosen for the whole list."""
+    """``tellers``: the institutions that may announce the tenders; one is chosen for the whole file."""
     return importer_of(key, PURCHASES, partial(Purchases, by, tellers), UndoPurchases(by, tellers))
 
 

@@ -1,4 +1,4 @@
-"""What a notice says, as it is copied from the state procurement system, from a newspaper or from a letter."""
+"""Parse a tender notice pasted from the procurement system, a newspaper or a message."""
 
 import re
 from itertools import pairwise
@@ -9,7 +9,7 @@ from members.models import Capability
 from persian.digits import to_latin
 from persian.text import ZWNJ, normalise, search_key
 
-# The notices' own words, not translations of an English text. The longest stands first where one holds another.
+# The notices' own words, not translations of an English text. The longest comes first where one contains another.
 LABELS = {
     "setad_number": ("شماره نیاز", "شماره فراخوان", "شماره مناقصه", "شماره استعلام", "شماره تقاضا"),
     "title": (
@@ -26,7 +26,7 @@ LABELS = {
         *("مهلت ارسال پاسخ", "مهلت ارسال پیشنهاد", "مهلت ارائه پیشنهاد", "مهلت تحویل پیشنهاد", "مهلت دریافت پاسخ"),
         *("آخرین مهلت ارسال پاسخ", "آخرین مهلت", "مهلت پاسخ", "تاریخ پایان", "مهلت"),
     ),
-    # What else stands in notices: it ends the value before it, and nothing is read of it.
+    # Other labels: they end the previous value and are otherwise ignored.
     "": (
         *("تاریخ اعلام نیاز", "تاریخ انتشار", "تاریخ ایجاد", "مهلت دریافت اسناد", "مهلت اعتبار پیشنهاد"),
         *("استان محل تحویل", "استان", "آدرس", "نشانی", "تلفن", "اطلاعات تماس", "وضعیت", "نوع نیاز", "طبقه بندی"),
@@ -142,7 +142,7 @@ def _first_part(text: str) -> str:
 
 
 def capabilities_in(text: str) -> list[Capability]:
-    """Capabilities whose name, or another word for it, stands in the text; a branch only where none of its parts does.
+    """Capabilities whose name, or a synonym, occurs in the text; a branch only where none of its parts does.
 
     Of «تعمیر رایانه و تلفن همراه» the first thing is enough, also as «تعمیر ۴۰ دستگاه رایانه».
     """

@@ -1,4 +1,4 @@
-"""Telling the firms of a state purchase, and saying who won it."""
+"""Views for announcing a tender and recording its winner."""
 
 import uuid
 from typing import Any
@@ -33,7 +33,7 @@ from spreadsheets.importing.wizard import import_steps
 @read_or_write
 @for_buyers
 def purchase_new(request: HttpRequest) -> HttpResponse:
-    """The notice is pasted and read; what it does not say is typed. One press tells the firms."""
+    """Prefill a tender from a pasted notice, then announce it."""
     is_read_only = "read" in request.POST
     teller = who_tells(request)
     data = filled(request.POST) if request.method == "POST" else None
@@ -54,9 +54,7 @@ def purchase_new(request: HttpRequest) -> HttpResponse:
 
 
 def who_tells(request: Any) -> int | None:
-    """The institution that a person acts for, of several the one that announced the last purchase; for staff the host
-    of the cluster.
-    """
+    """The default announcer: the user's only or last used institution; for staff, the cluster's host."""
     if len(request.buyers) == 1:
         return request.buyers[0].pk
     told = Need.objects.filter(posted_by=request.user, institution__in=buyers_of(request.user))
@@ -68,7 +66,7 @@ def who_tells(request: Any) -> int | None:
 
 @transaction.atomic
 def tell_once(request: HttpRequest, form: PurchaseForm) -> Need:
-    """The same page sent again leads to the purchase that it told of. Raises ValidationError."""
+    """Idempotent: a repeated POST returns the existing tender. Raises ValidationError."""
     page = claim_post(request, "tell purchase")
     if not page.is_first:
         return Need.objects.get(number=page.result)
@@ -106,7 +104,7 @@ def purchase_correct(request: HttpRequest, number: int) -> HttpResponse:
 @read_or_write
 @for_buyers
 def purchase_import(request: HttpRequest) -> HttpResponse:
-    """A list of them, through the steps of all lists."""
+    """The import wizard for tenders."""
     tellers = who_may_tell(request)
     return import_steps(
         request,
@@ -120,9 +118,7 @@ def purchase_import(request: HttpRequest) -> HttpResponse:
 
 
 def who_may_tell(request: Any) -> list[Institution]:
-    """For staff the host of the cluster, as at their desk; else the institutions that a person acts for, the likely one
-    first.
-    """
+    """The cluster's host for staff, as in the admin; otherwise the user's institutions, the default first."""
     buyers = buyers_of(request.user)
     if request.user.has_perm(POST):
         buyers = buyers.filter(pk__in=Cluster.objects.values("host_institution"))
@@ -133,14 +129,14 @@ def who_may_tell(request: Any) -> list[Institution]:
 @require_safe
 @for_buyers
 def purchase_blank(request: HttpRequest) -> FileResponse:
-    """The list to fill in."""
+    """Download the import template."""
     return sent_file(blank_file([blank_purchases()]), "purchases")
 
 
 @require_POST
 @for_buyers
 def purchase_won(request: HttpRequest, number: int) -> HttpResponse:
-    """Who won: the purchase ends and becomes a case. A refusal comes back on its page with what was typed."""
+    """Record the winner, which closes the tender and creates a case. Input survives errors."""
     need = own_need(request, number)
     if not need.is_state_purchase:
         raise Http404

@@ -9,7 +9,7 @@ from market.models import CaseReason, ProcurementCase
 
 
 def new_cases(pending: QuerySet[ProcurementCase]) -> list[NewCase]:
-    """What the new cases would move. Three queries."""
+    """The figures that the new cases would change. Three queries."""
     reasons = dict.fromkeys(CaseReason.objects.values_list("pk", flat=True))
     chosen: dict[int, set[int]] = {}
     links = ProcurementCase.reasons.through.objects.filter(procurementcase__in=pending)
@@ -25,7 +25,7 @@ def new_cases(pending: QuerySet[ProcurementCase]) -> list[NewCase]:
 def cells_of(
     winner: str, branch: int, quarter: int, supply: str, chosen: set[int], reasons: Iterable[int]
 ) -> frozenset[tuple[object, ...]]:
-    """Every figure that a case moves. Of a reason there are two sides: the total shows both who has it and who not."""
+    """The figures that a case changes. Each reason has two, since the total also reveals the cases without it."""
     if winner not in ProcurementCase.OUTSIDE:
         return frozenset([("winner", winner), ("outside", False)])
     sides = [("reason", reason, reason in chosen) for reason in reasons]

@@ -1,4 +1,4 @@
-"""A report of a purchase with a slip: put right by who sent it, as long as staff have not looked at it."""
+"""Let the submitter correct a procurement report until staff review it."""
 
 from typing import Any
 
@@ -22,10 +22,10 @@ from persian.numbers import rial
 def correct_case(
     *, case: ProcurementCase, by: Any, seen: int | None, reasons: Any = (), files: Any = (), **facts: Any
 ) -> ProcurementCase:
-    """Write what differs; the former values stand in the case's history, which staff read.
+    """Save the changes and record the former values in the case's history, which staff read.
 
     ``facts`` as ``file_case`` takes them, without the filer. Staff who have the page open are told that it changed.
-    Raises ValidationError by field, CaseChanged when a colleague was faster.
+    Raises ValidationError by field, CaseChanged after a concurrent edit.
     """
     case = lock_case(case)
     require_unseen(case)
@@ -43,7 +43,7 @@ def correct_case(
         text = _("A colleague has corrected this report since you opened it. Open it again and compare.")
         raise CaseChanged(text, code="changed")
     if case.buyer_name != buyer_name:
-        case.buyer = None  # which institution it is was said of the former name
+        case.buyer = None  # the link was based on the old name
     require_facts(case, reasons)
     if case.evidence.count() + len(new) > MOST_EVIDENCE:
         raise ValidationError({"upload": _("This case already has the maximum number of documents.")}, code="full")
@@ -68,7 +68,7 @@ def require_unseen(case: ProcurementCase) -> None:
 
 
 def values_of(case: ProcurementCase, reasons: Any = None) -> dict[str, str]:
-    """What a filer tells, in Persian words by Persian names, as the history keeps it."""
+    """The submitted values with their labels, in Persian as the history stores them."""
     with translation.override("fa"):
         shown = {
             "buyer_name": case.buyer_name,

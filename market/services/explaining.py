@@ -1,4 +1,4 @@
-"""A need is explained while it is open: a firm asks, the buyer answers once, and both stand on its page for all."""
+"""Questions and answers on an open request. Both are published once the buyer answers."""
 
 from typing import Any
 
@@ -22,9 +22,9 @@ ASKED, ANSWERED = "asked", "answered"
 
 @transaction.atomic
 def ask_question(*, need: Need, firm: Firm, text: str, by: Any) -> NeedQuestion:
-    """The buyer hears of it; the page shows it with its answer. The firm's same question again is the same.
+    """Save a question and notify the buyer. Idempotent for the same firm and text.
 
-    Raises ValidationError: when questions are over, and for whom that may not answer the need either.
+    Raises ValidationError after the deadline for questions, or if the firm may not bid.
     """
     need, text = lock_need(need), normalise(text)
     require_questions(need)
@@ -51,7 +51,7 @@ def require_questions(need: Need) -> None:
 
 @transaction.atomic
 def answer_question(*, need: Need, question: int, text: str, by: Any) -> NeedQuestion:
-    """Once and for all: what was said stays. ``question``: its key. Raises ValidationError."""
+    """Publish an answer, which cannot be changed. ``question`` is its id. Raises ValidationError."""
     need, text = lock_need(need), normalise(text)
     asked = need.questions.select_related("asked_by", "firm").filter(pk=question).first()
     if asked is None:

@@ -1,6 +1,6 @@
-"""Firms of one network answer a need together: the leader asks, each partner confirms by itself, until the deadline.
+"""Joint bids: the leader invites firms of its network, and each confirms before the deadline.
 
-Everything happens under the need's lock: two presses at once ask once, and nobody stands behind two answers.
+Every step locks the request, so that invitations are not duplicated and no firm joins two bids.
 """
 
 from decimal import Decimal
@@ -25,15 +25,15 @@ from persian.numbers import number, percent
 from persian.text import normalise
 from post.outcome import Outcome
 
-MOST = 9  # partners of one answer
+MOST = 9  # partners per bid
 ASKED, CONFIRMED, GONE = "asked", "confirmed", "gone"
 
 
 @transaction.atomic
 def ask_partner(*, answer: NeedAnswer, firm: Firm, share: Decimal, task: str, by: Any) -> AnswerPartner:
-    """Ask a firm of the leader's network to stand behind the answer, or say its share and task anew; it is told.
+    """Invite a firm of the leader's network, or change its share and task, and notify it.
 
-    The same once more is taken for the same. Raises ValidationError, by field where one is.
+    Idempotent. Raises ValidationError, by field where possible.
     """
     need = lock_need(answer.need)
     require_open(need)
@@ -61,7 +61,7 @@ def ask_partner(*, answer: NeedAnswer, firm: Firm, share: Decimal, task: str, by
 
 
 def require_room(answer: NeedAnswer, firm: Firm, share: Decimal) -> None:
-    """Raises ValidationError when nothing of the whole stays with the leader, or the partners are too many."""
+    """Raises ValidationError if no share is left for the leader, or there are too many partners."""
     others = answer.partners.exclude(firm=firm)
     if others.count() >= MOST:
         text = _("A bid can have at most %(most)s partners.") % {"most": number(MOST)}
@@ -78,8 +78,9 @@ def state_of(partner: AnswerPartner) -> str:
 
 @transaction.atomic
 def confirm_partner(*, partner: AnswerPartner, seen: str, by: Any = None) -> AnswerPartner:
-    """The firm stands behind the answer as it read it. ``seen``: the ``stamp`` of that; ``by`` None: the firm's
-    contact person, who has no account. Raises ValidationError.
+    """Confirm the version of the bid whose ``stamp`` is ``seen``. Raises ValidationError.
+
+    ``by`` is None for a contact person without an account.
     """
     need = lock_need(partner.answer.need)
     require_open(need)
@@ -102,13 +103,13 @@ def confirm_partner(*, partner: AnswerPartner, seen: str, by: Any = None) -> Ans
 
 
 def standing_partner(partner: AnswerPartner) -> AnswerPartner | None:
-    """The row as it is now, of an answer that stands."""
+    """Reload the partner; None if it was removed or the bid withdrawn."""
     rows = AnswerPartner.objects.select_related("firm", "answer__firm", "answer__need__institution")
     return rows.exclude(answer__state=NeedAnswer.State.WITHDRAWN).filter(pk=partner.pk).first()
 
 
 def require_free(need: Any, firm: Firm) -> None:
-    """Raises ValidationError when the firm stands behind an answer to this need already: it competes with itself."""
+    """Raises ValidationError if the firm is already in a bid for this request: it would compete with itself."""
     if NeedAnswer.objects.standing().behind([firm.pk]).filter(need=need).exists():
         text = _("Your firm is already part of another bid for this request. Withdraw from that one first.")
         raise ValidationError(text, code="twice")
@@ -116,20 +117,20 @@ def require_free(need: Any, firm: Firm) -> None:
 
 @transaction.atomic
 def leave_answer(*, partner: AnswerPartner, by: Any = None) -> Outcome:
-    """The partner says no, or takes its word back: it is taken out, and the leader is told. Raises ValidationError."""
+    """Decline or leave a joint bid and notify the leader. Raises ValidationError."""
     found = taken_out(partner, by)
     return notices.tell_leader(found) if found else Outcome()
 
 
 @transaction.atomic
 def drop_partner(*, partner: AnswerPartner, by: Any) -> None:
-    """The leader goes on without this partner, who is told. Raises ValidationError."""
+    """Remove a partner and notify it. Raises ValidationError."""
     if found := taken_out(partner, by):
         notices.tell_partners(notices.ENDED, [found])
 
 
 def taken_out(partner: AnswerPartner, by: Any) -> AnswerPartner | None:
-    """The row that was deleted; None when somebody was faster."""
+    """Delete and return the partner; None if it is already gone."""
     require_open(lock_need(partner.answer.need))
     found = standing_partner(partner)
     if found is None:

@@ -1,4 +1,4 @@
-"""What happens to the partners of an answer when the answer itself changes."""
+"""Update a bid's partners when the bid changes."""
 
 from django.utils import timezone
 
@@ -7,7 +7,7 @@ from market.notices import joint as notices
 
 
 def ask_again(answer: NeedAnswer) -> None:
-    """The answer is another now: whoever stood behind it, or is asked to, is asked anew."""
+    """Ask all partners to confirm the changed bid again."""
     partners = list(answer.partners.select_related("firm"))
     if not partners:
         return
@@ -19,7 +19,7 @@ def ask_again(answer: NeedAnswer) -> None:
 
 
 def let_go(answer: NeedAnswer) -> None:
-    """The answer was withdrawn: nobody stands behind it any more, and its partners are told."""
+    """Release and notify the partners of a withdrawn bid."""
     partners = list(answer.partners.select_related("firm"))
     if not partners:
         return

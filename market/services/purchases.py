@@ -1,4 +1,4 @@
-"""A state purchase: told to the firms that can supply it, and after its day one word of who won makes it a case."""
+"""Announce, correct and conclude tenders."""
 
 from typing import Any
 
@@ -31,7 +31,7 @@ CORRECTABLE = ("setad_number", "title", "title_en", "text", "buyer_name", "city"
 
 @transaction.atomic
 def tell_purchase(*, need: Need, capabilities: Any, by: Any) -> Need:
-    """Write it down and open it at once: the worker writes to the firms that fit. Raises ValidationError."""
+    """Save and open a tender; the worker notifies matching firms. Raises ValidationError."""
     if not need.setad_number:
         raise ValidationError({"setad_number": _("Enter the tender’s Setad number.")})
     require_new_number(need)
@@ -51,7 +51,7 @@ def require_new_number(need: Need) -> None:
 def correct_tender(*, need: Need, by: Any, seen: int | None = None, capabilities: Any = None, **facts: Any) -> Need:
     """Bring a tender in line with its notice: ``deadline``, earlier or later, and the ``CORRECTABLE`` fields.
 
-    The former values stay on its page as an addendum. Whoever was told of it is told once, and so are firms that match
+    The former values stay on its page as an addendum. Earlier recipients are notified once, and so are firms that match
     only now. A closed tender reopens if its new deadline is in the future. A repeat changes nothing. ``seen`` is the
     version that the form showed. Raises ValidationError.
     """
@@ -89,7 +89,7 @@ def correct_tender(*, need: Need, by: Any, seen: int | None = None, capabilities
 
 @transaction.atomic
 def conclude_purchase(*, need: Need, by: Any, institution: Any = None, **facts: Any) -> ProcurementCase:
-    """Who won, after the last day: the purchase is decided and becomes a case, which is given.
+    """Record the winner after the deadline and return the resulting case.
 
     ``facts`` and ``institution`` as ``report_need`` takes them. Raises ValidationError.
     """

@@ -1,1 +1,1 @@
-"""Members of a network buy together: one asks who else needs something, and says what came of it."""
+"""Joint purchases by the members of a network."""

@@ -1,4 +1,4 @@
-"""What the asking firm types, how much the others need, and what came of it."""
+"""Forms for starting a joint purchase, joining it and recording its outcome."""
 
 from typing import Any
 
@@ -33,7 +33,7 @@ class AmountField(FigureField):
 
 
 class CallForm(forms.ModelForm):
-    """Who else needs this? ``asker`` says which firm asks which network."""
+    """Start a joint purchase. ``asker`` selects the sending firm and its network."""
 
     use_required_attribute = False
 
@@ -75,7 +75,7 @@ class CallForm(forms.ModelForm):
             del self.fields["amount"]
 
     def clean(self) -> dict[str, Any]:
-        """The links stand on the row before it is checked as a whole."""
+        """Set the instance's relations before model validation."""
         data = super().clean() or self.cleaned_data
         if buyer := self.buyers.get(data.get("asker", "")):
             row = self.instance

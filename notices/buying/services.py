@@ -1,4 +1,4 @@
-"""A call to buy together is a notice to a network with a unit: its last day, and what was bought, are its own."""
+"""Joint purchase services. A joint purchase is a notice with a unit, a deadline and an outcome."""
 
 import datetime as dt
 from collections.abc import Mapping
@@ -23,8 +23,8 @@ from post.outcome import Outcome
 from post.services import written
 from post.tasks.failed_jobs import do_each
 
-BOUGHT = "bought"  # in the book
-TOLD_WITHIN = dt.timedelta(days=7)  # after the last day, should the clock have stood still
+BOUGHT = "bought"  # state in the audit log
+TOLD_WITHIN = dt.timedelta(days=7)  # after the last day, in case the scheduler was down
 AWAITED_FOR = dt.timedelta(days=90)  # after the last day; later, nobody is told that a purchase is on hold
 
 
@@ -48,14 +48,14 @@ def correct_call(*, notice: Notice, values: Mapping[str, Any], amount: Decimal |
 
 
 def is_over(notice: Notice) -> bool:
-    """Whether the last day has passed: from then on the asker reads who takes part."""
+    """Whether the deadline has passed, after which the organiser sees the participants."""
     return notice.last_day is not None and notice.last_day < today()
 
 
 def note_purchase(*, notice: Notice, bought: str, bought_on: dt.date, price: int | None, by: Any) -> Notice:
-    """What was bought together, and the price of one where it is told; whoever takes part is told, once.
+    """Record the purchase and its optional unit price, and notify the participants.
 
-    The same once more is taken for the same. Raises ValidationError, by field where one is.
+    Idempotent. Raises ValidationError, by field where possible.
     """
     return note_and_tell(notice=notice, bought=bought, bought_on=bought_on, price=price, by=by)[0]
 
@@ -87,7 +87,7 @@ def note_and_tell(
 
 
 def tell_askers() -> None:
-    """What the clock does once the last day is over: the asker is told that the names can be read."""
+    """Scheduled job: after the deadline, tell the organiser that the participants are visible."""
     day = today()
     rows = Notice.objects.filter(last_day__lt=day, last_day__gte=day - TOLD_WITHIN, bought_on=None)
     rows = rows.exclude(unit="").filter(state=Notice.State.SENT, is_sample=False)

@@ -1,4 +1,4 @@
-"""Asking the members of a network who else needs something; who takes part, and what came of it."""
+"""Views for joint purchases."""
 
 import uuid
 from functools import partial
@@ -35,7 +35,7 @@ from notices.states import closed_because, is_current
 @login_required
 @read_or_write
 def buying_new(request: HttpRequest) -> HttpResponse:
-    """One page, one press: the worker writes to the members."""
+    """Start a joint purchase; the worker notifies the members."""
     buyers = buyers_of(request.user)
     if not buyers:
         raise PermissionDenied(
@@ -59,7 +59,7 @@ def buying_new(request: HttpRequest) -> HttpResponse:
 @login_required
 @read_or_write
 def buying(request: HttpRequest, pk: int) -> HttpResponse:
-    """Until the last day how many take part; then who, how much together, and the form that says what came of it."""
+    """Show only a count until the deadline; then the participants, the total and the outcome form."""
     rows = Notice.objects.visible_to(request.user).exclude(unit="")
     notice = get_object_or_404(rows.select_related("from_firm", "from_network", "to_network"), pk=pk)
     is_open = not notice.bought_on and not notice.is_cancelled
@@ -101,7 +101,7 @@ def show(request: HttpRequest, name: str, *, status: int = 200, **context: Any) 
 
 
 def purchases_to_note(firms: list[Firm], _user: Any) -> list[Ask]:
-    """Calls of these firms whose last day is over, on the page where their people land. One query."""
+    """Start page tasks: joint purchases past their deadline without an outcome. One query."""
     rows = Notice.objects.filter(from_firm__in=firms, bought_on=None, state=Notice.State.SENT).exclude(unit="")
     return [
         Ask(

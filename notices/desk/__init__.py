@@ -1,1 +1,1 @@
-"""The pages of who writes to members: the text and whom it reaches, who comes, the list at the door."""
+"""Pages for senders of notices: composing, replies and attendance."""

@@ -1,4 +1,4 @@
-"""What is typed by who writes to members: the text, whom it is for, the day and place of a gathering."""
+"""Forms for senders of notices."""
 
 from typing import Any
 
@@ -72,7 +72,7 @@ class NoticeForm(forms.ModelForm):
         named["audience"].choices = circles()
 
     def clean(self) -> dict[str, Any]:
-        """The links and the days stand on the row before it is checked as a whole."""
+        """Set the instance's relations and dates before model validation."""
         data = super().clean() or self.cleaned_data
         if sender := self.senders.get(data.get("sender", "")):
             self.instance.institution, self.instance.from_network = sender.institution, sender.from_network
@@ -87,7 +87,7 @@ class NoticeForm(forms.ModelForm):
 
 
 def circles() -> list[Any]:
-    """All members, then sections, networks and capabilities by their names. Three queries."""
+    """Audience choices: all members, then sectors, networks and capabilities by their names. Three queries."""
     found: list[Any] = [(ALL, _("All members"))]
     for name, title, rows in (
         ("section", _("Sectors"), Section.objects.all()),
@@ -100,7 +100,7 @@ def circles() -> list[Any]:
 
 
 class DoorForm(forms.Form):
-    """A box for each firm that comes, beside what it announced, and one for all others."""
+    """Attendance counts: one field per firm that accepted, and one for everybody else."""
 
     use_required_attribute = False
 

@@ -1,4 +1,4 @@
-"""The list to sign at the door of a gathering: the same paper as that of a course."""
+"""A gathering's attendance sheet, using the same template as courses."""
 
 from typing import Any
 
@@ -16,7 +16,7 @@ from persian.jalali import format_day
 from persian.numbers import number
 from trainings.door.signature import TEMPLATE, labels
 
-EMPTY_LINES = 12  # for who comes without having answered
+EMPTY_LINES = 12  # for unannounced guests
 
 
 def sheet_pdf(notice: Notice) -> bytes:

@@ -1,4 +1,4 @@
-"""Writing to members: the list of one's notices, a new one with its preview, who comes, calling it off."""
+"""Views to list, preview, send and cancel notices."""
 
 import uuid
 from collections.abc import Callable
@@ -39,7 +39,7 @@ ON_A_PAGE = 20
 
 
 def for_senders(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
-    """403 for who may write in no name. The view finds the names in ``request.senders``."""
+    """Require the right to send or view notices, and set ``request.senders``."""
 
     @never_cache
     @login_required
@@ -68,7 +68,7 @@ def notice_list(request: Any) -> HttpResponse:
 @read_or_write
 @for_senders
 def notice_new(request: Any) -> HttpResponse:
-    """First the preview: how many firms get it, and how it reads. Then the same page sends it."""
+    """Preview a notice with its number of recipients, then send it."""
     if not request.senders:
         raise PermissionDenied
     form = NoticeForm(request.POST or None, senders=request.senders)
@@ -86,7 +86,7 @@ def notice_new(request: Any) -> HttpResponse:
 
 @transaction.atomic
 def send_once(request: Any, send: Callable[..., Notice]) -> Notice:
-    """The same page sent again leads to the notice that it sent. ``send(by=…)`` may raise ValidationError."""
+    """Idempotent: a repeated POST returns the existing notice. ``send(by=…)`` may raise ValidationError."""
     page = claim_post(request, "send notice")
     if not page.is_first:
         return Notice.objects.get(pk=page.result)
@@ -98,7 +98,7 @@ def send_once(request: Any, send: Callable[..., Notice]) -> Notice:
 @read_or_write
 @for_senders
 def notice_detail(request: Any, pk: int) -> HttpResponse:
-    """What became of it: how many were written to, who comes. A gathering that is to come can be called off."""
+    """Show recipients and replies, and allow cancelling an upcoming gathering."""
     notice = own_notice(request, pk)
     if notice.unit:
         return redirect("notices:buying", pk)
@@ -134,7 +134,7 @@ def notice_detail(request: Any, pk: int) -> HttpResponse:
 @read_or_write
 @for_senders
 def notice_door(request: Any, pk: int) -> HttpResponse:
-    """Who was there: a number beside each firm that comes."""
+    """Record each firm's attendance."""
     notice = own_notice(request, pk)
     replies = list(services.coming(notice).select_related("firm"))
     form = DoorForm(request.POST or None, replies=replies, others=notice.others_came)
@@ -150,7 +150,7 @@ def notice_door(request: Any, pk: int) -> HttpResponse:
 @require_safe
 @for_senders
 def notice_sheet(request: Any, pk: int) -> HttpResponse:
-    """The list to sign at the door, as PDF."""
+    """The attendance sheet as a PDF."""
     notice = own_notice(request, pk)
     if notice.held_on is None:
         raise Http404
@@ -169,6 +169,6 @@ def show(request: HttpRequest, name: str, *, status: int = 200, **context: Any) 
 
 
 def own_pages(user: Any) -> list[Desk]:
-    """The same page for who speaks for an institution or a network. At most two queries."""
+    """The link to notices for representatives of an institution or network. At most two queries."""
     institutions, networks = own_senders(user)
     return [Desk(_("New message"), reverse("notices:list"))] if institutions.exists() or networks.exists() else []

@@ -1,1 +1,1 @@
-"""What a firm sees of a notice: behind the link of its letter, and on its own desk."""
+"""A firm's view of notices, through a personal link or in its account."""

@@ -1,4 +1,4 @@
-"""The page behind the link of a notice, the end of such messages, and what stands on the firm's desk."""
+"""Views for reading, answering and unsubscribing from notices."""
 
 from typing import Any
 
@@ -31,7 +31,7 @@ from notices.states import closed_because
 @read_or_write
 @link_view(READ)
 def read(request: HttpRequest, link: OpenedLink) -> HttpResponse:
-    """The notice, and the answer at one press. Looking answers nothing: mail programs open links by themselves."""
+    """Show a notice. Only POST records a reply, because mail clients prefetch links."""
     notice, firm = link.subject
     reply = notice.replies.filter(firm=firm).first()
     form, closed = reply_form(request, notice, reply), closed_because(notice)
@@ -68,7 +68,7 @@ def version_of(reply: NoticeReply | None) -> str:
 
 
 def reply_form(request: HttpRequest, notice: Notice, reply: Any) -> ReplyForm | AmountForm:
-    """Who comes to a gathering; how much is needed of what is bought together."""
+    """The attendance form for a gathering, or the quantity form for a joint purchase."""
     data = request.POST if request.method == "POST" else None
     if not notice.unit:
         return ReplyForm(data, initial=first_values(reply))
@@ -96,11 +96,11 @@ def notice_calendar(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     return response
 
 
-@csrf_exempt  # mail programs stop letters by themselves, and the link is the right to do it (RFC 8058)
+@csrf_exempt  # one-click unsubscribe by mail clients (RFC 8058); the token authorises it
 @never_cache
 @read_or_write
 def stop(request: HttpRequest, token: str) -> HttpResponse:
-    """One button that ends notices by message for a firm; the same page begins them again."""
+    """Unsubscribe a firm from notices, or subscribe it again."""
     firm = find_stopping(token)
     if firm and request.method == "POST":
         services.set_messages(firm=firm, is_on="start" in request.POST)
@@ -111,8 +111,9 @@ def stop(request: HttpRequest, token: str) -> HttpResponse:
 
 
 def firm_panel(firm: Firm, user: Any) -> dict[str, Any] | None:
-    """What members are told and this firm may want to know; who is in a network can ask who buys with it. Two queries
-    where there is nothing.
+    """The firm's current notices and, for network members, the link to start a joint purchase.
+
+    Two queries if there is nothing to show.
     """
     if firm.state != Firm.State.ACTIVE:
         return None

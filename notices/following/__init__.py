@@ -1,1 +1,1 @@
-"""Following plans, sections, requests, courses and jobs by letters, without an account."""
+"""Subscriptions to plans, sectors, requests, courses and jobs, without an account."""

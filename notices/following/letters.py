@@ -1,4 +1,4 @@
-"""The letters to followers: the code that proves an address, and what is new, at most once a day."""
+"""Messages to followers: the verification code and the digest, sent at most daily."""
 
 import datetime as dt
 from collections.abc import Sequence
@@ -19,13 +19,13 @@ from persian.numbers import number
 from post.models import Message
 from post.services import letter, send_letter
 
-KEYS = "follow/"  # how those of all letters to followers begin
-MOST = 8  # lines of one topic; the others stand on its page
+KEYS = "follow/"  # prefix of message keys
+MOST = 8  # items per topic; the rest are on its page
 
 
 @dataclass(frozen=True)
 class Part:
-    """What is new of one topic, none of which stands in another part."""
+    """One topic's news in a digest. No item appears in two parts."""
 
     topic: str
     named: Named
@@ -41,7 +41,7 @@ class Part:
 
 
 def key_of(follower: Follower) -> str:
-    """How the keys of all letters to a follower begin."""
+    """The prefix of this follower's message keys."""
     return f"{KEYS}{follower.pk.hex}/"
 
 
@@ -69,7 +69,7 @@ def send_code(follower: Follower, topic: str, code: str) -> None:
 
 
 def news_letter(follower: Follower, parts: Sequence[Part], cluster: Cluster | None, now: dt.datetime) -> Message:
-    """The message, not yet written, in the language that is active."""
+    """The unsaved digest message, in the active language."""
     count = sum(len(part.news) for part in parts)
     stop_url = absolute("notices:follow_stop", stop_token(follower))
     context = {

@@ -1,4 +1,4 @@
-"""The signed links of a follower: for the code's page, for all that it follows, and for ending it."""
+"""A follower's signed links for verifying, managing and ending subscriptions."""
 
 import datetime as dt
 import uuid
@@ -13,7 +13,7 @@ CODE_FOR, MINE_FOR = dt.timedelta(hours=1), dt.timedelta(days=180)
 
 
 def id_of(contact: str) -> uuid.UUID:
-    """The number of an address: the same for good, and nobody without the portal's key can work it out."""
+    """A stable id for an address, unguessable without the secret key."""
     return uuid.UUID(bytes=salted_hmac("notices.follower", contact, algorithm="sha256").digest()[:16])
 
 
@@ -42,7 +42,7 @@ CODE, STOP = PlainLink("notices.follow-code", CODE_FOR), PlainLink("notices.foll
 
 
 def code_token(follower: Follower) -> str:
-    """Of the page where the code is typed. It proves nothing."""
+    """The token of the code entry page. It does not verify the address."""
     return CODE.token(follower.pk.hex)
 
 
@@ -54,12 +54,12 @@ def find_coded(token: str) -> Follower | None:
 
 
 def mine_token(follower: Follower) -> str:
-    """Only for the address itself, or for who proved it: its holder follows and ends in its name."""
+    """Grants control of the subscriptions, so give it only to the address or its verified owner."""
     return MINE.token(follower.pk.hex, address=follower.contact)
 
 
 def stop_token(follower: Follower, topic: str = "") -> str:
-    """Works for good, for one topic or for all: nobody should have to sign in to be left alone."""
+    """Never expires: unsubscribing from one topic or all must not need a sign-in."""
     return STOP.token(f"{follower.pk.hex}{topic}")
 
 

@@ -1,4 +1,4 @@
-"""What firms, buyers and teachers offer, as somebody follows it: requests, courses, jobs."""
+"""Followable offers: requests, courses and jobs."""
 
 import datetime as dt
 from collections.abc import Callable, Collection, Iterable, Mapping
@@ -47,7 +47,7 @@ def news_of_need(need: Any) -> News:
 
 
 def news_of_needs(keys: Collection[str], since: Moment, until: Moment) -> Mapping[str, list[News]]:
-    """A key is that of a capability, which holds its parts too; the empty one stands for all."""
+    """Keys are capabilities, including their descendants; the empty key means all."""
     needs = new_needs(since, until)
     rows = read_tree()[0] if needs and set(keys) - {""} else {}
     parents = {pk: row.parent_id for pk, row in rows.items()}
@@ -128,11 +128,11 @@ def news_of_vacancy(vacancy: Vacancy) -> list[News]:
     )
 
 
-# All of it, by section ---------------------------------------------------------
+# By sector -------------------------------------------------------------------
 def news_of_sections(since: Moment, until: Moment) -> Iterable[tuple[int | None, News]]:
-    """Pairs of a section's number among the rows and what is new in it. Eight queries at most.
+    """(sector id, news) pairs. At most eight queries.
 
-    What nobody put into a section stands in those of its capabilities, as on the section's page.
+    Items without a sector use those of their capabilities, as on the sector's page.
     """
     needs, courses, vacancies = new_needs(since, until), new_courses(since, until), new_vacancies(since, until)
     rows = read_tree()[0] if needs or courses or vacancies else {}

@@ -1,4 +1,4 @@
-"""Following and leaving: an address is proved first, and forgotten with the last thing that it follows."""
+"""Subscribe and unsubscribe. An address is verified first, and deleted with its last subscription."""
 
 import datetime as dt
 import uuid
@@ -16,14 +16,14 @@ from notices.models import Follow, Follower
 from post.models import Message, reference_to
 from post.tasks.failed_jobs import do_each
 
-FORGOTTEN_AFTER = dt.timedelta(days=2)  # an address that nobody proved
+FORGOTTEN_AFTER = dt.timedelta(days=2)  # for unverified addresses
 FORGETTING, AT_ONCE = "addresses that follow nothing", 100
 UNREACHED, MOST_LOST = "followers who are not reached", 3
 
 
 @transaction.atomic
 def begin_following(*, contact: str, topic: str) -> tuple[Follower, bool]:
-    """The row of this address, with a code on its way there: the same whether or not the portal knows the address.
+    """Send a code and return (follower, sent), without revealing whether the address was known.
 
     False: a code was sent less than a minute ago, and that one is good for this topic too.
     """
@@ -49,7 +49,7 @@ def send_code(*, follower: Follower, topic: str) -> bool:
 
 @transaction.atomic
 def follow(*, contact: str, topic: str) -> Follower:
-    """Tell this address from now on what is new. The caller has seen it proved; twice is once."""
+    """Subscribe an address that the caller has verified. Idempotent."""
     follower = Follower.objects.select_for_update(of=("self",)).get(pk=row_of(contact).pk)
     follower.language = get_language() or "fa"
     follower.confirmed_at = follower.confirmed_at or timezone.now()
@@ -60,7 +60,7 @@ def follow(*, contact: str, topic: str) -> Follower:
 
 @transaction.atomic
 def unfollow(*, pk: uuid.UUID, topic: str = "") -> None:
-    """End one thing, or all. With the last one the address goes, and the letters that name it."""
+    """End one subscription or all. The last one also deletes the address and its messages."""
     follower = Follower.objects.select_for_update(of=("self",)).filter(pk=pk).first()
     if follower is None:
         return
@@ -92,22 +92,22 @@ def forget(follower: Follower) -> None:
 
 
 def forget_idle() -> None:
-    """What the clock does: an address that was typed and follows nothing, as nobody proved it, goes after two days."""
+    """Scheduled job: delete addresses that have no subscription after two days."""
     idle = Follower.objects.filter(follows=None, begun_at__lt=timezone.now() - FORGOTTEN_AFTER)
     do_each(FORGETTING, idle.only("pk")[:AT_ONCE], lambda follower: unfollow(pk=follower.pk))
 
 
 def leave_unreached() -> None:
-    """What the clock does: a letter to a follower that did not arrive is nobody's work at the desk.
+    """Scheduled job: close failed messages to followers, which need no staff attention.
 
-    Once ``MOST_LOST`` in a row failed because the address is dead, it is forgotten.
+    An address is deleted after ``MOST_LOST`` consecutive permanent failures.
     """
     lost = Message.objects.filter(state=Message.State.FAILED, key__startswith=letters.KEYS)
     do_each(UNREACHED, sorted({key.split("/")[1] for key in lost.values_list("key", flat=True)}), settle_lost)
 
 
 def settle_lost(number: str) -> None:
-    """``number``: of the follower, as it stands in the keys of its letters."""
+    """``number`` is the follower's id as used in message keys."""
     told = Message.objects.filter(key__startswith=f"{letters.KEYS}{number}/")
     told.filter(state=Message.State.FAILED).update(state=Message.State.CLOSED)
     digests = told.filter(secret_until=None).exclude(state=Message.State.DROPPED).order_by("-pk")

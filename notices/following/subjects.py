@@ -1,4 +1,4 @@
-"""What can be followed: each room registers its kinds in ``AppConfig.ready()`` and says what is new of them.
+"""Registry of followable topics and their news. Apps register their kinds in ``AppConfig.ready()``.
 
 A topic is a kind with the key of one thing: ``plan-1403-3``, ``needs-software``, ``courses``.
 """
@@ -24,10 +24,10 @@ class Named:
 
 @dataclass(frozen=True)
 class News:
-    """One new thing, in the language that is active. ``url``: whole; it also says which things are the same.
+    """A localised news item, identified by its absolute ``url``.
 
-    ``told_as``: how the keys of other letters about it begin: who got one of those is not told again.
-    ``revises``: for a change or cancellation, when the thing was first announced. Only who heard that is told.
+    ``told_as``: the key prefix of other messages about it, whose recipients are skipped. ``revises``: for a change or
+    cancellation, the time of the first announcement; only its recipients are notified.
     """
 
     at: dt.datetime
@@ -40,7 +40,7 @@ class News:
 
 @dataclass(frozen=True)
 class Fresh:
-    """What is new of a topic; without a name there is nothing."""
+    """A topic's news. ``named`` is None if there is none."""
 
     named: Named | None
     news: list[News]
@@ -48,10 +48,10 @@ class Fresh:
 
 @dataclass(frozen=True)
 class Subject:
-    """One kind of topics. Everything here gives only what a stranger may see, in a fixed number of queries.
+    """One kind of topics. Everything here returns only public data, in a fixed number of queries.
 
-    ``names(keys)``: those of the keys that there are. ``news(keys, since, until)``: what became public after ``since``
-    and up to ``until``, the newest first. ``offered()``: the keys that a follower's own page offers.
+    ``names(keys)``: the names of existing keys. ``news(keys, since, until)``: what became public after ``since`` and up
+    to ``until``, the newest first. ``offered()``: the keys that a follower's own page offers.
     """
 
     names: Callable[[Collection[str]], Mapping[str, Named]]
@@ -86,7 +86,7 @@ def by_kind(topics: Iterable[str]) -> dict[str, set[str]]:
 
 
 def names_of(topics: Iterable[str]) -> dict[str, Named]:
-    """Those of the topics that there are and that everybody may see."""
+    """The names of the topics that exist and are public."""
     return {
         topic_of(kind, key): named
         for kind, keys in by_kind(topics).items()
@@ -101,7 +101,7 @@ def offered_topics() -> dict[str, Named]:
 
 
 def news_of(topics: Iterable[str], since: dt.datetime, until: dt.datetime) -> dict[str, Fresh]:
-    """What is new of each topic. A kind that cannot be read is set aside, and its topics are missing."""
+    """The news of each topic. A kind that fails is recorded as a failed job and omitted."""
     asked = by_kind(topics)
 
     def read(kind: str) -> dict[str, Fresh]:

@@ -1,4 +1,4 @@
-"""What the worker does once a day for each follower: gather what is new since the last time, and write one letter."""
+"""The background job that sends each follower a digest."""
 
 import datetime as dt
 from collections import defaultdict
@@ -16,21 +16,21 @@ from post.models import Message
 from post.services import send_missing
 from post.tasks.failed_jobs import do_each
 
-AT_A_TIME = 100  # followers of one step, which holds up other writers of SQLite
+AT_A_TIME = 100  # followers per batch; a batch blocks other SQLite writers
 HOUR, SATURDAY = 8, 5  # in the time zone of the portal
-WRITTEN = dt.timedelta(minutes=1)  # what is written at this moment may be in no table yet
+WRITTEN = dt.timedelta(minutes=1)  # newer rows may not be committed yet
 SOON = dt.timedelta(minutes=1)
 WEEK = dt.timedelta(days=7)  # what is new on a follower's own page, where an SMS leads
 
 
 def write_letters() -> int:
-    """Deal with the next followers that are due; gives how many. One query where there are none."""
+    """Process the next batch of due followers and return its size. One query if none is due."""
     return write_next() if Follower.objects.due(timezone.now()).exists() else 0
 
 
 @transaction.atomic
 def write_next() -> int:
-    """Everybody is looked at again tomorrow: what could not be read or written today is told then."""
+    """Reschedule every follower of the batch; news that failed now is sent next time."""
     now = timezone.now()
     due = list(Follower.objects.due(now).select_for_update(of=("self",))[:AT_A_TIME])
     follows = defaultdict(list)
@@ -51,7 +51,7 @@ def write_next() -> int:
 
 
 def next_look(now: dt.datetime, *, is_mail: bool) -> dt.datetime:
-    """Tomorrow morning; for an SMS the next Saturday, with which the week begins. In a demonstration nobody waits."""
+    """Tomorrow morning; for SMS next Saturday, when the week starts. In the demo, almost immediately."""
     if settings.DEMO:
         return now + SOON
     day = timezone.localdate(now) + dt.timedelta(days=1)
@@ -61,7 +61,7 @@ def next_look(now: dt.datetime, *, is_mail: bool) -> dt.datetime:
 
 
 def tell(readers: Mapping[Follower, list[Follow]], now: dt.datetime, made: list[Message], told: list[int]) -> None:
-    """Add the letters to ``made``, and to ``told`` the follows that are done. In the language that is active."""
+    """Add the messages to ``made``, and to ``told`` the follows that are done. In the language that is active."""
     rows = [row for follows in readers.values() for row in follows]
     if not rows:
         return
@@ -79,7 +79,7 @@ def tell(readers: Mapping[Follower, list[Follow]], now: dt.datetime, made: list[
 
 
 def told_already(readers: Iterable[Follower], news: Mapping[str, Fresh]) -> Mapping[str, set[str]]:
-    """By address, how the keys of other letters begin that told it of the same things. One query, if there are any."""
+    """By address, the key prefixes of other messages about the same news. At most one query."""
     things = [one for fresh in news.values() for one in fresh.news if one.told_as]
     known: defaultdict[str, set[str]] = defaultdict(set)
     if things:
@@ -97,7 +97,7 @@ def is_news_to(follow: Follow, news: News) -> bool:
 
 
 def parts_of(follows: Iterable[Follow], news: Mapping[str, Fresh], known: set[str]) -> list[Part]:
-    """What one follower is told: each thing once, under the first topic that has it."""
+    """A follower's digest: each item once, under its first topic."""
     parts: list[Part] = []
     seen: set[str] = set()
     for row in follows:

@@ -1,4 +1,4 @@
-"""The pages of who follows something: the form, the code, what one follows, and the way out."""
+"""Views to subscribe, verify an address, manage subscriptions and unsubscribe."""
 
 import uuid
 from typing import Any
@@ -29,12 +29,10 @@ from persian.direction import contact
 from post.channels import can_send_sms
 
 may = Throttle("notices", STRANGERS).may
-PROVED = "notices.follower"  # in the session: who proved an address here follows the next thing by one press
+PROVED = "notices.follower"  # session key of the verified address, for one-click subscribing
 
 
 class FollowForm(forms.Form):
-    """An address is all that it takes."""
-
     use_required_attribute = False
 
     contact = ContactField(
@@ -55,7 +53,7 @@ class AddForm(forms.Form):
 
 
 def named(topic: str) -> Named:
-    """What everybody may see, else Http404."""
+    """The name of a public topic. Raises Http404 for any other."""
     modules.require("topics", kind_of(topic))
     found = names_of([topic]).get(topic)
     if found is None:
@@ -64,7 +62,7 @@ def named(topic: str) -> Named:
 
 
 def own_addresses(request: HttpRequest) -> list[str]:
-    """Those that this reader proved: of the account, else in this browser."""
+    """The account's verified addresses, or else the one verified in this session."""
     if found := [one for one in confirmed_addresses(request.user) if "@" in one or can_send_sms()]:
         return sorted(found, key=lambda address: ("@" not in address, address))
     known = Follower.objects.filter(contact=request.session.get(PROVED, ""), confirmed_at__isnull=False)
@@ -72,7 +70,7 @@ def own_addresses(request: HttpRequest) -> list[str]:
 
 
 def go_on(request: HttpRequest, address: str, topic: str) -> HttpResponse:
-    """The address is proved: it follows, and sees so on its own page."""
+    """Subscribe a verified address and redirect to its subscriptions."""
     follower = services.follow(contact=address, topic=topic)
     request.session[PROVED] = follower.contact
     messages.success(request, _("You are now following this."))
@@ -82,7 +80,7 @@ def go_on(request: HttpRequest, address: str, topic: str) -> HttpResponse:
 @never_cache
 @read_or_write
 def follow(request: HttpRequest, topic: str) -> HttpResponse:
-    """One box and one button; who proved an address already has only the button."""
+    """The subscription form; a verified address needs only one click."""
     subject, own = named(topic), own_addresses(request)
     if request.POST.get("own") in own:
         return go_on(request, request.POST["own"], topic)
@@ -121,7 +119,7 @@ def follow_code(request: HttpRequest, topic: str, token: str) -> HttpResponse:
 @never_cache
 @read_or_write
 def follow_mine(request: HttpRequest, token: str) -> HttpResponse:
-    """What this address follows, with what was new in a week; each can be ended, others added, all ended."""
+    """Manage an address's subscriptions and show the past week's news."""
     try:
         follower = MINE.open(token, request).subject
     except LinkRefusedError as refused:
@@ -151,7 +149,7 @@ def shown_news(row: Follow, news: dict[str, Fresh]) -> list[News]:
 
 
 def change(request: HttpRequest, follower: Follower) -> HttpResponse:
-    """One press each: add, take away, end all."""
+    """Add a subscription, end one or end all."""
     if topic := request.POST.get("add"):
         named(topic)
         services.follow(contact=follower.contact, topic=topic)
@@ -164,11 +162,11 @@ def change(request: HttpRequest, follower: Follower) -> HttpResponse:
     return redirect(request.path)
 
 
-@csrf_exempt  # mail programs end letters by themselves, and the link is the right to do it (RFC 8058)
+@csrf_exempt  # one-click unsubscribe by mail clients (RFC 8058); the token authorises it
 @never_cache
 @read_or_write
 def follow_stop(request: HttpRequest, token: str) -> HttpResponse:
-    """One button that ends one thing, or all. Looking ends nothing: mail programs open links by themselves."""
+    """End one subscription or all. Only on POST, because mail clients prefetch links."""
     found = find_stopping(token)
     if found is None:
         return show(request, "follow_refused", {}, status=404)

@@ -1,4 +1,4 @@
-"""What firms and institutions offer today: jobs, internships, student projects. Who applied stands nowhere here."""
+"""Open jobs, internships and student projects. Applicants are never included."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -38,10 +38,7 @@ def offered() -> QuerySet[Any]:
 
 
 def posters(rows: list[dict[str, Any]]) -> Iterable[dict[str, Any]]:
-    """Whoever offers something says so by that: a firm's name stands here also where the directory does not list it.
-
-    That of an individual producer does not.
-    """
+    """Posting publishes a firm's name even if it is unlisted. Individual producers stay unnamed."""
     with translation.override(settings.LANGUAGE_CODE):
         unnamed = as_released(UNNAMED_POSTER)
     for row in rows:

@@ -2,4 +2,4 @@
 
 
 class BackupError(Exception):
-    """Why nothing was done, in words that say what to do."""
+    """A failed backup or restore, with advice for the operator."""

@@ -44,7 +44,7 @@ class Hashing:
         return iter(self.read, b"")
 
     def hexdigest(self) -> str:
-        """Of the whole file: what was not read yet is read now."""
+        """The hash of the whole file, after reading any remainder."""
         for _chunk in self:
             pass
         return self._digest.hexdigest()
@@ -72,14 +72,14 @@ class Archive:
         self.add(name, io.BytesIO(content), len(content))
 
     def end(self, facts: Mapping[str, Any]) -> None:
-        """The manifest, after which nothing comes."""
+        """Write the manifest and close the archive."""
         manifest = {"portal": PORTAL, **facts, "sha256": self.hashes}
         self.add_text(MANIFEST, json.dumps(manifest, ensure_ascii=False, indent=1))
         self.add_text(MANIFEST_HASH, self.hashes[MANIFEST])
         self._tar.close()
 
     def give_up(self) -> None:
-        """The file goes away unfinished."""
+        """Close an unfinished archive, ignoring errors."""
         with suppress(OSError):
             self._tar.close()
 
@@ -115,7 +115,7 @@ def parts(path: Path, key: str) -> Iterator[tuple[str, Hashing]]:
 
 
 def settings_in(path: Path, key: str) -> str:
-    """The text of the settings, which stand first."""
+    """The text of the settings, which are the first part."""
     name, content = next(parts(path, key), ("", Hashing(io.BytesIO())))
     if name != SETTINGS:
         raise BackupError(FOREIGN)
@@ -123,7 +123,7 @@ def settings_in(path: Path, key: str) -> str:
 
 
 def checked(path: Path, key: str, folder: Path) -> dict[str, Any]:
-    """The manifest, after every hash in it was compared. All but the uploads is laid into ``folder`` on the way."""
+    """Verify all hashes and return the manifest. Extracts everything but the uploads into ``folder``."""
     found: dict[str, str] = {}
     for name, content in parts(path, key):
         if not found and name != SETTINGS:

@@ -26,7 +26,7 @@ MANY = 500
 
 
 class Made(NamedTuple):
-    """A backup, and what was wrong on the way, each in a sentence."""
+    """A finished backup and its non-fatal problems."""
 
     backup: Backup
     uploads: int
@@ -39,7 +39,7 @@ def engine() -> ModuleType:
 
 
 def make_backup() -> Made:
-    """Complete or not there. A copy that could not be made, or an upload that is damaged, is a fault beside it."""
+    """Create a backup atomically. A failed second copy or a damaged upload is reported in ``faults``."""
     root = Path(settings.BACKUP_ROOT)
     with naming(root), own_folder(root) as folder:
         made = write_backup(root, folder)
@@ -52,7 +52,7 @@ def make_backup() -> Made:
 
 @contextmanager
 def naming(root: Path) -> Iterator[None]:
-    """A full disk is named, and so is a folder that may not be written."""
+    """Convert storage and file system errors to BackupError, naming the path."""
     try:
         yield
     except StorageError as error:
@@ -62,7 +62,7 @@ def naming(root: Path) -> Iterator[None]:
 
 
 def write_backup(root: Path, folder: Path) -> Made:
-    """One file into ``root``; ``folder`` is for what is not finished."""
+    """Write a backup into ``root``, using ``folder`` for temporary files."""
     begun = timezone.now()
     with written(folder / "backup", settings.BACKUP_KEY) as archive:
         copied, faults = fill(archive, folder, begun)
@@ -109,7 +109,7 @@ def path_of(sha256: str) -> str:
 
 
 def add_upload(archive: Archive, sha256: str, faults: list[str]) -> bool:
-    """Whether it is there."""
+    """Add an upload and return whether it exists."""
     name = path_of(sha256)
     if name in archive.hashes:
         return True
@@ -125,7 +125,7 @@ def add_upload(archive: Archive, sha256: str, faults: list[str]) -> bool:
 
 
 def named_now(hashes: list[str]) -> list[str]:
-    """Those that the living database still names."""
+    """The hashes that the live database still references."""
     found: set[str] = set()
     for start in range(0, len(hashes), MANY):
         rows = StoredFile.objects.filter(sha256__in=hashes[start : start + MANY])
@@ -134,7 +134,7 @@ def named_now(hashes: list[str]) -> list[str]:
 
 
 def free_place(root: Path, begun: dt.datetime) -> Path:
-    """Two backups within one second get names of two seconds."""
+    """An unused name, advancing the timestamp by a second on collision."""
     while (place := root / name_at(begun, is_sealed=bool(settings.BACKUP_KEY))).exists():
         begun += dt.timedelta(seconds=1)
     return place

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 
 class Copied(NamedTuple):
-    """One moment of the database, in one file."""
+    """A database snapshot in one file."""
 
     file: Path
     engine_version: str
@@ -19,7 +19,7 @@ class Copied(NamedTuple):
 def read_copy(
     file: Path, engine_version: str, ask: Callable[[str], Iterable[tuple[Any, ...]]], tables: Iterable[str]
 ) -> Copied:
-    """``ask`` gives the rows of a statement, of the same moment as the file."""
+    """``ask`` runs a query against the same snapshot as the file."""
     return Copied(
         file,
         engine_version,

@@ -1,7 +1,7 @@
 """Backup encryption, streamed block by block so that memory use stays constant.
 
-scrypt makes the key of each file from the typed one and random salt. AES-256-GCM seals every block with its number and
-with whether it is the last, so that no block can be changed, moved or cut off unseen.
+scrypt makes the key of each file from the typed one and random salt. AES-256-GCM authenticates every block with its
+number and with whether it is the last, so that no block can be changed, moved or cut off undetected.
 """
 
 import os
@@ -25,16 +25,14 @@ SALT, PROOF, TAG = 16, 16, 16  # bytes
 
 
 def is_sealed(stream: BinaryIO) -> bool:
-    """Whether an open file begins like one; it is read from its start again afterwards."""
+    """Whether the file has the encryption header. Rewinds it."""
     begins = stream.read(len(MARK))
     stream.seek(0)
     return begins == MARK
 
 
 def key_for(path: Path, known: str) -> str:
-    """The key that this file needs: the known one if it fits, else what is typed at the terminal; none if it is not
-    sealed.
-    """
+    """The known key if it fits, otherwise one typed at the terminal; '' for an unencrypted file."""
     try:
         with path.open("rb") as file:
             if not is_sealed(file):
@@ -47,7 +45,7 @@ def key_for(path: Path, known: str) -> str:
 
 
 def fits(typed: str, file: BinaryIO) -> bool:
-    """Whether the file was sealed with this key."""
+    """Whether the file was encrypted with this key."""
     try:
         Opened(file, typed)
     except BackupError:
@@ -56,7 +54,7 @@ def fits(typed: str, file: BinaryIO) -> bool:
 
 
 def keys_from(typed: str, salt: bytes) -> tuple[AESGCM, bytes]:
-    """The key that seals, and a proof that tells a wrong key from a damaged file."""
+    """The cipher, and a check value that distinguishes a wrong key from a damaged file."""
     made = Scrypt(salt=salt, length=32 + PROOF, n=WORK, r=8, p=1).derive(typed.encode())
     return AESGCM(made[:32]), made[32:]
 
@@ -66,7 +64,7 @@ def nonce_of(number: int, *, is_last: bool) -> bytes:
 
 
 class Sealing:
-    """What is written here reaches ``out`` sealed. Without ``close()`` the file has no end, and nobody accepts it."""
+    """Encrypts to ``out``. Without ``close()`` the file lacks its final block and is rejected."""
 
     def __init__(self, out: BinaryIO, typed: str) -> None:
         if len(typed) < SHORTEST_KEY:
@@ -92,7 +90,7 @@ class Sealing:
 
 
 class Opened:
-    """Reads what ``Sealing`` wrote; gives out nothing that was not proved."""
+    """Decrypts what ``Sealing`` wrote, returning only authenticated data."""
 
     def __init__(self, stream: BinaryIO, typed: str) -> None:
         stream.read(len(MARK))

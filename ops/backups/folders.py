@@ -16,7 +16,7 @@ UNFINISHED = "unfinished-"
 
 @contextmanager
 def own_folder(root: Path) -> Iterator[Path]:
-    """A folder for what is not finished. What a killed process left there goes first."""
+    """A locked temporary folder. Leftovers of a killed process are removed first."""
     if not root.exists():
         root.mkdir(parents=True, mode=0o700)
         leave_to_owner(root, root.parent)
@@ -33,7 +33,7 @@ def own_folder(root: Path) -> Iterator[Path]:
 
 
 def leave_to_owner(path: Path, folder: Path) -> None:
-    """What root writes belongs to whom the folder belongs to: the portal's user has to read and remove it."""
+    """As root, give the path to the folder's owner: the portal's user must read and remove it."""
     if os.geteuid() == 0:
         owner = folder.stat()
         with suppress(PermissionError):  # a folder of another machine may not allow it
@@ -52,7 +52,7 @@ def private_file(path: Path) -> Iterator[BinaryIO]:
 
 
 def give_name(unfinished: Path, place: Path) -> None:
-    """From now on it is there, whatever happens to the machine."""
+    """Rename the finished file atomically and durably."""
     leave_to_owner(unfinished, place.parent)
     unfinished.replace(place)
     handle = os.open(place.parent, os.O_RDONLY)

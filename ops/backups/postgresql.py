@@ -21,7 +21,7 @@ PART = "database.dump"
 NEW_SETTING_SINCE = 17
 FOLDERS = ("usr/lib/postgresql/*/bin", "usr/pgsql-*/bin")  # Debian's, Red Hat's; cron knows neither
 TABLES = "SELECT tablename FROM pg_tables WHERE schemaname = 'public'"
-# Who rests keeps connections open all the same: those are ended. Whoever works, or is another user, is not.
+# Paused processes keep their connections, so terminate those. Active ones and other users' are left alone.
 END_RESTING = (
     "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity"
     " WHERE datname = %s AND pid <> pg_backend_pid() AND state = 'idle' AND usename = current_user"
@@ -38,7 +38,7 @@ def living_name() -> str:
 
 @contextmanager
 def connected(name: str) -> Iterator[psycopg.Connection[tuple[Any, ...]]]:
-    """A connection of our own: Django's may come from a pool, which keeps it."""
+    """A dedicated connection, since Django's pool would hold one open."""
     try:
         opened = psycopg.connect(**(connection.get_connection_params() | {"dbname": name}), autocommit=True)
     except psycopg.OperationalError as error:
@@ -67,7 +67,7 @@ def database_exists() -> bool:
 
 
 def copy(folder: Path) -> Copied:
-    """pg_dump and the counts read the same moment: that of this transaction."""
+    """pg_dump and the row counts share this transaction's snapshot."""
     file = folder / PART
     with connected(living_name()) as living, living.transaction():
         living.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY")
@@ -143,7 +143,7 @@ def run(path: str, *options: str, database: str) -> None:
 
 
 class Loaded:
-    """A database beside the living one, called ``name``."""
+    """A staging database called ``name``."""
 
     def __init__(self, name: str) -> None:
         self.name = name
@@ -154,7 +154,7 @@ class Loaded:
 
     @contextmanager
     def alone(self) -> Iterator[None]:
-        """Said before the long way too: the server changes no name while anybody is connected."""
+        """Fail before the slow steps too: a database cannot be renamed while it has connections."""
         with connected("postgres") as server:
             refuse_while_used(server)
         yield
@@ -172,7 +172,7 @@ class Loaded:
 
 
 def name_beside(ending: str) -> str:
-    """PostgreSQL cuts names after 63 bytes, and a Persian letter has two: without its end it may be the living one."""
+    """Leave space for the suffix: PostgreSQL truncates names at 63 bytes, which could yield the live name."""
     return living_name().encode()[:50].decode(errors="ignore") + ending
 
 
@@ -210,7 +210,7 @@ def loaded(copied: Path, _folder: Path, _engine_version: str) -> Iterator[Loaded
 
 
 def create(server: psycopg.Connection[Any], name: str) -> None:
-    """With the letters of the living database, else those of C.UTF-8, which knows Persian ones."""
+    """Create a database with the live one's locale, or else C.UTF-8, which supports Persian."""
     asked = "SELECT datcollate, datctype FROM pg_database WHERE datname = %s"
     collate, ctype = next(iter(server.execute(asked, [living_name()])), ("C.UTF-8", "C.UTF-8"))
     statement = sql.SQL("CREATE DATABASE {} TEMPLATE template0 ENCODING 'UTF8' LC_COLLATE {} LC_CTYPE {}")

@@ -25,7 +25,7 @@ UPLOAD = re.compile(r"files/[0-9a-f]{2}/[0-9a-f]{64}")
 
 
 class Restored(NamedTuple):
-    """What came back. ``former`` is the backup of what stood there, if anything did."""
+    """The result of a restore. ``former`` is the backup of the replaced data, if any."""
 
     manifest: dict[str, Any]
     settings: str
@@ -34,7 +34,7 @@ class Restored(NamedTuple):
 
 
 def read_backup(file: Path, key: str) -> dict[str, Any]:
-    """The manifest, once the whole file was found right and fit for this portal. Nothing is changed."""
+    """Verify the backup and its compatibility, and return its manifest. Changes nothing."""
     root = Path(settings.BACKUP_ROOT)
     with naming(root), own_folder(root) as folder:
         return fitting(file, key, folder)
@@ -48,9 +48,9 @@ def restore_backup(
     at_rest: AbstractContextManager[None] | None = None,
     keep_former: bool = True,
 ) -> Restored:
-    """``bring_up_to_date`` is called while this process is connected to the loaded database, not yet to the living.
+    """``bring_up_to_date`` runs against the staging database, before it goes live.
 
-    ``at_rest`` keeps web and worker from the data meanwhile; it begins once the backup was found good.
+    ``at_rest`` pauses web and worker; it is entered once the backup is verified.
     """
     root = Path(settings.BACKUP_ROOT)
     with naming(root), own_folder(root) as folder:
@@ -92,7 +92,7 @@ def fitting(file: Path, key: str, folder: Path) -> dict[str, Any]:
 
 
 def is_newer(migrations: list[str]) -> bool:
-    """Whether a room has one that comes after all we know. Libraries drop old ones, which says nothing."""
+    """Whether an app has a migration newer than ours. Libraries drop old ones, so those are ignored."""
     newest: dict[str, str] = defaultdict(str)
     for app, name in MigrationLoader(None).disk_migrations:
         newest[app] = max(newest[app], name)
@@ -100,7 +100,7 @@ def is_newer(migrations: list[str]) -> bool:
 
 
 def back_up_first(root: Path, folder: Path) -> Path:
-    """What stands here now, so that a restore can be taken back. No old backup goes for it: one is being restored."""
+    """Back up the current data, so that the restore can be undone. Prunes nothing: an old backup is in use."""
     own = folder / "former"
     own.mkdir()
     try:
@@ -122,7 +122,7 @@ def connected_to(name: str) -> Iterator[None]:
 
 
 def connect(name: str) -> None:
-    """From the next query on; nothing stays connected to the database before."""
+    """Switch to another database, closing all connections to the current one."""
     connection.close()
     getattr(connection, "close_pool", connection.close)()
     connection.settings_dict["NAME"] = name
@@ -130,7 +130,7 @@ def connect(name: str) -> None:
 
 
 def place_uploads(file: Path, key: str, hashes: dict[str, str]) -> int:
-    """Beside those that are there: a name is a hash, so that none takes the place of another. Gives how many came."""
+    """Restore the uploads and return their number. Names are hashes, so they cannot clash with existing files."""
     count = 0
     for name, content in parts(file, key):
         if name not in hashes or not name.startswith(UPLOADS):
@@ -138,7 +138,7 @@ def place_uploads(file: Path, key: str, hashes: dict[str, str]) -> int:
         if not UPLOAD.fullmatch(name):
             raise BackupError(FOREIGN)
         count += 1
-        if hash_of(name) in {PurePath(name).name, hashes[name]}:  # what is right here may be damaged there
+        if hash_of(name) in {PurePath(name).name, hashes[name]}:  # the backup's copy may be the damaged one
             continue
         default_storage.delete(name)  # it was damaged
         keep_bytes(name, content)

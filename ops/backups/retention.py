@@ -22,7 +22,7 @@ OF_ANOTHER = (
 )
 _TIME = "%Y%m%dT%H%M%S"
 FRESH = dt.timedelta(days=2)
-MINUTE = dt.timedelta(minutes=1)  # two backups within one second get names of two seconds
+MINUTE = dt.timedelta(minutes=1)  # a name collision moves a timestamp slightly ahead
 
 
 class Backup(NamedTuple):
@@ -36,7 +36,7 @@ class Backup(NamedTuple):
 def last_backup() -> Backup | None:
     """The newest good backup, or None where there is none, or none that this process may see.
 
-    One of a day to come was made while the clock was wrong: it says nothing about last night.
+    One dated in the future was made while the clock was wrong: it says nothing about last night.
     """
     latest = timezone.now() + MINUTE
     return max((backup for backup in backups_in(Path(settings.BACKUP_ROOT)) if backup.time < latest), default=None)
@@ -66,7 +66,7 @@ def name_at(moment: dt.datetime, *, is_sealed: bool) -> str:
 
 
 def copy_away(place: Path) -> list[str]:
-    """Into the second folder, if one is named; gives what went wrong. The first copy stays in any case."""
+    """Copy the backup to BACKUP_COPY, if set, and return any errors. The original is unaffected."""
     if not settings.BACKUP_COPY:
         return []
     away = Path(settings.BACKUP_COPY)
@@ -88,7 +88,7 @@ def copy_away(place: Path) -> list[str]:
 
 
 def owner_of(folder: Path, name: str) -> str:
-    """Whose backups lie there; from now on those of ``name``, if nobody's do. Two portals would remove each other's."""
+    """The folder's owner, claiming it for ``name`` if it has none. Two portals would prune each other's backups."""
     mark = folder / OWNER
     if mark.exists() and (known := mark.read_text()):
         return known
@@ -98,7 +98,7 @@ def owner_of(folder: Path, name: str) -> str:
 
 
 def remove_outdated(folder: Path, newest: dt.datetime) -> list[str]:
-    """``newest`` was just made. Gives what went wrong."""
+    """Prune old backups and return any errors. ``newest`` was just made."""
     backups = backups_in(folder)
     old = outdated([backup.time for backup in backups], settings.BACKUP_KEEP, newest)
     try:
@@ -111,11 +111,11 @@ def remove_outdated(folder: Path, newest: dt.datetime) -> list[str]:
 
 
 def outdated(times: Iterable[dt.datetime], rule: Sequence[int], newest: dt.datetime) -> set[dt.datetime]:
-    """Those that may go by the rule (days, weeks, months): of each of the last so many, the newest one stays.
+    """The backups to prune. The newest of each of the rule's last days, weeks and months is retained.
 
     Days, weeks from Saturday on, and Jalali months, all in Tehran. Days without a backup do not count. All of the last
-    two days stay: one may have been made before a step that is still to be taken back. What is later than ``newest``,
-    the one just made, comes from a wrong clock, then or now: it stays, and takes the place of no other.
+    two days stay: one may have been made before a step that may need undoing. What is later than ``newest``, the one
+    just made, comes from a wrong clock, then or now: it stays, and takes the place of no other.
     """
     newest_first = sorted((moment for moment in times if moment <= newest), reverse=True)
     kept = {moment for moment in newest_first if newest - moment < FRESH}

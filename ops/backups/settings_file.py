@@ -19,7 +19,7 @@ KNOWN = re.compile(r"^(?:# )?([A-Z_]+)=", re.MULTILINE)
 
 
 def settings_in_use() -> str:
-    """The file, with what the environment says otherwise, such as a service's own variables."""
+    """The settings file with environment overrides, such as a service's variables."""
     return with_environment(read_text(settings_path()))
 
 
@@ -41,8 +41,9 @@ def write_settings(text: str, path: Path) -> None:
 
 
 def prepare_restore(words: list[str]) -> list[str]:
-    """The command line of ``manage.py restore``: where no settings are yet, or they are to be replaced, the backup's
-    are used from here on, and the command is told where to write them.
+    """Rewrite the command line of ``manage.py restore``.
+
+    If settings are missing or to be replaced, use the backup's and tell the command where to write them.
     """
     path = settings_path()
     is_configured = path.is_file() or "SECRET_KEY" in os.environ

@@ -16,7 +16,7 @@ PART = "database.sqlite3.gz"
 CHUNK = 1024 * 1024
 PAGES = 100  # written in one step; the smallest database has ten times as many
 
-PATIENCE = 20  # seconds to wait for somebody who writes
+PATIENCE = 20  # seconds to wait for another writer
 TABLES = "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
 IN_USE = "Another process is writing to the database. Stop web and worker, and restore again."
 
@@ -27,7 +27,7 @@ def living_file() -> Path:
 
 @contextmanager
 def opened(path: Path) -> Iterator[sqlite3.Connection]:
-    """What SQLite refuses, such as a full disk, is named together with the file."""
+    """Connect, converting SQLite errors to BackupError with the file's name."""
     try:
         with closing(sqlite3.connect(path, timeout=PATIENCE, isolation_level=None)) as database:
             yield database
@@ -36,13 +36,13 @@ def opened(path: Path) -> Iterator[sqlite3.Connection]:
 
 
 def has_data() -> bool:
-    """A file that cannot be read has some, too."""
+    """Any non-empty file counts, even a corrupt one."""
     file = living_file()
     return file.exists() and file.stat().st_size > 0
 
 
 def copy(folder: Path) -> Copied:
-    """VACUUM INTO reads one moment, however long it takes, and holds nobody up."""
+    """VACUUM INTO reads a consistent snapshot without blocking writers."""
     plain, packed = folder / "copy.sqlite3", folder / PART
     if not living_file().exists():
         raise BackupError(f"There is no database {living_file()}. Check DATABASE_URL.")
@@ -63,16 +63,16 @@ def tables_of(database: sqlite3.Connection) -> list[str]:
 
 
 class Watch:
-    """Notices whether somebody else writes into the living file."""
+    """Detects other writers to the live database."""
 
     def __init__(self, living: sqlite3.Connection) -> None:
-        living.execute("PRAGMA journal_mode = WAL")  # as the portal has it: else nobody may look while we write
+        living.execute("PRAGMA journal_mode = WAL")  # as in the portal; allows reads during the restore
         self._living = living
         self._seen = self._version()
 
     def look(self, status: int, _remaining: int, _total: int) -> None:
         """Called between two steps: nobody else can write after the first, and the last one commits."""
-        is_held = status in {sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED}  # for all our patience
+        is_held = status in {sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED}  # even after the timeout
         if is_held or (status != sqlite3.SQLITE_DONE and self._version() != self._seen):
             raise BackupError(IN_USE)
 
@@ -81,7 +81,7 @@ class Watch:
 
 
 class Loaded:
-    """A database beside the living one, called ``name``."""
+    """A staging database called ``name``."""
 
     def __init__(self, file: Path) -> None:
         self.name = str(file)
@@ -93,7 +93,7 @@ class Loaded:
 
     @contextmanager
     def alone(self) -> Iterator[None]:
-        """Whoever writes into the living data from here on keeps this database from taking their place."""
+        """From here on, any write to the live database aborts the restore."""
         if has_data() and is_database(living_file()):
             with opened(living_file()) as living:
                 self._watch = Watch(living)
@@ -102,7 +102,7 @@ class Loaded:
             yield
 
     def take_place(self) -> None:
-        """One transaction in the living file: whoever has it open reads the old data before, and the new ones after."""
+        """Replace the live data in one transaction, so that open connections see either the old or the new."""
         if has_data() and not is_database(living_file()):
             set_aside(living_file())
         look = self._watch.look if self._watch else None
@@ -125,7 +125,7 @@ def is_database(file: Path) -> bool:
 
 
 def set_aside(file: Path) -> None:
-    """What SQLite cannot read any more stays beside, with its log, which would spoil the new file."""
+    """Rename a corrupt database together with its WAL, which would corrupt the new file."""
     for ending in ("-wal", "-shm", ""):
         part = file.with_name(f"{file.name}{ending}")
         if part.exists():

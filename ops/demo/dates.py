@@ -52,6 +52,6 @@ def last_month_end(today: dt.date) -> dt.date:
 
 
 def moved_to(year: int, row: dict[str, Any], *names: str) -> dict[str, Any]:
-    """A row of a sample file with these days moved by whole years, so that the first of them lies in ``year``."""
+    """A row of a sample file with these days moved by whole years, so that the first of them falls in ``year``."""
     later = year - jalali.year_of(row[names[0]])
     return row | {name: jalali.years_later(row[name], later) for name in names}

@@ -19,7 +19,7 @@ from ops.demo import (
 )
 from ops.demo.context import Demo
 
-# For each year after the sample's last, up to the current one. A step writes nothing that lies after today.
+# For each year after the sample's last, up to the current one. A step writes nothing dated after today.
 EACH_YEAR: list[Callable[[Demo, ProgramYear], None]] = [
     plans.draft_plans,
     meetings.approve_plans,

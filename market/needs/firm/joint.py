@@ -1,4 +1,4 @@
-"""Answering a buyer together: the leader asks a partner or goes on without one, and a partner says yes or no."""
+"""Joint bid views: the leader invites or removes partners, who accept or decline."""
 
 from typing import Any
 
@@ -27,7 +27,7 @@ from persian.digits import sent_number
 @require_POST
 @own_firm
 def firm_need_partners(request: HttpRequest, firm: Firm, number: int) -> HttpResponse:
-    """The leader asks a partner, or goes on without one."""
+    """Invite or remove a partner."""
     answers = NeedAnswer.objects.select_related("need")
     answer = get_object_or_404(answers, firm=firm, need__in=public_needs(), need__number=number)
     if "out" in request.POST:
@@ -60,7 +60,7 @@ def back(firm: Firm, number: int) -> HttpResponse:
 @require_POST
 @own_firm
 def firm_need_join(request: HttpRequest, firm: Firm, number: int) -> HttpResponse:
-    """The firm's word about the answer of another, at its desk."""
+    """Accept or decline a joint bid from the firm's account."""
     rows = AnswerPartner.objects.select_related("answer__need")
     partner = rows.filter(firm=firm, answer__need__number=number, pk=sent_number(request.POST.get("partner", ""), 0))
     answer_leader(request, partner.first(), by=request.user)
@@ -68,7 +68,7 @@ def firm_need_join(request: HttpRequest, firm: Firm, number: int) -> HttpRespons
 
 
 def answer_leader(request: HttpRequest, partner: AnswerPartner | None, *, by: Any = None) -> None:
-    """Yes or no, as the button said; a refusal is told on the next page."""
+    """Apply the partner's reply; errors are shown on the next page."""
     with refusal_told(request):
         if "no" in request.POST:
             outcome = services.leave_answer(partner=partner, by=by) if partner else None
@@ -83,7 +83,7 @@ def answer_leader(request: HttpRequest, partner: AnswerPartner | None, *, by: An
 @read_or_write
 @link_view(JOINT_BID)
 def need_together(request: HttpRequest, link: OpenedLink) -> HttpResponse:
-    """The same behind the link of the letter. Looking answers nothing: mail programs open links by themselves."""
+    """Reply through a personal link. Only POST records it, because mail clients prefetch links."""
     partner, need = link.subject, link.subject.answer.need
     if request.method == "POST":
         answer_leader(request, partner, by=link.user)

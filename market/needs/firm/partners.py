@@ -1,4 +1,4 @@
-"""What a firm's page of a need shows of joint answers: its own partners, and the answers of others that it is in."""
+"""Joint bid context for a firm's request page: its partners and its invitations."""
 
 from collections.abc import Iterable
 from decimal import Decimal
@@ -18,7 +18,7 @@ from persian.forms import NormalisedCharField
 
 
 class PartnerForm(forms.Form):
-    """One firm of the leader's networks, with its part. A firm that is asked already gets its new share."""
+    """Invite a firm of the leader's networks, or change an invited firm's share."""
 
     use_required_attribute = False
 
@@ -37,13 +37,13 @@ class PartnerForm(forms.Form):
 
 
 def may_join(firm: Firm, answer: NeedAnswer | None, *, is_open: bool) -> bool:
-    """Whether there is anybody to ask: in a network with the firm, once its answer is sent. At most one query."""
+    """Whether the request is open, any bid is submitted, and the firm has possible partners. At most one query."""
     is_sent = answer is None or answer.state == NeedAnswer.State.SUBMITTED
     return is_open and is_sent and neighbours_of(firm).exists()
 
 
 def partners_of(answer: NeedAnswer, firm: Firm, form: PartnerForm | None) -> dict[str, Any]:
-    """The partners of the firm's own answer, and the form that asks one. One query."""
+    """The bid's partners and the invitation form. One query."""
     partners = list(answer.partners.select_related("firm"))
     return {
         "partners": partners,
@@ -54,16 +54,15 @@ def partners_of(answer: NeedAnswer, firm: Firm, form: PartnerForm | None) -> dic
 
 
 def asked_in(need: Need, firm: Firm) -> list[AnswerPartner]:
-    """The answers of others that this firm stands behind, or is asked to join. One query."""
+    """Other firms' bids that this firm has joined or is invited to. One query."""
     rows = AnswerPartner.objects.filter(firm=firm, answer__need=need).exclude(answer__state="withdrawn")
     return list(rows.select_related("firm", "answer__firm", "answer__file", "answer__need"))
 
 
 def readable(rows: Iterable[AnswerPartner], need: Need, user: Any = None) -> list[AnswerPartner]:
-    """Give each row ``may_read``: its text and price are for who confirmed, and for who may still say yes.
+    """Set ``may_read`` on each row: confirmed partners and those who can still accept see the text and price.
 
-    A firm that stands behind another answer reads no rival's; nor does one that is no active member, nor a
-    ``user`` who acts for the buyer. At most two queries.
+    A firm in a rival bid does not, nor an inactive member, nor a ``user`` who acts for the buyer. At most two queries.
     """
     found: list[Any] = list(rows)
     is_free = need.is_open and any(row.confirmed_at is None for row in found)

@@ -1,4 +1,4 @@
-"""What firms ask of a buyer, for the page where its people land."""
+"""Start page tasks: firms' questions to a buyer."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ from market.models import Need, NeedQuestion
 
 
 def questions_to(user: Any) -> list[Ask]:
-    """One for each open need about which a question waits. One query."""
+    """One task per open request with an unanswered question. One query."""
     own = Need.objects.filter(institution__in=represented_institutions(user))
     waiting = NeedQuestion.objects.waiting().values("need")
     return [

@@ -1,4 +1,4 @@
-"""A buyer writes to a firm that made an offer, also to one that stands in no directory."""
+"""Let a buyer write to a bidder, even an unlisted one."""
 
 from typing import Any
 
