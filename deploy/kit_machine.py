@@ -47,7 +47,7 @@ http {{
 
 
 class MachineError(Exception):
-    """What keeps the kit from starting."""
+    """The kit could not start."""
 
 
 class Machine:

@@ -15,18 +15,18 @@ from typing import Any
 from urllib.parse import urlsplit
 
 HIDDEN = "…"
-LONGEST = 2000  # letters of one text that somebody else wrote
+LONGEST = 2000  # characters of untrusted text
 URL = re.compile(r"https?://[^\s\"'<>]+")
 PATH = re.compile(r"(?<![\w.:/…-])/[^\s\"'<>]+")
 WORD = re.compile(r"[^\s\"'<>()\[\]{},;/=]+")
-NUMBER = re.compile(r"\+?\d{6,}[.:]?")  # a code, a telephone, a number of the state; what code counts is no text
-PLAIN = re.compile(r"[a-z]{1,14}(?:[-_.][a-z]{1,14})*|v?\d{1,5}")  # parts of a path that nobody could have chosen
+NUMBER = re.compile(r"\+?\d{6,}[.:]?")  # a code, phone number or national ID in text
+PLAIN = re.compile(r"[a-z]{1,14}(?:[-_.][a-z]{1,14})*|v?\d{1,5}")  # path segments that are safe to log
 TELL_OF_CODE = (AttributeError, ImportError, NameError, ConnectionError, TimeoutError)
 TELL_OF_SETTINGS = {"OperationalError", "ImproperlyConfigured", "CommandError", "gaierror", "PoolTimeout"}
 
 
 class LineFormatter(logging.Formatter):
-    """For who reads along."""
+    """Human-readable log lines."""
 
     def format(self, record: logging.LogRecord) -> str:
         moment = self.formatTime(record)
@@ -35,7 +35,7 @@ class LineFormatter(logging.Formatter):
 
 
 class JsonFormatter(logging.Formatter):
-    """For programs: one object a line."""
+    """One JSON object per line."""
 
     def format(self, record: logging.LogRecord) -> str:
         said: dict[str, Any] = {
@@ -56,7 +56,7 @@ FORMATTERS = {"line": LineFormatter, "json": JsonFormatter}
 
 
 def words_of(record: logging.LogRecord) -> str:
-    """The message in one line. The address of a page that was found is said by its pattern."""
+    """The redacted message on one line, with a resolved path replaced by its URL pattern."""
     arguments = record.args
     if record.name == "gunicorn.access":
         text = record.getMessage()  # of parts that ``ops.gunicorn_logs`` cleaned
@@ -92,7 +92,7 @@ def clean(text: str) -> str:
 
 
 def is_personal(word: str) -> bool:
-    """An address, a number of somebody, a word of another script, or what is long and mixed and so opens a door."""
+    """Whether the word looks like an address, a personal number, non-Latin text or a token."""
     if "@" in word or NUMBER.fullmatch(word) or any(letter > "\x7f" and letter.isalnum() for letter in word):
         return True
     letters, digits = sum(map(str.isalpha, word)), sum(map(str.isdigit, word))
@@ -105,7 +105,7 @@ def clean_url(url: str) -> str:
 
 
 def clean_path(path: str) -> str:
-    """Without its query, and with «…» for each part that may be a secret or a name. Folders of this machine stay."""
+    """Drop the query and mask segments that may be secrets or names. Local file paths are unchanged."""
     parts = path.partition("?")[0].split("/")
     if len(parts) > 2 and parts[1] and Path("/", parts[1]).is_dir():
         return "/".join(parts)
@@ -113,7 +113,7 @@ def clean_path(path: str) -> str:
 
 
 def story_of(record: logging.LogRecord) -> list[str]:
-    """What led to the failure, the first cause first: lines of code, and at the end of each its kind."""
+    """The traceback and exception of each chained error, root cause first."""
     error = record.exc_info[1] if record.exc_info else None
     story: list[str] = []
     while error is not None:
@@ -124,7 +124,7 @@ def story_of(record: logging.LogRecord) -> list[str]:
 
 
 def reason_of(error: BaseException) -> str:
-    """Its kind, and its words where they speak of code, of a server or of a setting."""
+    """The exception's type, with its message only if it concerns code, a server or a setting."""
     kind = type(error).__name__
     is_known = type(error) in TELL_OF_CODE or isinstance(error, ConnectionError) or kind in TELL_OF_SETTINGS
     return f"{kind}: {clean(str(error))}" if is_known else kind

@@ -37,7 +37,7 @@ class ServerFilesError(Exception):
 
 
 def server_files(root: Path, *, user: str = "", listen: tuple[str, ...] = (), http_port: int = 80) -> dict[Path, str]:
-    """The texts by their places below ``root``, which is ``/`` on a real machine."""
+    """File contents by path under ``root``, which is ``/`` in production."""
     refuse_what_cannot_serve()
     values = site() | machine(root, user) | {"addresses": listen or every_address(), "http_port": http_port}
     refuse_odd_signs(values)
@@ -58,7 +58,7 @@ def refuse_odd_signs(values: dict[str, Any]) -> None:
 
 
 def refuse_what_cannot_serve() -> None:
-    """Settings under which the portal would lead in circles or refuse its own visitors."""
+    """Reject settings that would cause redirect loops or refuse valid requests."""
     if IS_INSTALLED:
         raise ServerFilesError("nginx and systemd are set up from a checkout of the portal: docs/operations.md.")
     host = urlsplit(settings.SITE_URL).hostname or ""
@@ -73,7 +73,7 @@ def refuse_what_cannot_serve() -> None:
 
 
 def site() -> dict[str, Any]:
-    """What visitors meet."""
+    """The public host names and ports."""
     address = urlsplit(settings.SITE_URL)
     others = [host for host in settings.ALLOWED_HOSTS if host not in LOCAL_HOSTS]
     return {
@@ -91,7 +91,7 @@ def site() -> dict[str, Any]:
 
 
 def machine(root: Path, user: str) -> dict[str, Any]:
-    """Where things lie, and who runs them: the owner of the project's folder, unless another is named."""
+    """Local paths and the service user, by default the owner of the project's folder."""
     folder = Path(settings.BASE_DIR)
     runner = user or folder.owner()
     if runner == "root":

@@ -27,20 +27,20 @@ from ops import disk_space
 logger = logging.getLogger(__name__)
 RETRY_AFTER = 5  # seconds
 RETRY_AFTER_UPGRADE = 60
-AWAY_FOR = 2  # seconds in which nobody else waits for a database that just gave no connection
+AWAY_FOR = 2  # seconds to fail fast after a connection timeout
 SQLITE_REFUSALS = {
     sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_FULL, sqlite3.SQLITE_CANTOPEN
 }  # fmt: skip
 
 
 class AwayMiddleware:
-    """One page in two seconds finds out whether the database is back; all others are told at once that it is away.
+    """Circuit breaker: while the database is down, one request every two seconds tries it and others get 503.
 
-    Each of them would otherwise hold its process for three seconds, and the last in the queue waits for minutes.
-    During an upgrade nobody asks it: its tables are on the way from one release to the next.
+    Otherwise each would block its process for three seconds, and the queue would grow to minutes. During an upgrade no
+    request reaches the database, whose schema is changing.
     """
 
-    away_until = 0.0  # by the clock of this process; its threads share it
+    away_until = 0.0  # per process, shared by its threads
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
@@ -54,7 +54,7 @@ class AwayMiddleware:
 
 
 def server_error(request: HttpRequest) -> HttpResponse:
-    """The handler of all that nobody caught. Django calls it while the exception is being handled."""
+    """The 500 handler. Django calls it while the exception is still being handled."""
     error = sys.exc_info()[1]
     if disk_space.is_disk_full(error):
         return writing_is_paused(request, is_disk_full=True)
@@ -98,7 +98,7 @@ def lacks_its_tables(error: BaseException | None) -> bool:
 
 
 def is_refusal(error: BaseException | None) -> bool:
-    """Whether the database is away, busy, or gave up waiting; a mistake in a statement is none."""
+    """Whether the database is down, busy or timed out, as opposed to an error in a query."""
     if not isinstance(error, OperationalError | InterfaceError):
         return False
     if isinstance(error.__cause__, sqlite3.Error):
@@ -107,7 +107,7 @@ def is_refusal(error: BaseException | None) -> bool:
 
 
 def gave_no_connection(error: BaseException | None) -> bool:
-    """Whether the page waited for a connection in vain; one that broke says nothing of the next."""
+    """Whether the pool timed out. One broken connection does not imply an outage."""
     from psycopg_pool import PoolTimeout  # noqa: PLC0415  (slow to import, needed while PostgreSQL is away only)
 
     return error is not None and isinstance(error.__cause__, PoolTimeout)

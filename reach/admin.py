@@ -89,7 +89,7 @@ class VisitAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the
         return form
 
     def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
-        """No links to edit the firm or the user stand beside the fields."""
+        """Hide the links for editing the related firm and user."""
         if db_field.is_relation:
             return self.formfield_for_foreignkey(db_field, request, **kwargs)
         if db_field.name == "note":

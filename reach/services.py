@@ -46,7 +46,7 @@ def complete_follow_up(*, visit: Visit, by: Any) -> None:
 
 @transaction.atomic
 def set_gathering_plan(*, notice: Notice, plan: ActionPlan | None, by: Any) -> None:
-    """Members are not told, so it is possible afterwards too."""
+    """Notifies nobody, so it is allowed after the gathering too."""
     notice = lock_notice(notice)
     if notice.plan != plan:
         notice.plan = plan

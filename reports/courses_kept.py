@@ -1,8 +1,7 @@
-"""Whom each closed course reached, kept by each process; after a change only that course is read anew.
+"""In-process cache of closed courses' results. Only changed courses are reloaded.
 
-A closed course and its results never change. Certificates are issued and revoked, each time with a line in the book,
-and answers are only added. So the newest lines and answers name the courses that changed. Where older ones are not
-as they were seen, or a course is gone, all is read anew.
+A closed course's results are fixed, certificate changes are audited, and feedback is append-only. So the newest audit
+entries and feedback identify what changed. If older rows differ or a course is gone, everything is reloaded.
 """
 
 import datetime as dt
@@ -24,13 +23,13 @@ from reports.measures import TRAINED
 from trainings.distributions import CHOICES, GRADES, Distribution, Kind, summed
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment
 
-WINDOW = 300  # of two transactions the later one may bring the lower ids: the mark holds so many of the newest
+WINDOW = 300  # newest ids tracked, because transactions may commit out of id order
 QUESTIONS = [question for choices in CHOICES.values() for question in choices]
 
 
 @dataclass(frozen=True)
 class Taught:
-    """One closed course. People and firms stand by their keys, so that each counts once over many courses."""
+    """One closed course. People and firms are stored as ids, so that each counts once over many courses."""
 
     plan: int | None
     ends_on: dt.date
@@ -43,7 +42,7 @@ class Taught:
 
 
 class Reach:
-    """The sums of some courses, each made when it is first asked for."""
+    """Lazily computed totals for a set of courses."""
 
     def __init__(self, courses: list[Taught]) -> None:
         self.courses = courses
@@ -76,7 +75,7 @@ class Reach:
 
     @cached_property
     def results(self) -> tuple[int, int]:
-        """How often a course was completed, and how often somebody came to one."""
+        """The numbers of completions and of participations."""
         return sum(len(one.completed) for one in self.courses), sum(len(one.trained) for one in self.courses)
 
     @cached_property
@@ -109,7 +108,7 @@ class KeptCourses:
     def of(self, years: list[Any]) -> list[Reach]:
         """Of the courses that ended in each year. One query while nothing changed.
 
-        What a transaction reads may still be taken back, so none of it is kept.
+        Reads inside a transaction may be rolled back and are never cached.
         """
         if may_be_taken_back():
             courses = courses_by_key(every_course())
@@ -122,7 +121,7 @@ class KeptCourses:
             return [self.periods[year.start, year.end] for year in years]
 
     def look(self) -> None:
-        """Notice what was written since the last look."""
+        """Reload what changed since the last check."""
         mark = read_mark()
         if mark == self.mark:
             return
@@ -197,23 +196,23 @@ def count_answers(answers: list[list[Any]]) -> dict[str, Distribution]:
     return found
 
 
-# Telling what changed ----------------------------------------------------------
+# Change detection ------------------------------------------------------------
 def lines_about(model: Any) -> QuerySet[StateChange]:
     """The newest first."""
-    # A stretch of one kind, in the order of the index: for an equal kind PostgreSQL reads the whole book backwards.
+    # A range in index order: with an equality filter PostgreSQL scans the whole audit log backwards.
     return StateChange.objects.filter(model__range=(model._meta.label_lower,) * 2).order_by("model", "-pk")
 
 
 class Log(NamedTuple):
-    """Rows that are only ever added, the newest first."""
+    """An append-only table, newest row first."""
 
     rows: Callable[[], QuerySet[Any]]
-    known_by: str  # the column that tells a row from another to which a restore gave its id
+    known_by: str  # identifies a row whose id may be reused after a restore
     window: int
 
 
 LOGS = {
-    "course": Log(lambda: lines_about(Course), "sha256", 1),  # one that was overtaken shows in the count of the closed
+    "course": Log(lambda: lines_about(Course), "sha256", 1),  # a late commit shows in the count of closed courses
     "paper": Log(lambda: lines_about(Certificate), "sha256", WINDOW),
     "answer": Log(lambda: CourseFeedback.objects.order_by("-pk"), "at", WINDOW),
 }

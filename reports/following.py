@@ -1,4 +1,4 @@
-"""What is new of a plan and of a section, for those who follow them."""
+"""News of plans and sectors for their followers."""
 
 import datetime as dt
 from collections.abc import Collection, Iterable, Mapping
@@ -90,7 +90,7 @@ def decisions(plans: Mapping[int, str], since: Moment, until: Moment) -> Iterabl
 
 
 def ends(plans: Mapping[str, ActionPlan], since: Moment, until: Moment) -> Iterable[tuple[str, News]]:
-    """What the book says of plans that ended with their year, and still are."""
+    """News from the audit log of plans that ended with their year and were not reopened."""
     by_key = {plan.key: (key, plan) for key, plan in plans.items() if plan.state in (State.COMPLETED, State.CLOSED)}
     lines = StateChange.objects.filter(model=ActionPlan._meta.label_lower, object_key__in=by_key)
     titles = {
@@ -107,7 +107,7 @@ def ends(plans: Mapping[str, ActionPlan], since: Moment, until: Moment) -> Itera
 PLANS = Subject(names=names_of_plans, news=news_of_plans, offered=list)
 
 
-# Sections ----------------------------------------------------------------------
+# Sectors ---------------------------------------------------------------------
 def names_of_sections(keys: Collection[str]) -> Mapping[str, Named]:
     orders = [key for key in keys if key.isascii() and key.isdecimal() and len(key) < 5]
     return {
@@ -119,7 +119,7 @@ def names_of_sections(keys: Collection[str]) -> Mapping[str, Named]:
 
 
 def news_by_section(keys: Collection[str], since: Moment, until: Moment) -> Mapping[str, list[News]]:
-    """New requests, courses and jobs of each section. Nine queries at most."""
+    """New requests, courses and jobs of each sector. Nine queries at most."""
     orders: dict[int | None, str] = {pk: str(order) for pk, order in Section.objects.values_list("pk", "order")}
     found: dict[str, list[News]] = {key: [] for key in keys}
     for section, news in news_of_sections(since, until):

@@ -1,6 +1,6 @@
-"""What networks did together: their own actions, answers to buyers and purchases of several members.
+"""Totals of networks' joint actions, bids and purchases.
 
-Sums only. Who answered a buyer is told to nobody, so no line of these counts names a network, a firm or a request.
+Bidders are confidential, so no figure names a network, firm or request.
 """
 
 from typing import Any
@@ -16,12 +16,12 @@ CHOSEN = NeedAnswer.State.CHOSEN
 
 
 def within(name: str, first: Any, last: Any, **more: Any) -> Q:
-    """The day ``name`` lies in the period, both days included."""
+    """Filter the date field ``name`` to the period, inclusive."""
     return Q(**{f"{name}__gte": first, f"{name}__lte": last}, **more)
 
 
 def active(first: Any, last: Any) -> Any:
-    """Networks that did something together. A joint answer counts on the day on which its request was decided."""
+    """Networks that did something together. A joint bid counts on the day on which its request was decided."""
     answered = {
         "joint_answers__confirmed_at__isnull": False,
         "joint_answers__former_member": False,

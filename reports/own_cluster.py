@@ -1,4 +1,4 @@
-"""The file with which somebody begins a cluster of their own: a commented template, or one that holds its name only."""
+"""The starting file for a new cluster: a commented template or a minimal one."""
 
 import json
 import re
@@ -23,7 +23,7 @@ def template_text(language: str | None = None) -> str:
 
 
 def empty_cluster_text(*, name: str, province: str) -> str:
-    """A cluster of which only name and region are known; its sections are named in the desk."""
+    """A cluster file with only name and region. Sectors are named later in the admin."""
     values = {
         "name": name,
         "province": province,

@@ -1,8 +1,8 @@
 """Whom the courses of each year reached, and what its indicators count now.
 
 People are counted once however many courses they took. What rests on courses alone is summed from ``courses_kept``, to
-the same results as ``reports.measures`` gives, jobs from the survey's snapshot. The other measures are asked of the
-database at each look.
+the same results as ``reports.measures`` gives, jobs from the survey's snapshot. The other measures are queried on each
+request.
 """
 
 from collections.abc import Callable
@@ -69,7 +69,7 @@ OF_COURSES: dict[str, Callable[[Reach], Any]] = {
 
 
 def jobs(year: Any) -> int | None:
-    """People employed in the firms that filed the year's return; nothing where too few did."""
+    """People employed by the firms that answered the year's survey; None if too few did."""
     total = snapshot_of(year.return_round).total() if hasattr(year, "return_round") else None
     return total.staff if total else None
 

@@ -73,7 +73,7 @@ def lineage(start: int, links: Iterable[tuple[int, int | None]]) -> set[int]:
 
 
 def read_other_years(plan: ActionPlan, until: dt.date) -> OtherYears:
-    """The approved ones as they stood on ``until``, the same for every reader. At most eight queries."""
+    """The approved ones as of ``until``, the same for every reader. At most eight queries."""
     copies = ActionPlan.objects.exclude(copied_from=None).order_by("-year__year", "-number")
     ids = lineage(plan.pk, copies.values_list("pk", "copied_from"))
     others = ActionPlan.objects.approved().filter(pk__in=ids - {plan.pk}).select_related("year")
@@ -113,7 +113,7 @@ def add_results(years: dict[int, PlanYear], indicators: Iterable[Indicator], unt
 
 
 def verified_values(plans: list[int], until: dt.date) -> dict[int, Decimal]:
-    """By indicator, the figure of its newest reading that stands verified. A verdict that returns one has no value."""
+    """By indicator, the figure of its newest verified reading. A verdict that returns one has no value."""
     verdicts = Verification.objects.filter(reading__indicator__plan__in=plans, reading__as_of__lte=until)
     rows = verdicts.order_by("reading__as_of", "reading_id", "pk").values_list("reading", "reading__indicator", "value")
     newest = {reading: (indicator, value) for reading, indicator, value in rows}

@@ -1,4 +1,4 @@
-"""Reading what belongs to one section of the cluster, for its page and for the plans of a year."""
+"""Queries for a sector's page and for filtering a year's plans by sector."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -32,7 +32,7 @@ NOBODY = AnonymousUser()
 
 @dataclass(frozen=True)
 class SectionPlans:
-    """The plans of a year that serve a section, by number of their rows."""
+    """The ids of a year's plans in a sector."""
 
     name: str
     keys: frozenset[int]
@@ -48,7 +48,7 @@ class Part:
 
 @dataclass(frozen=True)
 class SectionRows:
-    """Everything that the page of a section shows; ``plans`` are those of the newest year that has any."""
+    """Everything that the page of a sector shows; ``plans`` are those of the newest year that has any."""
 
     section: Section
     firms: Found
@@ -60,7 +60,7 @@ class SectionRows:
 
 
 def asked_section(typed: str, year: ProgramYear) -> SectionPlans | None:
-    """The section of an address with its plans of the year; None for none. Raises Http404 for one that is not there."""
+    """The sector in a URL parameter, with its plans; None if empty. Raises Http404 if unknown."""
     order = to_latin(typed[:20])
     if not order:
         return None

@@ -1,4 +1,4 @@
-"""The everyday words by which pages are found."""
+"""Admin for the search keywords of pages."""
 
 from django.contrib import admin
 
@@ -8,7 +8,7 @@ from search.models import PortalPage
 
 @admin.register(PortalPage)
 class PortalPageAdmin(CouncilAdmin):
-    """The pages come with the portal; staff say how people call them."""
+    """The pages are built in; staff edit only their keywords."""
 
     list_display = ["title", "words"]
     search_fields = ["title", "title_en", "words"]

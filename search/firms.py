@@ -1,4 +1,4 @@
-"""What a question means to the directory of firms, whose own rows are searched."""
+"""Search the firm directory, which has its own index rows."""
 
 from functools import reduce
 from operator import or_
@@ -24,11 +24,11 @@ from members.models import DirectoryEntry
 from search.words import loosened, without
 
 RANKS = {NAME_BEGINS: 1, NAME_HOLDS: 2, TEXT_HOLDS: 4}  # among those of the other kinds
-OWN = gettext_noop("firm company")  # every firm is one, whatever its texts say
+OWN = gettext_noop("firm company")  # these words match every firm
 
 
 def firm_words(words: list[str]) -> list[str]:
-    """The words that tell one firm from another."""
+    """The query's words without generic ones."""
     return [loosened(word) for word in without(words, OWN)]
 
 

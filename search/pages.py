@@ -1,7 +1,7 @@
-"""Pages and services of the portal, as people ask for them.
+"""Search entries for the portal's own pages.
 
-Each room names its own in ``known_pages.toml``, with everyday words in both languages. They are kept as rows, because
-staff edit the words; what nobody edited follows the file.
+Each app lists its pages with bilingual keywords in ``known_pages.toml``. They are stored as rows so that staff can edit
+the keywords; unedited ones follow the file.
 """
 
 import tomllib
@@ -20,10 +20,7 @@ GIVEN = ("title", "title_en", "text", "text_en", "given_words", "of_year")
 
 @dataclass(frozen=True)
 class KnownPage:
-    """``name``: of its address, which takes the programme year of the home page where it is ``of_year``.
-
-    ``words``: how people ask for it, parted by commas.
-    """
+    """``name``: the URL name, which takes the home page's year if ``of_year``. ``words``: comma-separated keywords."""
 
     name: str
     title: str

@@ -1,6 +1,6 @@
-"""The words of a question and of what it is compared with: signs around them and plurals change nothing.
+"""Tokenise queries and texts, ignoring surrounding punctuation and plurals.
 
-How letters, digits and half-spaces are made alike: ``persian.text.search_key()``.
+``persian.text.search_key()`` normalises letters, digits and half-spaces.
 """
 
 import re
@@ -17,7 +17,7 @@ JOINED = re.compile("(?<=..)(?:ها|های|هایی)$")
 ENGLISH = re.compile("(?<=[a-z]{3}[a-rt-z])s$")
 LOOSE = re.compile("(?<=.{4})ی$")  # «نرم‌افزاری» is about «نرم‌افزار»
 
-NEWEST = gettext_noop("latest last newest recent")  # what is found stands in this order anyway
+NEWEST = gettext_noop("latest last newest recent")  # results are in this order anyway
 # The languages' own words, not translations of each other. “It” is missing on purpose: it is also IT.
 QUESTION_WORDS = (
     "how much many what which who whom where when why is are was were be been has have had do does did can could will "
@@ -28,19 +28,19 @@ QUESTION_WORDS = (
 
 
 def bare(key: str) -> list[str]:
-    """The words of a key without the signs around them; what is made of signs alone stays."""
+    """Split a key into words and strip punctuation, unless a word has nothing else."""
     return [word.strip(SIGNS) or word for word in key.split()]
 
 
 def words_of(key: str) -> list[str]:
-    """The words as they are looked for, each once and in its order."""
+    """The distinct search terms, in order."""
     words = bare(key)
     words = [word for word in words if word not in PLURALS] or words
     return list(dict.fromkeys(ENGLISH.sub("", JOINED.sub("", word)) for word in words))
 
 
 def loosened(word: str) -> str:
-    """The word that a longer one is made of: only where nothing holds all the words as they were typed."""
+    """Strip a word's adjectival suffix, as a fallback when exact terms find nothing."""
     return LOOSE.sub("", word)
 
 
@@ -55,7 +55,7 @@ def said(words: str) -> frozenset[str]:
 
 
 def without(words: list[str], unsaid: str) -> list[str]:
-    """The words that are none of those; all of them where nothing would be left."""
+    """Remove stop words, unless no word would remain."""
     return [word for word in words if word not in said(unsaid)] or words
 
 
@@ -66,7 +66,7 @@ def without_question_words(words: list[str]) -> list[str]:
 
 
 def name_key(text: str) -> str:
-    """A title or another name as questions are compared with it."""
+    """Normalise a title or name for comparison with queries."""
     return " ".join(words_of(search_key(text)))
 
 

@@ -1,4 +1,4 @@
-"""Sessions as entries of a calendar: for everybody, and for who has a place."""
+"""Calendar entries for course sessions, public and for participants."""
 
 import datetime as dt
 from typing import Any
@@ -34,9 +34,9 @@ def uid_of(course: Course, key: object) -> str:
 def letter_calendar(
     course: Course, sessions: list[CourseSession], lines: list[str], dropped: dict[str, list[str]]
 ) -> Attachment:
-    """What goes with the mail to who has a place: every session with all that one needs to be there.
+    """The calendar attachment for participants, with each session's joining details.
 
-    ``dropped``: sessions that people were told of and that are no more, by their keys, as ``facts_of`` gives them.
+    ``dropped``: announced sessions that no longer exist, by id, as in ``facts_of``.
     """
     entries = []
     for session in sessions:

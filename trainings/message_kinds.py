@@ -25,7 +25,7 @@ from trainings.recipients import employers_of, told_of_place
 
 State = Enrolment.State
 HELD = (Course.State.OPEN, Course.State.RUNNING)
-# The states in which a message about a place is still true. What tells of an ending stays true.
+# The states in which a message about a place is still true. A message about an ending stays true.
 TRUE_IN = {
     "confirmed": (State.CONFIRMED,),
     "waiting": (State.WAITING,),

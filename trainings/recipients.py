@@ -1,4 +1,4 @@
-"""Who is told about a place in a course or about a vacancy. A firm's people come from ``members.recipients``."""
+"""Who is notified about a place in a course or about a vacancy. A firm's people come from ``members.recipients``."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -37,7 +37,7 @@ def told_of_place(enrolment: Enrolment, topic: Topic = Topic.JOBS) -> list[Recip
 
 
 def acting_for(learner: Learner) -> list[Any]:
-    """Who may open a learner's own page by a link: the learner, or whoever is told in their place."""
+    """Who may open a learner's own page by a link: the learner, or whoever is notified in their place."""
     if addresses := learner.addresses:
         return list(addresses)
     enrolments = learner.enrolments.select_related("learner", "firm", "enrolled_by")

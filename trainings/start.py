@@ -1,4 +1,4 @@
-"""Where people land: their courses and certificates, what is asked of them there, and courses that they can take."""
+"""Start page content: the user's courses, certificates, tasks and suggested courses."""
 
 from collections import Counter
 from typing import Any
@@ -84,7 +84,7 @@ def finished(row: Any) -> Offer:
 
 
 def places_offered(coming: list[Any]) -> list[Ask]:
-    """A place that became free is kept for some hours, or goes to whoever is first. No query."""
+    """Places reserved for the user or open to the whole waiting list. No query."""
     return [
         Ask(
             title=str(row.course),
@@ -105,7 +105,7 @@ def places_offered(coming: list[Any]) -> list[Ask]:
 
 
 def asked_by_firms(user: Any) -> list[Ask]:
-    """Places that a firm asked for in the person's name, and that wait for their word. Two queries."""
+    """Places that a firm requested for the user, awaiting acceptance. Two queries."""
     rows = EnrolmentRequest.objects.filter(
         contact__in=confirmed_addresses(user), invited_by__isnull=False, enrolment=None, course__state=Course.State.OPEN
     ).select_related("course", "firm")
@@ -124,7 +124,7 @@ def asked_by_firms(user: Any) -> list[Ask]:
 
 
 def opinions_asked(learners: list[Learner]) -> list[Ask]:
-    """The two sheets of questions, as the letters ask them. Two queries."""
+    """Feedback and follow-up surveys that are due. Two queries."""
     if not learners:
         return []
     kinds = CourseFeedback.Kind
@@ -163,7 +163,7 @@ def facts_of(course: Any) -> list[str]:
 
 
 def fitting(own: list[Any]) -> Panel:
-    """Open courses in which the person is not yet, those of a kind that they took before first. One query."""
+    """Open courses that the user has not joined, kinds taken before first. One query."""
     taken = Counter(row.course.kind for row in own)
     courses = open_now().filter(eligibility=Course.Eligibility.ANYONE).exclude(pk__in=[row.course_id for row in own])
     found = sorted(courses, key=lambda course: -taken[course.kind])[:SHOWN]
@@ -186,7 +186,7 @@ def all_open() -> Desk:
 
 
 def firm_parts(firms: list[Firm], user: Any) -> list[Part]:
-    """For each active firm the places that are kept for its people, and open courses. Two queries."""
+    """For each active firm the places that are reserved for its people, and open courses. Two queries."""
     active = {firm.pk: firm for firm in firms if firm.state == Firm.State.ACTIVE}
     offered = Enrolment.objects.filter(
         firm__in=active, state=State.OFFERED, offered_until__gt=timezone.now(), course__state=Course.State.OPEN

@@ -33,7 +33,7 @@ Person = tuple[str, str]  # address and language
 
 
 def remember_people() -> None:
-    """Who the administrators are, for the time when the database cannot say it. One query."""
+    """Cache the administrators' addresses for when the database is down. One query."""
     if maintenance.is_resting():
         return
     people = User.objects.filter(Q(is_superuser=True) | Q(groups__name=ADMINISTRATOR), is_active=True)
@@ -41,7 +41,7 @@ def remember_people() -> None:
     try:
         known = [list(person) for person in found[:MOST_PEOPLE]]
     except DatabaseError:
-        return  # those of an earlier look stay
+        return  # keep the cached addresses
     with LOOKS.change() as kept:
         kept["people"] = known
 
@@ -53,7 +53,7 @@ def people_to_tell() -> list[Person]:
 
 
 def tell(worse: list[Reading], better: list[Reading], since: dict[str, float]) -> bool:
-    """Write to everybody, and to the address to call; gives whether anybody was reached."""
+    """Send the alert by email and webhook; return whether any delivery succeeded."""
     letters = []
     for address, language in people_to_tell():
         with translation.override(language):
@@ -69,7 +69,7 @@ def tell(worse: list[Reading], better: list[Reading], since: dict[str, float]) -
 
 
 def forget_waiting() -> None:
-    """Letters that could not leave say what is wrong; the new one says what is well again, and what is not."""
+    """Close unsent alerts, which the new one supersedes."""
     try:
         waiting = Message.objects.filter(state=Message.State.WAITING, key__startswith=KEY)
         waiting.update(state=Message.State.CLOSED)
@@ -78,7 +78,7 @@ def forget_waiting() -> None:
 
 
 def digest(*parts: object) -> str:
-    """The same news to the same person is one letter, however often it is tried."""
+    """A deduplication key, so that retries do not repeat an alert."""
     return hashlib.sha256(repr(parts).encode()).hexdigest()[:32]
 
 
@@ -99,7 +99,7 @@ def moment(seconds: float) -> dt.datetime:
 
 
 def second_server() -> list[Any]:
-    """A connection to the mail server that is asked when the portal's own takes nothing."""
+    """A connection to the fallback mail server, if one is configured."""
     values = settings.WATCH_EMAIL
     if not values:
         return []
@@ -116,7 +116,7 @@ def second_server() -> list[Any]:
 
 
 def call_out(worse: list[Reading], better: list[Reading], since: dict[str, float]) -> bool:
-    """The same words to the address in ``WATCH_URL``, for a messenger or a telephone."""
+    """Send the alert to the ``WATCH_URL`` webhook."""
     if not settings.WATCH_URL:
         return False
     with translation.override(settings.LANGUAGE_CODE):

@@ -11,11 +11,11 @@ from ops.monitoring.incidents import notice
 from ops.monitoring.machine import disks, site, web_server
 from ops.monitoring.nightly import nightly_results
 
-MAY_LOOK = "post.view_setaside"  # who reads what the clock could not do
+MAY_LOOK = "post.view_setaside"  # the permission to view failed jobs
 
 
 def waiting_items(user: Any) -> list[WaitingItem]:
-    """What is wrong and stands in no other queue of that page. No query."""
+    """Problems that no other dashboard queue shows. No query."""
     if not user.has_perm(MAY_LOOK):
         return []
     readings = [*web_server(), site(), mail_server(), backup(), *nightly_results(), *disks(), errors(), slow_pages()]
@@ -28,7 +28,7 @@ def waiting_items(user: Any) -> list[WaitingItem]:
 
 
 def watch_the_watcher() -> None:
-    """The worker's turn: once somebody set the watcher up, its silence is told too."""
+    """Run by the worker: alert if the monitor ran before but has stopped."""
     reading = watcher()
     if any(reading.figures.values()):
         notice([reading])

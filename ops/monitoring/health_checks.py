@@ -33,7 +33,7 @@ from post.models import Message
 from post.tasks.heartbeat import last_sign
 
 CODE_WAITS = dt.timedelta(minutes=2)
-LETTER_WAITS = dt.timedelta(minutes=30)  # a thousand letters at once take their time
+LETTER_WAITS = dt.timedelta(minutes=30)  # bulk mailings take a while
 WATCHER_SILENT = 3 * MINUTE
 UPGRADE = f"{COMMAND} upgrade" if IS_INSTALLED else f"{settings.BASE_DIR}/deploy/setup.sh"
 MANY = {request_metrics.ERRORS: 10, request_metrics.SLOW_PAGES: 20}  # within an hour
@@ -42,7 +42,7 @@ BACKUP_AGE = dt.timedelta(hours=26)  # one a day, and two hours for making it
 
 
 def read_all() -> list[Reading]:
-    """All of them. While the tables are away, or change their shape, those that need them are left out."""
+    """Run all checks, skipping those that need the database while it is down or being migrated."""
     return [
         *of_tables(),
         maintained(),
@@ -70,7 +70,7 @@ def of_tables() -> list[Reading]:
 
 
 def maintained() -> Reading:
-    """Whether pages and worker rest for an upgrade or a restore: somebody may have forgotten to let them go on."""
+    """Check maintenance mode, which may have been left on by mistake."""
     try:
         since = maintenance.place().stat().st_mtime if maintenance.read() else 0
     except FileNotFoundError:
@@ -95,7 +95,7 @@ def maintained() -> Reading:
 
 
 def database(fault: DatabaseError | None) -> Reading:
-    """Whether it answers. Between the files of a new release and its tables may lie half an hour."""
+    """Check the database. Its schema may lag a new release's files by half an hour."""
     if fault is not None and lacks_its_tables(fault):
         return Reading(
             "database",
@@ -130,7 +130,7 @@ def database(fault: DatabaseError | None) -> Reading:
 
 
 def worker() -> Reading:
-    """When letters, codes, files and reminders were last worked on. One query."""
+    """Check the worker's last heartbeat. One query."""
     sign = last_sign()
 
     def say() -> str:
@@ -154,7 +154,7 @@ def worker() -> Reading:
 
 
 def has_begun_within(seconds: int) -> bool:
-    """The machine and its watcher; what else it starts, or makes up for, needs a while."""
+    """Whether the monitor started recently; other services need time to start and catch up."""
     return time.time() - LOOKS.read().get("began", 0) < seconds
 
 
@@ -208,7 +208,7 @@ def codes() -> Reading:
 
 
 def tasks() -> Reading:
-    """What the clock set aside, and ordered work that failed today. Two queries."""
+    """Check failed scheduled items and today's failed background jobs. Two queries."""
     aside, failed = queue_stats.set_aside(), queue_stats.failed_jobs(start_of_day())
 
     def say() -> str:
@@ -229,7 +229,7 @@ def tasks() -> Reading:
 
 
 def mail_server() -> Reading:
-    """What the watcher met when it last knocked: a page waits for no other server."""
+    """Report the monitor's last SMTP probe, so that a page never waits for the mail server."""
     is_configured = not settings.EMAIL_BACKEND.endswith(NO_MAIL_SERVER)
     met = LOOKS.read().get("mail", {}) if is_configured else {}
 
@@ -287,7 +287,7 @@ def backup() -> Reading:
 
 
 def errors() -> Reading:
-    """Answers of 500 and more."""
+    """Check responses with a 5xx status."""
     return pages(
         request_metrics.ERRORS,
         _("Errors today"),
@@ -323,7 +323,7 @@ def pages(kind: str, title: Words, advice: Words, command: str = "") -> Reading:
 
 
 def watcher() -> Reading:
-    """Whether somebody looks at all of this every minute; in the demo nobody has to."""
+    """Check that the monitor runs. The demo needs none."""
     at = LOOKS.read().get("looked_at", 0)
 
     def say() -> str:

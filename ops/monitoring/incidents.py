@@ -12,14 +12,14 @@ from ops.monitoring.health_checks import WATCHER_SILENT
 from ops.monitoring.readings import LOOKS, MINUTE, Reading
 from ops.monitoring.shared_state import Note
 
-CALM = 10 * MINUTE  # so long all must be well before anybody reads that it is; twice as long after each relapse
+CALM = 10 * MINUTE  # healthy time before a recovery is reported; doubles after each relapse
 DAY = 24 * 60 * MINUTE
 ONE_AT_A_TIME = Note("turn", 2)
 
 
 @dataclass
 class News:
-    """What is told now. ``since`` belongs to each name."""
+    """New problems and recoveries. ``since``: start times by check name."""
 
     worse: list[Reading] = field(default_factory=list)
     better: list[Reading] = field(default_factory=list)
@@ -27,12 +27,12 @@ class News:
 
 
 def notice(readings: Iterable[Reading]) -> bool:
-    """Tell what changed; False if that could be told to nobody, so that it is tried again at the next look."""
+    """Send alerts for changes. False if nobody was reached; the next run retries."""
     try:
         with ONE_AT_A_TIME.held(fcntl.LOCK_EX | fcntl.LOCK_NB):
             return tell_news(list(readings))
     except BlockingIOError:
-        return True  # another look is not over yet
+        return True  # another run is in progress
 
 
 def tell_news(readings: list[Reading]) -> bool:
@@ -49,7 +49,7 @@ def tell_news(readings: list[Reading]) -> bool:
 
 
 def compare(readings: list[Reading], book: dict[str, Any], now: float) -> News:
-    """Which troubles somebody should hear of now."""
+    """The problems and recoveries that are due to be reported."""
     troubles, ended = book.setdefault("troubles", {}), book.setdefault("ended", {})
     for name in [name for name, (_times, at) in ended.items() if now - at > DAY]:
         del ended[name]
@@ -66,7 +66,7 @@ def compare(readings: list[Reading], book: dict[str, Any], now: float) -> News:
 
 
 def write_down(reading: Reading, troubles: dict[str, Any], now: float) -> None:
-    """Bring its trouble up to date. One that ended before anybody was written to is forgotten."""
+    """Update the check's incident. One that ends before any alert is discarded."""
     trouble = troubles.get(reading.name)
     if reading.is_wrong:
         troubles.setdefault(reading.name, {"since": now, "told": False}).pop("well", None)
@@ -85,7 +85,7 @@ def is_over(trouble: dict[str, Any], now: float, relapses: int) -> bool:
 
 
 def close(news: News, book: dict[str, Any], now: float) -> None:
-    """Everybody was told."""
+    """Mark the news as reported."""
     for reading in news.worse:
         book["troubles"][reading.name]["told"] = True
     for reading in news.better:
@@ -94,7 +94,7 @@ def close(news: News, book: dict[str, Any], now: float) -> None:
 
 
 def has_looked() -> None:
-    """For whoever watches the watcher. It also notes when the machine, or the portal after an upgrade, began anew."""
+    """Record the monitor's heartbeat, and the start time after a reboot or upgrade."""
     with LOOKS.change() as kept:
         now = time.time()
         if now - kept.get("looked_at", 0) > WATCHER_SILENT or maintenance.is_resting():

@@ -21,7 +21,7 @@ CERTIFICATE_LEFT = dt.timedelta(days=14)  # Let's Encrypt's is renewed thirty da
 
 
 def web_server() -> list[Reading]:
-    """nginx and its certificate, where they are on this machine: the watcher has met them there."""
+    """Check nginx and its certificate, if the monitor found them on this machine."""
     met = LOOKS.read().get("web")
     if not met:
         return []
@@ -89,7 +89,7 @@ def site() -> Reading:
 
 
 def disks() -> list[Reading]:
-    """Of the uploads, and of the database where that lies on this machine."""
+    """Check the uploads disk and, if local, the database disk."""
     uploads, rows = existing(Path(settings.MEDIA_ROOT)), database_folder()
     found = [disk("uploads", _("Uploads disk"), uploads)]
     if rows is not None:
@@ -100,7 +100,7 @@ def disks() -> list[Reading]:
 
 
 def disk(name: str, title: Words, folder: Path, because: frozenset[str] = frozenset()) -> Reading:
-    """Wrong from a tenth on, of large disks from ten gigabytes on."""
+    """Fails below 10% free space, or below 10 GB on a large disk."""
     room = shutil.disk_usage(folder)
 
     def say() -> str:

@@ -20,14 +20,14 @@ def knock_at_the_mail_server() -> None:
         line = get_connection(username="", password="")
         line.open()
         line.close()
-    except Exception as error:  # noqa: BLE001  (whatever it is, letters would meet the same)
+    except Exception as error:  # noqa: BLE001 (sending would fail the same way)
         fault = type(error).__name__
     with LOOKS.change() as kept:
         kept["mail"] = {"at": time.time(), "fault": fault}
 
 
 def knock_at_the_bucket() -> None:
-    """Where uploads lie in one."""
+    """Probe the uploads bucket, if there is one."""
     if not hasattr(default_storage, "knock"):
         return
     fault = ""

@@ -9,16 +9,16 @@ from django.utils.functional import Promise
 from ops.monitoring.shared_state import Note
 from persian.jalali import format_moment
 
-LOOKS = Note("looks", 16 * 1024)  # the watcher's memory
+LOOKS = Note("looks", 16 * 1024)  # the monitor's saved state
 MINUTE, HOUR = 60, 3600
-TWICE = 45  # seconds: so long it must last, which is until the watcher's second look
+TWICE = 45  # seconds; long enough for a second monitor run
 
 Words = str | Promise
 
 
 @dataclass(frozen=True)
 class Reading:
-    """One measure as it stands now. ``say`` is called in the language of whoever reads it."""
+    """A health check's result. ``say`` is called in the reader's language."""
 
     name: str
     title: Words
@@ -26,10 +26,10 @@ class Reading:
     is_wrong: bool
     advice: Words = ""
     command: str = ""  # to type on a machine that was set up as docs/operations.md says
-    figures: dict[str, float] = field(default_factory=dict)  # for machines, by their names there
-    url: Words = ""  # the desk's list of what is meant; lazy, because to know all addresses takes a second
-    patience: float = 0  # seconds that it must last before anybody is told
-    because: frozenset[str] = frozenset()  # other measures: while one of them is wrong, this follows from it
+    figures: dict[str, float] = field(default_factory=dict)  # Prometheus metrics by name
+    url: Words = ""  # the related admin page; lazy, because loading the URLconf takes a second
+    patience: float = 0  # seconds of failure before an alert
+    because: frozenset[str] = frozenset()  # checks whose failure explains this one
     is_known: bool = True  # False: nothing was checked yet, so it is not shown as working
 
 

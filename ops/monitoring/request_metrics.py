@@ -1,6 +1,6 @@
 """Request metrics: middleware that counts today's server errors and slow pages across all processes.
 
-A good page costs two looks at the clock; only one that failed or was slow writes, into a note that all processes share.
+A good page costs two clock reads; only one that failed or was slow writes, into a file that all processes share.
 """
 
 import logging
@@ -16,17 +16,17 @@ from persian.jalali import today
 
 logger = logging.getLogger(__name__)
 SLOW = 2.0  # seconds until the answer begins
-AWAY = 503  # the database's, which is watched by itself
+AWAY = 503  # database outage, monitored separately
 ERRORS, SLOW_PAGES = "errors", "slow"
 MOST_NAMES = 100  # of pages that are named; the others count together
-LATEST = 20  # whose times are kept, so that it is known how fast they come
+LATEST = 20  # timestamps retained to measure the rate
 UNKNOWN = "–"  # an address that leads to no page
 CUT_OFF = "cut off"  # by gunicorn, which does not say which page it was
 NOTE = Note("pages", 32 * 1024)
 
 
 class CountingMiddleware:
-    """The outermost one: what all others do counts too."""
+    """Must be outermost, so that other middleware is measured too."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
@@ -43,13 +43,13 @@ class CountingMiddleware:
 
 
 def page_of(request: HttpRequest) -> str:
-    """The name of its address, which says nothing of whoever opened it."""
+    """The view name, which holds no personal data."""
     match = request.resolver_match
     return (match.view_name or UNKNOWN) if match else UNKNOWN
 
 
 def count(kind: str, page: str, took: float, *, is_fault: bool = True) -> None:
-    """Whatever happens to the note, the visitor gets the answer."""
+    """Record a request. A failure to do so never affects the response."""
     try:
         with NOTE.change() as book:
             add(of_today(book)[kind], page, took, is_fault=is_fault)
@@ -58,7 +58,7 @@ def count(kind: str, page: str, took: float, *, is_fault: bool = True) -> None:
 
 
 def of_today(book: dict[str, Any]) -> dict[str, Any]:
-    """The day in Tehran begins with nothing."""
+    """Today's counters, reset at midnight in Tehran."""
     day = today().isoformat()
     if book.get("day") != day:
         latest = {kind: book.get(kind, {}).get("latest", []) for kind in (ERRORS, SLOW_PAGES)}
@@ -79,6 +79,6 @@ def add(tally: dict[str, Any], page: str, took: float, *, is_fault: bool) -> Non
 def counted(kind: str) -> dict[str, Any]:
     """``pages``: ``{name: [times, longest in seconds]}`` of today; ``latest``: when the last ones came.
 
-    What a database that was away kept from visitors counts, but is not among the latest.
+    Errors from a database outage count, but are not among the latest.
     """
     return dict(of_today(NOTE.read())[kind])

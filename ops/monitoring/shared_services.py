@@ -17,7 +17,7 @@ STANDBYS = f"SELECT current_setting('synchronous_standby_names') <> '', NOT pg_i
 
 
 def bucket() -> list[Reading]:
-    """Where uploads lie in one: what the watcher met when it last knocked."""
+    """The monitor's last probe of the uploads bucket, if there is one."""
     met = LOOKS.read().get("bucket")
     if not met or not hasattr(default_storage, "knock"):
         return []
@@ -43,7 +43,7 @@ def bucket() -> list[Reading]:
 
 
 def standby() -> list[Reading]:
-    """Where DATABASE_URL names several servers: whether one follows that each write waits for. One query."""
+    """With several database servers, check that a synchronous standby is connected. One query."""
     if not has_several():
         return []
     with connection.cursor() as cursor:

@@ -1,8 +1,7 @@
-"""Monitoring state in small files that processes share, so that it works while the database is down.
+"""Monitoring state in small shared files, so that it works while the database is down.
 
-They lie beside the uploads, which all of them may write to. A note has its whole length from the beginning and is
-written in place, so that a full disk does not keep it from being written; where that disk takes nothing at all, it is
-kept in memory.
+They are in the uploads folder, which every process can write. Each is preallocated and written in place, so it survives
+a full disk. If the disk is not writable at all, a folder in memory is used.
 """
 
 import fcntl
@@ -28,7 +27,7 @@ class Note:
         self.name, self.size = name, size
 
     def read(self) -> dict[str, Any]:
-        """What it says; nothing where nobody wrote it yet, or where it cannot be read."""
+        """The stored dictionary; empty if missing or unreadable."""
         try:
             with self.held(fcntl.LOCK_SH) as line:
                 return self.text_of(line)
@@ -37,7 +36,7 @@ class Note:
 
     @contextmanager
     def change(self) -> Iterator[dict[str, Any]]:
-        """Read it, let the caller change it, and write it, while no other process does."""
+        """Read, modify and write under an exclusive lock."""
         with self.held(fcntl.LOCK_EX) as line:
             values = self.text_of(line)
             yield values
@@ -47,7 +46,7 @@ class Note:
             os.pwrite(line, text.ljust(self.size), 0)
 
     def text_of(self, line: int) -> dict[str, Any]:
-        """Power that went away in the middle of writing leaves half a note: it counts as none."""
+        """A file left half-written by a power failure counts as empty."""
         try:
             return dict(json.loads(os.pread(line, self.size, 0)))
         except ValueError:
@@ -63,7 +62,7 @@ class Note:
             os.close(line)
 
     def open(self) -> int:
-        """In the first folder that takes it."""
+        """Open the file in the uploads folder, falling back to memory."""
         try:
             return self.open_in(Path(settings.MEDIA_ROOT) / FOLDER)
         except OSError:
@@ -82,7 +81,7 @@ class Note:
 
 
 def folder_in_memory() -> Path:
-    """Until the machine starts anew. Raises OSError where it belongs to somebody else."""
+    """A private folder that lasts until reboot. Raises OSError if another user owns it."""
     place = hashlib.sha256(str(settings.MEDIA_ROOT).encode()).hexdigest()[:12]
     folder = (IN_MEMORY if IN_MEMORY.is_dir() else Path(tempfile.gettempdir())) / f"portal-{os.geteuid()}-{place}"
     folder.mkdir(mode=0o700, exist_ok=True)

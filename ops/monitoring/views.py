@@ -25,7 +25,7 @@ MOST_PAGES = 10
 @require_safe
 @never_cache
 def watch(request: HttpRequest) -> HttpResponse:
-    """Every measure with what to do where it is wrong, and today's pages that failed or were slow."""
+    """The system status page: all checks with advice, and today's failed or slow pages."""
     if not request.user.has_perm(MAY_LOOK):
         raise PermissionDenied
     readings = read_all()
@@ -48,7 +48,7 @@ def worst(kind: str) -> list[tuple[str, int, float]]:
 
 @never_cache
 def metrics(request: HttpRequest) -> HttpResponse:
-    """Prometheus' text. Who does not show the token learns nothing, not even that it is there."""
+    """Prometheus metrics. Answers 404 without the token, to hide the endpoint."""
     shown = request.headers.get("Authorization", "").removeprefix("Bearer ")
     is_read = request.method in {"GET", "HEAD"}
     if not is_read or not settings.METRICS_TOKEN or not constant_time_compare(shown, settings.METRICS_TOKEN):
@@ -59,7 +59,7 @@ def metrics(request: HttpRequest) -> HttpResponse:
 
 
 def as_text(readings: list[Reading]) -> list[str]:
-    """Each name once with its meaning, and all its values below it, as the format wants it."""
+    """Format readings as Prometheus text, grouped by metric."""
     families: dict[str, list[str]] = {}
     families["wrong"] = [("# HELP portal_wrong Whether the measure triggers an alert\n"), "# TYPE portal_wrong gauge\n"]
     families["wrong"] += [f'portal_wrong{{measure="{reading.name}"}} {int(reading.is_wrong)}\n' for reading in readings]
@@ -72,5 +72,5 @@ def as_text(readings: list[Reading]) -> list[str]:
 
 
 def watch_urls(site: Any) -> list[Any]:
-    """Below ``/admin/``, behind the desk's own door."""
+    """URLs under ``/admin/``, protected by the admin's sign-in."""
     return [path("watch/", site.admin_view(watch), name="watch")]

@@ -6,7 +6,7 @@ test the answers, ``settings_file`` saves them, and ``finish`` continues with th
 
 
 class Problem(Exception):  # noqa: N818  (an answer of the world outside, not a fault)
-    """What does not work with these answers, and what to do, in the reader's language."""
+    """A test of the answers failed. The message gives translated advice."""
 
 
 class Stop(Exception):  # noqa: N818  (somebody wants it)

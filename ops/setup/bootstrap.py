@@ -9,7 +9,7 @@ from ops.backups.settings_file import KNOWN
 
 EXAMPLE = PROGRAM / ".env.example"
 FINISH = "--finish"  # the second half runs under the settings that the first has written
-given: dict[str, str] = {}  # settings that stand in the environment; they win over the file
+given: dict[str, str] = {}  # settings from the environment, which override the file
 place: list[Path] = []
 
 
@@ -24,14 +24,14 @@ def prepare_setup(words: list[str]) -> None:
 
 
 def environment_of(file: Path, written: set[str]) -> dict[str, str]:
-    """For a process under the new settings: what the file says is not overruled by what stood in the environment."""
+    """The environment for a child process, without variables that would override the new settings."""
     ours = {name: value for name, value in os.environ.items() if name not in ("SECRET_KEY", "LOG_LEVEL")}
     kept = {name: value for name, value in given.items() if name not in written}
     return ours | kept | {"ENV_FILE": str(file)}
 
 
 def overruled(values: dict[str, str]) -> list[str]:
-    """Names whose value in the environment is another than in the file: there the environment will win."""
+    """Settings that the environment overrides with a different value."""
     return sorted(name for name, value in values.items() if given.get(name, value) != value)
 
 

@@ -24,7 +24,7 @@ TRIAL = "CREATE TABLE portal_setup_trial (id integer)"
 
 @dataclass(frozen=True)
 class Found:
-    """What the database says: its version, and what of a portal it holds already."""
+    """The database's version and any existing portal data."""
 
     version: str
     administrators: int = 0
@@ -39,7 +39,7 @@ def postgres_url(*, host: str, port: str, name: str, user: str, password: str) -
 
 
 def try_database(url: str) -> Found:
-    """An empty address is the SQLite file that the portal takes by itself. Raises Problem."""
+    """Test the database; an empty URL means the default SQLite file. Raises Problem."""
     if url and not url.startswith("sqlite"):
         return try_postgres(url)
     return try_sqlite(Path(Env.db_url_config(url)["NAME"] if url else settings.DATABASES["default"]["NAME"]))
@@ -98,7 +98,7 @@ def tried(connection: psycopg.Connection[Any], config: dict[str, Any]) -> Found:
 
 
 def creation(config: dict[str, Any]) -> str:
-    """Of its own encoding: where the machine has no language set, Debian's server keeps bytes only."""
+    """The ``createdb`` command, with explicit encoding: without a locale, Debian defaults to SQL_ASCII."""
     owner = f"--owner={config['USER']} " if config.get("USER") else ""
     return f"createdb {owner}--template=template0 --encoding=UTF8 --locale=C.UTF-8 {config['NAME']}"
 

@@ -26,7 +26,7 @@ MANAGE = PROGRAM / "manage.py"
 
 
 def finish_elsewhere(file: Path, written: set[str], *, administrator: dict[str, str] | None, cluster: str) -> bool:
-    """In a process of its own; whether all went well. What it is told stands in no list of processes."""
+    """Finish in a subprocess and return whether it succeeded. Input goes by stdin, to stay out of ``ps``."""
     told = json.dumps({"administrator": administrator, "cluster": cluster, "language": get_language()})
     command = [sys.executable, str(MANAGE), "setup", FINISH]
     sys.stdout.flush()
@@ -35,7 +35,7 @@ def finish_elsewhere(file: Path, written: set[str], *, administrator: dict[str, 
 
 
 def finish(told: dict[str, Any], say: Callable[[str], Any]) -> None:
-    """Each part may be done again. Raises CommandError."""
+    """Idempotent. Raises CommandError."""
     say(_("Preparing the database."))
     try:
         # What it stores must not depend on the operator's language.
@@ -66,7 +66,7 @@ def progress() -> Iterator[None]:
 
 @transaction.atomic
 def make_administrator(*, name: str, address: str, password: str) -> None:
-    """Whoever has the address already becomes one, and keeps the rest. ``password`` is hashed."""
+    """Create the administrator, or promote the existing user with this address. ``password`` is hashed."""
     user = User.objects.find(address)
     if user is None:
         user = User.objects.create_superuser(**canonical(address), full_name=name)

@@ -35,7 +35,7 @@ class MailServer:
 
 
 def send_test_letter(server: MailServer, *, sender: str, to: str, site: str) -> str:
-    """Says that it left. Raises Problem."""
+    """Send a test email and return a confirmation. Raises Problem."""
     line = get_connection(
         SMTP,
         host=server.host,
@@ -58,7 +58,7 @@ def send_test_letter(server: MailServer, *, sender: str, to: str, site: str) -> 
 
 
 def said_by(error: Exception) -> str:
-    """The server's own words, for whoever asks its provider."""
+    """The server's raw reply, to quote to its provider."""
     code, said = getattr(error, "smtp_code", None), getattr(error, "smtp_error", None) or error
     if isinstance(error, smtplib.SMTPRecipientsRefused):
         code, said = next(iter(error.recipients.values()))
@@ -67,13 +67,13 @@ def said_by(error: Exception) -> str:
 
 
 def why_not_sent(error: Exception, server: MailServer, *, sender: str, to: str) -> str:
-    """The first reason that fits: the line before the login, the login before sender and receiver."""
+    """The first matching explanation: connection, then login, then sender and recipient."""
     reasons = [*of_the_line(error, server), *of_the_server(error, server, sender=sender, to=to)]
     return next((words for fits, words in reasons if fits), _("The mail server rejected the message."))
 
 
 def of_the_line(error: Exception, server: MailServer) -> list[tuple[bool, str]]:
-    """No conversation began: name, port, encryption."""
+    """Explanations for connection failures: host name, port and encryption."""
     is_silent = isinstance(error, TimeoutError | smtplib.SMTPServerDisconnected | ConnectionResetError)
     is_tls = server.security == "tls"
     name = {"name": server.host, "port": server.port}
@@ -112,7 +112,7 @@ def of_the_line(error: Exception, server: MailServer) -> list[tuple[bool, str]]:
 
 
 def of_the_server(error: Exception, server: MailServer, *, sender: str, to: str) -> list[tuple[bool, str]]:
-    """It spoke, and said no."""
+    """Explanations for rejections by the server."""
     wants_login = getattr(error, "smtp_code", 0) == LOGIN_NEEDED or (
         not server.user and "authent" in said_by(error).lower()
     )

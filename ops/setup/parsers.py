@@ -64,7 +64,7 @@ def read_port(text: str) -> str:
 
 
 def read_database(text: str) -> str:
-    """``sqlite``, ``postgresql``, or a whole address, as it stands in ``DATABASE_URL``."""
+    """``sqlite``, ``postgresql``, or a full URL as in ``DATABASE_URL``."""
     typed = normalise(text, one_line=True)
     if DATABASE.fullmatch(typed):
         return typed
@@ -82,7 +82,7 @@ def read_text(text: str) -> str:
 
 
 def read_key(text: str) -> str:
-    """A name or key of a provider or server, as it is: only what nobody sees at its ends goes."""
+    """Strip only surrounding whitespace and invisible characters from a credential."""
     return text.strip().strip("\u200e\u200f\u200b\ufeff")
 
 
@@ -124,7 +124,7 @@ def in_one_sentence(read, text: str) -> str:  # type: ignore[no-untyped-def]  # 
 
 
 def read_password(text: str) -> str:
-    """The password as the database keeps it: in clear it is written nowhere."""
+    """Validate and hash the password, so that it is never stored in clear text."""
     try:
         validate_password(text)
     except ValidationError as error:

@@ -60,7 +60,7 @@ class Talk:
         self.answers: dict[str, str] = {}
 
     def ask(self, name: str, default: str = "", *, may_be_empty: bool = False) -> str:
-        """The clean answer. A second call for the same question gives it again, until it is forgotten."""
+        """The parsed answer, cached until ``forget()``."""
         if name not in self.answers:
             question = QUESTIONS[name]
             if may_be_empty:
@@ -91,7 +91,7 @@ class Talk:
             return self.from_person(question, "")
 
     def from_person(self, question: Question, default: str) -> str:
-        """The same question until the answer is one."""
+        """Prompt until the answer is valid."""
         self.say("")
         for number, words in enumerate(question.choices.values(), 1):
             self.say(f"  {localised(number)}) {words}")
@@ -120,13 +120,13 @@ class Talk:
         return input(f"{question.text}{f' [{without_password(default)}]' if default else ''}: ")
 
     def forget(self, *names: str) -> None:
-        """They are asked again, and what was answered is offered."""
+        """Ask these again, with the previous answers as defaults."""
         for name in names:
             if name in self.answers:
                 self.earlier[name] = self.answers.pop(name)
 
     def until_it_works(self, work: Callable[[], str], names: list[str], *, skip: str = "") -> None:
-        """Ask and try; what does not work is explained, and tried again, changed, or left (``skip`` says how)."""
+        """Run ``work``; on failure explain why and offer to retry, change the answers or ``skip``."""
         while True:
             try:
                 self.say(f"  ✓ {work()}")
@@ -169,5 +169,5 @@ def understood(question: Question, typed: str) -> str:
 
 
 def getpass_or_line(words: str) -> str:
-    """Not shown while it is typed; from a file it is read as any other line."""
+    """Read without echo on a terminal, otherwise as a plain line."""
     return getpass.getpass(f"{words}: ") if sys.stdin.isatty() else input(f"{words}: ")

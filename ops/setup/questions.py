@@ -16,7 +16,7 @@ class Question:
     text: Words
     read: Callable[[str], str] = parsers.read_key
     choices: dict[str, Words] = field(default_factory=dict)
-    variable: str = ""  # of a secret: it has no flag, which would stand in the list of processes
+    variable: str = ""  # for secrets: a flag would show in the process list
     may_be_empty: bool = False
 
 

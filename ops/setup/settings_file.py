@@ -23,7 +23,7 @@ FIRST_LINE = "# See .env.example for what each setting means and for the other a
 
 
 def shown(text: str) -> list[str]:
-    """Its settings as anybody at the screen may see them."""
+    """The settings with secrets masked."""
     return [
         f"{name}={HIDDEN if value and SECRET.search(name) else without_password(value)}"
         for name, value in values_in(text).items()
@@ -39,7 +39,7 @@ def changed(text: str, values: dict[str, str]) -> str:
 
 
 def write(path: Path, values: dict[str, str]) -> Path | None:
-    """Write them, readable by their owner only. Gives the copy of what stood there, if anything did."""
+    """Write the settings, readable only by their owner. Returns the backup of the old file, if any."""
     before, copy = read_text(path), None
     if "SECRET_KEY" not in values_in(before) or not values_in(before)["SECRET_KEY"]:
         values = {"SECRET_KEY": secrets.token_urlsafe(50)} | values
@@ -54,7 +54,7 @@ def write(path: Path, values: dict[str, str]) -> Path | None:
 
 
 def answers_in(values: dict[str, str]) -> dict[str, str]:
-    """What the questions would have been answered to get these settings; what nobody said is left out."""
+    """Derive setup answers from existing settings, omitting unset ones."""
     answers = {
         "site": urlsplit(values.get("SITE_URL", "")).netloc,
         "database": values.get("DATABASE_URL", ""),

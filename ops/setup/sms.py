@@ -55,7 +55,7 @@ def settings_for_now(values: dict[str, str]) -> Iterator[None]:
     """Gateways read the settings, which are not written yet."""
     before = {name: getattr(settings, name) for name in values}
     level = logging.root.manager.disable
-    logging.disable()  # what a gateway logs is told here
+    logging.disable()  # setup reports the errors itself
     for name, value in values.items():
         setattr(settings, name, value)
     try:

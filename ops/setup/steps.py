@@ -29,7 +29,7 @@ def ask_site(talk: Talk) -> Settings:
 
 
 def ask_database(talk: Talk) -> tuple[Settings, Found]:
-    """SQLite lies where the portal looks by itself: an empty address."""
+    """Ask for the database and test it. SQLite uses the default path, so its URL is empty."""
     tried: list[tuple[str, Found]] = []
 
     def attempt() -> str:
@@ -106,7 +106,7 @@ def ask_sms(talk: Talk, site: Settings) -> Settings:
 
 
 def ask_administrator(talk: Talk) -> dict[str, str]:
-    """The password goes on as the database keeps it; one that is made up is shown here, and nowhere else."""
+    """Passes on only the password's hash. A generated password is shown once, here."""
     name, address = talk.ask("admin_name"), talk.ask("admin")
     password = talk.ask("admin_password")
     if not password:
@@ -132,7 +132,7 @@ def ask_cluster(talk: Talk, folder: Path) -> tuple[str, str]:
 
 
 def free_name(folder: Path, text: str) -> Path:
-    """``cluster.toml``, or with a number where another one lies: nothing is overwritten."""
+    """Write ``cluster.toml``, adding a number to the name rather than overwriting a file."""
     number = 1
     while True:
         path = folder / (f"cluster-{number}.toml" if number > 1 else "cluster.toml")

@@ -58,7 +58,7 @@ def take_steps(talk: Talk, path: Path, text: str, known: dict[str, str]) -> None
 
 
 def wants_change(talk: Talk, path: Path, text: str) -> bool:
-    """What stands there is shown, and changed only by whoever says so."""
+    """Show the existing settings and ask whether to change them."""
     if not values_in(text).get("SECRET_KEY"):
         return True
     talk.say(f"{path}:")
@@ -99,7 +99,6 @@ def write_down(say: Say, path: Path, values: dict[str, str]) -> None:
 
 
 def what_next(values: dict[str, str], administrator: dict[str, str] | None, to_fill_in: str) -> list[str]:
-    """Three lines."""
     site = values.get("SITE_URL", "http://localhost:8000")
     who = administrator["address"] if administrator else _("administrator")
     sign_in = _("2. Sign in at %(address)s as %(person)s.")
@@ -124,7 +123,7 @@ def what_next(values: dict[str, str], administrator: dict[str, str] | None, to_f
 
 
 def serving(site: str) -> str:
-    """On this machine alone browsers come without a proxy between, and keep connections open."""
+    """The command that serves the site. A local one needs threads: without a proxy, browsers hold connections."""
     port = urlsplit(site).port if site.startswith("http://") else None
     if IS_INSTALLED:
         return f"{COMMAND} serve" + (f" --port {port}" if port else "")

@@ -2,4 +2,4 @@
 
 
 class UpgradeError(Exception):
-    """Why the upgrade did not go on, how the portal stands now, and what to do."""
+    """A failed upgrade. The message gives the cause, the portal's state and what to do."""

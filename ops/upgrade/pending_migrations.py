@@ -31,32 +31,32 @@ NEEDS_REST = {
 
 
 def has_tables() -> bool:
-    """Whether there is anything to lose."""
+    """Whether any migration has been applied."""
     return bool(MigrationLoader(connection).applied_migrations)
 
 
 def missing_migrations() -> list[str]:
-    """What this release has and the database has not: ``["post.0005_returned_letters", …]``."""
+    """Unapplied migrations: ``["post.0005_returned_letters", …]``."""
     loader = MigrationLoader(connection)
     return sorted(f"{room}.{name}" for room, name in set(loader.graph.nodes) - set(loader.applied_migrations))
 
 
 def is_behind() -> bool:
-    """Whether a room's migration is missing: quickly, for pages, by the names of files and one query."""
+    """Whether one of our migrations is unapplied. Fast enough for requests: file names and one query."""
     own = [config for config in apps.get_app_configs() if config.label in rooms()]
     files = {(config.label, file.stem) for config in own for file in Path(config.path, "migrations").glob("0*.py")}
     return bool(files - set(MigrationRecorder.Migration.objects.values_list("app", "name")))
 
 
 def unknown_migrations() -> list[str]:
-    """What the database has and this release has not. Libraries drop old ones, which says nothing."""
+    """Applied migrations that this release lacks. Libraries drop old ones, so theirs are ignored."""
     loader = MigrationLoader(connection)
     unknown = set(loader.applied_migrations) - set(loader.disk_migrations)
     return sorted(f"{room}.{name}" for room, name in unknown if room in rooms())
 
 
 def needs_rest(migrations: Iterable[str]) -> bool:
-    """Whether everybody has to leave the tables alone. Nobody looked at those of libraries, which are few."""
+    """Whether the migrations need maintenance mode. Those of libraries always do: they are rare and unreviewed."""
     return any(name in NEEDS_REST or name.partition(".")[0] not in rooms() for name in migrations)
 
 

@@ -16,7 +16,7 @@ BY_HAND = "Now restart web and worker"
 
 
 def begin_anew() -> str:
-    """Ends both; their units begin them again (``Restart=always``). Gives what was done, or what a person has to do."""
+    """Stop web and worker so that systemd restarts them. Returns the result, or instructions for the operator."""
     before = {unit: state_of(unit) for unit in UNITS}
     if any(state.get("WorkingDirectory") != str(settings.DATA_DIR) for state in before.values()):
         return f"{BY_HAND}."  # there is no systemd, or its units are those of another portal

@@ -26,7 +26,7 @@ OTHER_MACHINES = (
     "SELECT DISTINCT host(client_addr) FROM pg_stat_activity"
     " WHERE datname = current_database() AND usename = current_user AND client_addr <> inet_client_addr()"
 )
-QUIET_AFTER = 12  # seconds: the worker ends what it has in hand, and pages that were asked for are answered
+QUIET_AFTER = 12  # seconds for running jobs and requests to finish
 GOES_ON = (
     "The running release can use the tables as they are and is still running. Nothing was rolled back, so nothing "
     "entered in the meantime is lost."
@@ -53,7 +53,7 @@ def upgrade(say: Callable[[str], None], *, is_stopped: bool = False, despite_che
         if rests and backup_of_interrupted() is None:
             maintenance.begin()
             say("Maintenance page: shown")
-            time.sleep(0 if is_stopped else QUIET_AFTER)  # nobody tells when the last page was answered
+            time.sleep(0 if is_stopped else QUIET_AFTER)  # running requests cannot be detected
         change_tables(say, missing, rests=rests, despite_checks=despite_checks)
         if rests:
             maintenance.finish()
@@ -62,14 +62,12 @@ def upgrade(say: Callable[[str], None], *, is_stopped: bool = False, despite_che
 
 @contextmanager
 def alone(command: str = "upgrade") -> Iterator[None]:
-    """One upgrade or restore at a time, by whom the portal belongs to: web and worker could not change the files of
-    another.
-    """
+    """Lock out other upgrades and restores. Must run as the portal's user, so that its files stay writable."""
     if os.geteuid() == 0 and (owner := Path(settings.DATA_DIR).owner()) != "root":
         raise UpgradeError(f"Run it as the portal's user: sudo -u {owner} {COMMAND} {command}")
     uploads = Path(settings.MEDIA_ROOT)  # each portal has its own
     uploads.mkdir(parents=True, exist_ok=True)
-    handle = os.open(uploads / ".upgrade", os.O_RDWR | os.O_CREAT, 0o600)  # a mounted folder locks no folders
+    handle = os.open(uploads / ".upgrade", os.O_RDWR | os.O_CREAT, 0o600)  # network mounts cannot lock folders
     try:
         try:
             fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -89,7 +87,7 @@ def refuse_newer_tables() -> None:
 
 
 def refuse_while_others_work() -> None:
-    """Where the portal has several machines, the others need not see the maintenance page of this one."""
+    """Refuse while other machines are connected: they may not see this one's maintenance flag."""
     if not has_several():
         return
     with connection.cursor() as cursor:
@@ -103,7 +101,7 @@ def refuse_while_others_work() -> None:
 
 
 def refuse_without_way_back() -> None:
-    """On PostgreSQL a backup is brought back into a new database: whether that may be made has to be known before."""
+    """Require CREATEDB on PostgreSQL up front, because a rollback restores into a new database."""
     if connection.vendor != "postgresql":
         return
     with connection.cursor() as cursor:
@@ -117,7 +115,7 @@ def refuse_without_way_back() -> None:
 
 
 def change_tables(say: Callable[[str], None], missing: list[str], *, rests: bool, despite_checks: bool) -> None:
-    """All of it, or nothing where everybody rests: then no one wrote since the backup."""
+    """Migrate and check. Failure rolls back only in maintenance mode, when nothing was written since the backup."""
     backup = None
     try:
         if rests or (missing and has_tables()):
@@ -153,7 +151,7 @@ def check(name: str, say: Callable[[str], None], *, despite_checks: bool) -> Non
 
 
 def back_up(say: Callable[[str], None]) -> Path:
-    """That of an upgrade which was killed is still the way back."""
+    """Make a backup, or reuse that of an interrupted upgrade."""
     if (known := backup_of_interrupted()) is not None:
         say(f"Backup: {known}, from the upgrade that was interrupted")
         return known
@@ -172,13 +170,13 @@ def backup_of_interrupted() -> Path | None:
 
 
 def go_back(backup: Path | None) -> str:
-    """Gives how the portal stands then."""
+    """Roll back and return a description of the portal's state."""
     try:
         if backup is not None:
             restore_backup(
                 backup, key_for(backup, settings.BACKUP_KEY), bring_up_to_date=lambda: None, keep_former=False
             )
-    except Exception as error:  # noqa: BLE001  (whatever it is, the page stays and a person is told)
+    except Exception as error:  # noqa: BLE001 (stay in maintenance mode and report any failure)
         return f"The database could not be restored from {backup}: {error}\nThe maintenance page stays on."
     maintenance.end()
     return (

@@ -16,7 +16,7 @@ class Step(NamedTuple):
 
 
 class ComplaintError(Exception):
-    """What a command found wrong, in its own words."""
+    """A command failed; the message is its output."""
 
 
 def said_by(command: str, *options: str) -> str:
@@ -31,7 +31,7 @@ def said_by(command: str, *options: str) -> str:
 
 
 def checks() -> list[str]:
-    """The commands that compare what is stored with its hashes and with the book."""
+    """The commands that compare what is stored with its hashes and with the audit log."""
     return sorted(name for name in get_commands() if name.startswith(("check_", "verify_")))
 
 
@@ -55,7 +55,7 @@ def migrate() -> str:
 
 
 def freeze_minutes() -> str:
-    """Only the check that follows judges what was frozen before."""
+    """Store missing minutes documents. Existing ones are verified by the later check."""
     return f"{len(freeze_missing())} stored now"
 
 

@@ -1,7 +1,7 @@
-"""A sample as large as the portal may ever become, to measure it by: firms, reports, enrolments, decisions.
+"""Enlarge the sample for benchmarks: firms, reports, enrolments, decisions.
 
-Everything is made of rows that the sample has, and marked as sample. The figures of the years stay as they are,
-save for what is counted: firms, people, courses.
+Everything is made of rows that the sample has, and marked as sample. The figures of the years stay as they are, save
+for what is counted: firms, people, courses.
 """
 
 from collections.abc import Callable
@@ -30,9 +30,9 @@ KINDS: dict[str, tuple[Any, Callable[[int], None]]] = {
 
 
 def grow(wanted: dict[str, int]) -> dict[str, int]:
-    """Add what is missing up to the wanted number of each kind; gives how many there are now.
+    """Add what is missing up to the wanted number of each kind; returns the new counts.
 
-    Raises ValidationError where anything is kept that is no sample: bulk data has no place beside real records.
+    Raises ValidationError if there is any real data: bulk data has no place beside real records.
     """
     require_sample_only()
     for kind, number in wanted.items():
@@ -44,7 +44,7 @@ def grow(wanted: dict[str, int]) -> dict[str, int]:
 
 
 def require_sample_only() -> None:
-    """What a source reports is no record of people: it may be there. Without any sample there is nothing to copy."""
+    """Require a sample to copy and no real records. Rows reported by a source hold no personal data and may exist."""
     own = Meeting.objects.filter(is_sample=False, source=None)
     real = [model.objects.filter(is_sample=False) for model in (Firm, Course, ActionPlan)]
     found = next((rows.first() for rows in [own, *real] if rows.exists()), None)

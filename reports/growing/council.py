@@ -58,7 +58,7 @@ def clauses_of() -> list[str]:
 
 
 def hold_meeting(pattern: Decision, number: int, amount: int, clauses: list[str], chance: Random) -> None:
-    """One published meeting with its agenda, who was there, so many decisions, and its minutes."""
+    """Create a published meeting with agenda, attendance, decisions and minutes."""
     like = pattern.agenda_item.meeting
     last = min(like.year.end, today())
     held_on = like.year.start + dt.timedelta(days=(last - like.year.start).days * number // (MOST_MEETINGS + 1))

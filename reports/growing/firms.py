@@ -44,7 +44,9 @@ class Copy:
 
 
 def grow_firms(amount: int) -> None:
-    """Add so many firms in all the states that the sample has, with reviews, returns and entries in the directory."""
+    """Add ``amount`` firms in all the states that the sample has, with reviews, survey responses and entries in the
+    directory.
+    """
     firms = list(Firm.objects.filter(is_sample=True, slug__isnull=False).order_by("pk"))
     known = [firm for firm in firms if not firm.slug.startswith("sample-")]
     if amount <= 0 or not known:
@@ -82,7 +84,7 @@ def pour_firms(copies: list[Copy]) -> None:
     codes = Firm.objects.filter(pk__gte=copies[0].pk).order_by("pk").values_list("tracking_code", "state", "applied_at")
     write_lines(
         book.line(code, "", state, at) for code, state, at in list(codes)
-    )  # read first: nothing can be asked during COPY
+    )  # read first: no query can run during COPY
 
 
 def national_id(one: Copy) -> str | None:
@@ -145,7 +147,7 @@ def pour_entries(copies: list[Copy], known: list[Firm]) -> None:
 
 
 def pour_returns(copies: list[Copy], known: list[Firm]) -> None:
-    """What the firms filed, counted into the sums of their rounds."""
+    """Copy survey responses and add them to the surveys' totals."""
     columns = [field.attname for field in FirmReturn._meta.concrete_fields if field.attname not in ("id", "firm_id")]
     there = grouped((row.firm_id, row) for row in FirmReturn.objects.filter(firm__in=known).order_by("pk"))
     rows = ((one.pk, *(getattr(row, name) for name in columns)) for one in copies for row in there.get(one.like.pk, ()))

@@ -1,11 +1,11 @@
-"""Names out of the names that are there: the beginning of one, the middle of another, the end of a third."""
+"""Generate names by combining parts of existing ones."""
 
 from collections.abc import Iterator, Sequence
 from random import Random
 
 
 def mixed(names: Sequence[str], seed: int = 1403) -> Iterator[str]:
-    """Without an end; the same at every run."""
+    """An endless, deterministic sequence of names."""
     chance, words = Random(seed), [name.split() for name in names if name.split()]  # noqa: S311  (no secret)
     while words:
         first, middle, last = (chance.choice(words) for _part in range(3))

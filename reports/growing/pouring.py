@@ -19,7 +19,7 @@ LINE = ["at", "by_id", "role", "model", "object_key", "old", "new", "why", "sha2
 def pour(model: type[Model], names: Sequence[str], rows: Iterable[tuple]) -> None:
     """Write rows, each a tuple of the columns ``names`` (``plan_id`` for a link); every other column takes its default.
 
-    Nothing is checked but what the database checks, and no key of order is made: the rows hold what they need.
+    Only database constraints are checked, and the rows must include their sort keys.
     """
     fields = {field.attname: field for field in model._meta.concrete_fields}
     rest = [field for name, field in fields.items() if name not in names and not field.primary_key]
@@ -60,7 +60,7 @@ def next_key(model: type[Model]) -> int:
 
 
 class Book:
-    """Lines of the book of changes, as ``record_change()`` writes them, for many rows that one person changed."""
+    """Builds audit entries like ``record_change()``, in bulk for one model and user."""
 
     def __init__(self, model: type[Model], by: Any) -> None:
         self.model, self.by, self.role = model._meta.label_lower, by, role_of(by)

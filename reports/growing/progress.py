@@ -1,4 +1,4 @@
-"""Many reports on the activities of the sample, between those that are there: no figure of a plan moves."""
+"""Generate progress entries between the sample's own, without changing any plan's figures."""
 
 import datetime as dt
 from bisect import bisect_left
@@ -15,7 +15,7 @@ from reports.growing.pouring import Book, next_key, pour, write_lines
 ENTRY = ["id", "activity_id", "as_of", "percent", "narrative", "obstacle", "corrective_action", "recorded_by_id",
          "recorded_at"]  # fmt: skip
 VERDICT = ["entry_id", "verdict", "percent", "reason", "by_id", "at"]
-RETURNED, WAITING = 25, 1000  # one of so many is returned, or still waits
+RETURNED, WAITING = 25, 1000  # one in N is returned, or unverified
 SEEN_AFTER = dt.timedelta(days=20)
 Verdict = Verification.Verdict
 
@@ -33,7 +33,7 @@ class Known:
 
 @dataclass(frozen=True)
 class Made:
-    """A new one. ``ordinal``: the how-manieth of its day, which names it in the book."""
+    """A generated entry. ``ordinal`` is its number within the day, used in its audit key."""
 
     pk: int
     activity: Activity
@@ -54,7 +54,7 @@ class Made:
 
 
 def grow_entries(amount: int) -> None:
-    """Add so many reports with their verdicts and lines in the book; none where the sample reports nothing."""
+    """Add ``amount`` entries with verdicts and audit entries; none if the sample has no reports."""
     known = known_reports()
     if amount <= 0 or not known:
         return
@@ -81,7 +81,7 @@ def known_reports() -> dict[int, list[Known]]:
 
 
 def people() -> tuple[Any, Any, str]:
-    """Who reports and who judges in the sample, and why a report was returned there."""
+    """The sample's reporter and verifier, and a reason for returning a report."""
     rows = Verification.objects.filter(entry__activity__plan__is_sample=True).select_related("by", "entry__recorded_by")
     one = rows.order_by("-verdict", "pk")[0]  # one that was verified, if there is any
     returned = rows.filter(verdict=Verdict.RETURNED).order_by("pk").first()
@@ -104,7 +104,7 @@ def reports(amount: int, first: int, known: dict[int, list[Known]], activities: 
 
 
 def between(there: list[Known], day: dt.date) -> Decimal:
-    """The percent that lies on the line between the two reports around the day."""
+    """Interpolate the percentage between the two reports around the date."""
     place = bisect_left(there, day, key=lambda one: one.as_of)
     after = there[place]
     if after.as_of == day:

@@ -1,4 +1,4 @@
-"""Many courses that ended, like those of the sample, with people of their own, who was there, answers, certificates."""
+"""Generate closed courses like the sample's, with learners, attendance, feedback and certificates."""
 
 import datetime as dt
 from collections.abc import Iterator
@@ -26,7 +26,7 @@ PERSON = ["id", "full_name", "email", "added_by_firm_id", "is_sample", "sort_tex
 
 @dataclass(frozen=True)
 class Pattern:
-    """A course of the sample that ended, with all that hangs on it; ``people`` are its enrolments."""
+    """A course of the sample that ended, with its related rows; ``people`` are its enrolments."""
 
     course: Course
     sessions: list[CourseSession]
@@ -52,14 +52,14 @@ class Poured:
         return self.keys[model] - 1
 
     def add(self, row: Any, **changed: Any) -> int:
-        """The row as it stands, but for what is changed; gives its key."""
+        """Queue a copy of the row with these changes and return its id."""
         model, values = type(row), changed | {"id": changed.get("id") or self.key(type(row))}
         line = tuple(values.get(name, getattr(row, name)) for name in columns_of(model))
         self.rows.setdefault(model, []).append(line)
         return values["id"]
 
     def lines(self) -> Iterator[tuple]:
-        """What the book says of the new courses and certificates."""
+        """Audit entries for the new courses and certificates."""
         courses, papers = Book(Course, None), Book(Certificate, None)
         slug, created = (columns_of(Course).index(name) for name in ("slug", "created_at"))
         for row in self.rows.get(Course, []):
@@ -120,7 +120,7 @@ def weeks_of_programme() -> list[dt.date]:
 
 
 def hold_course(pattern: Pattern, number: int, moved: dt.timedelta, called: list[str], poured: Poured) -> None:
-    """The pattern's course once more, whole weeks earlier or later, with people who are called so."""
+    """Copy the pattern's course, shifted by whole weeks, with the given learners' names."""
     like: Any = pattern.course
     title, title_en = (
         f"{like.title[:150]} {localised(number)}",

@@ -92,7 +92,7 @@ def is_over(row: ActivityFigures, day: dt.date) -> bool:
 
 
 def late_status(row: ActivityFigures, day: dt.date) -> str:
-    """«at_risk» or «behind» by the rules of the plans; '' for whatever else."""
+    """“at_risk” or “behind” by the same thresholds as plans; otherwise ''."""
     status = status_of(stopped_on=None, day=day, planned=row.planned, verified=row.verified or 0)
     return status_key(status) if status in LATE else ""
 

@@ -1,4 +1,4 @@
-"""The page of a section: figures that lead to the whole lists, and the first rows of each."""
+"""A sector's page: counts that link to the full lists, and the first rows of each."""
 
 from typing import Any
 from urllib.parse import urlencode
@@ -48,7 +48,7 @@ def section_context(rows: SectionRows) -> dict[str, Any]:
 
 
 def figures(rows: SectionRows, words: Words) -> list[dict[str, Any]]:
-    """How many there are of each, as the way to all of them; what is not there has no line."""
+    """The non-zero counts, each linked to its list."""
     counts = [
         (rows.firms.count or 0, lambda count: ngettext("listed firm", "listed firms", count), "members:firm_list"),
         (rows.needs.count, lambda count: ngettext("open request", "open requests", count), "market:need_list"),
@@ -75,7 +75,7 @@ def figures(rows: SectionRows, words: Words) -> list[dict[str, Any]]:
 
 
 def employed(rows: SectionRows, words: Words) -> list[dict[str, Any]]:
-    """People employed by the newest returns that show this section; where its cell is hidden, nothing is said."""
+    """Employment from the latest survey in which this sector's figure is not suppressed."""
     for year in reversed(rows.years):
         if sums := shown_sums(year, rows.section.pk):
             title = _("people employed in %(filed)s") % {"filed": firms_words(sums.firms, words)}

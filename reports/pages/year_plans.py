@@ -21,7 +21,7 @@ from reports.sections import SectionPlans
 
 
 def year_plans_context(rows: YearRows, section: SectionPlans | None = None) -> dict[str, Any]:
-    """The context of ``reports/year_plans.html``. No query. Of one section there is no sum: figures are the year's."""
+    """The context of ``reports/year_plans.html``. No query. A single sector has no total: figures are the year's."""
     words = Words(year=rows.year.year)
     addresses = Addresses(rows.year, rows.day)
     shown = rows if section is None else replace(rows, progress=only(rows.progress, section))
@@ -51,7 +51,7 @@ def only(progress: YearProgress, section: SectionPlans) -> YearProgress:
 
 
 def roll_up(rows: YearRows, addresses: Addresses, words: Words) -> dict[str, Any]:
-    """What only an approved year has: the curve, and how the number is made."""
+    """The progress curve and its calculation, for an approved year."""
     progress, figures = rows.progress, rows.progress.figures
     totals = {"planned": figures.planned, "reported": figures.reported, "verified": figures.verified}
     return {

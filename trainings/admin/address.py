@@ -29,7 +29,7 @@ class CorrectForm(forms.Form):
 
 @for_who_may("trainings.change_learner")
 def learner_address(request: HttpRequest, pk: int) -> HttpResponse:
-    """Says first what will happen; a refusal comes back with what was typed."""
+    """Explain the effects and correct the address. Input survives errors."""
     learner = get_object_or_404(Learner.objects.visible_to(request.user), pk=pk)
     form = CorrectForm(request.POST if request.method == "POST" else None)
     if request.method == "POST" and form.is_valid():

@@ -1,4 +1,4 @@
-"""Jobs at the desk of staff: to be found and read; what happens is done on the pages of the jobs themselves."""
+"""Read-only admin for vacancies. They are managed on their own pages."""
 
 from django.contrib import admin
 from django.urls import reverse
@@ -16,7 +16,7 @@ from trainings.models import Vacancy
 
 @admin.register(Vacancy)
 class VacancyAdmin(SeenAdmin, ReadOnlyAdmin):  # type: ignore[misc]  # its bases are older than the check
-    """Who applied stands nowhere here: that is read by who offers the job."""
+    """Shows no applicants: only the poster may see them."""
 
     list_display = ["shown_number", "shown_title", "kind", "shown_poster", "state", "shown_day", "is_sample"]
     list_display_links = ["shown_number"]

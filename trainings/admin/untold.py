@@ -1,4 +1,4 @@
-"""After a course was changed: a word to staff that people know it otherwise, with the way to tell them."""
+"""Remind staff to notify participants of changes to a course."""
 
 from django.contrib import messages
 from django.http import HttpRequest
@@ -14,7 +14,7 @@ from trainings.services.changes import GRACE
 
 
 def remind_to_tell(request: HttpRequest, course: Course) -> None:
-    """Three queries; nothing is said when everybody knows the course as it is."""
+    """Warn if anybody has outdated details. Three queries."""
     people = sum(one.people for one in untold_of(course, list(course.sessions.all())))
     if people:
         text = ngettext(

@@ -1,4 +1,4 @@
-"""A place that a firm asked for in somebody's name: whoever has the letter takes it."""
+"""Accept a course place that a firm requested, through a personal link."""
 
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
@@ -15,7 +15,7 @@ from trainings.services.requests import complete_request
 @read_or_write
 @link_view(INVITATION)
 def enrol_invited(request: HttpRequest, link: OpenedLink) -> HttpResponse:
-    """Looking changes nothing: mail programs open links by themselves. One button takes the place."""
+    """Only POST accepts the place, because mail clients prefetch links."""
     asked = link.subject
     refusals: list[str] = []
     if request.method == "POST":

@@ -1,4 +1,4 @@
-"""People of a course out of a spreadsheet, by the steps of all lists: what is wrong, what each would get, the word.
+"""Import a course's participants with the import wizard.
 
 Sending a file again enrols nobody twice.
 """
@@ -102,7 +102,7 @@ def check(course: Course, sheets: list[Sheet], answers: Answers) -> Checked:
 
 
 def lines_to_read(sheet: Sheet, checked: Checked, answers: Answers) -> list[Line]:
-    """Of a course's own export without those who are in it no more."""
+    """The rows to import. In a course's own export, people who have left are skipped."""
     lines = list(lines_of(sheet, checked, answers))
     gone = {line.row for line in lines if is_gone(line)} if is_export(sheet.table.heads) else set()
     if gone:
@@ -111,7 +111,7 @@ def lines_to_read(sheet: Sheet, checked: Checked, answers: Answers) -> list[Line
 
 
 def read_person(line: Line) -> Person:
-    """A firm that was said for the whole list sends those alone who have no address."""
+    """Parse a row. A firm chosen for the whole file applies only to people without an address."""
     full_name = line.text("full_name")
     if not full_name or len(full_name) > LONGEST_NAME:
         text = _("Enter a name of up to %(limit)s characters.")
@@ -159,12 +159,12 @@ def find_firms(people: list[Person], course: Course) -> None:
 
 
 def dashed(code: str) -> str:
-    """A tracking code as it is kept, whether or not its dashes were typed."""
+    """A tracking code in its stored form, with dashes."""
     return "-".join(code[at : at + 4] for at in range(0, len(code), 4))
 
 
 def ask_for_firm(people: list[Person], checked: Checked, answers: Answers) -> None:
-    """One firm may send all who have neither an address nor a firm; beside other mistakes each is one too."""
+    """Ask for one firm for all people without address or firm. If the file has other errors, report each instead."""
     people = [one for one in people if not one.line.bad]
     if people and not checked.problems and "firm_code" not in answers.values:
         text = ngettext(
@@ -192,7 +192,7 @@ def refuse_twins(people: list[Person]) -> None:
 
 
 def look_ahead(people: list[Person], course: Course) -> None:
-    """Who is in the course already, who would find a place, who would wait; a firm beyond its quota is a mistake."""
+    """Predict each outcome: already enrolled, placed or waitlisted. Exceeding a firm's quota is an error."""
     inside = set(course.enrolments.exclude(state__in=Enrolment.OVER).values_list("learner_id", flat=True))
     known, new = known_learners(people), []
     for one in people:

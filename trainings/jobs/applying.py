@@ -1,4 +1,4 @@
-"""Applying without an account: a few lines, the code, and the firm has them. Nothing typed is lost."""
+"""Apply for a vacancy without an account, verified by a code. Input survives errors."""
 
 import uuid
 from typing import Any
@@ -29,7 +29,7 @@ TYPED = ("full_name", "contact", "text", "shows_courses")
 @never_cache
 @read_or_write
 def job_apply(request: HttpRequest, number: int) -> HttpResponse:
-    """The answer is the same whether the portal knows the address or not."""
+    """The response does not reveal whether the address is known."""
     vacancy = get_object_or_404(Vacancy.objects.select_related("firm", "institution"), number=number)
     is_post = request.method == "POST"
     if not vacancy.is_offered:
@@ -89,7 +89,7 @@ def form_page(request: HttpRequest, vacancy: Vacancy, form: ApplyForm) -> HttpRe
 
 
 def begin(request: HttpRequest, vacancy: Vacancy, form: ApplyForm) -> HttpResponse:
-    """On to the code; who signed in with this address needs none. Raises ValidationError."""
+    """Start an application. A user who already verified the address needs no code. Raises ValidationError."""
     values = form.cleaned_data
     is_proved = values["contact"] in confirmed_addresses(request.user)
     if not throttle.may(request, "begin", key=values["contact"]):
@@ -114,7 +114,7 @@ def begin(request: HttpRequest, vacancy: Vacancy, form: ApplyForm) -> HttpRespon
 @never_cache
 @read_or_write
 def job_apply_code(request: HttpRequest, number: int, pk: uuid.UUID) -> HttpResponse:
-    """The code sends it; afterwards the same address says so to who typed the code."""
+    """Entering the code submits the application. The page then confirms it to that browser."""
     rows = Application.objects.select_related("vacancy__firm", "vacancy__institution")
     application = get_object_or_404(rows.exclude(contact=""), pk=pk, vacancy__number=number)
     vacancy, is_post = application.vacancy, request.method == "POST"

@@ -1,4 +1,4 @@
-"""What is typed about a vacancy: by who offers it, by who applies, and at the end."""
+"""Forms for posting a vacancy, applying and recording the outcome."""
 
 import datetime as dt
 import uuid
@@ -178,7 +178,7 @@ class OutcomeForm(forms.Form):
             del self.fields["people"]
 
     def clean(self) -> dict[str, Any]:
-        """Whoever is ticked is counted, also where the last box is empty or says less."""
+        """Count at least the ticked people, even if the typed number is lower or empty."""
         data = super().clean() or self.cleaned_data
         data["people"] = set(data.get("people", ()))
         data["from_course"] = max(data.get("from_course") or 0, len(data["people"]))

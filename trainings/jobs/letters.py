@@ -1,4 +1,4 @@
-"""Letters about jobs, on and off by one press: the answer to the question of a letter, and the link in each of them."""
+"""One-click links to turn job alerts on and off."""
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -12,11 +12,11 @@ from trainings.models import Learner
 from trainings.services.learners import choose_jobs
 
 
-@csrf_exempt  # mail programs stop letters by themselves, and the link is the right to do it (RFC 8058)
+@csrf_exempt  # one-click unsubscribe by mail clients (RFC 8058); the token authorises it
 @never_cache
 @read_or_write
 def jobs_stop(request: HttpRequest, token: str) -> HttpResponse:
-    """Looking changes nothing: mail programs open links by themselves."""
+    """Only POST unsubscribes, because mail clients prefetch links."""
     return choose(request, find_stopping(token), is_on=False)
 
 

@@ -1,4 +1,4 @@
-"""The sample's jobs, with who applied and what came of them; written without letters."""
+"""Load the sample's vacancies, applications and outcomes, without sending messages."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -43,7 +43,7 @@ class Loading:
 
 
 def load(data: Any, *, context: Any) -> None:
-    """The jobs of all files; those of facts hold none. Raises DataFileError."""
+    """Load vacancies, which only sample files have. Raises DataFileError."""
     rows = files.rows_of(data, "vacancy") if context.is_sample else []
     if not rows:
         return
@@ -92,7 +92,7 @@ def load_vacancy(place: Any, row: dict[str, Any], loading: Loading) -> None:
 
 
 def remove() -> list[Any]:
-    """Delete the jobs of the sample with whatever was written to them; gives the ids of the files that hung on them."""
+    """Delete the sample's vacancies and applications; return the ids of their files."""
     vacancies = Vacancy.objects.filter(is_sample=True)
     applications = Application.objects.filter(vacancy__in=vacancies)
     ids = list(applications.exclude(file=None).values_list("file_id", flat=True))

@@ -1,4 +1,4 @@
-"""Whom a vacancy fits: who asked to be told, and completed a course that teaches what is wanted."""
+"""Match vacancies to learners who opted in and completed a relevant course."""
 
 from typing import Any
 
@@ -9,10 +9,7 @@ from trainings.models import Enrolment, Learner, Vacancy
 
 
 def fitting_learners(vacancy: Vacancy) -> QuerySet[Any]:
-    """A course fits by what one can do afterwards; one that says nothing of it fits everything.
-
-    A query and the one that is returned.
-    """
+    """A course matches by its capabilities; one without any matches everything. Runs one query and returns another."""
     wanted = relatives(Vacancy.objects.filter(pk=vacancy.pk))
     fits = Q(course__capabilities__in=wanted) | Q(course__capabilities=None)
     completed = Enrolment.objects.filter(fits, state=Enrolment.State.COMPLETED)

@@ -1,4 +1,4 @@
-"""What one's firm or institution offers: posting it, reading who applied, prolonging, closing with the outcome."""
+"""Views for posters: post, edit, extend and close vacancies, and read applications."""
 
 import datetime as dt
 import uuid
@@ -38,13 +38,13 @@ from trainings.services import vacancies as services
 from trainings.services.applications import reply_to_application
 
 ON_A_PAGE = 20
-ANNOUNCED = {"kind", "title", "title_en", "city", "last_day", "text", "text_en"}  # whoever heard of it is told
+ANNOUNCED = {"kind", "title", "title_en", "city", "last_day", "text", "text_en"}  # changes to these are announced
 MONTH = dt.timedelta(days=30)
 
 
 @dataclass(frozen=True)
 class Poster:
-    """In whose name one can offer something."""
+    """A firm or institution for which the user can post."""
 
     key: str
     who: Firm | Institution
@@ -66,7 +66,7 @@ def posters_of(user: Any) -> list[Poster]:
 
 
 def for_posters(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
-    """403 for who acts for no firm and no institution; who runs the courses may read and close everything."""
+    """Allow only representatives of a firm or institution, and course managers."""
 
     @never_cache
     @login_required
@@ -125,7 +125,7 @@ def job_new(request: HttpRequest) -> HttpResponse:
     if not form.is_valid():
         return form_page(request, form)
     vacancy, is_new = post_once(request, form)
-    if not is_new:  # the page was sent before: what differs is a change of what it made
+    if not is_new:  # resubmitted: treat differences as an edit
         return job_edit(request, vacancy.number)
     messages.success(
         request,
@@ -139,7 +139,7 @@ def job_new(request: HttpRequest) -> HttpResponse:
 
 @transaction.atomic
 def post_once(request: HttpRequest, form: VacancyForm) -> tuple[Vacancy, bool]:
-    """(the vacancy, whether it is new): the same page makes one."""
+    """Idempotent. Returns (vacancy, created)."""
     claimed = claim("post job", form_key(request), user=request.user)
     if not claimed.is_first:
         return Vacancy.objects.get(number=claimed.result), False
@@ -151,7 +151,7 @@ def post_once(request: HttpRequest, form: VacancyForm) -> tuple[Vacancy, bool]:
 @read_or_write
 @for_posters
 def job_edit(request: HttpRequest, number: int) -> HttpResponse:
-    """Who lost a race by a hair is asked again with the other's values beside theirs."""
+    """After a concurrent edit, the form is shown again with the other user's values."""
     vacancy = own_vacancy(request, number)
     if vacancy.state != Vacancy.State.OPEN:
         reason = _("This vacancy is already closed. Post a new one if you are hiring again.")
@@ -178,7 +178,7 @@ def job_edit(request: HttpRequest, number: int) -> HttpResponse:
 
 @transaction.atomic
 def change(form: VacancyForm) -> Outcome:
-    """Another field of work fits other people: they are told too, and nobody twice. Raises RowChanged."""
+    """Save the edit. A new capability also notifies newly matching people, once each. Raises RowChanged."""
     vacancy = form.instance
     vacancy.changed_at = timezone.now()
     if "capability" in form.changed_data:
@@ -254,7 +254,7 @@ def job_prolong(request: HttpRequest, number: int) -> HttpResponse:
 @read_or_write
 @for_posters
 def job_close(request: HttpRequest, number: int) -> HttpResponse:
-    """Two figures; of who applied, those are offered who completed a course. Sent again it corrects them."""
+    """Record or correct the outcome. Applicants who completed a course can be ticked."""
     vacancy = own_vacancy(request, number)
     applied = [one for one in applications_to(vacancy, request.user) if one.courses]
     graduates = [(str(one.pk), f"{one.full_name}: {_(', ').join(one.courses)}") for one in applied]

@@ -1,4 +1,4 @@
-"""Jobs on the desks of those who offer them, and what of them is a firm's or a person's own."""
+"""Account panels, file access and data export for vacancies."""
 
 from typing import Any
 
@@ -39,14 +39,14 @@ def firm_panel(firm: Firm, user: Any) -> dict[str, Any] | None:
 
 
 def own_pages(user: Any) -> list[Desk]:
-    """For who acts for an institution. One query."""
+    """The link for an institution's agents. One query."""
     if InstitutionAgent.objects.institutions_of(user).exists():
         return [Desk(_("Your institution’s student projects and jobs"), reverse("trainings:job_desk_list"))]
     return []
 
 
 def outcomes_owed(user: Any) -> list[Part]:
-    """Of an institution: what is past its last day, until somebody says what came of it. One query."""
+    """An institution's expired vacancies without an outcome. One query."""
     own = Q(institution__in=represented_institutions(user))
     return [outcome_of(vacancy) for vacancy in Vacancy.objects.over().filter(own).order_by("last_day", "pk")[:MOST]]
 
@@ -71,7 +71,7 @@ def firm_parts(firms: list[Firm], user: Any) -> list[Part]:
 
 
 def application_files(user: Any) -> QuerySet[Any]:
-    """What applicants sent along, for who may read the application."""
+    """The attachments of applications that the user may read."""
     return Application.objects.visible_to(user).values("file_id")
 
 

@@ -1,4 +1,4 @@
-"""What everybody sees of jobs: the list, the page of each, the feed."""
+"""The public list, detail page and feed of vacancies."""
 
 import datetime as dt
 from collections import Counter
@@ -44,7 +44,7 @@ def newest_vacancies(count: int = 2) -> list[Vacancy]:
 @require_safe
 @public_page
 def job_list(request: HttpRequest) -> HttpResponse:
-    """Three queries and the frame's one."""
+    """Three queries and one for the base template."""
     asked = {name: normalise(request.GET.get(name, "")[:60], one_line=True) for name in FILTERS}
     chosen = {name: value for name, value in asked.items() if value}
     page = Paginator(offered().filter(**chosen), PER_PAGE).get_page(request.GET.get("page"))
@@ -59,7 +59,7 @@ def job_list(request: HttpRequest) -> HttpResponse:
 
 
 def lists(asked: dict[str, str]) -> list[tuple[str, str, list[tuple[str, str, bool]]]]:
-    """The boxes above the list: (name, label, options), each option with how many stand behind it. One query."""
+    """The filters as (name, label, options), with a count per option. One query."""
     rows = list(Vacancy.objects.offered().order_by().values_list(*FILTERS))
     kinds, cities = Counter(kind for kind, _city in rows), Counter(city for _kind, city in rows)
     words = {value: capfirst(label) for value, label in Vacancy.Kind.choices}
@@ -76,7 +76,7 @@ def lists(asked: dict[str, str]) -> list[tuple[str, str, list[tuple[str, str, bo
 @require_safe
 @public_page
 def job_detail(request: HttpRequest, number: int) -> HttpResponse:
-    """What is over says only that: who follows an old link is led to what is offered."""
+    """A closed vacancy shows only a notice and a link to the open ones."""
     rows = Vacancy.objects.select_related("firm__entry", "institution", "capability")
     vacancy = get_object_or_404(rows, number=number)
     if not vacancy.is_offered:

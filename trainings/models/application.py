@@ -1,4 +1,4 @@
-"""What somebody writes to apply for a vacancy; the people who offer it read it, nobody else."""
+"""Job applications, which only the poster may read."""
 
 import uuid
 from typing import Any
@@ -18,7 +18,7 @@ from trainings.models.vacancy import Vacancy, own_of
 
 class ApplicationQuerySet(models.QuerySet["Application"]):
     def sent(self) -> "ApplicationQuerySet":
-        """Those whose address was proved, so that they were passed on."""
+        """Applications that were verified and forwarded."""
         return self.filter(sent_at__isnull=False)
 
     def originals(self) -> "ApplicationQuerySet":
@@ -26,15 +26,15 @@ class ApplicationQuerySet(models.QuerySet["Application"]):
         return self.sent().filter(addition_to=None)
 
     def visible_to(self, user: Any) -> "ApplicationQuerySet":
-        """The people of the firm or institution alone: staff are not the readers of what applicants write."""
+        """Only the poster's representatives; staff do not read applications."""
         return self.sent().filter(vacancy__in=Vacancy.objects.filter(own_of(user)).values("pk"))
 
 
 class Application(ContactProof):
-    """Passed on when the code that was sent to the address comes back.
+    """Forwarded once the applicant's address is verified.
 
-    ``shows_courses``: whether the reader may see which courses of the cluster this address completed; the desk then
-    reads them as ``courses``. ``addition_to``: the earlier application of the same address, which this one adds to.
+    ``shows_courses``: whether the reader may see which courses of the cluster this address completed; the view then
+    sets ``courses``. ``addition_to``: the earlier application of the same address, which this one adds to.
     """
 
     courses: list[str]

@@ -1,4 +1,4 @@
-"""What people were told of a course, so that the desk can say what is other now."""
+"""The course details that participants were sent, for detecting later changes."""
 
 from django.db import models
 from django.utils import timezone

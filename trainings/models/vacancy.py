@@ -42,28 +42,28 @@ def own_of(user: Any) -> Q:
 
 class VacancyQuerySet(models.QuerySet["Vacancy"]):
     def offered(self) -> "VacancyQuerySet":
-        """What somebody can apply for today, whether or not the clock has come by."""
+        """Vacancies open today, whether or not the scheduler has run."""
         return self.filter(offered_on(today()))
 
     def visible_to(self, user: Any) -> "VacancyQuerySet":
-        """What is offered is everybody's; what is over is read by its own people, and by who runs the courses."""
+        """Open vacancies are public; others are visible to their poster and to course managers."""
         if user.has_perm(READ):
             return self
         return self.filter(offered_on(today()) | own_of(user)) if user.is_authenticated else self.offered()
 
     def run_by(self, user: Any) -> "VacancyQuerySet":
-        """What this person may change and close: that of their firms and institutions; all for who runs the courses."""
+        """Vacancies that the user may edit: those of their firms and institutions, or all for course managers."""
         return self if user.has_perm(CHANGE) else self.filter(own_of(user))
 
     def over(self) -> "VacancyQuerySet":
-        """Past the last day, and nobody has said yet what came of it."""
+        """Past the deadline, without an outcome."""
         return self.filter(state=Vacancy.State.OPEN, last_day__lt=today())
 
 
 class Vacancy(models.Model):
     """Offered by a firm or an institution, never both.
 
-    ``told_up_to``: the last learner whose letter is written; ``told_at``: when all of them were. ``asked_at``: when its
+    ``told_up_to``: the last learner whose message is queued; ``told_at``: when all of them were. ``asked_at``: when its
     people were asked for the outcome. ``taken_on`` and ``from_course`` are what they say, which nobody verifies.
     ``revised_at``: when it last changed in a way that people who heard of it need to know, or closed early.
     ``is_paused``: people were told that it is not offered, because its firm has left or is suspended.
@@ -152,6 +152,6 @@ class Vacancy(models.Model):
 
     @property
     def is_offered(self) -> bool:
-        """The same question as ``offered_on()``; reads the firm."""
+        """The same condition as ``offered_on()``; reads the firm."""
         is_member = self.firm is None or self.firm.state == Firm.State.ACTIVE
         return is_member and self.state == self.State.OPEN and self.last_day >= today()

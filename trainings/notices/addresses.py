@@ -1,4 +1,4 @@
-"""The last letter to an address that staff replaced. It may be a stranger's, so it names nobody."""
+"""The last message to an address that staff replaced. It may be a stranger's, so it names nobody."""
 
 import datetime as dt
 
@@ -12,7 +12,7 @@ from trainings.notices.places import write_to
 
 
 def learner_key(learner: Learner) -> str:
-    """How the letters about a person, and no course, begin."""
+    """The key prefix of messages about the learner rather than a course."""
     return f"learner/{learner.pk}/"
 
 

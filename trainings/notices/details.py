@@ -1,4 +1,4 @@
-"""All that one needs to be at a course, as letters and calendar entries say it; and what of it has changed."""
+"""Course details for messages and calendar entries, and changes to them."""
 
 import datetime as dt
 from typing import Any
@@ -24,12 +24,12 @@ def facts_of(course: Course, sessions: list[CourseSession]) -> Facts:
         for row in sessions
     }
     place = {"place": course.place, "city": course.city, "link": course.online_link}
-    place |= {"place_en": course.place_en} if course.place_en else {}  # what was told before knows no such key
+    place |= {"place_en": course.place_en} if course.place_en else {}  # older snapshots lack this key
     return place | {"fee": course.fee, "payment": course.payment, "sessions": days}
 
 
 def without_link(facts: Facts) -> Facts:
-    """The same for who has no place yet: the address of an online class is for the others."""
+    """Hide the online class's URL from people without a confirmed place."""
     return facts | {"link": bool(facts["link"])}
 
 
@@ -86,7 +86,7 @@ def fee_lines(facts: Facts) -> list[str]:
 
 
 def changes_between(old: Facts, new: Facts) -> list[str]:
-    """In words, what is other than people were told; what is over does not count."""
+    """Describe the changes between two snapshots, ignoring past sessions."""
     were, are = coming(old), coming(new)
     found = []
     for key, row in were.items():

@@ -49,7 +49,7 @@ def invitation(request: EnrolmentRequest, terms: CourseTerms, key: str, old: Cou
 
 
 def send_invitation(request: EnrolmentRequest, terms: CourseTerms) -> Outcome:
-    """A firm asks for a place in somebody's name: they take it by the link, or let it be."""
+    """Invite a person to accept the place that a firm requested for them."""
     with translation.override(request.language):
         return queue([invitation(request, terms, first_key(request))])
 

@@ -1,4 +1,4 @@
-"""The letters about jobs: a new one to those whom it fits, an application to who offers it, a question at the end."""
+"""Messages about vacancies: alerts, applications and requests for the outcome."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -134,7 +134,7 @@ TO_READ, COPY = gettext_lazy("New application: %(title)s"), gettext_lazy("Your a
 
 
 def letters_of(application: Application) -> str:
-    """How the keys of all letters about an application begin: they bear what it says."""
+    """The key prefix of an application's messages, which contain its text."""
     return f"application/{application.pk}/"
 
 
@@ -182,7 +182,7 @@ def pass_reply_on(reply: ApplicationReply) -> Outcome:
 
 
 def send_application_code(application: Any, code: str) -> None:
-    """The code that sends the application. In the transaction that made it."""
+    """Queue the verification code, in the transaction that created it."""
     with translation.override(application.language):
         vacancy = application.vacancy
         context = facts_of(vacancy, Cluster.objects.first()) | {

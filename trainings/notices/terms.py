@@ -1,4 +1,4 @@
-"""Keeping what people were told, and finding who knows it otherwise than it is now."""
+"""Record which course details people were sent, and find those with outdated ones."""
 
 from collections import Counter
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from trainings.notices.details import changes_between, facts_of, with_fee
 
 @dataclass(frozen=True)
 class Untold:
-    """People who were told the same, and what is other now, in words."""
+    """People who were sent the same details, and what has changed since."""
 
     terms: CourseTerms
     people: int
@@ -23,7 +23,7 @@ class Untold:
 
 
 def terms_of(course: Course, sessions: list[CourseSession]) -> CourseTerms:
-    """The terms as they stand, written when they are new. The course is locked. One query, or two."""
+    """Get or create the current terms. The course must be locked. One or two queries."""
     facts = facts_of(course, sessions)
     last = course.terms.order_by("-pk").first()
     return last if last and last.facts == facts else CourseTerms.objects.create(course=course, facts=facts)
@@ -60,5 +60,5 @@ def untold_of(course: Course, sessions: list[CourseSession]) -> list[Untold]:
 
 
 def remember_told(enrolments: list[Enrolment], terms: CourseTerms) -> None:
-    """These people know the terms as they stand."""
+    """Record that these people were sent the current terms."""
     Enrolment.objects.filter(pk__in=[row.pk for row in enrolments]).update(told=terms, told_fee=F("agreed_fee"))

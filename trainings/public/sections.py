@@ -1,7 +1,7 @@
-"""Which courses stand under a section of the cluster.
+"""Filter courses by sector.
 
-Those that were put there; of a course that was put nowhere, what one can do afterwards leads there. That is a way to
-find it and no fact about it: the course's own page names only sections that somebody chose.
+A course without sectors is found through its capabilities. That only aids search: its own page names only explicitly
+chosen sectors.
 """
 
 from django.db.models import Exists, OuterRef, Q, QuerySet

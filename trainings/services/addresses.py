@@ -1,4 +1,4 @@
-"""A slip in somebody's address is mended: the turn and the places stay, and both addresses are told."""
+"""Correct a learner's address. Places and waiting order are unchanged, and both addresses are notified."""
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
@@ -19,8 +19,8 @@ from trainings.services.learners import lock_places
 def correct_address(*, learner: Learner, contact: str, by: User) -> Learner:
     """Give the person this e-mail address or mobile number in place of the earlier one of the same kind.
 
-    The links in earlier letters open nothing any more; the new address is sent where the person stands, with new ones.
-    Raises ValidationError for an address that another participant has.
+    Earlier links stop working; the new address gets the enrolment status with new links. Raises ValidationError for an
+    address that another participant has.
     """
     lock_places([learner])
     learner = Learner.objects.select_for_update(of=("self",)).get(pk=learner.pk)
@@ -40,7 +40,7 @@ def correct_address(*, learner: Learner, contact: str, by: User) -> Learner:
     try:
         with transaction.atomic():
             learner.save(update_fields=[kind])
-    except IntegrityError:  # somebody enrolled with it at this moment
+    except IntegrityError:  # a concurrent enrolment took the address
         raise ValidationError(
             _("These contact details have just been registered to someone else."), code="taken"
         ) from None

@@ -1,4 +1,4 @@
-"""An application: begun with an address, passed on when the address is proved, forgotten in time."""
+"""Start, verify, forward and expire job applications."""
 
 import datetime as dt
 import hashlib
@@ -31,7 +31,7 @@ from trainings.services.vacancies import lock_vacancy
 
 UNPROVED = dt.timedelta(days=2)
 KEPT_FOR = dt.timedelta(days=182)  # after the vacancy was closed, or its last day where nobody closed it
-AT_ONCE = 100  # of one run of the clock
+AT_ONCE = 100  # per scheduled run
 
 
 @transaction.atomic
@@ -44,16 +44,16 @@ def begin_application(
     by: Any = None,
     **values: Any,
 ) -> Application:
-    """What was typed, and its code on the way to the contact. The same form again is the same application.
+    """Save an application and send its code. Idempotent.
 
-    ``file``: one from an earlier draft, unless ``upload`` replaces it. ``by``: who is signed in and proved this contact
-    before, so that no code is sent. Raises ValidationError for a file that cannot be taken.
+    ``file``: one from an earlier draft, unless ``upload`` replaces it. ``by``: a signed-in user who verified this
+    contact before, so that no code is sent. Raises ValidationError for a file that cannot be taken.
     """
     found = Application.objects.filter(pk=pk).first()
     is_same = found and all(getattr(found, key) == value for key, value in (values | {"vacancy": vacancy}).items())
     if found and is_same and (is_same_file(found.file, upload) if upload else found.file == file):
         return found
-    made = Application(pk=uuid.uuid4() if found else pk, vacancy=vacancy, **values)  # mended: another application
+    made = Application(pk=uuid.uuid4() if found else pk, vacancy=vacancy, **values)  # edited input gets a new id
     made.file = store_file(upload, by=by) if upload else file
     made.confirmed_at = timezone.now() if by else None
     made.save(force_insert=True)
@@ -89,7 +89,7 @@ def send_code(*, application: Application) -> bool:
 
 @transaction.atomic
 def send_application(*, application: Application) -> Application:
-    """Pass on what somebody wrote whose contact is proved; twice is once.
+    """Forward a verified application. Idempotent.
 
     It is added to an earlier one of the same address for the same vacancy, which stays with its file. Raises
     ValidationError when it is not offered any more, or nobody would read it.
@@ -151,7 +151,7 @@ def delete_applications(applications: QuerySet[Any]) -> None:
 
 
 def forget_applications() -> None:
-    """What the clock does: without a proved address they go after two days, the others half a year after the end."""
+    """Scheduled job: delete unverified applications after two days, others six months after the vacancy ends."""
     before = today() - KEPT_FOR
     is_old = Q(vacancy__closed_on__lt=before) | Q(vacancy__closed_on=None, vacancy__last_day__lt=before)
     old = Application.objects.filter(is_old | Q(sent_at=None, created_at__lt=timezone.now() - UNPROVED))
@@ -163,7 +163,7 @@ def forget_application(application: Application) -> None:
 
 
 def erase_applications(addresses: set[str]) -> None:
-    """Whatever was written under these addresses, wherever it was sent."""
+    """Delete all applications from these addresses."""
     delete_applications(Application.objects.filter(contact__in=addresses))
 
 

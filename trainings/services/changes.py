@@ -1,4 +1,4 @@
-"""A course has another day, place or fee: who was told otherwise is told, once."""
+"""Notify participants, once, of changes to a course's dates, place or fee."""
 
 import datetime as dt
 from dataclasses import dataclass
@@ -45,7 +45,7 @@ def begin_change(course: Course) -> Before | None:
 
 
 def finish_change(course: Course, before: Before | None) -> None:
-    """After the edit, in its transaction: new days, place or fee are due to be told, with a newer calendar entry."""
+    """After an edit, in its transaction: schedule notice of new dates, place or fee, with a newer calendar entry."""
     if before is None:
         return
     stored = lock_course(course)
@@ -66,10 +66,7 @@ def follow_first_day(course: Course) -> None:
 
 
 def tell_changes(*, course: Course, by: User) -> int:
-    """Write to everybody who knows the course otherwise, with a new calendar entry. Gives how many messages.
-
-    Twice is once: who was told knows it.
-    """
+    """Send the changes and a calendar entry to everybody with outdated details. Idempotent; returns the count."""
     return announce_changes(course=course, by=by).queued
 
 

@@ -1,4 +1,4 @@
-"""How long an offered place is kept: shorter as the first day nears, and in the end it is for all who wait."""
+"""How long an offered place is reserved: less as the course nears, and finally first come, first served."""
 
 import datetime as dt
 from typing import cast
@@ -20,7 +20,7 @@ def first_day(course: Course) -> dt.datetime:
 
 
 def offer_ends(course: Course, now: dt.datetime) -> dt.datetime | None:
-    """Until when a place that is offered now is kept; None when too little time is left to ask one after the other.
+    """Until when a place that is offered now is reserved; None when too little time is left to ask one after the other.
 
     Whoever is asked in the evening has the next morning to answer.
     """
@@ -39,5 +39,5 @@ def is_last_call(course: Course, now: dt.datetime) -> bool:
 
 
 def is_for_all(course: Course, now: dt.datetime) -> bool:
-    """Whether a place is free now for whoever of those waiting takes it first; they were told."""
+    """Whether a free place was offered to the whole waiting list, first come, first served."""
     return course.asked_all_at is not None and course.taken < course.seats and is_last_call(course, now)

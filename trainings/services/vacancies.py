@@ -1,4 +1,4 @@
-"""A vacancy's way: posted, changed, offered longer, closed with its outcome. Each event once, under its lock."""
+"""Post, change, extend and close vacancies. Each event happens once, under the vacancy's lock."""
 
 import datetime as dt
 from typing import Any
@@ -26,8 +26,8 @@ from trainings.services.hires import lock_hires, publish_hires
 State = Vacancy.State
 LONGER = dt.timedelta(days=30)
 AHEAD = dt.timedelta(days=366)
-AT_A_TIME = 200  # letters of one step of the worker
-ASKED_FOR = dt.timedelta(days=30)  # a clock that stood still asks for the outcome of a month, not of years
+AT_A_TIME = 200  # messages per batch
+ASKED_FOR = dt.timedelta(days=30)  # limits the backlog after a scheduler outage
 
 
 def lock_vacancy(vacancy: Vacancy) -> Vacancy:
@@ -36,7 +36,7 @@ def lock_vacancy(vacancy: Vacancy) -> Vacancy:
 
 
 def check_last_day(day: dt.date) -> dt.date:
-    """Raises ValidationError for a day that is over, or so far away that it must be a slip."""
+    """Raises ValidationError for a past date, or one so distant that it must be a mistake."""
     if day < today():
         raise ValidationError(_("This date is in the past. Choose the last date on which people can apply."))
     if day > today() + AHEAD:
@@ -46,7 +46,7 @@ def check_last_day(day: dt.date) -> dt.date:
 
 @transaction.atomic
 def post_vacancy(*, vacancy: Vacancy, by: Any) -> Vacancy:
-    """Everybody finds it from now on; the worker writes to those whom it fits. Two at once get two numbers."""
+    """Publish a vacancy; the worker notifies matching people. Concurrent calls get distinct numbers."""
     vacancy.posted_by = by
     insert_with_next_number(vacancy)
     record_change(vacancy, by=by, old="", new=State.OPEN)
@@ -74,7 +74,7 @@ def prolong_and_tell(*, vacancy: Vacancy, by: Any) -> tuple[Vacancy, Outcome]:
 
 
 def tell_of_change(vacancy: Vacancy) -> Outcome:
-    """After a locked vacancy was changed: its applicants are told now, others who heard of it by the worker.
+    """After a locked vacancy was changed: its applicants are notified now, others who heard of it by the worker.
 
     Nobody hears of changes to a vacancy that is not offered.
     """
@@ -121,7 +121,7 @@ def keep(vacancy: Vacancy, *fields: str) -> None:
 def close_vacancy(
     *, vacancy: Vacancy, taken_on: int, from_course: int, people: set[Any] | None = None, by: Any
 ) -> Vacancy:
-    """Nobody can apply any more; how many were taken on is what its people say. Again: the figures are corrected.
+    """Close a vacancy with the self-reported number of hires. A repeated call corrects the figures.
 
     ``people``: the keys of the applications that were successful. Raises ValidationError, by field.
     """
@@ -132,7 +132,7 @@ def close_vacancy(
 def close_and_tell(
     *, vacancy: Vacancy, taken_on: int, from_course: int, people: set[Any] | None = None, by: Any
 ) -> tuple[Vacancy, Outcome]:
-    """``close_vacancy()``, with what was queued. After a correction only those newly taken on are told."""
+    """``close_vacancy()``, with what was queued. After a correction only those newly hired are notified."""
     lock_hires()
     vacancy, people = lock_vacancy(vacancy), people or set()
     check_outcome(taken_on, from_course, len(people))
@@ -163,7 +163,7 @@ def is_announced_as_off(vacancy: Vacancy) -> bool:
 
 
 def check_outcome(taken_on: int, from_course: int, named: int) -> None:
-    """Who is named was taken on, and came from a course: the figures must have room for them."""
+    """The figures must include the named people, who count as hired from a course."""
     if taken_on < named:
         text = _("You ticked %(named)s people below, so the number hired must be at least that.")
         raise ValidationError({"taken_on": text % {"named": localised(named)}})
@@ -173,9 +173,9 @@ def check_outcome(taken_on: int, from_course: int, named: int) -> None:
 
 
 def write_letters() -> int:
-    """What the worker does: write to the next people whom a vacancy fits. Gives how many letters it wrote.
+    """Background job: queue a vacancy's next batch of alerts and return its size.
 
-    The place in the list is kept on the vacancy, so that a step costs the same at any number of people.
+    The cursor is stored on the vacancy, so that a batch costs the same for any number of people.
     """
     waiting = untold().order_by("posted_at", "pk").only("pk")
     return sum(do_each("letters about jobs", waiting, write_next_letters, at_once=1))
@@ -187,7 +187,7 @@ def untold() -> QuerySet[Any]:
 
 
 def write_next_letters(vacancy: Vacancy) -> int:
-    """One step for this vacancy, unless it was told or closed at this moment."""
+    """Queue one batch, unless the vacancy was finished or closed concurrently."""
     found = untold().filter(pk=vacancy.pk).select_related("firm", "institution", "capability")
     held = found.select_for_update(of=("self",)).first()
     return write_to_some(held) if held else 0
@@ -210,7 +210,7 @@ def write_to_some(vacancy: Vacancy) -> int:
 
 
 def ask_outcomes() -> None:
-    """What the clock does: the day after its last day, its people are asked once what came of it."""
+    """Scheduled job: after the deadline, ask the poster once for the outcome."""
     over = Vacancy.objects.over().filter(asked_at__isnull=True, last_day__gte=today() - ASKED_FOR, is_sample=False)
     do_each("jobs past their last day", over.select_related("firm", "institution"), ask_outcome)
 

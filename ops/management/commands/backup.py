@@ -14,7 +14,7 @@ class Command(BaseCommand):
     help = "Back up the database, uploads and settings to one file in BACKUP_ROOT while the portal is running."
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """One line says what was done; what was not done is an error, for whoever watches the exit status."""
+        """Print a summary. Any problem gives a non-zero exit status, for monitoring."""
         try:
             made = make_backup()
         except BackupError as error:

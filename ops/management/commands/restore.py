@@ -43,7 +43,7 @@ def refuse_data_of_others() -> None:
 
 @contextmanager
 def at_rest() -> Iterator[None]:
-    """Pages say that they are away and the worker waits; afterwards both have to begin anew, or go on as before."""
+    """Run the block in maintenance mode. On success web and worker must restart; on failure they resume."""
     if engine().has_data():
         refuse_while_others_work()
     before = maintenance.read()
@@ -101,7 +101,7 @@ class Command(BaseCommand):
         )
 
     def write_settings(self, restored: Restored, place: Path | None) -> None:
-        """Where there are some already, only a lost key is told of."""
+        """Write the backup's settings, or only warn of a lost key if the current ones stay."""
         if place:
             former = place.with_name(f"{place.name}.former")
             if place.exists():
@@ -119,7 +119,7 @@ class Command(BaseCommand):
             )
 
     def finish(self) -> None:
-        """The pages come back first; every check follows, and those that complain say why."""
+        """Restart the portal first, then run all checks and report failures."""
         if not settings.DEBUG and not (Path(settings.STATIC_ROOT) / "staticfiles.json").exists():
             call_command("collectstatic", interactive=False, verbosity=0)
         restart = begin_anew()

@@ -82,7 +82,7 @@ def secrets_given(file: Path | None) -> dict[str, str]:
 
 
 def chosen_language(*, is_asking: bool) -> str:
-    """Asked in both, because nobody has said yet which one they read."""
+    """Ask in both languages, since the operator's is not known yet."""
     default = command_language()
     while is_asking:
         try:

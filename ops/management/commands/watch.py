@@ -27,7 +27,7 @@ class Command(TranslatedCommand):
         parser.add_argument("--show", action="store_true", help=("print each measurement"))
 
     def handle(self, *args: Any, show: bool, **options: Any) -> None:
-        """Silent, as cron likes it. It ends with 1, and does not call WATCH_PING_URL, if there was news for nobody."""
+        """Silent, for cron. Exits with 1 and skips WATCH_PING_URL if an alert reached nobody."""
         limit_waits(PAGES, has_pool=False)
         has_looked()
         knock_at_the_mail_server()
