@@ -33,7 +33,7 @@ def reference_key(reference: str) -> str:
 
 @dataclass(eq=False)
 class Entry:
-    """``debt``: what it pays, if that is known. ``row``: the record that it stands for."""
+    """``debt``: what it pays, if that is known. ``row``: the record that it represents."""
 
     amount: int
     paid_on: dt.date

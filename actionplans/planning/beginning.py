@@ -43,7 +43,7 @@ def offered(request: HttpRequest, year: ProgramYear) -> dict[str, Any]:
 
 @transaction.atomic
 def begin(posted: QueryDict, year: ProgramYear, by: Any) -> int:
-    """Writes what was ticked. Gives the number of new drafts; raises ValidationError when nothing was ticked."""
+    """Writes what was ticked. Returns the number of new drafts; raises ValidationError when nothing was ticked."""
     year = hold_open_year(year)  # a second request waits here, and then finds what the first one made
     before = year_before(year)
     plans, rows = set(posted.getlist("plan")), set(posted.getlist("activity"))

@@ -18,7 +18,7 @@ from editions.public.reading import find_edition
 @require_safe
 @public_page
 def edition_word(request: HttpRequest, year: int, number: int) -> HttpResponse:
-    """404 for who may not see the edition, and before it is frozen. It has the logo and colour of its PDF."""
+    """404 unless the report is final and visible to the user. It has the logo and colour of its PDF."""
     edition = find_edition(year, number, request.user)
     if edition is None or not edition.is_frozen:
         raise Http404

@@ -18,7 +18,7 @@ from trainings.models import Certificate, Course, CourseFeedback, CourseSession,
 from trainings.services.certificates import CODE_GROUPS, ISSUED
 
 WEEK, AT_A_TIME = dt.timedelta(days=7), 100
-ORDER = (Learner, Course, CourseSession, Enrolment, SessionAttendance, CourseFeedback, Certificate)  # who rests on whom
+ORDER = (Learner, Course, CourseSession, Enrolment, SessionAttendance, CourseFeedback, Certificate)  # parents first
 TIMES = ("opens_on", "closes_on", "starts_on", "ends_on", "opened_at", "created_at", "changed_at")
 ADDRESS = "@sample.example"
 PERSON = ["id", "full_name", "email", "added_by_firm_id", "is_sample", "sort_text"]

@@ -50,7 +50,7 @@ def job_apply(request: HttpRequest, number: int) -> HttpResponse:
 
 
 def draft_of(request: HttpRequest, vacancy: Vacancy) -> Application | None:
-    """The unsent application that is being changed. Once its address is proved, only for who proved it."""
+    """The unsent application that is being changed. Once its address is verified, only the verifier may."""
     key = uuid_of(request.POST.get("draft") or request.GET.get("from"))
     draft = vacancy.applications.filter(pk=key, sent_at=None).select_related("file").first() if key else None
     return draft if draft and draft_is_open(request, draft) else None
