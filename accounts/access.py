@@ -1,11 +1,10 @@
 """Access to the admin follows from a person's roles; nobody sets it separately."""
 
-from typing import Any
-
 from django.contrib.auth.models import Group
 from django.db.models import Q, QuerySet
 
 from accounts import roles
+from accounts.current_user import AnyUser
 from accounts.models import User
 
 
@@ -25,7 +24,7 @@ def follow_roles(user: User) -> bool:
     return True
 
 
-def can_open_admin(user: Any) -> bool:
+def can_open_admin(user: AnyUser) -> bool:
     """False for staff whose only role has lapsed with their seat.
 
     Their ``is_staff`` stays set, so a new seat restores the access and the second factor is still required.
@@ -37,7 +36,7 @@ def can_open_admin(user: Any) -> bool:
     return not user.groups.filter(name__in=roles.ADMIN_ROLES).exists()
 
 
-def assignable_groups(by: Any) -> QuerySet[Group]:
+def assignable_groups(by: User) -> QuerySet[Group]:
     """The roles that ``by`` may give or remove: those whose permissions they hold themselves.
 
     Whoever may redefine roles already controls every permission, and may give any role.
@@ -51,7 +50,7 @@ def assignable_groups(by: Any) -> QuerySet[Group]:
     return Group.objects.exclude(pk__in={group for group, app, name in granted if f"{app}.{name}" not in held})
 
 
-def may_control(by: Any, user: User) -> bool:
+def may_control(by: User, user: User) -> bool:
     """Whether ``by`` may change how ``user`` signs in. That would let them take the account over, with its roles."""
     if by.has_perm("auth.change_group") or by.pk == user.pk:
         return True

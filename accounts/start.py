@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 
 from accounts.access import can_open_admin
 from accounts.lookups import sharing_lookups
+from accounts.models import User
 from accounts.waiting import Desk, Kind, items_for, own_pages_for
 from core import modules
 from persian.jalali import today
@@ -124,7 +125,7 @@ class Group:
         return [panel for panel in self.panels if panel.is_aside]
 
 
-def groups_for(user: Any) -> list[Group]:
+def groups_for(user: User) -> list[Group]:
     """One group for a user with at most one firm; otherwise tasks, each place, then personal panels.
 
     The last group always exists, because the page adds the common links to it.
@@ -160,13 +161,13 @@ def urgency(ask: Ask) -> tuple[bool, dt.date]:
     return day is None, day or dt.date.max
 
 
-def own_pages(user: Any) -> list[Panel]:
+def own_pages(user: User) -> list[Panel]:
     """A panel of the pages that apps register by name."""
     ways = own_pages_for(user)
     return [Panel(title=_("Your pages"), template=WAYS, context={"ways": ways})] if ways else []
 
 
-def waits_at_the_desk(user: Any) -> list[Panel]:
+def waits_at_the_desk(user: User) -> list[Panel]:
     """The most urgent admin tasks of a staff user, in dashboard order. Runs the dashboard queues' queries."""
     if not can_open_admin(user):
         return []

@@ -8,6 +8,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from accounts.models import User
 from actionplans.models import ActionPlan, Activity, Indicator
 from actionplans.services.baselines import WORDS
 from core.governance import gettext as _
@@ -85,7 +86,7 @@ def refuse_part(row: Any) -> None:
         )
 
 
-def note_slip(activity: Any, correction: ValueCorrection, by: Any) -> None:
+def note_slip(activity: Any, correction: ValueCorrection, by: User) -> None:
     follow_title(activity, correction.field, correction.former, correction.value)
 
 

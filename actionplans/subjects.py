@@ -7,6 +7,7 @@ from typing import Any
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.dateparse import parse_date
 
+from accounts.models import User
 from actionplans.models import ActionPlan, Activity, Baseline, Funding, Indicator, PlanProposal
 from actionplans.models.undecided import still_held
 from actionplans.proposal_changes import differences
@@ -138,7 +139,7 @@ def hold_plans(decision: Decision) -> None:
     list(plans.select_for_update(of=("self",)).order_by("number"))
 
 
-def move_plans(old: Decision, new: Decision, by: Any) -> None:
+def move_plans(old: Decision, new: Decision, by: User) -> None:
     held_plans(old).update(decision=new)
 
 
@@ -167,7 +168,7 @@ def hold_fundings(decision: Decision) -> None:
     held_all(decision=decision)
 
 
-def move_fundings(old: Decision, new: Decision, by: Any) -> None:
+def move_fundings(old: Decision, new: Decision, by: User) -> None:
     for funding in held_all(decision=old, approved__isnull=True):
         tie(funding, new)
 

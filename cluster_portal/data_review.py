@@ -1,7 +1,5 @@
 """The admin page and the dashboard queue for the findings of ``filing.data_checks``."""
 
-from typing import Any
-
 from django.contrib import admin, messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import HttpRequest, HttpResponse
@@ -9,12 +7,13 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from accounts.waiting import Kind, WaitingItem
 from core.admin.pages import read_or_write
 from filing import data_checks
 
 
-def waiting_items(user: Any) -> list[WaitingItem]:
+def waiting_items(user: User) -> list[WaitingItem]:
     """Shown only while there is something to review."""
     count = data_checks.count_for(user)
     hint = _("These records may be wrong, and the portal cannot correct them automatically.")

@@ -13,6 +13,7 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from cluster_portal.context import cluster_of
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.choice_lists import KEY_LENGTH, ChoiceList, Entry
@@ -94,7 +95,7 @@ class KindsForm(forms.Form):
         if not self.errors and self.cleaned_data[f"{NEW}-name_en"] and not self.typed_names(NEW)[0]:
             self.add_error(f"{NEW}-name", _("Enter the Persian name too."))
 
-    def save(self, by: Any) -> None:
+    def save(self, by: User) -> None:
         entries = [self.edited(entry) if entry in self.shown else entry for entry in self.all_entries]
         name, name_en = self.typed_names(NEW)
         if name:
@@ -126,7 +127,7 @@ class SalesBandsForm(forms.Form):
         lines = [line for line in self.cleaned_data["limits"].splitlines() if line.strip()]
         return sales_bands.entries_for(read_whole(line) or 0 for line in lines)
 
-    def save(self, by: Any) -> None:
+    def save(self, by: User) -> None:
         save_list(choice_list=self.choice_list, entries=self.cleaned_data["limits"], by=by, is_whole=True)
 
 

@@ -10,6 +10,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from council.models import Decision, Meeting
 from council.services import meeting_dates
 from council.services.locks import hold_meeting, lock
@@ -63,7 +64,7 @@ def refuse_decision(decision: Decision) -> None:
         raise ValidationError(_("This decision was reported by a source and must stay as reported."), code="reported")
 
 
-def date_decisions(meeting: Any, correction: ValueCorrection, by: Any) -> list[str]:
+def date_decisions(meeting: Any, correction: ValueCorrection, by: User) -> list[str]:
     """What follows from a corrected date, a sentence each. Raises ValidationError for a date it cannot have had."""
     if correction.field != "held_on":
         return []

@@ -3,8 +3,8 @@
 import datetime as dt
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Any
 
+from accounts.models import User
 from council.models import Decision
 
 
@@ -16,7 +16,7 @@ class DateChange:
     old: dt.date
     new: dt.date
     reason: str
-    by: Any
+    by: User
 
 
 Follower = Callable[[DateChange], Iterable[str]]

@@ -1,11 +1,10 @@
 """What elections and ballots register with the rest of the portal."""
 
-from typing import Any
-
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts import address_changes, role_terms, roles, waiting
+from accounts.models import User
 from council import data_checks, erasing, redating, subjects
 from council.desk.reading import seats_of
 from council.elections import describe_elections
@@ -16,7 +15,7 @@ from filing.data_checks import register as register_check
 from persian.jalali import today
 
 
-def ballots_to_vote_in(user: Any) -> list[waiting.WaitingItem]:
+def ballots_to_vote_in(user: User) -> list[waiting.WaitingItem]:
     """For the dashboard of a member who also works in the admin. One query, two for a member with a vote."""
     count = sum(not paper.choice for paper in open_papers(user, seats_of(user)))
     url = f"{reverse('council:desk')}#h-ballots"

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from council.calling.guests import Guest, people_on
 from council.models import Ballot, BallotPaper, Seat
 from persian.jalali import format_day, today
@@ -76,7 +77,7 @@ def voters_of(ballot: Ballot) -> list[Voter]:
     return [Voter(paper, own_seats(paper, seats)) for paper in papers]
 
 
-def open_papers(user: Any, seats: Iterable[Seat]) -> list[BallotPaper]:
+def open_papers(user: User, seats: Iterable[Seat]) -> list[BallotPaper]:
     """The papers of open ballots that belong to the holder of these seats. One query, none without a vote."""
     own = [seat for seat in seats if seat.user_id == user.pk and seat.is_voting and not seat.alternate_for_id]
     if not own:

@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 from simple_history.models import HistoricalRecords
 
+from accounts.current_user import AnyUser
 from core.db.constraints import always, once
 from core.db.periods import in_force
 from filing.append_only import AppendOnlyQuerySet
@@ -127,7 +128,7 @@ def sum_of(payments: models.QuerySet[Any]) -> Coalesce:
 
 
 class ChargeQuerySet(models.QuerySet["Charge"]):
-    def visible_to(self, user: Any) -> "ChargeQuerySet":
+    def visible_to(self, user: AnyUser) -> "ChargeQuerySet":
         """Whoever manages dues sees every member's charges; a firm's people see its own."""
         return self if user.has_perm("dues.view_charge") else self.filter(firm__in=Firm.objects.of(user).values("pk"))
 
@@ -188,7 +189,7 @@ class Charge(models.Model):
 
 
 class PaymentQuerySet(AppendOnlyQuerySet):
-    def visible_to(self, user: Any) -> "PaymentQuerySet":
+    def visible_to(self, user: AnyUser) -> "PaymentQuerySet":
         """Firms and learners see their own. Others' course fees also need the right to see who is enrolled."""
         if not user.is_authenticated:
             return self.none()
@@ -290,7 +291,7 @@ class Payment(models.Model):
 
 
 class ReversalQuerySet(AppendOnlyQuerySet):
-    def visible_to(self, user: Any) -> "ReversalQuerySet":
+    def visible_to(self, user: AnyUser) -> "ReversalQuerySet":
         return self.filter(payment__in=Payment.objects.visible_to(user))
 
 
@@ -332,7 +333,7 @@ class PublishedPayment(models.Model):
 
 
 class ReceiptQuerySet(models.QuerySet["Receipt"]):
-    def visible_to(self, user: Any) -> "ReceiptQuerySet":
+    def visible_to(self, user: AnyUser) -> "ReceiptQuerySet":
         return self.filter(charge__in=Charge.objects.visible_to(user))
 
     def pending(self) -> "ReceiptQuerySet":

@@ -4,6 +4,7 @@ from typing import Any
 
 from django.urls import reverse
 
+from accounts.models import User
 from accounts.waiting import Kind, WaitingItem
 from dues.balances import Account, accounts_of_firms, overpaid_charges, overpaid_enrolments
 from dues.models import Charge, Payment, Receipt
@@ -16,7 +17,7 @@ from persian.wording import gettext_lazy
 DUES = registry.Kind("dues", gettext_lazy("Dues"), "check", "ok")
 
 
-def waiting_items(user: Any) -> list[WaitingItem]:
+def waiting_items(user: User) -> list[WaitingItem]:
     if not user.has_perm("dues.add_payment"):
         return []
     receipts = f"{reverse('admin:dues_receipt_changelist')}?state__exact={Receipt.State.PENDING}"
@@ -31,11 +32,11 @@ def waiting_items(user: Any) -> list[WaitingItem]:
     ]
 
 
-def staff_accounts(firm: Firm, user: Any) -> list[Account]:
+def staff_accounts(firm: Firm, user: User) -> list[Account]:
     return accounts_of_firms([firm]) if user.has_perm("dues.view_charge") else []
 
 
-def member_figure(firm: Firm, user: Any) -> registry.Figure | None:
+def member_figure(firm: Firm, user: User) -> registry.Figure | None:
     accounts = staff_accounts(firm, user)
     if not accounts:
         return None
@@ -45,7 +46,7 @@ def member_figure(firm: Firm, user: Any) -> registry.Figure | None:
     return registry.Figure(str(accounts[0].subject.schedule), rial_in_words(paid), _("paid"), note)
 
 
-def member_action(firm: Firm, user: Any) -> registry.Action | None:
+def member_action(firm: Firm, user: User) -> registry.Action | None:
     """Leads to the oldest year that is not settled."""
     if not user.has_perm("dues.add_payment"):
         return None
@@ -60,7 +61,7 @@ def entry_title(payment: Payment) -> str:
     return _("Dues waived: %(amount)s") if payment.is_waiver else _("Dues paid: %(amount)s")
 
 
-def member_timeline(firm: Firm, user: Any) -> list[registry.Entry]:
+def member_timeline(firm: Firm, user: User) -> list[registry.Entry]:
     return [
         registry.Entry(
             DUES,

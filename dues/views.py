@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.current_user import signed_in_user
 from core.admin.pages import REFUSED, read_or_write
 from core.cache.caching import public_page
 from core.forms.errors import refusal_in, refusal_told
@@ -49,7 +50,7 @@ def firm_dues(request: HttpRequest, firm: Firm) -> HttpResponse:
         form = receipt_form(request, account, sum(one.amount for one in own if one.state == Receipt.State.PENDING))
         if form is not None and form.is_valid():
             with refusal_in(form, at_fields=True):
-                services.send_receipt(charge=account.subject, by=request.user, **form.cleaned_data)
+                services.send_receipt(charge=account.subject, by=signed_in_user(request), **form.cleaned_data)
                 messages.success(request, _("Your receipt was sent. It will count once the treasurer confirms it."))
                 return redirect("dues:firm", firm.tracking_code)
         if form or account.outstanding or account.credit or any(one.state == Receipt.State.PENDING for one in own):
@@ -72,7 +73,7 @@ def firm_dues(request: HttpRequest, firm: Firm) -> HttpResponse:
 def withdraw_receipt(request: HttpRequest, firm: Firm, pk: int) -> HttpResponse:
     receipt = get_object_or_404(Receipt, pk=pk, charge__firm=firm)
     with refusal_told(request):
-        services.withdraw_receipt(receipt=receipt, by=request.user)
+        services.withdraw_receipt(receipt=receipt, by=signed_in_user(request))
         messages.success(request, _("The receipt was withdrawn."))
     return redirect("dues:firm", firm.tracking_code)
 

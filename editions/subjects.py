@@ -1,8 +1,8 @@
 """An annual report as the linked item of a proposal: what voters are shown, and how the link moves."""
 
 from collections.abc import Iterator
-from typing import Any
 
+from accounts.models import User
 from council import subjects
 from council.models import Decision
 from council.subjects.values import in_both_languages
@@ -35,7 +35,7 @@ def describe_editions(decision: Decision) -> Iterator[subjects.Item]:
         yield subjects.Item(f"publish/{row.pk}", _("Publish annual report"), (persian, english), facts)
 
 
-def move_editions(old: Decision, new: Decision, by: Any) -> None:
+def move_editions(old: Decision, new: Decision, by: User) -> None:
     for edition in lock_tied(old):
         edition.decision = new
         edition.save(update_fields=["decision"])

@@ -13,6 +13,7 @@ from django.core.exceptions import ValidationError
 from django.db import models, transaction
 from django.utils.translation import gettext as _
 
+from core.user_types import RequestUser
 from filing.audit.labels import column_in_words, kind_in_words
 from filing.models import ValueCorrection
 from filing.services import record_change
@@ -64,13 +65,15 @@ def find(label: str) -> Correctable | None:
     return _kinds.get(label)
 
 
-def correct(*, row: Any, values: dict[str, Any], reason: str, by: Any) -> Any:
+def correct(*, row: Any, values: dict[str, Any], reason: str, by: RequestUser) -> Any:
     """Correct the values that changed. Raises ValidationError, by field."""
     return correct_with_consequences(row=row, values=values, reason=reason, by=by)[0]
 
 
 @transaction.atomic
-def correct_with_consequences(*, row: Any, values: dict[str, Any], reason: str, by: Any) -> tuple[Any, list[str]]:
+def correct_with_consequences(
+    *, row: Any, values: dict[str, Any], reason: str, by: RequestUser
+) -> tuple[Any, list[str]]:
     """``correct``, returning the corrected row and a sentence for each consequence.
 
     The rows are written before the values, because the database changes what is frozen for a correction only.
@@ -90,7 +93,7 @@ def correct_with_consequences(*, row: Any, values: dict[str, Any], reason: str, 
     return held, [line for correction in corrections for line in kind.follow(held, correction, by) or ()]
 
 
-def write(row: Any, name: str, value: Any, reason: str, by: Any) -> ValueCorrection:
+def write(row: Any, name: str, value: Any, reason: str, by: RequestUser) -> ValueCorrection:
     """Save the correction and its audit entry."""
     correction = ValueCorrection(
         model=row._meta.label_lower,
@@ -100,7 +103,7 @@ def write(row: Any, name: str, value: Any, reason: str, by: Any) -> ValueCorrect
         former=as_text(getattr(row, name)),
         value=as_text(value),
         reason=normalise(reason),
-        by=by,
+        by_id=by.pk if by else None,
     )
     correction.full_clean(exclude=["by"])
     correction.save(force_insert=True)

@@ -6,7 +6,6 @@ Findings are computed, never stored, so one disappears as soon as its record is 
 import datetime as dt
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Any
 
 from django.core.cache import cache
 from django.core.exceptions import ValidationError
@@ -15,6 +14,7 @@ from django.utils import timezone
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 
+from core.user_types import RequestUser
 from filing.models import AcknowledgedFinding
 from filing.services import record_change
 
@@ -53,7 +53,7 @@ def register(check: DataCheck) -> None:
     _checks[check.name] = check
 
 
-def checks_for(user: Any) -> list[DataCheck]:
+def checks_for(user: RequestUser) -> list[DataCheck]:
     return [check for check in _checks.values() if user.has_perm(check.permission)]
 
 
@@ -77,7 +77,7 @@ def scan_if_due() -> None:
         scan()
 
 
-def count_for(user: Any) -> int:
+def count_for(user: RequestUser) -> int:
     """Open findings of the checks that found something in the last scan. At most one query when none did."""
     checks = checks_for(user)
     last = cache.get(CACHE_KEY) if checks else None
@@ -85,7 +85,7 @@ def count_for(user: Any) -> int:
 
 
 @transaction.atomic
-def acknowledge(*, name: str, key: str, by: Any) -> None:
+def acknowledge(*, name: str, key: str, by: RequestUser) -> None:
     """Take a finding off the list and leave its record as it is. Raises ValidationError if it is not open."""
     if not any(finding.key == key for finding in open_findings(name)):
         raise ValidationError(_("This record has already been fixed or reviewed."), code="gone")

@@ -6,6 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from django import forms
+from django.contrib.auth.base_user import AbstractBaseUser
 from django.core.exceptions import ValidationError
 from django.core.files.storage import default_storage
 from django.core.files.uploadedfile import UploadedFile
@@ -38,7 +39,9 @@ def image_field(label: Any, help_text: Any = "") -> forms.FileField:
     return forms.FileField(label=label, help_text=help_text, required=False, widget=widget)
 
 
-def store_image(upload: UploadedFile, *, by: Any, longest_side: int, is_sample: bool = False) -> StoredFile:
+def store_image(
+    upload: UploadedFile, *, by: AbstractBaseUser | None, longest_side: int, is_sample: bool = False
+) -> StoredFile:
     """Store a PNG or JPEG, re-encoded and no larger than ``longest_side`` pixels. Raises ValidationError."""
     refuse_large(upload)
     content, name = upload.read(), safe_name(upload.name)

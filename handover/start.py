@@ -1,16 +1,15 @@
 """Start page tasks: duties that the user's network is asked to accept."""
 
-from typing import Any
-
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from accounts.start import Ask
 from handover.models import Duty
 from persian.jalali import today
 
 
-def duties_to_accept(user: Any) -> list[Ask]:
+def duties_to_accept(user: User) -> list[Ask]:
     """One query."""
     duties = Duty.objects.of_receiver(user, today()).filter(state=Duty.State.TRANSFERRED)
     return [

@@ -1,10 +1,10 @@
 """The end of the handover as the linked item of a proposal: what voters are shown, and how the link moves."""
 
 from collections.abc import Iterator
-from typing import Any
 
 from django.db.models import QuerySet
 
+from accounts.models import User
 from actionplans.models.undecided import still_held
 from council import subjects
 from council.models import Decision
@@ -44,7 +44,7 @@ def criterion_item(row: Criterion) -> subjects.Item:
     return subjects.Item(f"criterion/{row.pk}", _("Criterion"), (row.text, row.text_en), facts)
 
 
-def move_closing(old: Decision, new: Decision, by: Any) -> None:
+def move_closing(old: Decision, new: Decision, by: User) -> None:
     held_closing(old).update(decision=new)
 
 

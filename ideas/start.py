@@ -1,17 +1,16 @@
 """Start page tasks: questions about the user's ideas."""
 
-from typing import Any
-
 from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from accounts.start import Ask
 from ideas.models import Idea
 from members.models import Firm
 
 
-def questions_asked(user: Any) -> list[Ask]:
+def questions_asked(user: User) -> list[Ask]:
     """About ideas of the person and of their firms. One query."""
     own = Q(user=user, firm=None) | Q(firm__in=Firm.objects.of(user).values("pk"))
     return [

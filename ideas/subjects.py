@@ -7,6 +7,7 @@ from django.db.models import F, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from accounts.models import User
 from actionplans.models.undecided import still_held
 from council import subjects
 from council.models import AgendaItem, Decision
@@ -38,13 +39,13 @@ def describe_ideas(decision: Decision) -> Iterator[subjects.Item]:
         yield subjects.Item(f"{proposal.act}/{idea.pk}", ACTIONS[proposal.act], title, facts)
 
 
-def move_ideas(old: Decision, new: Decision, by: Any) -> None:
+def move_ideas(old: Decision, new: Decision, by: User) -> None:
     linked = Idea.objects.filter(pk__in=held_ideas(old).values("idea"), state=Idea.State.SHORTLISTED)
     linked.update(agenda_item=new.agenda_item, row_version=F("row_version") + 1)
     held_ideas(old).update(decision=new)
 
 
-def move_shortlist(old: AgendaItem, new: AgendaItem, by: Any) -> None:
+def move_shortlist(old: AgendaItem, new: AgendaItem, by: User) -> None:
     """Shortlisted ideas follow their agenda item, unless the council has already turned them down there."""
     waiting = Idea.objects.filter(agenda_item=old, state=Idea.State.SHORTLISTED)
     waiting = waiting.exclude(pk__in=Idea.objects.turned_down().values("pk"))

@@ -13,6 +13,7 @@ from django.db.models import ProtectedError, Q
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from filing.file_types import TYPES
 from filing.made import remove_made
 from filing.models import StoredFile
@@ -22,7 +23,7 @@ RETAINED_FOR = dt.timedelta(days=1)
 UNSENT_BID = "unsent-sealed-bid"
 
 
-def retained_file(data: Any, by: Any) -> StoredFile | None:
+def retained_file(data: Any, by: User) -> StoredFile | None:
     """The person's own recent upload that the posted form refers to. Raises ValidationError if it has expired."""
     if not data.get("kept"):
         return None
@@ -39,7 +40,7 @@ def as_upload(file: StoredFile) -> "ContentFile[bytes]":
         return ContentFile(content.read(), name=file.name)
 
 
-def retain_bid_file(upload: Any, by: Any) -> StoredFile:
+def retain_bid_file(upload: Any, by: User) -> StoredFile:
     """Store the file of a bid that was not accepted, under a name that hides it from staff. Raises ValidationError."""
     suffix = PurePath(upload.name).suffix
     upload.seek(0)

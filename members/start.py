@@ -35,7 +35,7 @@ def own_firms(user: User) -> list[Firm]:
     return list(Firm.objects.of(user).select_related("entry").prefetch_related("capabilities"))
 
 
-def firm_parts(user: Any) -> list[Part]:
+def firm_parts(user: User) -> list[Part]:
     """Two queries for the firms, up to four for what is asked of them, and those of the apps above."""
     firms = own_firms(user)
     if not firms:
@@ -116,7 +116,7 @@ def told_on(firms: list[Firm]) -> Any:
     )
 
 
-def profiles_to_confirm(firms: list[Firm], user: Any) -> list[Ask]:
+def profiles_to_confirm(firms: list[Firm], user: User) -> list[Ask]:
     """Annual profile confirmations that are due. No query."""
     due = [firm for firm in firms if is_active(firm) and firm.confirmed_until]
     return [

@@ -5,6 +5,7 @@ from typing import Any
 
 from django.db.models import Q
 
+from accounts.models import User
 from accounts.personal_data import addresses_of
 from members.models import Firm, Representative
 from members.personal_records import PersonalRecord, Producer, by_contact
@@ -16,7 +17,7 @@ ANSWER = ("notice__title", "is_coming", "people", "names", "amount", "answered_a
 CALL = ("title", "text", "unit", "to_network__name", "sent_at", "last_day", "bought", "bought_on", "price")
 
 
-def erase_person(user: Any) -> None:
+def erase_person(user: User) -> None:
     """Take this person's name off the guest lists of firms that they represent or represented.
 
     Only an entry that is their whole name goes: other guests stay, and so do namesakes at other firms.
@@ -29,18 +30,18 @@ def erase_person(user: Any) -> None:
             reply.save(update_fields=["names"])
 
 
-def erase_follows(user: Any) -> None:
+def erase_follows(user: User) -> None:
     """Delete the subscriptions of all this person's addresses."""
     for pk in Follower.objects.filter(contact__in=addresses_of(user)).values_list("pk", flat=True):
         unfollow(pk=pk)
 
 
-def answers_of(firm: Firm, user: Any) -> tuple[list[dict[str, Any]], list[Any]]:
+def answers_of(firm: Firm, user: User) -> tuple[list[dict[str, Any]], list[Any]]:
     """The firm's own answers, for its export. One query."""
     return list(NoticeReply.objects.filter(firm=firm).order_by("pk").values(*ANSWER)), []
 
 
-def calls_of(firm: Firm, user: Any) -> tuple[list[dict[str, Any]], list[Any]]:
+def calls_of(firm: Firm, user: User) -> tuple[list[dict[str, Any]], list[Any]]:
     """The joint purchases that the firm started. One query."""
     return list(Notice.objects.filter(from_firm=firm).order_by("pk").values(*CALL)), []
 

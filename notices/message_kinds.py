@@ -4,6 +4,7 @@ import datetime as dt
 
 from django.utils.translation import gettext_lazy as _
 
+from accounts.models import User
 from members.recipients import is_recipient, is_still_with_firm
 from notices.audience import counted_replies, eligible_firms, to_write_to
 from notices.models import Follow, Follower, Notice, own_senders
@@ -56,7 +57,7 @@ def awaits_purchase(message: Message) -> bool:
     return message.owner is not None and speaks_for_network(notice, message.owner)
 
 
-def speaks_for_network(notice: Notice, user: object) -> bool:
+def speaks_for_network(notice: Notice, user: User) -> bool:
     return bool(own_senders(user)[1].filter(network=notice.from_network_id).exists())
 
 

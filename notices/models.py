@@ -12,6 +12,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from accounts.current_user import AnyUser
 from accounts.models import ContactProof
 from actionplans.models import ActionPlan
 from core.db.constraints import always, once
@@ -34,7 +35,7 @@ SEND, READ = "notices.send_notice", "notices.view_notice"
 MOST_PEOPLE = 50  # of one firm at one gathering
 
 
-def own_senders(user: Any) -> tuple[Any, Any]:
+def own_senders(user: AnyUser) -> tuple[Any, Any]:
     """The institutions and networks that this person speaks for today, for use inside a query."""
     officers = NetworkOfficer.objects.in_force(today())
     officers = officers.filter(user=user) if user.is_authenticated else officers.none()
@@ -42,7 +43,7 @@ def own_senders(user: Any) -> tuple[Any, Any]:
 
 
 class NoticeQuerySet(models.QuerySet["Notice"]):
-    def visible_to(self, user: Any) -> "NoticeQuerySet":
+    def visible_to(self, user: AnyUser) -> "NoticeQuerySet":
         """All notices with the view permission; otherwise those whose sender the user represents."""
         if user.has_perm(READ):
             return self

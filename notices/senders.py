@@ -4,10 +4,10 @@ A firm writes to the members of its networks only, to ask who buys something wit
 """
 
 from dataclasses import dataclass
-from typing import Any
 
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from council.models import Cluster, Institution
 from members.models import Firm, Network
 from members.neighbours import networks_of
@@ -29,7 +29,7 @@ class Sender:
     to_network: Network | None = None
 
 
-def senders_of(user: Any) -> list[Sender]:
+def senders_of(user: User) -> list[Sender]:
     """Every name that this person may write in, the office's first. At most three queries."""
     institutions, networks = own_senders(user)
     found = []
@@ -46,7 +46,7 @@ def senders_of(user: Any) -> list[Sender]:
     return found
 
 
-def buyers_of(user: Any) -> list[Sender]:
+def buyers_of(user: User) -> list[Sender]:
     """The user's senders for a joint purchase: their firms in a network, and networks that they represent.
 
     Two queries, plus one per firm.

@@ -10,6 +10,7 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from filing.services import move_row, record_change, require_step
 from members.models import Firm
 from notices import audience, letters, sending, states
@@ -35,7 +36,7 @@ takes_answers, to_write_to = states.takes_answers, audience.to_write_to  # names
 
 
 @transaction.atomic
-def send_notice(*, notice: Notice, by: Any) -> Notice:
+def send_notice(*, notice: Notice, by: User) -> Notice:
     """Save a notice; the worker sends its messages. Raises ValidationError."""
     require_day_to_come(notice)
     require_few(notice)
@@ -104,7 +105,7 @@ def answer_notice(
     people: int = 1,
     names: str = "",
     amount: Decimal | None = None,
-    by: Any = None,
+    by: User | None = None,
 ) -> NoticeReply:
     """Save the firm's reply, which it may change until the day of the gathering, or the last day for answers.
 
@@ -127,7 +128,7 @@ def require_open(notice: Notice) -> None:
 
 
 @transaction.atomic
-def correct_notice(*, notice: Notice, values: Mapping[str, Any], by: Any) -> Outcome | None:
+def correct_notice(*, notice: Notice, values: Mapping[str, Any], by: User) -> Outcome | None:
     """Change the text, time or place. Answers are retained, and earlier recipients are notified once.
 
     Returns what was queued, or None if nothing differs. Raises ValidationError.
@@ -166,13 +167,13 @@ def has_amounts(notice: Notice) -> bool:
     return notice.replies.filter(is_coming=True).exclude(firm=notice.from_firm_id).exists()
 
 
-def cancel_notice(*, notice: Notice, why: str, by: Any) -> Notice:
+def cancel_notice(*, notice: Notice, why: str, by: User) -> Notice:
     """Cancel a gathering or a joint purchase and send its recipients the reason. Raises ValidationError."""
     return cancel_and_tell(notice=notice, why=why, by=by)[0]
 
 
 @transaction.atomic
-def cancel_and_tell(*, notice: Notice, why: str, by: Any) -> tuple[Notice, Outcome]:
+def cancel_and_tell(*, notice: Notice, why: str, by: User) -> tuple[Notice, Outcome]:
     """``cancel_notice()``, with what was queued. Invitations that have not left yet are dropped."""
     found = lock_notice(notice)
     require_step(found, Notice.State.CANCELLED)

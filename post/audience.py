@@ -3,9 +3,10 @@
 import hashlib
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Protocol
 
 from django.contrib.auth import get_user_model
+from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 from django.db.models import Q
 from django.utils import translation
@@ -18,6 +19,13 @@ from post.services import written
 State, Reason = Message.State, Message.DropReason
 
 
+class Contactable(Protocol):
+    """The contact fields of the user model, which this package cannot import."""
+
+    email: Any
+    mobile: Any
+
+
 @dataclass(frozen=True)
 class Addressee:
     """One person who was written to about a subject, with today's address.
@@ -25,7 +33,7 @@ class Addressee:
     ``was_told`` is False if none of their messages ever left. ``facts`` are those of their latest message.
     """
 
-    user: Any
+    user: AbstractBaseUser | None
     address: str
     language: str
     was_told: bool
@@ -73,7 +81,7 @@ def accounts_at(addresses: set[str]) -> dict[str, Any]:
     return {address: user for user in users for address in (user.email, user.mobile) if address in addresses}
 
 
-def current_address(user: Any, earlier: str) -> str:
+def current_address(user: Contactable, earlier: str) -> str:
     """The account's address today, on the same channel if it has one."""
     return (user.email or user.mobile) if "@" in earlier else (user.mobile or user.email)
 

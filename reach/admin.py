@@ -13,6 +13,7 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
+from accounts.current_user import signed_in_user
 from accounts.models import User
 from core.admin.admin import JalaliModelAdmin, choice_filter, column, isolated, jalali_year_filter
 from filing.services import record_change
@@ -113,10 +114,10 @@ class VisitAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the
         if change:
             form.claim_version()
         if not change or form.has_changed():
-            services.save_visit(visit=obj, by=request.user)
+            services.save_visit(visit=obj, by=signed_in_user(request))
 
     def delete_model(self, request: HttpRequest, obj: Visit) -> None:
-        services.delete_visit(visit=obj, by=request.user)
+        services.delete_visit(visit=obj, by=signed_in_user(request))
 
     def response_post_save_add(self, request: HttpRequest, obj: Visit) -> Any:
         return redirect("admin:members_firm_change", obj.firm_id)

@@ -8,6 +8,7 @@ from typing import Any
 from django.db.models import BigIntegerField, F, Max, Value
 from django.db.models.functions import Cast
 
+from accounts.models import User
 from persian.jalali import today
 from reach.sources import KINDS, sources
 
@@ -61,7 +62,7 @@ def days_reached(first: dt.date, last: dt.date) -> list[tuple[int, dt.date]]:
     return list(parts[0].union(*parts[1:]))
 
 
-def members_not_reached(user: Any, firms: Any) -> list[tuple[int, dt.date | None]]:
+def members_not_reached(user: User, firms: Any) -> list[tuple[int, dt.date | None]]:
     """The active ones of ``firms`` that nothing reached in the last 365 days, each with the day it was last reached.
 
     Those never reached come first, then the longest ago. Only bids that ``user`` may read count. Two queries.

@@ -1,10 +1,10 @@
 """Removing personal data and sample data from visits. The visits of erased people still count."""
 
 import re
-from typing import Any
 
 from django.db.models import F, Q
 
+from accounts.models import User
 from accounts.personal_data import addresses_of
 from members.erasing import as_written
 from members.models import Firm, Representative
@@ -20,7 +20,7 @@ def erase_notes(records: list[Firm]) -> None:
     Visit.objects.filter(firm__in=records).update(**emptied, row_version=F("row_version") + 1)
 
 
-def erase_person(user: Any) -> None:
+def erase_person(user: User) -> None:
     """Take the person's full name and addresses out of the notes on firms that they represent or represented."""
     words = {user.full_name, *as_written(addresses_of(user))} - {""}
     words |= {to_persian(word) for word in words}

@@ -8,6 +8,7 @@ from django.contrib.admin.widgets import AutocompleteSelectMultiple
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from actionplans.plan_field import PlanField, check_plan_year, offer_current_plan
 from members.models import Firm, JointAction
 from notices.models import Notice
@@ -25,7 +26,7 @@ def surviving(firms: Any) -> list[Firm]:
 
 class VisitForm(forms.ModelForm):
     plan = PlanField()
-    user: Any = None
+    user: User | None = None
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

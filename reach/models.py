@@ -1,13 +1,13 @@
 """Visits of staff to firms, and the action plans of joint actions."""
 
 import datetime as dt
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
+from accounts.current_user import AnyUser
 from actionplans.models import ActionPlan
 from core.db.constraints import always
 from members.models import Firm, JointAction
@@ -22,7 +22,7 @@ def can_be_visited(firm: Firm) -> bool:
 
 
 class VisitQuerySet(models.QuerySet["Visit"]):
-    def visible_to(self, user: Any) -> "VisitQuerySet":
+    def visible_to(self, user: AnyUser) -> "VisitQuerySet":
         """Staff only, and not the notes on a firm that they represent themselves."""
         if not user.has_perm("reach.view_visit"):
             return self.none()

@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, npgettext
 
+from accounts.models import User
 from accounts.waiting import Kind, WaitingItem
 from members.models import Firm
 from members.staff.actions import is_own
@@ -20,7 +21,7 @@ from reach.models import Visit, can_be_visited
 MAY_SEE = "reach.view_visit"
 
 
-def waiting_items(user: Any) -> list[WaitingItem]:
+def waiting_items(user: User) -> list[WaitingItem]:
     if not user.has_perm("reach.change_visit"):
         return []
     count = Visit.objects.visible_to(user).due(today()).count()
@@ -28,20 +29,20 @@ def waiting_items(user: Any) -> list[WaitingItem]:
     return [WaitingItem(count, _("Visits to follow up"), url, kind=Kind.LATE)]
 
 
-def record_visit(firm: Firm, user: Any) -> Action | None:
+def record_visit(firm: Firm, user: User) -> Action | None:
     if not user.has_perm("reach.add_visit") or not can_be_visited(firm) or is_own(firm, user):
         return None
     url = f"{reverse('admin:reach_visit_add')}?firm={firm.pk}"
     return Action(_("Record a visit"), url, "pin", is_default=firm.state != Firm.State.APPLIED)
 
 
-def follow_ups(firm: Firm, user: Any) -> dict[str, Any] | None:
+def follow_ups(firm: Firm, user: User) -> dict[str, Any] | None:
     visits = list(Visit.objects.visible_to(user).to_follow_up().filter(firm=firm).order_by("follow_up_on", "pk"))
     context = {"visits": visits, "today": today()}
     return {"template": "admin/reach/follow_ups.html", "context": context} if visits else None
 
 
-def last_visit(firm: Firm, user: Any) -> Figure | None:
+def last_visit(firm: Firm, user: User) -> Figure | None:
     if not user.has_perm(MAY_SEE) or is_own(firm, user):
         return None
     visit = Visit.objects.filter(firm=firm).first()
@@ -52,7 +53,7 @@ def last_visit(firm: Firm, user: Any) -> Figure | None:
     return Figure(_("Last visit"), format_day(visit.visited_on), note=ago if days else _("Today"))
 
 
-def participation(firm: Firm, user: Any) -> Figure | None:
+def participation(firm: Firm, user: User) -> Figure | None:
     if not user.has_perm(MAY_SEE):
         return None
     year = year_of(today())

@@ -1,13 +1,13 @@
 """Recording visits, their follow-ups, and who came to a gathering."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import F
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from actionplans.models import ActionPlan
 from core.db.validation import validate
 from filing.services import record_change
@@ -20,7 +20,7 @@ from reach.models import JointActionPlan, Visit
 
 
 @transaction.atomic
-def save_visit(*, visit: Visit, by: Any) -> Visit:
+def save_visit(*, visit: Visit, by: User) -> Visit:
     """Record a new visit or a correction. Raises ValidationError."""
     validate(visit)
     is_new = visit.pk is None
@@ -31,13 +31,13 @@ def save_visit(*, visit: Visit, by: Any) -> Visit:
 
 
 @transaction.atomic
-def delete_visit(*, visit: Visit, by: Any) -> None:
+def delete_visit(*, visit: Visit, by: User) -> None:
     record_change(visit, by=by, old="recorded", new="deleted")
     visit.delete()
 
 
 @transaction.atomic
-def complete_follow_up(*, visit: Visit, by: Any) -> None:
+def complete_follow_up(*, visit: Visit, by: User) -> None:
     """Idempotent: a follow-up that is done keeps its date."""
     still_open = Visit.objects.to_follow_up().filter(pk=visit.pk)
     if still_open.update(followed_up_on=today(), row_version=F("row_version") + 1):
@@ -45,7 +45,7 @@ def complete_follow_up(*, visit: Visit, by: Any) -> None:
 
 
 @transaction.atomic
-def set_gathering_plan(*, notice: Notice, plan: ActionPlan | None, by: Any) -> None:
+def set_gathering_plan(*, notice: Notice, plan: ActionPlan | None, by: User) -> None:
     """Notifies nobody, so it is allowed after the gathering too."""
     notice = lock_notice(notice)
     if notice.plan != plan:

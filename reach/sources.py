@@ -8,6 +8,7 @@ from django.db.models import F, QuerySet
 from django.db.models.functions import Coalesce, TruncDate
 from django.utils import timezone
 
+from accounts.models import User
 from market.models import AnswerPartner, Need, NeedAnswer
 from members.models import JointAction
 from notices.models import Notice, NoticeReply
@@ -68,18 +69,18 @@ def enrolments() -> QuerySet[Any]:
     return dated(rows, F("course__ends_on"))
 
 
-def open_bids(user: Any, now: dt.datetime | None) -> Any:
+def open_bids(user: User | None, now: dt.datetime | None) -> Any:
     """Bids that are no longer sealed: those that ``user`` may read, or all of them for a total."""
     rows = NeedAnswer.objects.standing().filter(need__in=Need.objects.unsealed(now or timezone.now()).values("pk"))
     return rows if user is None else rows.visible_to(user)
 
 
-def bids(user: Any = None, now: dt.datetime | None = None) -> QuerySet[Any]:
+def bids(user: User | None = None, now: dt.datetime | None = None) -> QuerySet[Any]:
     """A bid is dated by its deadline, so that it never changes the count of a day on which it was sealed."""
     return dated(open_bids(user, now), TruncDate("need__deadline"))
 
 
-def bid_partners(user: Any, now: dt.datetime | None) -> QuerySet[Any]:
+def bid_partners(user: User | None, now: dt.datetime | None) -> QuerySet[Any]:
     rows = AnswerPartner.objects.confirmed().filter(answer__in=open_bids(user, now).values("pk"))
     return dated(rows, TruncDate("answer__need__deadline"))
 
@@ -89,7 +90,7 @@ def participations() -> QuerySet[Any]:
     return dated(JointAction.firms.through.objects.all(), F("jointaction__done_on"))
 
 
-def sources(user: Any = None, now: dt.datetime | None = None) -> list[Source]:
+def sources(user: User | None = None, now: dt.datetime | None = None) -> list[Source]:
     """Pass ``user`` wherever firms are named: only the bids that this person may read are then included."""
     return [
         Source(VISITS, dated(Visit.objects.all(), F("visited_on")), "plan"),

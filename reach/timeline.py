@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.models import User
 from core import modules
 from market.models import NeedAnswer
 from members.models import Firm, JointAction
@@ -46,7 +47,7 @@ def follow_up_of(visit: Visit) -> str:
     return f"{status}: {visit.follow_up}" if visit.follow_up else status
 
 
-def visits(firm: Firm, user: Any) -> list[Entry]:
+def visits(firm: Firm, user: User) -> list[Entry]:
     return [
         Entry(
             VISITS,
@@ -109,7 +110,7 @@ def courses(firm: Firm) -> list[Entry]:
     ]
 
 
-def bids(firm: Firm, user: Any) -> list[Entry]:
+def bids(firm: Firm, user: User) -> list[Entry]:
     """Neither the price nor the text of a bid is shown."""
     behind = NeedAnswer.objects.behind(firm.records).values("pk")
     rows = sources.bids(user).filter(pk__in=behind).select_related("need__institution").order_by("-state")
@@ -151,7 +152,7 @@ def joint_actions(firm: Firm) -> list[Entry]:
     ]
 
 
-def participation(firm: Firm, user: Any) -> list[Entry]:
+def participation(firm: Firm, user: User) -> list[Entry]:
     """What the firm took part in, as far as this person may see it."""
     found = []
     if user.has_perm("notices.view_notice"):

@@ -1,11 +1,11 @@
 """Reading the rows of the home page, in a number of queries that does not depend on the number of rows."""
 
 from dataclasses import dataclass
-from typing import Any
 
 from django.db.models import Count, Exists, OuterRef, Q
 from django.utils import timezone
 
+from accounts.current_user import AnyUser
 from actionplans.figures import year_progress
 from actionplans.money import year_money
 from council.models import Cluster, Institution, Meeting, ProgramYear, Seat, Section
@@ -38,7 +38,7 @@ class HomeRows:
     vacancies: list[Vacancy]
 
 
-def read_home(*, user: Any) -> HomeRows:
+def read_home(*, user: AnyUser) -> HomeRows:
     years = list(ProgramYear.objects.visible_to(user).select_related("return_round").in_turn())
     current = years[0] if years else None
     years.sort(key=lambda year: year.year)
@@ -56,12 +56,12 @@ def read_home(*, user: Any) -> HomeRows:
     )
 
 
-def read_current_year(year: ProgramYear, years: list[ProgramYear], user: Any) -> YearRows:
+def read_current_year(year: ProgramYear, years: list[ProgramYear], user: AnyUser) -> YearRows:
     progress = year_progress(year, user=user)
     return YearRows(progress, years, read_decisions(year, user), money=year_money(year, user=user, day=progress.day))
 
 
-def next_meeting(user: Any) -> Meeting | None:
+def next_meeting(user: AnyUser) -> Meeting | None:
     """The next meeting that the council has been invited to."""
     called = Meeting.objects.visible_to(user).filter(state=Meeting.State.CALLED, held_on__gte=today())
     found: Meeting | None = called.select_related("year").order_by("held_on", "pk").first()

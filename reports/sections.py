@@ -8,6 +8,7 @@ from django.db.models import Case, Count, F, Q, QuerySet, When, Window
 from django.http import Http404
 from django.utils import timezone
 
+from accounts.current_user import AnyUser
 from actionplans.models import ActionPlan
 from core import modules
 from council.models import ProgramYear, Section
@@ -78,7 +79,7 @@ def first_of(rows: QuerySet[Any], shown: int = SHOWN) -> Part:
     return Part(found, found[0].how_many if found else 0)
 
 
-def read_section(section: Section, *, user: Any) -> SectionRows:
+def read_section(section: Section, *, user: AnyUser) -> SectionRows:
     """Eight queries, whatever the number of rows."""
     capabilities, _children = read_tree()
     needs = of_section(Need.objects.open_at(timezone.now()), section, capabilities)
@@ -105,7 +106,7 @@ def read_courses(section: Section, capabilities: dict[int, Capability]) -> Part:
     return Part(stand((course for course in part.rows if course.rank == 0), today()), part.count)
 
 
-def read_plans(section: Section, user: Any) -> Part:
+def read_plans(section: Section, user: AnyUser) -> Part:
     """One query."""
     rows = ActionPlan.objects.visible_to(user).filter(sections=section).select_related("year")
     plans = list(rows.order_by(F("year__year").desc(), "number"))

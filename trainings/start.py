@@ -9,6 +9,7 @@ from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.models import User
 from accounts.services import confirmed_addresses
 from accounts.start import Ask, Offer, Panel, Part
 from accounts.waiting import Desk
@@ -27,7 +28,7 @@ STATUS = {State.CONFIRMED: "on_track", State.OFFERED: "at_risk", State.WAITING: 
 SHOWN = 3  # courses of a kind; links lead to all
 
 
-def own_parts(user: Any) -> list[Part]:
+def own_parts(user: User) -> list[Part]:
     """Nine queries at most: the person's rows, addresses and enrolments, what is asked, whether a firm is there."""
     learners = list(Learner.objects.of(user))
     coming, over = with_words(enrolments_of(learners)) if learners else ([], [])
@@ -104,7 +105,7 @@ def places_offered(coming: list[Any]) -> list[Ask]:
     ]
 
 
-def asked_by_firms(user: Any) -> list[Ask]:
+def asked_by_firms(user: User) -> list[Ask]:
     """Places that a firm requested for the user, awaiting acceptance. Two queries."""
     rows = EnrolmentRequest.objects.filter(
         contact__in=confirmed_addresses(user), invited_by__isnull=False, enrolment=None, course__state=Course.State.OPEN
@@ -185,7 +186,7 @@ def all_open() -> Desk:
     return Desk(_("All open courses"), f"{reverse('trainings:course_list')}?open=1")
 
 
-def firm_parts(firms: list[Firm], user: Any) -> list[Part]:
+def firm_parts(firms: list[Firm], user: User) -> list[Part]:
     """For each active firm the places that are reserved for its people, and open courses. Two queries."""
     active = {firm.pk: firm for firm in firms if firm.state == Firm.State.ACTIVE}
     offered = Enrolment.objects.filter(

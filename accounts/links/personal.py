@@ -138,7 +138,7 @@ def is_of_closed_account(address: str) -> bool:
 
 def visitor_among(holders: list[Holder], request: HttpRequest) -> Holder | None:
     """The holder who is signed in, or who entered a code in this browser."""
-    user: Any = request.user
+    user = request.user
     if user.is_authenticated:
         if own := next((holder for holder in holders if holder.user == user), None):
             return own

@@ -11,6 +11,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.http import urlencode
 
+from accounts.current_user import signed_in_user
 from actionplans import services
 from actionplans.forms import funding_label
 from actionplans.leftovers import OpenInYear, open_in
@@ -46,7 +47,7 @@ def year_close(request: HttpRequest, year: int) -> HttpResponse:
     if row.state == CLOSED and "seen" in request.POST:
         return settle(request, row, ending)
     with refusal_told(request):
-        services.close_year(year=row, by=request.user, seen=request.POST.get("seen"), ending=ending)
+        services.close_year(year=row, by=signed_in_user(request), seen=request.POST.get("seen"), ending=ending)
         messages.success(request, _("The year is closed."))
         return redirect("admin:actionplans_year", year)
     return page(request, row, ending)
@@ -60,7 +61,9 @@ def settle(request: HttpRequest, year: ProgramYear, ending: set[Activity]) -> Ht
     """Save whether each unfinished activity of a closed year ends or carries over."""
     for activity in left_behind(year):
         with refusal_told(request):
-            services.decide_leftover(activity=activity, after=ENDS if activity in ending else GOES_ON, by=request.user)
+            services.decide_leftover(
+                activity=activity, after=ENDS if activity in ending else GOES_ON, by=signed_in_user(request)
+            )
     messages.success(request, _("Saved."))
     return redirect("admin:actionplans_year_close", year.year)
 

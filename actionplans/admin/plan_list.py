@@ -10,6 +10,8 @@ from django.http import HttpRequest
 from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 
+from accounts.current_user import signed_in_user
+from accounts.models import User
 from actionplans.arithmetic import PlanFigures
 from actionplans.detail.selectors import STATUSES, Badge, progress_bar
 from actionplans.detail.views import copy_target, state_badge
@@ -26,7 +28,7 @@ from persian.jalali import asked_year, today
 ALL_YEARS = "all"
 
 
-def figures_by_plan(years: Iterable[ProgramYear], user: Any) -> dict[int, PlanFigures | None]:
+def figures_by_plan(years: Iterable[ProgramYear], user: User) -> dict[int, PlanFigures | None]:
     found = progress_of_years(list(years), user=user)
     return {row.plan.pk: row.figures for year in found for row in year.plans}
 
@@ -83,7 +85,7 @@ class ProgressFilter(admin.SimpleListFilter):
     def queryset(self, request: HttpRequest, queryset: Any) -> Any:
         if self.value() not in STATUSES:
             return queryset
-        figures = figures_by_plan(ProgramYear.objects.filter(pk__in=queryset.values("year")), request.user)
+        figures = figures_by_plan(ProgramYear.objects.filter(pk__in=queryset.values("year")), signed_in_user(request))
         return queryset.filter(pk__in=[pk for pk, found in figures.items() if found and found.status == self.value()])
 
 
@@ -94,7 +96,7 @@ class PlanList(DeclaredList):
         super().get_results(request)
         self.year = next(spec.year for spec in self.filter_specs if isinstance(spec, YearFilter))
         plans = list(self.result_list)
-        figures = figures_by_plan({plan.year for plan in plans}, request.user) if plans else {}
+        figures = figures_by_plan({plan.year for plan in plans}, signed_in_user(request)) if plans else {}
         for plan in plans:
             found = figures.get(plan.pk)
             plan.bar = progress_bar(found) if found else None
@@ -104,7 +106,7 @@ class PlanList(DeclaredList):
         if self.year:
             weights = list(self.year.plans.values_list("weight", flat=True))
             self.total_weight, self.full_result_count = sum_of(weights), len(weights)
-            self.copy_to = copy_target(self.year, request.user) if plans else None
+            self.copy_to = copy_target(self.year, signed_in_user(request)) if plans else None
 
 
 def badge_of(plan: ActionPlan, figures: PlanFigures | None) -> Badge:

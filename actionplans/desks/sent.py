@@ -8,6 +8,7 @@ from django.http import HttpRequest, QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
+from accounts.current_user import signed_in_user
 from actionplans.desks.attachments import kept_token
 from actionplans.desks.forms import Refusable, row_text
 from actionplans.models import LeadReport
@@ -68,7 +69,7 @@ def answer(request: HttpRequest, found: list[AnswerForm]) -> list[AnswerForm]:
     for form in found:
         try:
             if form.is_valid():
-                pass_over(report=form.report, answer=form.cleaned_data["answer"], by=request.user)
+                pass_over(report=form.report, answer=form.cleaned_data["answer"], by=signed_in_user(request))
         except ValidationError as refusal:
             form.take(refusal)
         if form.errors:

@@ -8,6 +8,7 @@ from typing import Any
 
 from django.apps import apps
 
+from accounts.models import User
 from actionplans.models import ActionPlan
 from actionplans.snapshots import BUDGET, MANY_TO_MANY, MODELS, PLAN, Change, Row, Snapshot, diff, values_of
 
@@ -19,7 +20,7 @@ class Edit:
     """One save by one user. ``was_approved``: the council had approved the plan by then."""
 
     at: dt.datetime
-    by: Any
+    by: User | None
     was_approved: bool
     before: Snapshot = field(default_factory=dict)
     after: Snapshot = field(default_factory=dict)

@@ -9,6 +9,7 @@ from typing import Any
 from django.db.models import Q
 from django.utils import timezone
 
+from accounts.models import User
 from actionplans.change_lines import Describer, Line
 from actionplans.detail.edits import edits_of
 from actionplans.detail.proposals import agenda_name, decision_url
@@ -48,7 +49,7 @@ class Event:
     title: str
     icon: str
     tone: str = ""
-    by: Any = None
+    by: User | None = None
     why: str = ""
     note: str = ""
     url: str = ""
@@ -57,7 +58,7 @@ class Event:
     lines: list[Line] = field(default_factory=list)
 
 
-def history_of(plan: ActionPlan, user: Any) -> list[Event]:
+def history_of(plan: ActionPlan, user: User) -> list[Event]:
     """Newest first, in a fixed number of queries."""
     council = CouncilHistory(plan, user)
     recorded = [*correction_events(plan), *council.decision_events()]
@@ -120,7 +121,7 @@ def budget_events(plan: ActionPlan) -> Iterator[Event]:
 class CouncilHistory:
     """The proposals and decisions that name a plan or its budget."""
 
-    def __init__(self, plan: ActionPlan, user: Any) -> None:
+    def __init__(self, plan: ActionPlan, user: User) -> None:
         self.plan, self.user = plan, user
         self.proposals = {row.decision_id: row for row in plan.proposals.all()}
         records = PlanProposal.history.filter(plan_id=plan.pk).select_related("history_user")
@@ -245,7 +246,7 @@ class CouncilHistory:
             else:
                 yield event
 
-    def proposal_event(self, proposal: Any, decision: Decision | None, at: dt.datetime, by: Any) -> Event:
+    def proposal_event(self, proposal: Any, decision: Decision | None, at: dt.datetime, by: User | None) -> Event:
         changes = self.changes_of(proposal, decision)
         titles = {
             Act.APPROVE: _("Proposed to the council for approval"),

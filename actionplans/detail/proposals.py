@@ -7,6 +7,7 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
 from council.models import Decision
@@ -14,7 +15,7 @@ from council.proposal_links import proposal_url
 from persian.jalali import format_day
 
 
-def decision_url(decision: Decision, user: Any) -> str:
+def decision_url(decision: Decision, user: User) -> str:
     """The decision in its meeting, or its vote by correspondence; empty if the user cannot open that."""
     if not user.has_perm("council.view_decision"):
         return ""
@@ -28,7 +29,7 @@ def agenda_name(decision: Decision) -> str:
     return _("Vote by correspondence") if meeting.is_between else f"{meeting} · {format_day(meeting.held_on)}"
 
 
-def agenda_link(decision: Decision, user: Any) -> SafeString:
+def agenda_link(decision: Decision, user: User) -> SafeString:
     url, name = decision_url(decision, user), agenda_name(decision)
     return format_html('<a href="{}">{}</a>', url, name) if url else format_html("{}", name)
 

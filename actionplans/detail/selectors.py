@@ -9,6 +9,7 @@ from django.db.models import OuterRef, Q, Subquery
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
+from accounts.models import User
 from actionplans import arithmetic
 from actionplans.arithmetic import PlanFigures, Status
 from actionplans.change_lines import share
@@ -156,7 +157,7 @@ def share_of_target(indicator: Any) -> Decimal | None:
     return max(Decimal(100 * (indicator.verified - start) / (indicator.target - start)), Decimal(0))
 
 
-def obstacles(plan: ActionPlan, user: Any) -> list[dict[str, Any]]:
+def obstacles(plan: ActionPlan, user: User) -> list[dict[str, Any]]:
     """The newest reported obstacle of each activity, unless it was reported as finished since. One query."""
     counting = ProgressEntry.objects.visible_to(user).counting().filter(activity=OuterRef("pk"))
     entries = counting.filter(~Q(obstacle="") | Q(percent=100))
@@ -177,7 +178,7 @@ def last_verifier(plan: ActionPlan) -> Any:
     return verdict.by if verdict else None
 
 
-def budget(plan: ActionPlan, user: Any) -> dict[str, Any]:
+def budget(plan: ActionPlan, user: User) -> dict[str, Any]:
     """The budget lines and their totals. Pledges count only while the plan is a draft. One query."""
     rows = Funding.objects.visible_to(user).filter(plan=plan).with_paid().select_related("institution")
     lines = list(rows.order_by("pk"))

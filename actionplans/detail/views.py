@@ -10,6 +10,8 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.text import capfirst
 from django.views.decorators.http import require_safe
 
+from accounts.current_user import signed_in_user
+from accounts.models import User
 from actionplans.change_lines import share
 from actionplans.detail import selectors
 from actionplans.detail.history import history_of
@@ -40,13 +42,13 @@ def state_badge(plan: ActionPlan) -> Badge:
     return Badge(STATE_TONES.get(plan.current_state, ""), capfirst(plan.get_state_display()))
 
 
-def copy_target(year: ProgramYear, user: Any) -> ProgramYear | None:
+def copy_target(year: ProgramYear, user: User) -> ProgramYear | None:
     """The next year, if plans can be copied to it."""
     years = ProgramYear.objects.filter(year=year.year + 1).exclude(state=ProgramYear.State.CLOSED)
     return years.first() if user.has_perm("actionplans.add_actionplan") else None
 
 
-def actions(plan: ActionPlan, proposal: Any, user: Any) -> dict[str, Any]:
+def actions(plan: ActionPlan, proposal: Any, user: User) -> dict[str, Any]:
     """Only what would succeed is offered."""
     pending = proposal if proposal and proposal.is_undecided else None
     is_open = plan.year.state != ProgramYear.State.CLOSED
@@ -69,7 +71,7 @@ def actions(plan: ActionPlan, proposal: Any, user: Any) -> dict[str, Any]:
 
 
 def page_context(request: HttpRequest, pk: int, tab: str) -> dict[str, Any]:
-    user = request.user
+    user = signed_in_user(request)
     plans = ActionPlan.objects.select_related("year", "lead", "approved_by__agenda_item__meeting__year")
     plan = get_object_or_404(plans, pk=pk)
     progress, proposal = plan_progress(plan), last_proposal(plan)
@@ -104,14 +106,16 @@ def plan_page(request: HttpRequest, pk: int, tab: str = "overview") -> HttpRespo
             "objective": in_language(plan.objective, plan.objective_en),
             "weight": share(plan.weight),
             "verifier": selectors.last_verifier(plan),
-            "obstacles": selectors.obstacles(plan, request.user),
+            "obstacles": selectors.obstacles(plan, signed_in_user(request)),
         }
     elif tab == "budget":
         payments = Payment.objects.visible_to(request.user).filter(funding__plan=plan)
         context["payments"] = payments.select_related("funding__institution", "reversal")
     elif tab == "history":
         context["versions"] = plan.baselines.all() if request.user.has_perm("actionplans.view_baseline") else []
-        context["events"] = Paginator(history_of(plan, request.user), EVENTS_PER_PAGE).get_page(request.GET.get("page"))
+        context["events"] = Paginator(history_of(plan, signed_in_user(request)), EVENTS_PER_PAGE).get_page(
+            request.GET.get("page")
+        )
     return render(request, f"admin/actionplans/plan/{tab}.html", context)
 
 

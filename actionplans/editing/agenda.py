@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
+from accounts.models import User
 from actionplans.deferred_form import DeferredChangesForm
 from actionplans.editing.workspace import first_day, last_day, open_meetings
 from actionplans.forms import editable_proposals
@@ -25,7 +26,7 @@ class AgendaForm(DeferredChangesForm):
     plan: ActionPlan
     hides_optional = True
 
-    def add_agenda_fields(self, user: Any, decision: str) -> None:
+    def add_agenda_fields(self, user: User, decision: str) -> None:
         """The first choice is the default: ``decision``, if the user came from that proposal, or the next meeting."""
         first, last = first_day(self.plan), last_day(self.plan)
         asked = editable_proposals().filter(pk=sent_number(decision)).select_related("agenda_item__meeting__year")

@@ -5,6 +5,7 @@ from typing import Any
 
 from django import forms
 
+from accounts.models import User
 from actionplans.editing.agenda import AgendaForm
 from actionplans.editing.routes import Routes
 from actionplans.editing.workspace import Workspace
@@ -27,7 +28,7 @@ class ReviewForm(AgendaForm, YearWeightsForm):
         *args: Any,
         workspace: Workspace,
         routes: Routes,
-        user: Any,
+        user: User,
         decision: str,
         again: int | None = None,
         **kwargs: Any,

@@ -9,6 +9,7 @@ from django.db import transaction
 from django.db.models import ProtectedError
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from actionplans import services
 from actionplans.correcting import TRANSLATED, follow_title
 from actionplans.editing.agenda import locked_decision
@@ -40,7 +41,7 @@ from filing.versions import RowChanged
 
 
 @transaction.atomic
-def add_plan(*, year: ProgramYear, values: Row, changes: list[Change], by: Any) -> ActionPlan:
+def add_plan(*, year: ProgramYear, values: Row, changes: list[Change], by: User) -> ActionPlan:
     """A new draft. Unless the user chose a number, it takes the next one that is free now."""
     columns = attributes(PLAN, values)
     if not any(change.key == PLAN and change.field == "number" for change in changes):
@@ -53,7 +54,7 @@ def add_plan(*, year: ProgramYear, values: Row, changes: list[Change], by: Any) 
 
 
 @transaction.atomic
-def save_edit(*, workspace: Workspace, routes: Routes, by: Any, review: ReviewForm | None = None) -> Decision | None:
+def save_edit(*, workspace: Workspace, routes: Routes, by: User, review: ReviewForm | None = None) -> Decision | None:
     """Save, correct and propose. Returns the decision that the changes were sent to, if any.
 
     Raises RowChanged if the plan is no longer as ``workspace`` read it, and ValidationError.
@@ -88,7 +89,7 @@ def approval_for_new_lines(plan: ActionPlan, routes: Routes) -> Decision | None:
     return locked_decision(pending.decision_id) if pending else None
 
 
-def hold_unchanged(workspace: Workspace, by: Any) -> ActionPlan:
+def hold_unchanged(workspace: Workspace, by: User) -> ActionPlan:
     ProgramYear.objects.select_for_update().get(pk=workspace.plan.year_id)
     plans = ActionPlan.objects.select_for_update(of=("self",)).select_related("year")
     plan: ActionPlan | None = plans.filter(pk=workspace.plan.pk).first()
@@ -114,7 +115,7 @@ def stored_row(plan: ActionPlan, key: str) -> Any:
     return rows.get(pk=id_of(key)) if kind == BUDGET else rows.get(number=id_of(key))
 
 
-def write_changes(plan: ActionPlan, changes: list[Change], by: Any) -> None:
+def write_changes(plan: ActionPlan, changes: list[Change], by: User) -> None:
     for key, values in by_row(changes).items():
         row = stored_row(plan, key)
         save_changed(row, attributes(kind_of(key), values))
@@ -138,7 +139,7 @@ def add_row(plan: ActionPlan, kind: str, values: Row) -> Any:
     return row
 
 
-def remove_row(row: Any, by: Any) -> None:
+def remove_row(row: Any, by: User) -> None:
     if isinstance(row, Funding) and row.decision_id:
         row = services.withdraw_funding(funding=row, by=by)
     try:
@@ -147,14 +148,14 @@ def remove_row(row: Any, by: Any) -> None:
         raise ValidationError(_("“%(row)s” cannot be removed: other records refer to it.") % {"row": row}) from error
 
 
-def note_translation(row: Any, change: Change, by: Any) -> None:
+def note_translation(row: Any, change: Change, by: User) -> None:
     """Baselines stay as approved. The audit entry lets an annual report with the translation verify against them."""
     record_change(row, by=by, old="", new=TRANSLATED, why=f"{change.field}: {change.after}")
     if change.kind == ACTIVITIES and change.field == "title_en":
         follow_title(row, change.field, change.before, change.after)
 
 
-def send_to_council(plan: ActionPlan, decision: Decision, payload: Row, reason: str, by: Any) -> None:
+def send_to_council(plan: ActionPlan, decision: Decision, payload: Row, reason: str, by: User) -> None:
     """Make ``payload`` the plan's amendment on this decision; an empty one takes the plan off it."""
     pending = plan.proposals.filter(decision=decision).first()
     lines = [line | {"id": propose_line(plan, decision, line, by).pk} for line in payload.get(BUDGET, [])]
@@ -172,7 +173,7 @@ def send_to_council(plan: ActionPlan, decision: Decision, payload: Row, reason: 
     raise_version(decision.agenda_item.meeting)
 
 
-def propose_line(plan: ActionPlan, decision: Decision, line: Row, by: Any) -> Funding:
+def propose_line(plan: ActionPlan, decision: Decision, line: Row, by: User) -> Funding:
     funding: Funding
     if "id" in line:
         funding = stored_row(plan, f"{BUDGET}:{line['id']}")
@@ -184,7 +185,7 @@ def propose_line(plan: ActionPlan, decision: Decision, line: Row, by: Any) -> Fu
     return funding
 
 
-def reweigh(decision: Decision, weights: dict[ActionPlan, Decimal], by: Any) -> None:
+def reweigh(decision: Decision, weights: dict[ActionPlan, Decimal], by: User) -> None:
     """The other plans' weights go to the same decision, in place of those proposed there before."""
     for proposal in decision.plan_proposals.filter(plan__in=list(weights)):
         services.withdraw_proposal(proposal=proposal, by=by)

@@ -15,6 +15,7 @@ from django.utils.http import urlencode
 from django.utils.translation import gettext as _
 
 from accounts.closed_forms import closed_form
+from accounts.current_user import signed_in_user
 from actionplans.change_lines import Describer, Line
 from actionplans.detail.proposals import agenda_link
 from actionplans.editing.editor import Editor, Seen
@@ -63,7 +64,7 @@ def plan_add(request: HttpRequest) -> HttpResponse:
             return closed_form(request, reason, back=reverse("admin:actionplans_planning"))
         messages.info(request, reason)
         return redirect("admin:actionplans_planning")
-    workspace = open_new_plan(year, request.user)
+    workspace = open_new_plan(year, signed_in_user(request))
     if request.method != "POST":
         return edit_page(request, workspace, fresh_editor(workspace))
     seen = Seen.read(request.POST.get("seen", ""), workspace.plan)
@@ -85,7 +86,9 @@ def add_once(request: HttpRequest, editor: Editor) -> str:
     if claim.is_first:
         values = editor.values()
         changes = diff(editor.seen.snapshot, values)
-        claim.save_result(add_plan(year=editor.form.year, values=values[PLAN], changes=changes, by=request.user).pk)
+        claim.save_result(
+            add_plan(year=editor.form.year, values=values[PLAN], changes=changes, by=signed_in_user(request)).pk
+        )
     return claim.result
 
 
@@ -104,10 +107,10 @@ def edit(request: HttpRequest, pk: int) -> HttpResponse:
         back = reverse("admin:actionplans_actionplan_changelist")
         return closed_form(request, _("This plan was deleted."), back=back, status=404)
     plan = get_object_or_404(plans, pk=pk)
-    workspace = open_plan(plan, request.user)
+    workspace = open_plan(plan, signed_in_user(request))
     if request.method == "POST":
         return receive(request, workspace)
-    if not may_edit(plan, request.user):
+    if not may_edit(plan, signed_in_user(request)):
         return redirect(PLAN_PAGE, pk)  # which says why
     return edit_page(request, workspace, fresh_editor(workspace, earlier_values(request, workspace)))
 
@@ -135,7 +138,7 @@ def receive(request: HttpRequest, workspace: Workspace) -> HttpResponse:
 def submit(request: HttpRequest, workspace: Workspace, wanted: Snapshot) -> HttpResponse:
     plan = workspace.plan
     plan.require_unlocked()
-    if not may_edit(plan, request.user):
+    if not may_edit(plan, signed_in_user(request)):
         raise ValidationError(_("The year is closed, so this draft can no longer be edited."))
     changes_meaning = workspace.mode == Mode.AMEND and f"{REVIEW}meaning" in request.POST
     routes = sort_changes(workspace, wanted, changes_meaning=changes_meaning)
@@ -144,7 +147,7 @@ def submit(request: HttpRequest, workspace: Workspace, wanted: Snapshot) -> Http
         return redirect(PLAN_PAGE, plan.pk)
     if workspace.mode != Mode.DRAFT:
         return review(request, workspace, routes, changes_meaning=changes_meaning)
-    save_edit(workspace=workspace, routes=routes, by=request.user)
+    save_edit(workspace=workspace, routes=routes, by=signed_in_user(request))
     messages.success(request, _("The plan was saved."))
     return offer_pledges(request, plan, routes) or redirect(PLAN_PAGE, plan.pk)
 
@@ -159,13 +162,13 @@ def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, change
         initial=answers,
         workspace=workspace,
         routes=routes,
-        user=request.user,
+        user=signed_in_user(request),
         decision=request.GET.get("decision", ""),
         again=sent_number(request.GET.get("again", "")),
     )
     if form.is_valid():
         with refusal_in(form):
-            decision = save_edit(workspace=workspace, routes=routes, review=form, by=request.user)
+            decision = save_edit(workspace=workspace, routes=routes, review=form, by=signed_in_user(request))
             return saved(request, workspace.plan, routes, decision)
     describer, asked = Describer(), {field.html_name for field in form} | {f"{REVIEW}meaning"}
     context = frame(
@@ -179,7 +182,7 @@ def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, change
         corrections=describer.lines(routes.corrections),
         council=council_lines(workspace, routes, form.retired) if routes.is_revised else [],
         effect=progress_effect(workspace, routes) if routes.is_revised else None,
-        pending_link=workspace.pending and agenda_link(workspace.pending.decision, request.user),
+        pending_link=workspace.pending and agenda_link(workspace.pending.decision, signed_in_user(request)),
         changes_meaning=changes_meaning,
         is_outdated=is_confirmed and not is_same,
         fingerprint=fingerprint,
@@ -231,7 +234,7 @@ def saved(request: HttpRequest, plan: ActionPlan, routes: Routes, decision: Deci
             "{count} changes were sent to the council: {agenda}",
             routes.sent_count,
         )
-        link = agenda_link(decision, request.user)
+        link = agenda_link(decision, signed_in_user(request))
         messages.success(request, format_html(text, count=number(routes.sent_count), agenda=link))
     elif routes.is_revised:
         messages.success(request, _("The proposal was withdrawn."))
@@ -293,7 +296,7 @@ def edit_page(
         once_key=request.POST.get(idempotency.FIELD) or idempotency.new_key(),
         is_adding_row="add" in request.POST,
         conflicts=[(" · ".join(filter(None, [one.label, one.where])), one.old, one.new) for one in lines],
-        pending_link=workspace.pending and agenda_link(workspace.pending.decision, request.user),
+        pending_link=workspace.pending and agenda_link(workspace.pending.decision, signed_in_user(request)),
         carried=[pair for pair in posted(request) if pair[0].startswith(REVIEW)],
     )
     return render(request, "admin/actionplans/plan/edit.html", context)

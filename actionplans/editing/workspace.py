@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Max, QuerySet
 
+from accounts.models import User
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import is_undecided, undecided
 from actionplans.services.drafts import next_number
@@ -63,7 +64,7 @@ class Workspace:
         return self.mode, self.current, self.shown, self.pending and self.pending.decision_id
 
 
-def may_edit(plan: ActionPlan, user: Any) -> bool:
+def may_edit(plan: ActionPlan, user: User) -> bool:
     is_stale_draft = plan.is_draft and plan.year.state == ProgramYear.State.CLOSED
     return user.has_perm("actionplans.change_actionplan") and not is_stale_draft and not plan.is_under_ballot
 
@@ -93,7 +94,7 @@ def open_meetings(plan: ActionPlan) -> QuerySet[Meeting]:
     return found
 
 
-def mode_of(plan: ActionPlan, user: Any, pending: PlanProposal | None) -> Mode:
+def mode_of(plan: ActionPlan, user: User, pending: PlanProposal | None) -> Mode:
     if plan.is_draft:
         return Mode.DRAFT
     if plan.year.state == ProgramYear.State.CLOSED:
@@ -110,7 +111,7 @@ def can_add_rows(kind: str, mode: Mode) -> bool:
     return mode in (Mode.DRAFT, Mode.AMEND) or (kind == BUDGET and mode == Mode.DETAILS)
 
 
-def editable_kinds(user: Any, mode: Mode) -> list[str]:
+def editable_kinds(user: User, mode: Mode) -> list[str]:
     kinds = [ACTIVITIES, INDICATORS]
     if mode == Mode.DRAFT or (mode != Mode.CORRECTIONS and user.has_perm("actionplans.propose_funding")):
         kinds.append(BUDGET)
@@ -122,7 +123,7 @@ def editable_kinds(user: Any, mode: Mode) -> list[str]:
     ]
 
 
-def open_plan(plan: ActionPlan, user: Any) -> Workspace:
+def open_plan(plan: ActionPlan, user: User) -> Workspace:
     pending = pending_proposal(plan)
     mode = mode_of(plan, user, pending)
     pending = pending if mode == Mode.AMEND else None
@@ -134,7 +135,7 @@ def open_plan(plan: ActionPlan, user: Any) -> Workspace:
     return Workspace(plan, mode, editable_kinds(user, mode), current, shown, pending)
 
 
-def open_new_plan(year: ProgramYear, user: Any) -> Workspace:
+def open_new_plan(year: ProgramYear, user: User) -> Workspace:
     """An unsaved draft with the year's next number and the weight that is still free."""
     free = max(FULL - sum_of(year.plans.values_list("weight", flat=True)), Decimal(0))
     plan = ActionPlan(year=year, number=next_number(year), weight=free)

@@ -9,6 +9,7 @@ from django.db import DEFAULT_DB_ALIAS
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.models import User
 from actionplans.importing.columns import KINDS
 from actionplans.importing.plans import PlansOfFile, ReadPlan
 from actionplans.importing.settling import settle_days, settle_weights
@@ -32,7 +33,7 @@ COLUMN_OF_INDICATOR = {"title": "indicator", "baseline_value": "from_value"}
 COLUMN_OF_FUNDING = {"pledged": "amount", "kind": "funding_kind"}
 
 
-def plans_importer(year: ProgramYear, by: Any) -> Importer:
+def plans_importer(year: ProgramYear, by: User) -> Importer:
     write = partial(write_plans, year=year, by=by)
     return Importer("plans", KINDS, partial(check_plans, year=year), write, undo=UndoPlans(str(year.year)))
 
@@ -192,7 +193,7 @@ def refuse_row(line: Line, row: Any, columns: dict[str, str], exclude: list[str]
             line.refuse(columns.get(name, name), *reasons)
 
 
-def write_plans(checked: Checked, *, year: ProgramYear, by: Any) -> Written:
+def write_plans(checked: Checked, *, year: ProgramYear, by: User) -> Written:
     drafts = [draft for _plan, draft in checked.content]
     replaced = {draft.there: snapshot(draft.there) for draft in drafts if draft.there}
     plans = write_drafts(year=year, drafts=drafts, by=by)

@@ -9,6 +9,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
+from accounts.models import User
 from actionplans.importing.columns import MONEY, PLAN
 from actionplans.importing.references import BY_PLAN, PlanIndex, reference_text, year_said
 from actionplans.importing.undo import UndoPayments
@@ -57,7 +58,7 @@ PAYMENTS = Kind("payments", gettext_lazy("Payments"), COLUMNS, grouping=BY_PLAN,
 FUNDING_KEY = re.compile(r"1[34]\d\d/\d+/f\d+")  # as the portal's exports name a commitment
 
 
-def payments_importer(by: Any) -> Importer:
+def payments_importer(by: User) -> Importer:
     return importer_of("payments", PAYMENTS, partial(Payments, by), UndoPayments(), ("funding", *CODED_COLUMNS))
 
 
@@ -138,7 +139,7 @@ class Payments(PaymentRecords):
 
     heads = (COLUMNS[0].title, gettext_lazy("Amount, in rials"), gettext_lazy("Paid on"), gettext_lazy("Note"))
 
-    def __init__(self, by: Any, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
+    def __init__(self, by: User, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
         self.by, self.commitments = by, Commitments()
         fundings: list[Any] = list(self.commitments.by_key.values())  # approved, and annotated with what is paid

@@ -6,6 +6,7 @@ from decimal import Decimal
 from functools import partial
 from typing import Any
 
+from accounts.models import User
 from actionplans.importing.columns import INDICATOR, PLAN, TITLES
 from actionplans.importing.quantities import figure_in
 from actionplans.importing.references import BY_PLAN, PlanIndex, reference_text, year_said
@@ -53,7 +54,7 @@ READINGS = Kind("readings", gettext_lazy("Readings"), COLUMNS, grouping=BY_PLAN)
 FAR_OFF = 50  # times; a figure that is a hundred times off is still flagged at half or twice its target
 
 
-def readings_importer(by: Any) -> Importer:
+def readings_importer(by: User) -> Importer:
     return importer_of("readings", READINGS, partial(Readings, by), UndoReadings(), references=("indicator",))
 
 
@@ -111,7 +112,7 @@ class Readings(Records):
 
     heads = (gettext_lazy("Indicator"), gettext_lazy("As of"), gettext_lazy("Value"), gettext_lazy("Note"))
 
-    def __init__(self, by: Any, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
+    def __init__(self, by: User, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
         self.by, self.indicators = by, Indicators()
         recorded = IndicatorReading.objects.counting().filter(indicator__in=self.indicators.by_key)

@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -37,7 +38,7 @@ def closed_years(years: Any) -> Iterator[str]:
         yield _("The year %(year)s is closed.") % {"year": localised(year.year)}
 
 
-class UndoPayments(Undo):
+class UndoPayments(Undo[User]):
     kind = "payments"
     effect = gettext_lazy("Each payment will be reversed and excluded from all totals. Your reason will be public.")
     permission = "actionplans.reverse_payment"
@@ -48,11 +49,11 @@ class UndoPayments(Undo):
     def obstacles(self, batch: ImportBatch) -> Iterator[str]:
         return closed_years(self.rows(batch).values("funding__plan__year"))
 
-    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+    def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         reverse_payments(ids=batch.created, reason=reason, by=by)
 
 
-class UndoReadings(Undo):
+class UndoReadings(Undo[User]):
     kind = "readings"
     effect = gettext_lazy(
         "Each reading will be marked as returned and excluded from all calculations. Your reason will be public."
@@ -79,7 +80,7 @@ class UndoReadings(Undo):
                 yield _("%(month)s is closed.") % {"month": month_of_year(year, month)}
         yield from dependents(IndicatorReading, [row.pk for row in rows], own=[Verification])
 
-    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+    def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         """Unlike a supervisor's verdict, this may be given by whoever recorded the readings: it confirms nothing."""
         rows, why = list(self.rows(batch)), _("The import was undone: %(reason)s") % {"reason": reason}
         for row in rows:
@@ -97,7 +98,7 @@ def stored_in(text: str) -> list[Any]:
     return list(serializers.deserialize("json", text, ignorenonexistent=True))
 
 
-class UndoPlans(Undo):
+class UndoPlans(Undo[User]):
     kind = "plans"
     effect = gettext_lazy(
         "New drafts will be deleted, and drafts that the file replaced will be restored. Any later edits to them will "
@@ -132,7 +133,7 @@ class UndoPlans(Undo):
         for model, ids in self.added_parts(batch).items():
             yield from dependents(model, ids)
 
-    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+    def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         """The history goes too: that frees the numbers, which no decision names and a corrected file needs."""
         for model, ids in self.added_parts(batch).items():
             delete_with_history(model.objects.filter(pk__in=ids))

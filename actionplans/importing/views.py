@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from accounts.current_user import signed_in_user
 from actionplans.importing.blank import plans_file
 from actionplans.importing.drafting import plans_importer
 from actionplans.models import ActionPlan
@@ -24,7 +25,7 @@ def plans_import(request: HttpRequest, year: int) -> HttpResponse:
     of_year = get_object_or_404(ProgramYear, year=year)
     return import_steps(
         request,
-        plans_importer(of_year, request.user),
+        plans_importer(of_year, signed_in_user(request)),
         done=lambda: reverse("admin:actionplans_sheet", args=[year]),
         template="admin/actionplans/import_plans.html",
         title=_("Import plans"),

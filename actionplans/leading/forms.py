@@ -5,6 +5,7 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from accounts.models import User
 from actionplans.desks.forms import TEXT_LENGTH, PercentField, one_of_a_kind
 from actionplans.desks.money_forms import WithFile
 from filing.file_types import ACCEPTED
@@ -31,7 +32,7 @@ class LeadForm(WithFile):
         typed = [self.data.get(self.add_prefix(name), "") for name in ("text", "percent")]
         return any(text.strip() for text in typed) or bool(uploads or self.data.getlist(self.add_prefix("kept")))
 
-    def fingerprint(self, *, key: str, by: Any) -> str:
+    def fingerprint(self, *, key: str, by: User) -> str:
         """The idempotency key of this row's submission."""
         data, files = self.cleaned_data, [file.sha256 for file in self.kept]
         return one_of_a_kind("lead", by.pk, key, self.line.pk, data["text"], data["percent"], *files)

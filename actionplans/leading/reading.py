@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from accounts.waiting import Desk
 from actionplans.desks.sheet import Block, Line, Sheet
 from actionplans.models import ActionPlan, LeadReport, institutions_of
@@ -38,14 +39,14 @@ class LedPlan:
         return [*self.due, *self.later]
 
 
-def own_pages(user: Any) -> list[Desk]:
+def own_pages(user: User) -> list[Desk]:
     """The page, for representatives of a plan's lead institution in a running year. One query."""
     plans = ActionPlan.objects.approved().not_stopped(today()).filter(year__state=ProgramYear.State.RUNNING)
     led = plans.filter(lead__in=institutions_of(user).values("pk"))
     return [Desk(_("Your institution’s plans"), reverse("actionplans:own"))] if led.exists() else []
 
 
-def led_plans(institutions: list[Institution], user: Any) -> list[LedPlan]:
+def led_plans(institutions: list[Institution], user: User) -> list[LedPlan]:
     """Running plans of these institutions, the oldest year first. Seven queries for each running year."""
     keys = {institution.pk for institution in institutions}
     found = []

@@ -1,11 +1,10 @@
 """Start page task: the lead institution's monthly report."""
 
-from typing import Any
-
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.models import User
 from accounts.start import Ask
 from actionplans.leading.awaited import awaiting_word
 from actionplans.models import institutions_of
@@ -13,7 +12,7 @@ from persian.jalali import month_bounds, month_name, to_jalali, today
 from persian.numbers import number
 
 
-def word_awaited(user: Any) -> list[Ask]:
+def word_awaited(user: User) -> list[Ask]:
     """Uses the same rule as the monthly reminder. One query; none for staff who record all progress."""
     if user.is_staff and user.has_perm("actionplans.record_progress"):
         return []

@@ -15,6 +15,7 @@ from django.utils.translation import ngettext
 from django.views.decorators.cache import never_cache
 
 from accounts.closed_forms import closed_form
+from accounts.current_user import signed_in_user
 from actionplans import services
 from actionplans.desks.attachments import keep_files, kept_token
 from actionplans.leading.forms import LeadForm
@@ -37,7 +38,7 @@ def own_plans(request: HttpRequest) -> HttpResponse:
             "Only representatives of a plan’s lead institution can report here. They are appointed by the secretariat."
         )
         raise PermissionDenied(text)
-    plans = led_plans(institutions, request.user)
+    plans = led_plans(institutions, signed_in_user(request))
     lines = [line for plan in plans for line in plan.lines()]
     forms = filled_forms(request, lines) if request.method == "POST" else []
     if has_text_for_closed_rows(request, lines):
@@ -53,14 +54,14 @@ def own_plans(request: HttpRequest) -> HttpResponse:
         withdraw(request)
         if not forms:
             return redirect(request.get_full_path())
-        plans = led_plans(institutions, request.user)
+        plans = led_plans(institutions, signed_in_user(request))
         for form in forms:
             form.is_checked = False
     elif forms:
         failed = send(request, forms)
         if not failed:
             return redirect(request.get_full_path())
-        plans, forms = led_plans(institutions, request.user), failed
+        plans, forms = led_plans(institutions, signed_in_user(request)), failed
     elif request.method == "POST":
         messages.info(request, _("Nothing was entered, so nothing was sent."))
         return redirect(request.get_full_path())
@@ -101,14 +102,14 @@ def send(request: HttpRequest, forms: list[LeadForm]) -> list[LeadForm]:
 
 
 def send_row(request: HttpRequest, form: LeadForm) -> bool:
-    key = form.fingerprint(key=request.POST.get("key", ""), by=request.user)
+    key = form.fingerprint(key=request.POST.get("key", ""), by=signed_in_user(request))
     facts = {name: form.cleaned_data[name] for name in ("text", "percent")}
     try:
         with transaction.atomic():
             is_first = claim("lead_report", key, user=request.user).is_first
             if is_first:
                 activity = Activity.objects.select_related("plan").get(pk=form.line.pk)
-                services.send_lead_report(activity=activity, by=request.user, file=form.kept_file, **facts)
+                services.send_lead_report(activity=activity, by=signed_in_user(request), file=form.kept_file, **facts)
     except ValidationError as refusal:
         form.take(refusal)
         return False
@@ -124,7 +125,7 @@ def withdraw(request: HttpRequest) -> None:
         messages.error(request, _("This no longer exists."))
         return
     with refusal_told(request):
-        services.withdraw_lead_report(report=report, by=request.user)
+        services.withdraw_lead_report(report=report, by=signed_in_user(request))
         messages.success(request, _("Your report was withdrawn. The facilitator can no longer see it."))
 
 

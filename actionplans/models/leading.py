@@ -1,7 +1,5 @@
 """What a plan's lead institution sends to the facilitator: a sentence, a percent and a file on one activity."""
 
-from typing import Any
-
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import Q
@@ -9,6 +7,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from accounts.current_user import AnyUser
 from actionplans.models.plan import Activity
 from actionplans.models.progress import ProgressEntry
 from core.db.constraints import always
@@ -18,7 +17,7 @@ from persian.fields import NormalisedTextField, optional_link, required_link, us
 from persian.jalali import today
 
 
-def institutions_of(user: Any) -> models.QuerySet[Institution]:
+def institutions_of(user: AnyUser) -> models.QuerySet[Institution]:
     """The institutions that the user represents today, as an appointed agent or through a council seat."""
     if not user.is_authenticated:
         return Institution.objects.none()
@@ -28,7 +27,7 @@ def institutions_of(user: Any) -> models.QuerySet[Institution]:
 
 
 class LeadReportQuerySet(models.QuerySet["LeadReport"]):
-    def visible_to(self, user: Any) -> "LeadReportQuerySet":
+    def visible_to(self, user: AnyUser) -> "LeadReportQuerySet":
         """Only for users who record progress, and representatives of the sending institution."""
         if user.has_perm("actionplans.record_progress"):
             return self

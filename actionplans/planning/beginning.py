@@ -7,6 +7,8 @@ from django.db import transaction
 from django.http import HttpRequest, QueryDict
 from django.utils.translation import gettext as _
 
+from accounts.current_user import signed_in_user
+from accounts.models import User
 from actionplans.leftovers import unfinished_activities
 from actionplans.models import ActionPlan
 from actionplans.planning.beginnings import kinds_for
@@ -36,13 +38,13 @@ def offered(request: HttpRequest, year: ProgramYear) -> dict[str, Any]:
         is_open = plan.state != ActionPlan.State.STOPPED and not is_copied(plan)
         ticked = is_open and (not only or any(one["is_left"] for one in activities))
         plans.append({"row": plan, "activities": activities, "ticked": ticked, "is_there": is_copied(plan)})
-    kinds = {key: (kind.title, kind.rows()) for key, kind in kinds_for(request.user).items()}
+    kinds = {key: (kind.title, kind.rows()) for key, kind in kinds_for(signed_in_user(request)).items()}
     has_rows = any(rows for _title, rows in kinds.values())
     return {"before": before, "from_plans": plans, "only": only, "kinds": kinds, "has_rows": has_rows}
 
 
 @transaction.atomic
-def begin(posted: QueryDict, year: ProgramYear, by: Any) -> int:
+def begin(posted: QueryDict, year: ProgramYear, by: User) -> int:
     """Writes what was ticked. Returns the number of new drafts; raises ValidationError when nothing was ticked."""
     year = hold_open_year(year)  # a second request waits here, and then finds what the first one made
     before = year_before(year)

@@ -36,11 +36,11 @@ def register(key: str, beginning: Beginning) -> None:
     _kinds[key] = beginning
 
 
-def kinds_for(user: Any) -> dict[str, Beginning]:
+def kinds_for(user: User) -> dict[str, Beginning]:
     return {key: kind for key, kind in _kinds.items() if user.has_perm(kind.permission)}
 
 
-def give_back(plan: ActionPlan, by: Any) -> None:
+def give_back(plan: ActionPlan, by: User) -> None:
     """Release every source of a dropped plan, whatever the user's permissions. Call it in the same transaction."""
     for kind in _kinds.values():
         if kind.give_back:

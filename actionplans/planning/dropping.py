@@ -1,12 +1,11 @@
 """Delete a draft plan and make its source available again."""
 
-from typing import Any
-
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import ProtectedError, Q
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from actionplans.models import ActionPlan
 from actionplans.planning.beginnings import give_back
 from council import subjects
@@ -14,7 +13,7 @@ from filing.services import record_change
 
 
 @transaction.atomic
-def drop_draft(*, plan: ActionPlan, by: Any) -> None:
+def drop_draft(*, plan: ActionPlan, by: User) -> None:
     """Delete a draft with its parts. Raises ValidationError if it is or was before the council."""
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=plan.pk)
     if plan.state != ActionPlan.State.DRAFT:

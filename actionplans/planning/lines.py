@@ -12,6 +12,7 @@ from django.db.models import ProtectedError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from actionplans.desks.forms import PercentField
 from actionplans.forms import FigureInput
 from actionplans.models import ActionPlan, Activity
@@ -168,7 +169,7 @@ class Sheet:
         ]
 
     @transaction.atomic
-    def save(self, by: Any) -> None:
+    def save(self, by: User) -> None:
         """Save atomically. Raises RowChanged after a concurrent edit, or ValidationError."""
         year = hold_open_year(self.year)
         for form in self.changed:

@@ -12,6 +12,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
+from accounts.models import User
 from actionplans import services
 from actionplans.change_lines import share
 from actionplans.editing.saving import reweigh
@@ -134,7 +135,7 @@ class ProposalForm(YearWeightsForm):
         return self.is_valid() and not self.is_rebalanced
 
     @transaction.atomic
-    def propose(self, by: Any) -> Decision:
+    def propose(self, by: User) -> Decision:
         """Return the decision that the plans were added to. Raises ValidationError."""
         said = self.cleaned_data
         decision = said["decision"] or new_proposal(self.year, len(said["plans"]), said.get("meeting"), said["held_on"])

@@ -1,7 +1,6 @@
 """Dashboard tasks for an upcoming year: plan it, approve it, start it."""
 
 import datetime as dt
-from typing import Any
 
 from django.db.models import Count, Exists, OuterRef, Q
 from django.urls import reverse
@@ -18,7 +17,7 @@ from persian.jalali import format_day, today
 BEFORE = dt.timedelta(days=90)
 
 
-def next_steps(user: Any) -> list[WaitingItem]:
+def next_steps(user: User) -> list[WaitingItem]:
     """Years whose plans the council has approved, and approved ones that have begun. One query."""
     if not user.has_perm("council.approve_year"):
         return []
@@ -59,7 +58,7 @@ def unproposed_budgets(user: User) -> list[WaitingItem]:
     ]
 
 
-def waiting_items(user: Any) -> list[WaitingItem]:
+def waiting_items(user: User) -> list[WaitingItem]:
     """At most three queries; nothing while the programme has no further year."""
     if not user.has_perm("actionplans.add_actionplan"):
         return []

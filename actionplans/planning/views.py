@@ -9,6 +9,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import ngettext
 
+from accounts.current_user import signed_in_user
 from actionplans.models import ActionPlan, Funding
 from actionplans.planning.asking import open_points
 from actionplans.planning.beginning import begin, offered
@@ -38,7 +39,7 @@ def planning(request: HttpRequest) -> HttpResponse:
             return redirect("admin:actionplans_planning")
         with refusal_told(request):
             expected = sent_number(request.POST.get("year", "")[:4])
-            return redirect("admin:actionplans_begin", open_year(by=request.user, expected=expected).year)
+            return redirect("admin:actionplans_begin", open_year(by=signed_in_user(request), expected=expected).year)
         return redirect("admin:actionplans_planning")
     asked = sent_number(request.GET.get("year", "")[:4])
     year = ProgramYear.objects.filter(year=asked).first() if asked else default_year()
@@ -49,7 +50,7 @@ def planning(request: HttpRequest) -> HttpResponse:
         request,
         title=_("Year planning"),
         next_year=last.year + 1 if last else cluster and first_year_to_open(cluster),
-        year_switch=year_switch(request.user, None),
+        year_switch=year_switch(signed_in_user(request), None),
         cluster=cluster,
         is_reached=bool(last and cluster and not cluster.allows_year(last.ordinal + 1)),
         may_open=request.user.has_perm("council.add_programyear"),
@@ -64,7 +65,7 @@ def year_begin(request: HttpRequest, year: int) -> HttpResponse:
     of_year = get_object_or_404(ProgramYear, year=year)
     if request.method == "POST":
         with refusal_told(request):
-            made = begin(request.POST, of_year, request.user)
+            made = begin(request.POST, of_year, signed_in_user(request))
             text = ngettext("%(count)s draft plan was created.", "%(count)s draft plans were created.", made)
             if made:
                 messages.success(request, text % {"count": localised(made)})
@@ -73,7 +74,7 @@ def year_begin(request: HttpRequest, year: int) -> HttpResponse:
             return redirect("admin:actionplans_sheet", year)
         return redirect("admin:actionplans_begin", year)
     context = frame(request, title=_("Choose a starting point for the year"), year=of_year, **offered(request, of_year))
-    context["year_switch"] = year_switch(request.user, of_year)
+    context["year_switch"] = year_switch(signed_in_user(request), of_year)
     return render(request, "admin/actionplans/begin_year.html", context)
 
 
@@ -93,7 +94,7 @@ def year_sheet(request: HttpRequest, year: int) -> HttpResponse:
         title=_("All plans on one page"),
         year=of_year,
         sheet=sheet,
-        year_switch=year_switch(request.user, of_year),
+        year_switch=year_switch(signed_in_user(request), of_year),
         problems=problems,
         asks=open_points(of_year, drafts) if drafts and request.method != "POST" else [],
         may_propose=request.user.has_perm("actionplans.propose_plan"),
@@ -108,7 +109,7 @@ def saved(request: HttpRequest, year: ProgramYear) -> tuple[Sheet, list[str]]:
         if not sheet.is_valid():
             return sheet, []
         try:
-            sheet.save(request.user)
+            sheet.save(signed_in_user(request))
         except RowChanged:
             continue
         except ValidationError as refusal:
@@ -153,7 +154,7 @@ def plans_propose(request: HttpRequest, year: int) -> HttpResponse:
     form = ProposalForm(request.POST or None, year=of_year, may_table=may_table, initial=asked_plans(request, of_year))
     if form.is_ready():
         with refusal_in(form, at_fields=True):
-            decision = form.propose(request.user)
+            decision = form.propose(signed_in_user(request))
             if form.cleaned_data["plans"]:
                 done = _("The plans have been proposed. They will be approved when the decision is adopted.")
             else:

@@ -1,10 +1,10 @@
 """Which year the planning pages open, and the switch between years."""
 
 from dataclasses import dataclass
-from typing import Any
 
 from django.urls import reverse
 
+from accounts.models import User
 from council.models import ProgramYear
 from persian.jalali import today, year_of
 
@@ -45,7 +45,7 @@ def planning_url(year: int) -> str:
     return f"{reverse('admin:actionplans_planning')}?year={year}"
 
 
-def year_switch(user: Any, chosen: ProgramYear | None) -> YearSwitch:
+def year_switch(user: User, chosen: ProgramYear | None) -> YearSwitch:
     """Oldest first. Readers switch between the overviews. One query."""
     years, may_plan = list(ProgramYear.objects.order_by("year")), user.has_perm("actionplans.add_actionplan")
     links = [

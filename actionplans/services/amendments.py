@@ -7,6 +7,7 @@ from django.db import transaction
 from django.utils import translation
 from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
 from actionplans.services.funding import withdraw_funding
@@ -43,7 +44,7 @@ def proposal_texts(plan: ActionPlan, act: str) -> dict[str, str]:
 
 
 @transaction.atomic
-def revise_amendment(*, proposal: PlanProposal, payload: dict[str, Any], reason: str, by: Any) -> PlanProposal:
+def revise_amendment(*, proposal: PlanProposal, payload: dict[str, Any], reason: str, by: User) -> PlanProposal:
     """Replace what a pending amendment proposes. Raises ValidationError once it is decided or under ballot."""
     meeting, decision = lock(proposal.decision)
     if not is_undecided(decision):
@@ -57,7 +58,7 @@ def revise_amendment(*, proposal: PlanProposal, payload: dict[str, Any], reason:
 
 
 @transaction.atomic
-def withdraw_with_budget(*, proposal: PlanProposal, by: Any) -> None:
+def withdraw_with_budget(*, proposal: PlanProposal, by: User) -> None:
     """Take a plan off its proposal, with the budget lines that were proposed with it. They stay as pledges."""
     decision, plan = proposal.decision, proposal.plan
     lines = [line.get("id") for line in proposal.payload.get(BUDGET, [])]
@@ -69,7 +70,7 @@ def withdraw_with_budget(*, proposal: PlanProposal, by: Any) -> None:
 
 
 @transaction.atomic
-def drop_empty_proposal(*, decision: Decision, plan: ActionPlan, by: Any) -> None:
+def drop_empty_proposal(*, decision: Decision, plan: ActionPlan, by: User) -> None:
     """Withdraw the decision that was drafted for the plan's amendment, once it has nothing left to act on.
 
     A text that somebody reworded is theirs to withdraw. From an agenda that nobody was sent yet, the item disappears.

@@ -1,12 +1,12 @@
 """Closing a programme year: what becomes of its plans, and of what is unfinished in them."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import translation
 
+from accounts.models import User
 from actionplans import arithmetic, figures, leftovers
 from actionplans.models import ActionPlan, Activity
 from actionplans.services.leading import pass_over
@@ -22,7 +22,7 @@ State, AfterYear, Plan = ProgramYear.State, Activity.AfterYear, ActionPlan.State
 
 
 @transaction.atomic
-def close_year(*, year: ProgramYear, by: Any, seen: str | None = None, ending: Iterable[Activity] = ()) -> ProgramYear:
+def close_year(*, year: ProgramYear, by: User, seen: str | None = None, ending: Iterable[Activity] = ()) -> ProgramYear:
     """From now on only returned reports are corrected. Plans verified as complete on the last day become «completed»,
     the others «closed».
 
@@ -67,7 +67,7 @@ def closed_states(year: ProgramYear, plans: list[ActionPlan]) -> list[tuple[Acti
     return [(plan, Plan.COMPLETED if plan.number in done else Plan.CLOSED) for plan in plans]
 
 
-def settle_closed(plan: ActionPlan, *, by: Any) -> None:
+def settle_closed(plan: ActionPlan, *, by: User) -> None:
     """A verdict or a corrected report that comes after the year was closed may complete its plan, or take that back."""
     if plan.year.state != State.CLOSED:
         return
@@ -79,7 +79,7 @@ def settle_closed(plan: ActionPlan, *, by: Any) -> None:
         settle_leftovers(plan, by=by)
 
 
-def settle_leftovers(plan: ActionPlan, *, by: Any) -> None:
+def settle_leftovers(plan: ActionPlan, *, by: User) -> None:
     """What became unfinished goes on in the next year; what became complete is left over no longer."""
     unfinished = set(leftovers.unfinished_activities(plan.year).filter(plan=plan).values_list("pk", flat=True))
     for activity in plan.activities.select_for_update(of=("self",)).order_by("number"):
@@ -90,7 +90,7 @@ def settle_leftovers(plan: ActionPlan, *, by: Any) -> None:
 
 
 @transaction.atomic
-def decide_leftover(*, activity: Activity, after: str, by: Any) -> None:
+def decide_leftover(*, activity: Activity, after: str, by: User) -> None:
     """Change whether a closed year's unfinished activity carries over or ends. Raises ValidationError."""
     year = held_year(activity.plan.year)
     activity = Activity.objects.select_for_update(of=("self",)).select_related("plan__year").get(pk=activity.pk)
@@ -101,7 +101,7 @@ def decide_leftover(*, activity: Activity, after: str, by: Any) -> None:
     say_after(activity, after, by=by)
 
 
-def say_after(activity: Activity, after: str, *, by: Any, why: str = "") -> None:
+def say_after(activity: Activity, after: str, *, by: User, why: str = "") -> None:
     """Set ``after_year`` and write an audit entry, unless it is unchanged."""
     if activity.after_year != after:
         old, activity.after_year = activity.after_year, after

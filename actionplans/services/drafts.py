@@ -12,6 +12,7 @@ from django.db.models import Max, ProtectedError
 from django.utils.translation import gettext as _
 from simple_history.utils import bulk_create_with_history
 
+from accounts.models import User
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from core.db.validation import validate
 from council.models import Institution, ProgramYear, Section
@@ -38,13 +39,13 @@ class Draft:
 
 
 @transaction.atomic
-def write_drafts(*, year: ProgramYear, drafts: Sequence[Draft], by: Any) -> list[ActionPlan]:
+def write_drafts(*, year: ProgramYear, drafts: Sequence[Draft], by: User) -> list[ActionPlan]:
     """Save atomically and return the plans. Raises ValidationError if the year is closed."""
     year = hold_open_year(year)
     return [replace_draft(draft.there, draft, by) if draft.there else write_draft(year, draft, by) for draft in drafts]
 
 
-def write_draft(year: ProgramYear, draft: Draft, by: Any) -> ActionPlan:
+def write_draft(year: ProgramYear, draft: Draft, by: User) -> ActionPlan:
     plan = draft.plan
     plan.year = year
     if plan.number is None or ActionPlan.history.filter(year_id=year.pk, number=plan.number).exists():
@@ -59,7 +60,7 @@ def write_draft(year: ProgramYear, draft: Draft, by: Any) -> ActionPlan:
     return plan
 
 
-def write_parts(plan: ActionPlan, draft: Draft, by: Any) -> None:
+def write_parts(plan: ActionPlan, draft: Draft, by: User) -> None:
     """Activities and indicators get the plan's next numbers, in their order."""
     parts: list[list[Any]] = [draft.activities, draft.indicators, draft.fundings]
     for rows in filter(None, parts):
@@ -91,7 +92,7 @@ def named_errors(plan: ActionPlan, row: ActionPlan | Activity | Indicator | Fund
         raise ValidationError(messages) from refusal
 
 
-def replace_draft(plan: ActionPlan, draft: Draft, by: Any) -> ActionPlan:
+def replace_draft(plan: ActionPlan, draft: Draft, by: User) -> ActionPlan:
     """Merge the draft into the plan. Omitted values are retained, and rows with the same title are reused.
 
     Raises ValidationError if the plan was proposed meanwhile, or an adopted idea depends on a row to be deleted.

@@ -8,6 +8,7 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from actionplans.leading.letters import tell_passed_over
 from actionplans.models import ActionPlan, Activity, LeadReport, ProgressEntry, institutions_of
 from actionplans.services.year_rows import hold_year
@@ -18,7 +19,7 @@ State = LeadReport.State
 
 
 @transaction.atomic
-def send_lead_report(*, activity: Activity, text: str, percent: Any, by: Any, file: StoredFile | None = None) -> Any:
+def send_lead_report(*, activity: Activity, text: str, percent: Any, by: User, file: StoredFile | None = None) -> Any:
     """Report on an activity of a running plan; ``percent`` is 0 to 100.
 
     Raises PermissionDenied unless ``by`` represents the plan's lead, and ValidationError by field. Not idempotent: the
@@ -41,7 +42,7 @@ def send_lead_report(*, activity: Activity, text: str, percent: Any, by: Any, fi
 
 
 @transaction.atomic
-def take_over(*, reports: Iterable[LeadReport], entry: ProgressEntry, by: Any) -> None:
+def take_over(*, reports: Iterable[LeadReport], entry: ProgressEntry, by: User) -> None:
     """Mark the reports as accepted into the entry. Raises ValidationError if one was answered meanwhile."""
     for report in held(reports):
         require_waiting(report)
@@ -49,7 +50,7 @@ def take_over(*, reports: Iterable[LeadReport], entry: ProgressEntry, by: Any) -
 
 
 @transaction.atomic
-def pass_over(*, report: LeadReport, answer: str, by: Any) -> None:
+def pass_over(*, report: LeadReport, answer: str, by: User) -> None:
     """Dismiss a report and send its author the reason. Raises ValidationError."""
     if not answer.strip():
         raise ValidationError({"answer": _("Write a reply telling the sender why.")}, code="answer")
@@ -61,7 +62,7 @@ def pass_over(*, report: LeadReport, answer: str, by: Any) -> None:
 
 
 @transaction.atomic
-def withdraw_lead_report(*, report: LeadReport, by: Any) -> None:
+def withdraw_lead_report(*, report: LeadReport, by: User) -> None:
     """Withdraw an unanswered report. Raises ValidationError."""
     for row in held([report]):
         require_waiting(row)

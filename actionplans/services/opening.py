@@ -2,10 +2,10 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from decimal import Decimal
-from typing import Any
 
 from django.db import transaction
 
+from accounts.models import User
 from actionplans.leftovers import unfinished_activities
 from actionplans.models import ActionPlan, Activity, Indicator
 from actionplans.next_indicators import next_start
@@ -23,7 +23,7 @@ OF_INDICATOR = ("title", "title_en", "level", "unit", "unit_en", "direction", "t
 
 
 @transaction.atomic
-def open_year(*, by: Any, expected: int | None = None) -> ProgramYear:
+def open_year(*, by: User, expected: int | None = None) -> ProgramYear:
     """The year after the last one, in planning. Raises ValidationError when the programme has no further year.
 
     ``expected``: the year that the page offered. If it is open already, it is returned and no other is opened.
@@ -50,7 +50,7 @@ def first_year_to_open(cluster: Cluster) -> int:
 
 
 @transaction.atomic
-def take_along(*, year: ProgramYear, chosen: Mapping[ActionPlan, Sequence[Activity]], by: Any) -> list[ActionPlan]:
+def take_along(*, year: ProgramYear, chosen: Mapping[ActionPlan, Sequence[Activity]], by: User) -> list[ActionPlan]:
     """Plans of an earlier year as drafts of this one, with these of their activities; days are moved with the year.
 
     Weights keep their proportions and sum to 100. Indicators start at ``next_start``. Funding is not copied.

@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from actionplans.models import Funding, Payment, PaymentReversal
 from actionplans.services.funding import RECORDED, REVERSED, held_all
 from filing.same_payment import Entry, Ledger, ask_if_separate
@@ -46,7 +47,7 @@ def audit(payments: list[Payment], fundings: Iterable[Funding], **entry: Any) ->
 
 
 @transaction.atomic
-def record_payments(*, payments: list[Payment], balances: Mapping[int, int], by: Any) -> None:
+def record_payments(*, payments: list[Payment], balances: Mapping[int, int], by: User) -> None:
     """Save all or none. ``balances``: what the caller saw as left of each pledge; a change since is refused."""
     groups, now = defaultdict(list), clock.now()
     for payment in payments:
@@ -64,7 +65,7 @@ def record_payments(*, payments: list[Payment], balances: Mapping[int, int], by:
 
 
 @transaction.atomic
-def reverse_payments(*, ids: Collection[int], reason: str, by: Any) -> None:
+def reverse_payments(*, ids: Collection[int], reason: str, by: User) -> None:
     """Those that are reversed already are left alone."""
     rows = Payment.objects.counting().filter(pk__in=ids)
     fundings = held_all(pk__in=set(rows.values_list("funding", flat=True)))

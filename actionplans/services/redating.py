@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.db.models import Exists, Max, OuterRef
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from actionplans.models import ActionPlan, Baseline, Payment, PlanProposal
 from actionplans.services.weights import check_plan_weights
 from council.models import ProgramYear
@@ -99,7 +100,7 @@ def move_approval(year: Any, change: DateChange) -> list[str]:
     return [_("The year %(year)s is approved as of %(day)s.") % {"year": localised(year.year), "day": format_day(day)}]
 
 
-def redate(row: Any, name: str, day: dt.date, *, by: Any, why: str) -> None:
+def redate(row: Any, name: str, day: dt.date, *, by: User, why: str) -> None:
     """Save another date in a plan or a year, with an audit entry."""
     old = getattr(row, name)
     setattr(row, name, day)

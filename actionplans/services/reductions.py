@@ -7,11 +7,11 @@ import datetime as dt
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.services.funding import APPROVED, held_all
 from actionplans.snapshots import REDUCTIONS, Row
@@ -59,7 +59,7 @@ def check_reduction(funding: Funding | None, row: Row) -> None:
         raise ValidationError(text % {"institution": funding.institution, "paid": rial(paid)})
 
 
-def apply_reductions(plan: ActionPlan, rows: list[Row], decision: Decision, by: Any) -> None:
+def apply_reductions(plan: ActionPlan, rows: list[Row], decision: Decision, by: User) -> None:
     fundings = {funding.pk: funding for funding in held_all(plan=plan, pk__in=[row["id"] for row in rows])}
     for row in rows:
         check_reduction(fundings.get(row["id"]), row)
@@ -67,7 +67,7 @@ def apply_reductions(plan: ActionPlan, rows: list[Row], decision: Decision, by: 
         record_change(fundings[row["id"]], by=by, old=APPROVED, new=REDUCED, why=decision.number)
 
 
-def undo_reductions(plan: ActionPlan, rows: list[Row], by: Any, why: str) -> None:
+def undo_reductions(plan: ActionPlan, rows: list[Row], by: User, why: str) -> None:
     amounts = {row["id"]: row for row in rows}
     for funding in held_all(plan=plan, pk__in=amounts):
         if funding.approved != amounts[funding.pk]["after"]:

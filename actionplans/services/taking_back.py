@@ -1,12 +1,12 @@
 """Undo a year's last step, with a reason, while nothing depends on it."""
 
 from collections.abc import Callable
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from actionplans import year_guards
 from actionplans.models import ActionPlan, Activity, IndicatorReading, ProgressEntry
 from actionplans.services.closing import say_after
@@ -20,7 +20,7 @@ State, Plan = ProgramYear.State, ActionPlan.State
 
 
 @transaction.atomic
-def take_back_step(*, year: ProgramYear, by: Any, why: str) -> ProgramYear:
+def take_back_step(*, year: ProgramYear, by: User, why: str) -> ProgramYear:
     """Closed → running → approved → in planning: one step, with its reason in the audit log. Raises ValidationError."""
     why = normalise(why, one_line=True)
     if not why:
@@ -33,7 +33,7 @@ def take_back_step(*, year: ProgramYear, by: Any, why: str) -> ProgramYear:
     return year
 
 
-def reopen(year: ProgramYear, *, by: Any, why: str) -> None:
+def reopen(year: ProgramYear, *, by: User, why: str) -> None:
     """Set the plans running again. Copies in later years are unaffected."""
     year_guards.refuse(year)
     write_year(year, State.RUNNING, by=by, why=why)
@@ -51,7 +51,7 @@ def has_progress(year: ProgramYear) -> bool:
     return bool(reports.exists() or readings.exists() or year.visits.exists())
 
 
-def unstart(year: ProgramYear, *, by: Any, why: str) -> None:
+def unstart(year: ProgramYear, *, by: User, why: str) -> None:
     if has_progress(year):
         text = _(
             "Progress has already been recorded for %(year)s. The year must continue and can be closed when it ends."
@@ -62,5 +62,5 @@ def unstart(year: ProgramYear, *, by: Any, why: str) -> None:
         move_row(plan, Plan.APPROVED, by=by, why=why)
 
 
-def unapprove(year: ProgramYear, *, by: Any, why: str) -> None:
+def unapprove(year: ProgramYear, *, by: User, why: str) -> None:
     write_year(year, State.PLANNING, by=by, why=why, approved_on=None)

@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from django.db.models import Max, Q
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -34,7 +35,7 @@ State, Act = ActionPlan.State, PlanProposal.Act
 FROZEN = ("title", "title_en", "weight", "start", "finish", "profile")
 
 
-def undo_plans(decision: Decision, by: Any, why: str) -> None:
+def undo_plans(decision: Decision, by: User, why: str) -> None:
     """Restore each plan's earlier state. Locks the years first, as adoption does. Raises ValidationError."""
     subjects.require_unlocked(Q(plan_proposals__plan__in=decision.plan_proposals.values("plan")))
     proposals = list(decision.plan_proposals.order_by("plan__number"))
@@ -75,7 +76,7 @@ def require_balance(year: Any) -> None:
         raise ValidationError(messages, code="approved") from refusal
 
 
-def restore_approval_day(year: Any, decision: Decision, by: Any, why: str) -> None:
+def restore_approval_day(year: Any, decision: Decision, by: User, why: str) -> None:
     """A year that is approved as of this decision's day is approved as of the last decision before it."""
     if year.approved_on == decision.adopted_on:
         earlier = Baseline.objects.filter(plan__year=year, in_force_on__lte=year.approved_on)
@@ -84,7 +85,7 @@ def restore_approval_day(year: Any, decision: Decision, by: Any, why: str) -> No
             redate(year, "approved_on", day, by=by, why=why)
 
 
-def undo_approval(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None:
+def undo_approval(plan: ActionPlan, decision: Decision, by: User, why: str) -> None:
     if plan.approved_by_id != decision.pk:
         return
     entries = ProgressEntry.objects.filter(activity__plan=plan)
@@ -99,7 +100,7 @@ def undo_approval(plan: ActionPlan, decision: Decision, by: Any, why: str) -> No
     move_row(plan, State.DRAFT, by=by, why=why, approved_by=None)
 
 
-def undo_change(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None:
+def undo_change(plan: ActionPlan, decision: Decision, by: User, why: str) -> None:
     """Restore the values that the decision changed, and no others: corrections made since then stay."""
     baseline = plan.baselines.order_by("-version").first()
     mine = Baseline.ever.filter(plan=plan, decision=decision).order_by("-version").first()
@@ -189,7 +190,7 @@ def restore_activity(activity: Activity, decision: Decision, changed: Row, froze
         save_changed(activity, values)
 
 
-def undo_stop(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None:
+def undo_stop(plan: ActionPlan, decision: Decision, by: User, why: str) -> None:
     if plan.stopped_by_id != decision.pk:
         return
     is_running = plan.year.state == ProgramYear.State.RUNNING
@@ -199,7 +200,7 @@ def undo_stop(plan: ActionPlan, decision: Decision, by: Any, why: str) -> None:
         undo_change(plan, decision, by, why)
 
 
-def undo_fundings(decision: Decision, by: Any, why: str) -> None:
+def undo_fundings(decision: Decision, by: User, why: str) -> None:
     """Return its commitments to pledged and unlink them. Raises ValidationError if one has payments."""
     for funding in held_all(decision=decision, approved__isnull=False):
         if funding.payments.counting().exists():

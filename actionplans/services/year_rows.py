@@ -5,6 +5,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from actionplans.models import ActionPlan
 from council.models import ProgramYear
 from filing.services import record_change
@@ -28,7 +29,7 @@ def held_plans(year: ProgramYear, states: list[str], **which: Any) -> list[Actio
     return plans
 
 
-def move_year(year: ProgramYear, state: str, *, by: Any, **fields: Any) -> None:
+def move_year(year: ProgramYear, state: str, *, by: User, **fields: Any) -> None:
     if state not in ProgramYear.TRANSITIONS[State(year.state)]:
         raise ValidationError(
             _("The year %(year)s cannot change from “%(old)s” to “%(new)s”.")
@@ -37,7 +38,7 @@ def move_year(year: ProgramYear, state: str, *, by: Any, **fields: Any) -> None:
     write_year(year, state, by=by, **fields)
 
 
-def write_year(year: ProgramYear, state: str, *, by: Any, why: str = "", **fields: Any) -> None:
+def write_year(year: ProgramYear, state: str, *, by: User, why: str = "", **fields: Any) -> None:
     old, year.state = year.state, state
     for name, value in fields.items():
         setattr(year, name, value)

@@ -2,12 +2,12 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.models import User
 from accounts.waiting import WaitingItem
 from core import modules
 from council.electorate import quorum_of
@@ -33,7 +33,7 @@ class MeetingCard:
     button: str
 
 
-def meeting_card(user: Any, waiting: Sequence[WaitingItem] = ()) -> MeetingCard | None:
+def meeting_card(user: User, waiting: Sequence[WaitingItem] = ()) -> MeetingCard | None:
     """None for a user who may not read meetings. ``waiting``: the user's pending tasks, if already read."""
     if not user.has_perm("council.view_meeting"):
         return None

@@ -2,13 +2,13 @@
 
 import datetime as dt
 from dataclasses import dataclass
-from typing import Any
 
 from django.apps import apps
 from django.conf import settings
 from django.urls import reverse
 
 from accounts.demo_sign_in import demo_record
+from accounts.models import User
 from filing.audit.labels import kind_in_words, objects_in_words, state_in_words
 from filing.hidden_rows import exclude_sealed
 from filing.models import StateChange
@@ -36,12 +36,12 @@ class Action:
     kind: str
     record: str
     state: str
-    by: Any
+    by: User | None
     at: dt.datetime
     url: str
 
 
-def recent_actions(user: Any) -> list[Action]:
+def recent_actions(user: User) -> list[Action]:
     """Everyone's actions for a user who may read the audit log; otherwise the user's own, without links."""
     reads_all = user.has_perm("filing.view_statechange")
     entries = StateChange.objects.filter(by__isnull=False) if reads_all else StateChange.objects.filter(by=user)
@@ -64,7 +64,7 @@ def recent_actions(user: Any) -> list[Action]:
     ]
 
 
-def _names(entries: list[StateChange], user: Any) -> dict[tuple[str, str], str]:
+def _names(entries: list[StateChange], user: User) -> dict[tuple[str, str], str]:
     """The names of the records that the user may view, by model and audit key. One query for each model."""
     names = {}
     for label in {entry.model for entry in entries} & set(KEYED_BY):

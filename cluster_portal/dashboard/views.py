@@ -10,6 +10,7 @@ from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from accounts import waiting
+from accounts.current_user import signed_in_user
 from accounts.waiting import Kind
 from actionplans.models import ActionPlan
 from cluster_portal.dashboard.checklist import ACTIVE, HIDDEN, STEPS, Checklist, checklist_for
@@ -30,7 +31,7 @@ DAILY_WORK = [
 
 def context_of(request: HttpRequest) -> dict[str, Any]:
     """``waiting`` holds every queue; the page shows those that are not empty."""
-    user, menu = request.user, Menu(request)
+    user, menu = signed_in_user(request), Menu(request)
     items = waiting.items_for(user, pin_data_version(request))
     years, checklist = year_summaries(user), _checklist(request, menu)
     pending = {kind: [item for item in items if item.count and item.kind == kind] for kind in Kind}

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from typing import Any
 
+from accounts.models import User
 from actionplans.detail.selectors import STATUSES
 from actionplans.figures import PlanProgress, YearProgress, default_day, progress_of_years
 from actionplans.money import Sums, year_money
@@ -48,7 +49,7 @@ class Budget:
     institutions: int
 
 
-def year_summaries(user: Any) -> list[YearSummary]:
+def year_summaries(user: User) -> list[YearSummary]:
     """The running years, newest first; between years, the last one that the council approved."""
     if not user.has_perm("actionplans.view_actionplan"):
         return []
@@ -57,7 +58,7 @@ def year_summaries(user: Any) -> list[YearSummary]:
     return [_summary(progress) for progress in found if any(row.figures for row in progress.plans)]
 
 
-def budget_of(year: ProgramYear, user: Any) -> Budget | None:
+def budget_of(year: ProgramYear, user: User) -> Budget | None:
     """None while no funding is approved."""
     lines = [line for line in year_money(year, user=user, day=default_day(year)) if line.approved]
     if not lines:

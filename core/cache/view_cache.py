@@ -9,7 +9,7 @@ from collections.abc import Callable
 from contextvars import ContextVar
 from functools import wraps
 from operator import attrgetter
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from django.conf import settings
 from django.contrib.messages import get_messages
@@ -25,6 +25,9 @@ from core.cache.data_version import data_version
 from core.cache.deadlines import next_deadline
 from core.db.change_tracking import WORKER_TABLES
 
+if TYPE_CHECKING:
+    from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
+
 CACHE_ALIAS = "views"
 MAX_RESPONSE_BYTES = 512 * 1024
 ROLE_FLAGS = ("is_authenticated", "is_anonymous", "is_active", "is_staff", "is_superuser")
@@ -36,7 +39,7 @@ _rendering: ContextVar[str | None] = ContextVar("version of the page being rende
 class Reader(SimpleLazyObject):
     """Stands in for ``request.user``; calls ``identify`` once anything is read that the cache key does not hold."""
 
-    def __init__(self, user: Any, identify: Callable[[], Any]) -> None:
+    def __init__(self, user: "AbstractBaseUser | AnonymousUser", identify: Callable[[], Any]) -> None:
         super().__init__(identify)
         self.__dict__.update({name: getattr(user, name) for name in (*ROLE_FLAGS, *PERMISSION_METHODS)})
         self.__dict__["user_class"] = user.__class__
@@ -80,7 +83,7 @@ def shared_between_pages(read: Callable[..., list[T]]) -> Callable[..., list[T]]
     """
 
     @wraps(read)
-    def shared(user: Any, *args: Any) -> list[T]:
+    def shared(user: "AbstractBaseUser | AnonymousUser", *args: Any) -> list[T]:
         version = _rendering.get()
         if version is None or user.is_authenticated or connection.in_atomic_block:
             return read(user, *args)

@@ -3,12 +3,13 @@
 from collections.abc import Sequence
 from typing import Any
 
+from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import connection, models
 from django.db.models import Value
 from django.utils import timezone
 
 
-def begin_histories(rows: Sequence[models.Model], *, by: Any) -> None:
+def begin_histories(rows: Sequence[models.Model], *, by: AbstractBaseUser | None) -> None:
     """Write the history of new rows of one model in batches, as ``bulk_create_with_history`` would."""
     if not rows:
         return

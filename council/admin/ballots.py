@@ -14,6 +14,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
+from accounts.current_user import signed_in_user
+from accounts.models import User
 from core.admin.pages import REFUSED
 from core.forms.errors import refusal_in, refusal_told
 from council import effects, services, subjects
@@ -72,7 +74,7 @@ def pages() -> list[Any]:
     ]
 
 
-def proposals(user: Any) -> Any:
+def proposals(user: User) -> Any:
     rows = Decision.objects.visible_to(user).filter(agenda_item__meeting__number=Meeting.BETWEEN)
     return rows.select_related("agenda_item__meeting__year", "ballot__rule", "revocation")
 
@@ -91,7 +93,7 @@ def ballot_list(request: HttpRequest) -> HttpResponse:
         Decision,
         title=_("Decisions by correspondence"),
         form=form,
-        decisions=proposals(request.user).order_by("-pk")[:SHOWN],
+        decisions=proposals(signed_in_user(request)).order_by("-pk")[:SHOWN],
         rule=MailRule.objects.in_force(today()),
     )
     return render(request, "admin/council/ballots.html", context)
@@ -104,7 +106,7 @@ def ballot_detail(request: HttpRequest, object_id: int) -> HttpResponse:
 
     The button that was pressed names the step; without one, the proposal is sent.
     """
-    decision = get_object_or_404(proposals(request.user), pk=object_id)
+    decision = get_object_or_404(proposals(signed_in_user(request)), pk=object_id)
     step = request.POST.get("step", "send") if request.method == "POST" else None
     bound = {name: form(request.POST if step == name else None) for name, form in FORMS.items()}
     form = bound.get(step or "")
@@ -140,7 +142,7 @@ def ballot_detail(request: HttpRequest, object_id: int) -> HttpResponse:
         successor=ballots.successor_of(decision) if has_ended else None,
     )
     if ballot:
-        context |= progress_of(ballot, request.user)
+        context |= progress_of(ballot, signed_in_user(request))
     elif decision.state == Decision.State.PROPOSED:
         linked = subjects.snapshot(decision)
         context |= {"linked": subjects.display(linked), "fingerprint": subjects.fingerprint(linked)}
@@ -173,7 +175,7 @@ def take_step(request: HttpRequest, decision: Decision, step: str | None, form: 
     return decision
 
 
-def progress_of(ballot: Ballot, user: Any) -> dict[str, Any]:
+def progress_of(ballot: Ballot, user: User) -> dict[str, Any]:
     """Who has voted, and what staff can do next."""
     decision, voters = ballot.decision, voters_of(ballot)
     papers = [voter.paper for voter in voters]
@@ -201,7 +203,7 @@ def ballot_record(request: HttpRequest, object_id: int, pk: int) -> HttpResponse
     rows = BallotPaper.objects.select_related("ballot__decision", "seat")
     paper = get_object_or_404(rows, pk=pk, ballot__decision=object_id)
     with refusal_told(request):
-        services.answer_ballot(paper=paper, choice=request.POST.get("choice", ""), by=request.user)
+        services.answer_ballot(paper=paper, choice=request.POST.get("choice", ""), by=signed_in_user(request))
         messages.success(request, _("The vote from %(person)s was recorded.") % {"person": paper.person})
     return redirect("admin:council_decision_ballot", object_id)
 
@@ -209,10 +211,10 @@ def ballot_record(request: HttpRequest, object_id: int, pk: int) -> HttpResponse
 @require_POST
 @permission_required("council.adopt_decision", raise_exception=True)
 def ballot_close(request: HttpRequest, object_id: int) -> HttpResponse:
-    decision = get_object_or_404(proposals(request.user), pk=object_id)
+    decision = get_object_or_404(proposals(signed_in_user(request)), pk=object_id)
     with refusal_told(request):
         seen = request.POST.get("seen", "")
-        decision = services.close_ballot(decision=decision, by=request.user, seen_changes=seen)
+        decision = services.close_ballot(decision=decision, by=signed_in_user(request), seen_changes=seen)
         if decision.number:
             text = _("Decision %(number)s was adopted.") % {"number": reference(decision.number)}
         else:

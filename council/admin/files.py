@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
+from accounts.current_user import signed_in_user
 from core.forms.errors import refusal_in, refusal_told
 from council import services
 from council.admin.pages import find_meeting, frame
@@ -81,10 +82,10 @@ def add(request: HttpRequest, meeting: Meeting, form: Any) -> bool:
     data = form.cleaned_data
     with refusal_in(form, at_fields=True):
         if isinstance(form, ScanForm):
-            services.add_scan(meeting=meeting, upload=data["upload"], by=request.user)
+            services.add_scan(meeting=meeting, upload=data["upload"], by=signed_in_user(request))
         else:
             more = {"item": data["agenda_item"], "caption": data["caption"]}
-            services.add_file(meeting=meeting, upload=data["upload"], by=request.user, **more)
+            services.add_file(meeting=meeting, upload=data["upload"], by=signed_in_user(request), **more)
         messages.success(request, _("The file was saved."))
         return True
     return False
@@ -95,6 +96,6 @@ def add(request: HttpRequest, meeting: Meeting, form: Any) -> bool:
 def meeting_file_drop(request: HttpRequest, object_id: int, pk: int) -> HttpResponse:
     row = get_object_or_404(MeetingFile.objects.select_related("meeting", "file"), pk=pk, meeting=object_id)
     with refusal_told(request):
-        services.drop_file(row=row, by=request.user)
+        services.drop_file(row=row, by=signed_in_user(request))
         messages.success(request, _("The file was removed."))
     return redirect("admin:council_meeting_files", object_id)

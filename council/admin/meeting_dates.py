@@ -8,6 +8,7 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.current_user import signed_in_user
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
 from council.admin.pages import find_meeting, frame
@@ -36,7 +37,7 @@ def meeting_date(request: HttpRequest, object_id: int) -> HttpResponse:
         with refusal_in(form, at_fields=True):
             day = form.cleaned_data["held_on"].isoformat()
             if request.POST.get("confirm") == day:
-                correct_meeting_date(meeting=meeting, by=request.user, **form.cleaned_data)
+                correct_meeting_date(meeting=meeting, by=signed_in_user(request), **form.cleaned_data)
                 messages.success(request, _("The date was corrected."))
                 return redirect("admin:council_meeting_board", meeting.pk)
             lines = preview_meeting_date(meeting=meeting, by=request.user, **form.cleaned_data)

@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.current_user import signed_in_user
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_in
 from council import services, subjects
@@ -90,7 +91,7 @@ def move(request: HttpRequest, item: AgendaItem, form: MoveForm, *, is_repair: b
             services.hold_meeting(item.meeting)  # before the year, as in a second call
             meeting = services.add_meeting(held_on=form.cleaned_data["held_on"])
         service = moving.move_left_behind if is_repair else moving.move_to_meeting
-        service(item=item, meeting=meeting, by=request.user)
+        service(item=item, meeting=meeting, by=signed_in_user(request))
     messages.success(request, _("“%(item)s” is now on the agenda of this meeting.") % {"item": item})
     if meeting.state == Meeting.State.CALLED:
         messages.warning(request, _("The agenda has changed since the invitation was sent. Resend the invitation."))

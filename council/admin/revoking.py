@@ -6,6 +6,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_POST
 
+from accounts.current_user import signed_in_user
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_told
 from core.governance import gettext as _
@@ -25,14 +26,14 @@ def decision_revoke(request: HttpRequest, object_id: int) -> HttpResponse:
     meeting = decision.agenda_item.meeting
     if request.method == "POST":
         with refusal_told(request):
-            services.revoke_decision(decision=decision, by=request.user, why=request.POST.get("why", ""))
+            services.revoke_decision(decision=decision, by=signed_in_user(request), why=request.POST.get("why", ""))
             text = _(
                 "Decision %(number)s was revoked. Enter the correct proposal and record the council’s decision on it."
             )
             messages.success(request, text % {"number": reference(decision.number)})
             return redirect("admin:council_meeting_board", meeting.pk)
         return redirect("admin:council_decision_revoke", object_id)
-    found = rehearse(lambda: services.revoke_decision(decision=decision, by=request.user, why="—"))
+    found = rehearse(lambda: services.revoke_decision(decision=decision, by=signed_in_user(request), why="—"))
     context = frame(
         request,
         Decision,
@@ -51,7 +52,7 @@ def meeting_take_back(request: HttpRequest, object_id: int) -> HttpResponse:
     """Undo the meeting's last step, with the reason."""
     meeting = find_meeting(object_id)
     with refusal_told(request):
-        moved = services.take_back_step(meeting=meeting, by=request.user, why=request.POST.get("why", ""))
+        moved = services.take_back_step(meeting=meeting, by=signed_in_user(request), why=request.POST.get("why", ""))
         text = _("The step was undone. The meeting’s status is back to “%(state)s”.")
         messages.success(request, text % {"state": Meeting.State(moved.state).label})
     return redirect("admin:council_meeting_board", object_id)

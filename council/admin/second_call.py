@@ -5,6 +5,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
+from accounts.current_user import signed_in_user
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_in
 from council import services
@@ -21,7 +22,9 @@ def meeting_second_call(request: HttpRequest, object_id: int) -> HttpResponse:
     form = SecondCallForm(request.POST or None)
     if form.is_valid():
         with refusal_in(form, at_fields=True):
-            second = services.call_second_time(meeting=meeting, held_on=form.cleaned_data["held_on"], by=request.user)
+            second = services.call_second_time(
+                meeting=meeting, held_on=form.cleaned_data["held_on"], by=signed_in_user(request)
+            )
             messages.success(
                 request, _("Invitations for %(meeting)s are ready to send.") % {"meeting": meeting_name(second)}
             )

@@ -5,6 +5,7 @@ from typing import Any
 from django.db.models import Prefetch, prefetch_related_objects
 from django.db.models.query import QuerySet
 
+from accounts.current_user import AnyUser
 from council import subjects
 from council.calling.proposals import shown_proposals
 from council.models import AgendaItem, Decision, Meeting
@@ -25,7 +26,7 @@ def read_agenda(meeting: Meeting) -> list[Any]:
     return list(meeting.agenda.all())
 
 
-def proposed_texts(item: Any, user: Any = None) -> list[str]:
+def proposed_texts(item: Any, user: AnyUser | None = None) -> list[str]:
     """The localised proposals of an item; empty if they were not prefetched.
 
     Confidential texts are shown only to users who may read drafts. Messages, links and printouts show the embargo date.

@@ -7,6 +7,7 @@ from typing import Any
 from django.db.models import OuterRef, Subquery
 from django.utils.translation import gettext as _
 
+from accounts.current_user import AnyUser
 from council import subjects
 from council.models import Invitation
 from council.models.cluster import in_language
@@ -43,9 +44,9 @@ def subject_of(proposal: Any) -> subjects.Snapshot:
     return snapshot
 
 
-def shown_proposals(item: Any, user: Any = None) -> list[ShownProposal]:
+def shown_proposals(item: Any, user: AnyUser | None = None) -> list[ShownProposal]:
     """The ``proposals`` of an item. A confidential one is only for a signed-in reader, not for a message or a link."""
-    is_reader = bool(user) and user.has_perm("council.view_decision")
+    is_reader = bool(user and user.has_perm("council.view_decision"))
     return [
         ShownProposal(in_language(one.text, one.text_en), subjects.display(subject_of(one)), superseding(one))
         if is_reader or not one.is_confidential

@@ -3,12 +3,13 @@
 import datetime as dt
 from typing import Any
 
+from accounts.models import User
 from council import services
 from council.models import Decision, Meeting
 from filing.audit.dry_run import rehearse
 
 
-def adoption_preview(meeting: Meeting, key: int | None, user: Any) -> dict[str, Any]:
+def adoption_preview(meeting: Meeting, key: int | None, user: User) -> dict[str, Any]:
     """Template context. Consensus is assumed unless votes were recorded by name."""
     if not key or meeting.state != Meeting.State.HELD or not user.has_perm("council.adopt_decision"):
         return {}

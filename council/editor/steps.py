@@ -5,6 +5,7 @@ from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
+from accounts.models import User
 from council.editor.acts import MAY_MOVE
 from council.editor.board import Board
 from council.models import Meeting
@@ -45,7 +46,7 @@ class Step:
         return NEEDS.get(self.needs, "")
 
 
-def may_take(meeting: Meeting, state: State, user: Any) -> bool:
+def may_take(meeting: Meeting, state: State, user: User) -> bool:
     """Nobody is invited to a day that is over, and a meeting is not held before its day."""
     is_early = state == State.HELD and meeting.held_on > today()
     is_late = state == State.CALLED and meeting.held_on < today()
@@ -53,7 +54,7 @@ def may_take(meeting: Meeting, state: State, user: Any) -> bool:
     return is_next and not (is_early or is_late) and user.has_perm(MAY_MOVE[state])
 
 
-def next_steps(board: Board, user: Any) -> list[Step]:
+def next_steps(board: Board, user: User) -> list[Step]:
     states = [state for state in LABELS if may_take(board.meeting, state, user)]
     return [Step(state, LABELS[state], EFFECTS[state], missing_for(board, state)) for state in states]
 

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
+from accounts.models import User
 from council.importing.institutions import Institutions
 from council.loading.removal import delete_with_history
 from council.models import Institution, Seat
@@ -153,7 +154,7 @@ def at_the_same_time(seat: Seat, seats: dict[str, list[Seat]]) -> list[Seat]:
     return [other for other in others if other.overlaps(seat.valid_from, seat.valid_to)]
 
 
-class UndoSeats(Undo):
+class UndoSeats(Undo[User]):
     kind = "seats"
     effect = gettext_lazy("The seats will be deleted, along with any later edits to them.")
 
@@ -163,7 +164,7 @@ class UndoSeats(Undo):
     def obstacles(self, batch: ImportBatch) -> Iterator[str]:
         return dependents(Seat, batch.created)
 
-    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+    def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         delete_with_history(Seat.objects.filter(pk__in=batch.created))
 
 

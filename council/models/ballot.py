@@ -2,7 +2,6 @@
 
 import datetime as dt
 from fractions import Fraction
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.core.validators import MinValueValidator
@@ -11,6 +10,7 @@ from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from accounts.models import User
 from core.db import periods
 from core.db.constraints import always, once
 from council.models.decision import Decision
@@ -182,7 +182,7 @@ class BallotPaper(models.Model):
         """The natural key: the proposal and the seat."""
         return f"proposal/{self.ballot.decision_id}/{self.seat.key}"
 
-    def note(self, choice: str, by: Any = None) -> None:
+    def note(self, choice: str, by: User | None = None) -> None:
         if choice not in Vote.Choice.values:
             raise ValidationError({"choice": _("Choose one of the three options.")})
         self.choice, self.answered_at, self.recorded_by = choice, timezone.now(), by

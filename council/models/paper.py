@@ -1,11 +1,10 @@
 """Meeting attachments and the scan of the signed minutes."""
 
-from typing import Any
-
 from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from accounts.current_user import AnyUser
 from core.db.constraints import always
 from council.models.meeting import AgendaItem, Meeting
 from filing.models import StoredFile
@@ -13,7 +12,7 @@ from persian.fields import NormalisedCharField, optional_link, part_of, required
 
 
 class MeetingFileQuerySet(models.QuerySet):
-    def visible_to(self, user: Any) -> "MeetingFileQuerySet":
+    def visible_to(self, user: AnyUser) -> "MeetingFileQuerySet":
         """All files for users who may read drafts and confidential texts; otherwise those of published minutes.
 
         The files of a confidential item are confidential, and so is a scan of minutes that hold one: it shows every

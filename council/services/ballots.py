@@ -11,6 +11,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
+from accounts.models import User
 from core.governance import gettext as _
 from council import ballot_messages, effects, subjects
 from council.electorate import people_of
@@ -64,7 +65,7 @@ def propose_by_mail(*, title: str, text: str, text_en: str = "", title_en: str =
 
 
 @transaction.atomic
-def send_ballot(*, decision: Decision, last_day: dt.date, by: Any) -> Ballot:
+def send_ballot(*, decision: Decision, last_day: dt.date, by: User) -> Ballot:
     """Send the proposal to every member with a vote, with a link to answer by.
 
     Its text, its linked items and the electorate are fixed from now on. The rule in force today counts, also if another
@@ -128,7 +129,7 @@ def lock_running(decision: Decision) -> tuple[Meeting, Ballot]:
 
 
 @transaction.atomic
-def resend_ballot(*, decision: Decision, by: Any) -> Outcome:
+def resend_ballot(*, decision: Decision, by: User) -> Outcome:
     """Send the ballot again, to the present address of each member who has not voted. Raises ValidationError."""
     _meeting, ballot = lock_running(decision)
     if not ballot.takes_answers:
@@ -140,7 +141,7 @@ def resend_ballot(*, decision: Decision, by: Any) -> Outcome:
 
 
 @transaction.atomic
-def extend_ballot(*, decision: Decision, last_day: dt.date, by: Any) -> Outcome:
+def extend_ballot(*, decision: Decision, last_day: dt.date, by: User) -> Outcome:
     """Move the last day later, also once it has passed, and tell the voters. Raises ValidationError."""
     meeting, ballot = lock_running(decision)
     if last_day <= ballot.last_day or last_day < today():
@@ -155,7 +156,7 @@ def extend_ballot(*, decision: Decision, last_day: dt.date, by: Any) -> Outcome:
 
 
 @transaction.atomic
-def withdraw_ballot(*, decision: Decision, why: str, by: Any) -> Outcome:
+def withdraw_ballot(*, decision: Decision, why: str, by: User) -> Outcome:
     """Withdraw a proposal by mail, sent or not. Voters are told, and its linked items are free again."""
     meeting, decision = lock(decision, while_asked=True)
     if not meeting.is_between:
@@ -174,7 +175,7 @@ def successor_of(decision: Decision) -> Decision | None:
 
 
 @transaction.atomic
-def propose_again_by_mail(*, decision: Decision, by: Any) -> Decision:
+def propose_again_by_mail(*, decision: Decision, by: User) -> Decision:
     """A new, unsent proposal from a withdrawn or failed one, with its text, confidentiality and linked items.
 
     Idempotent: a repeated call returns the same proposal. Raises ValidationError.
@@ -191,7 +192,7 @@ def propose_again_by_mail(*, decision: Decision, by: Any) -> Decision:
 
 
 @transaction.atomic
-def answer_ballot(*, paper: BallotPaper, choice: str, by: Any = None) -> BallotPaper:
+def answer_ballot(*, paper: BallotPaper, choice: str, by: User | None = None) -> BallotPaper:
     """A member's own vote; ``by``: who records one that came another way. It may be changed until the end.
 
     Once a member has left, their vote stays as it is. Raises ValidationError.
@@ -217,7 +218,7 @@ def answer_ballot(*, paper: BallotPaper, choice: str, by: Any = None) -> BallotP
 
 
 @transaction.atomic
-def close_ballot(*, decision: Decision, by: Any, seen_changes: str | None = None) -> Decision:
+def close_ballot(*, decision: Decision, by: User, seen_changes: str | None = None) -> Decision:
     """Record the result: adopted with exactly what voters were shown, or rejected.
 
     ``seen_changes`` is the key of the backdated changes that the page warned of. Raises ValidationError while answers

@@ -6,6 +6,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from council.models import AgendaItem, Meeting, MeetingFile
 from council.services.locks import SETTLED, hold_meeting, raise_version, require_open
 from filing.services import record_change
@@ -16,7 +17,7 @@ ADDED, REMOVED = "file added", "file removed"
 
 @transaction.atomic
 def add_file(
-    *, meeting: Meeting, upload: Any, by: Any, item: AgendaItem | None = None, caption: str = ""
+    *, meeting: Meeting, upload: Any, by: User, item: AgendaItem | None = None, caption: str = ""
 ) -> MeetingFile:
     """Store an attachment; it becomes public with the minutes, which name it with its hash. Raises ValidationError."""
     meeting = hold_meeting(meeting)
@@ -27,7 +28,7 @@ def add_file(
 
 
 @transaction.atomic
-def add_scan(*, meeting: Meeting, upload: Any, by: Any) -> MeetingFile:
+def add_scan(*, meeting: Meeting, upload: Any, by: User) -> MeetingFile:
     """Store the signed scan of confirmed minutes. Raises ValidationError."""
     meeting = hold_meeting(meeting)
     if meeting.state not in SETTLED:
@@ -36,7 +37,7 @@ def add_scan(*, meeting: Meeting, upload: Any, by: Any) -> MeetingFile:
     return keep(meeting, MeetingFile.Kind.SCAN, upload, by)
 
 
-def keep(meeting: Meeting, kind: str, upload: Any, by: Any, **more: Any) -> MeetingFile:
+def keep(meeting: Meeting, kind: str, upload: Any, by: User, **more: Any) -> MeetingFile:
     row = MeetingFile(meeting=meeting, kind=kind, added_by=by, **more)
     row.file = store_file(upload, by=by, is_sample=meeting.is_sample)
     row.full_clean(exclude=["added_by"])
@@ -46,7 +47,7 @@ def keep(meeting: Meeting, kind: str, upload: Any, by: Any, **more: Any) -> Meet
 
 
 @transaction.atomic
-def drop_file(*, row: MeetingFile, by: Any) -> None:
+def drop_file(*, row: MeetingFile, by: User) -> None:
     """Remove an attachment while the minutes are open, and a wrong scan at any time. Raises ValidationError."""
     meeting = hold_meeting(row.meeting)
     if row.kind == MeetingFile.Kind.PAPER:
@@ -55,7 +56,7 @@ def drop_file(*, row: MeetingFile, by: Any) -> None:
     row.delete()
 
 
-def tell(row: MeetingFile, by: Any, what: str) -> None:
+def tell(row: MeetingFile, by: User, what: str) -> None:
     """Write an audit entry with the file's hash, and bump the meeting's version so that editors notice."""
     why = f"{row.file.name} SHA-256 {row.file.sha256}"
     record_change(row.meeting, by=by, old=row.meeting.state, new=what, why=why)

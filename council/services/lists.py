@@ -2,19 +2,21 @@
 
 from collections.abc import Sequence
 from dataclasses import asdict, replace
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from core.choice_lists import ChoiceList, Entry
 from council.models import Cluster
 from filing.services import record_change
 
 
 @transaction.atomic
-def save_list(*, choice_list: ChoiceList, entries: Sequence[Entry], by: Any = None, is_whole: bool = False) -> bool:
+def save_list(
+    *, choice_list: ChoiceList, entries: Sequence[Entry], by: User | None = None, is_whole: bool = False
+) -> bool:
     """Store these entries, in this order. Returns whether anything changed.
 
     Other entries stay, since records may use them; with ``is_whole`` they are no longer offered.

@@ -8,6 +8,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from accounts.models import User
 from core.governance import gettext as _
 from council import redating
 from council.electorate import Quorum, quorum_of
@@ -25,7 +26,7 @@ State = Meeting.State
 
 
 @transaction.atomic
-def correct_meeting_date(*, meeting: Meeting, held_on: dt.date, reason: str, by: Any) -> list[str]:
+def correct_meeting_date(*, meeting: Meeting, held_on: dt.date, reason: str, by: User) -> list[str]:
     """Give a held or published meeting its right date, and return what follows from that, a sentence each.
 
     Raises ValidationError, also if a decision that can still be revoked would be left without its quorum.
@@ -45,7 +46,7 @@ def correct_meeting_date(*, meeting: Meeting, held_on: dt.date, reason: str, by:
     return follow_date(meeting, old, reason, by)
 
 
-def follow_date(meeting: Meeting, old: dt.date, reason: str, by: Any) -> list[str]:
+def follow_date(meeting: Meeting, old: dt.date, reason: str, by: User) -> list[str]:
     """Save the locked meeting's new date and update what follows from it. Returns a sentence for each consequence."""
     earlier = copy.copy(meeting)
     earlier.held_on = old
@@ -109,7 +110,7 @@ def move_to_its_year(meeting: Meeting) -> Iterator[str]:
     yield _("The meeting moves to another year and becomes: %(meeting)s.") % {"meeting": meeting}
 
 
-def date_decisions(meeting: Meeting, reason: str, by: Any) -> list[str]:
+def date_decisions(meeting: Meeting, reason: str, by: User) -> list[str]:
     """Give the meeting's decisions its date through a recorded correction, and let the copies of that date follow."""
     lines = []
     decisions = Decision.objects.select_for_update(of=("self",)).filter(agenda_item__meeting=meeting)

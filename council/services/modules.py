@@ -1,12 +1,12 @@
 """Switching the portal's optional modules on and off."""
 
 from collections.abc import Mapping
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from core import modules
 from council.models import Cluster
 from filing.services import record_change
@@ -24,7 +24,7 @@ def check_choices(choices: Mapping[str, bool], stored: Mapping[str, bool]) -> No
 
 
 @transaction.atomic
-def switch_modules(*, choices: Mapping[str, bool], by: Any = None) -> list[modules.Module]:
+def switch_modules(*, choices: Mapping[str, bool], by: User | None = None) -> list[modules.Module]:
     """Store these choices and keep the others. Returns the modules whose state changed; each gets an audit entry."""
     cluster = Cluster.objects.select_for_update().get()
     before = cluster.modules or {}

@@ -4,13 +4,13 @@ Deferral, a second call, a cancelled meeting and a withdrawn or failed ballot al
 """
 
 from collections.abc import Iterable
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from council import subjects
 from council.models import AgendaItem, Decision, Meeting, MeetingFile, Vote
 from council.services.locks import SETTLED, hold_meeting, raise_version, require_open
@@ -36,7 +36,7 @@ def hold_meetings(keys: Iterable[int]) -> None:
 
 
 @transaction.atomic
-def move_to_meeting(*, item: AgendaItem, meeting: Meeting, by: Any, is_second_call: bool = False) -> AgendaItem:
+def move_to_meeting(*, item: AgendaItem, meeting: Meeting, by: User, is_second_call: bool = False) -> AgendaItem:
     """Continue an unfinished item at ``meeting`` and return the new item there.
 
     A proposal that was never voted on moves itself. A deferred one stays in the minutes that record the deferral, and
@@ -47,7 +47,7 @@ def move_to_meeting(*, item: AgendaItem, meeting: Meeting, by: Any, is_second_ca
     return move_unfinished(item, require_target(meeting, item), by=by, is_second_call=is_second_call)
 
 
-def move_unfinished(item: AgendaItem, meeting: Meeting, *, by: Any, is_second_call: bool = False) -> AgendaItem:
+def move_unfinished(item: AgendaItem, meeting: Meeting, *, by: User, is_second_call: bool = False) -> AgendaItem:
     """The move itself, with both meetings locked. ``meeting`` may be the row for decisions by mail."""
     found = AgendaItem.objects.unfinished().select_related("meeting__year").filter(pk=item.pk).first()
     if found is None:
@@ -77,7 +77,7 @@ def require_target(meeting: Meeting, item: AgendaItem) -> Meeting:
     return meeting
 
 
-def continue_item(item: AgendaItem, meeting: Meeting, *, text: str, by: Any) -> AgendaItem:
+def continue_item(item: AgendaItem, meeting: Meeting, *, text: str, by: User) -> AgendaItem:
     """The item's successor, last on the agenda, with its papers and the comments that are not in the minutes yet."""
     thread = item.thread or item.pk
     AgendaItem.objects.filter(pk=item.pk).update(thread=thread)
@@ -140,7 +140,7 @@ def open_copy_of(proposal: Decision) -> Decision | None:
 
 
 @transaction.atomic
-def move_left_behind(*, item: AgendaItem, meeting: Meeting, by: Any) -> None:
+def move_left_behind(*, item: AgendaItem, meeting: Meeting, by: User) -> None:
     """Bring the linked items that an earlier move left behind to ``meeting``. Nothing is approved by that.
 
     They go to the copy of their proposal if it waits there, and otherwise to a new proposal. Raises ValidationError.

@@ -1,11 +1,10 @@
 """Revoke an adopted decision and undo its effects, before its minutes are published."""
 
-from typing import Any
-
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from council import effects
 from council.models import ActionItem, Decision, Meeting, Revocation
 from council.services.followups import close_action_item
@@ -18,7 +17,7 @@ REVOKED = "taken back"
 
 
 @transaction.atomic
-def revoke_decision(*, decision: Decision, by: Any, why: str) -> Revocation:
+def revoke_decision(*, decision: Decision, by: User, why: str) -> Revocation:
     """Undo all of a decision's effects atomically and cancel its action items. Raises ValidationError.
 
     The decision is unchanged and keeps its number. The meeting is locked first, so a concurrent confirmation of the

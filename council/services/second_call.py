@@ -1,12 +1,12 @@
 """A meeting that lacked its quorum is called a second time, with all that it left open."""
 
 import datetime as dt
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from council.electorate import quorum_of
 from council.models import AgendaItem, Meeting
 from council.services.locks import hold_meeting, raise_version
@@ -19,7 +19,7 @@ UNTAKEN = NOT_VOTED_ON  # released name
 
 
 @transaction.atomic
-def call_second_time(*, meeting: Meeting, held_on: dt.date, by: Any) -> Meeting:
+def call_second_time(*, meeting: Meeting, held_on: dt.date, by: User) -> Meeting:
     """A draft under the quorum of the second call, with the unfinished items and their proposals.
 
     The proposals themselves move, so that plans, money and people linked to them follow; in the first meeting their
@@ -58,6 +58,6 @@ def was_called_again(meeting: Meeting) -> bool:
     return bool(meeting.agenda.filter(carried_to__meeting__call=SECOND).exists())
 
 
-def take_along(item: AgendaItem, second: Meeting, order: int, by: Any) -> None:
+def take_along(item: AgendaItem, second: Meeting, order: int, by: User) -> None:
     moved = move_to_meeting(item=item, meeting=second, by=by, is_second_call=True)
     AgendaItem.objects.filter(pk=moved.pk).update(order=order)

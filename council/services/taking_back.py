@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from council.models import Decision, Meeting, Minutes
 from council.services.locks import hold_meeting
 from filing.models import StateChange
@@ -17,7 +18,7 @@ State = Meeting.State
 
 
 @transaction.atomic
-def take_back_step(*, meeting: Meeting, by: Any, why: str) -> Meeting:
+def take_back_step(*, meeting: Meeting, by: User, why: str) -> Meeting:
     """Confirmed → held → the state before; cancelled → draft. Audited. Raises ValidationError."""
     why = normalise(why, one_line=True)
     if not why:
@@ -33,13 +34,13 @@ def take_back_step(*, meeting: Meeting, by: Any, why: str) -> Meeting:
     return move_row(meeting, before, by=by, why=why)
 
 
-def unconfirm(meeting: Meeting, by: Any, why: str) -> str:
+def unconfirm(meeting: Meeting, by: User, why: str) -> str:
     """The confirmed document is retained as a withdrawn version."""
     Minutes.objects.filter(meeting=meeting).set_aside(by=by, why=why)
     return State.HELD
 
 
-def unhold(meeting: Meeting, by: Any, why: str) -> str:
+def unhold(meeting: Meeting, by: User, why: str) -> str:
     """The meeting's decisions must be revoked first."""
     decided = Decision.objects.filter(agenda_item__meeting=meeting)
     if decided.adopted().exists() or decided.filter(state=Decision.State.REJECTED).exists():
@@ -50,7 +51,7 @@ def unhold(meeting: Meeting, by: Any, why: str) -> str:
     return old if old in (State.DRAFT, State.CALLED) else State.DRAFT
 
 
-def uncancel(meeting: Meeting, by: Any, why: str) -> str:
+def uncancel(meeting: Meeting, by: User, why: str) -> str:
     """Back to draft: invitees were told of the cancellation and must be invited again."""
     return State.DRAFT
 

@@ -9,6 +9,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
+from accounts.models import User
 from core.governance import gettext as _
 from council import effects
 from council.models import AgendaItem, Ballot, Decision, Invitation
@@ -175,13 +176,13 @@ def fingerprint(items: Snapshot) -> str:
     return hashlib.sha256(json.dumps(comparable(items), sort_keys=True).encode()).hexdigest()[:24]
 
 
-def move(old: Decision, new: Decision, by: Any) -> None:
+def move(old: Decision, new: Decision, by: User) -> None:
     for subject in registered().values():
         if subject.move:
             subject.move(old, new, by)
 
 
-def move_item(old: AgendaItem, new: AgendaItem, by: Any) -> None:
+def move_item(old: AgendaItem, new: AgendaItem, by: User) -> None:
     for subject in registered().values():
         if subject.move_item:
             subject.move_item(old, new, by)

@@ -13,6 +13,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from accounts.current_user import signed_in_user
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from dues import services
@@ -102,7 +103,7 @@ class AccountPage:
     def respond(self, **context: Any) -> HttpResponse:
         if self.request.method == "POST" and self.act():
             return redirect(self.request.path)
-        is_owed, can_waive = self.account.balance > 0, may_waive(self.account.subject, self.request.user)
+        is_owed, can_waive = self.account.balance > 0, may_waive(self.account.subject, signed_in_user(self.request))
         context |= {
             "account": self.account,
             "may_record": bool(self.actions),

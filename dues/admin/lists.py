@@ -11,6 +11,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from accounts.current_user import signed_in_user
 from core.admin.admin import JalaliModelAdmin, ListedAdmin, choice_filter, column, isolated
 from dues import services
 from dues.admin import accounts, pages
@@ -155,7 +156,7 @@ class PaymentAdmin(ImportingAdmin, OpensAccount):
         return Payment.objects.visible_to(request.user).with_subject().with_self_recorded()
 
     def importer(self, request: HttpRequest) -> Any:
-        return payments_importer(request.user)
+        return payments_importer(signed_in_user(request))
 
     def blank_sheet(self) -> Any:
         return blank_payments()
@@ -202,7 +203,7 @@ class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # typ
     def save_model(self, request: HttpRequest, obj: FeeSchedule, form: Any, change: bool) -> None:
         super().save_model(request, obj, form, change)
         services.put_fees_in_force(
-            schedule=obj, by=request.user, former=form.former, to_everyone=form.applies_to_everyone
+            schedule=obj, by=signed_in_user(request), former=form.former, to_everyone=form.applies_to_everyone
         )
         if not change and missing_charges(obj):
             text = gettext("Some members of that year have left or are suspended, and were not charged.")

@@ -3,11 +3,11 @@
 import datetime as dt
 import re
 from collections import defaultdict
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from core import modules
 from dues.balances import Account, accounts_of, course_accounts
 from dues.models import Charge, Payment, Receipt
@@ -47,7 +47,7 @@ def listed(years: list[int]) -> str:
 class Debts:
     """Every member's dues, oldest first, and course fees. ``left``: what each still takes after the rows so far."""
 
-    def __init__(self, user: Any) -> None:
+    def __init__(self, user: User) -> None:
         charges = Charge.objects.filter(merged_into=None).select_related("schedule", "firm")
         self.accounts = accounts_of(list(charges.order_by("firm__sort_text", "firm", "schedule__year")))
         courses = course_accounts(Enrolment.objects.exclude(firm=None).order_by("pk"))

@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from dues.importing.allocation import Debts, year_of
 from dues.importing.columns import MEMBER, PAYMENTS, PURPOSE, REFERENCE
 from dues.importing.payers import Payers
@@ -31,7 +32,7 @@ from spreadsheets.payments.records import CODED_COLUMNS, PaymentRecords
 from spreadsheets.reading.sheets import Sheet
 
 
-class UndoDuesPayments(Undo):
+class UndoDuesPayments(Undo[User]):
     kind = "dues"
     effect = gettext_lazy("Each payment will be reversed. The members will see your reason.")
 
@@ -46,11 +47,11 @@ class UndoDuesPayments(Undo):
             if obstacle := obstacle_to_reversing(account, payments):
                 yield f"{account.subject.firm}: {obstacle}"
 
-    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+    def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         bulk.reverse_payments(ids=batch.created, reason=reason, by=by)
 
 
-def payments_importer(by: Any) -> Importer:
+def payments_importer(by: User) -> Importer:
     return importer_of("dues", PAYMENTS, partial(DuesPayments, by), UndoDuesPayments(), ("member", *CODED_COLUMNS))
 
 
@@ -59,7 +60,7 @@ class DuesPayments(PaymentRecords):
 
     heads = (MEMBER.title, AMOUNT.title, PURPOSE.title, PAID_ON.title, REFERENCE.title)
 
-    def __init__(self, by: Any, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
+    def __init__(self, by: User, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
         self.by, self.debts = by, Debts(by)
         self.payers = Payers(list(self.debts.dues), remembered_payers(self.debts.accounts))

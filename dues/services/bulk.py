@@ -2,13 +2,13 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models.functions import Coalesce
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from dues import notifications
 from dues.balances import Account, Subject, accounts_of
 from dues.models import Charge, Payment, Reversal
@@ -46,7 +46,7 @@ def by_account(ids: Collection[int]) -> list[tuple[Account, list[Payment]]]:
 
 
 @transaction.atomic
-def record_payments(*, payments: list[Payment], balances: Mapping[Subject, int], by: Any) -> None:
+def record_payments(*, payments: list[Payment], balances: Mapping[Subject, int], by: User) -> None:
     """Save all or none. ``balances``: what the caller saw when it looked for duplicates; a change since is refused."""
     ids = (
         {one.charge_id for one in payments if one.charge_id},
@@ -72,7 +72,7 @@ def record_payments(*, payments: list[Payment], balances: Mapping[Subject, int],
 
 
 @transaction.atomic
-def reverse_payments(*, ids: Collection[int], reason: str, by: Any) -> None:
+def reverse_payments(*, ids: Collection[int], reason: str, by: User) -> None:
     """Reverse all or none. Those that are reversed already are left alone."""
     reason, now = required_reason(reason)[:500], clock.now()
     lock_accounts(*account_ids(ids))

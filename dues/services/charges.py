@@ -2,7 +2,6 @@
 
 import datetime as dt
 from collections.abc import Collection
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -26,7 +25,7 @@ def lock_schedule(schedule: FeeSchedule) -> FeeSchedule:
 
 @transaction.atomic
 def put_fees_in_force(
-    *, schedule: FeeSchedule, by: Any, former: FeeSchedule | None = None, to_everyone: bool = True
+    *, schedule: FeeSchedule, by: User, former: FeeSchedule | None = None, to_everyone: bool = True
 ) -> None:
     """Call it when a schedule was saved; ``former`` is the row as it was before.
 
@@ -158,7 +157,7 @@ def change_charge(*, charge: Charge, amount: int, reason: str, by: User) -> None
 
 
 @transaction.atomic
-def use_current_size(*, charge: Charge, by: Any) -> None:
+def use_current_size(*, charge: Charge, by: User) -> None:
     """Charge the fee for the size that the member's record has now. Idempotent."""
     charge = locked_account(charge).subject
     if charge.firm.size and charge.size != charge.firm.size:

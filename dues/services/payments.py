@@ -9,6 +9,7 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from dues import notifications
 from dues.balances import Account, Subject, account_of
 from dues.models import Charge, Payment, Reversal
@@ -61,7 +62,7 @@ def check_payment(account: Account, *, amount: int, paid_on: dt.date, reference:
         raise ValidationError(errors)
 
 
-def add_payment(subject: Subject, *, by: Any, is_separate: bool | None = None, **facts: Any) -> Payment:
+def add_payment(subject: Subject, *, by: User, is_separate: bool | None = None, **facts: Any) -> Payment:
     account = locked_account(subject)
     link = {"charge" if isinstance(subject, Charge) else "enrolment": account.subject}
     payment = Payment(**link, **facts, recorded_by=by, recorded_at=clock.now())
@@ -78,7 +79,7 @@ def add_payment(subject: Subject, *, by: Any, is_separate: bool | None = None, *
 
 @transaction.atomic
 def record_payment(
-    *, subject: Subject, amount: int, paid_on: dt.date, by: Any, reference: str = "", is_separate: bool | None = None
+    *, subject: Subject, amount: int, paid_on: dt.date, by: User, reference: str = "", is_separate: bool | None = None
 ) -> Payment:
     """Record money received, in part or in whole. Raises ValidationError for more than the balance.
 
@@ -94,7 +95,7 @@ def required_reason(text: str) -> str:
     raise ValidationError({"reason": _("Give a reason.")})
 
 
-def may_waive(subject: Subject, user: Any) -> bool:
+def may_waive(subject: Subject, user: User) -> bool:
     """A member's own representative may waive its dues only if nobody else manages dues.
 
     A treasurer is usually a member too. Payments can be checked against the bank's statement; waivers cannot.
@@ -107,7 +108,7 @@ def may_waive(subject: Subject, user: Any) -> bool:
 
 
 @transaction.atomic
-def waive(*, subject: Subject, amount: int, reason: str, by: Any) -> Payment:
+def waive(*, subject: Subject, amount: int, reason: str, by: User) -> Payment:
     """Reduce the balance without a payment."""
     account = locked_account(subject)
     if not account.outstanding:
@@ -125,7 +126,7 @@ def obstacle_to_reversing(account: Account, payments: list[Payment]) -> str:
 
 
 @transaction.atomic
-def reverse_payment(*, payment: Payment, reason: str, by: Any) -> Reversal:
+def reverse_payment(*, payment: Payment, reason: str, by: User) -> Reversal:
     """Take an entry out of the balance. Idempotent: a repeated call returns the first reversal."""
     account = locked_account(payment.subject)
     if earlier := Reversal.objects.filter(payment=payment).first():

@@ -8,6 +8,7 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from dues import notifications
 from dues.balances import Account
 from dues.models import Charge, Payment, Receipt
@@ -41,7 +42,7 @@ def send_receipt(
     charge: Charge,
     amount: int,
     paid_on: dt.date,
-    by: Any,
+    by: User,
     reference: str = "",
     upload: Any = None,
     is_separate: bool | None = None,
@@ -114,7 +115,7 @@ def obstacle_to_confirming(account: Account, receipt: Receipt) -> str:
 
 
 @transaction.atomic
-def confirm_receipt(*, receipt: Receipt, by: Any, is_separate: bool | None = None) -> Payment:
+def confirm_receipt(*, receipt: Receipt, by: User, is_separate: bool | None = None) -> Payment:
     """Record the payment, unless the same transfer is recorded already: then the receipt is attached to that.
 
     ``is_separate`` is the answer about a near match. Raises ValidationError if one is needed, or no longer fits.
@@ -133,12 +134,12 @@ def confirm_receipt(*, receipt: Receipt, by: Any, is_separate: bool | None = Non
 
 
 @transaction.atomic
-def reject_receipt(*, receipt: Receipt, reason: str, by: Any) -> None:
+def reject_receipt(*, receipt: Receipt, reason: str, by: User) -> None:
     _account, receipt = locked_receipt(receipt)
     move_row(receipt, State.REJECTED, by=by, reason=required_reason(reason))
     notifications.announce_rejection(receipt)
 
 
 @transaction.atomic
-def withdraw_receipt(*, receipt: Receipt, by: Any) -> None:
+def withdraw_receipt(*, receipt: Receipt, by: User) -> None:
     move_row(locked_receipt(receipt)[1], State.WITHDRAWN, by=by)

@@ -8,6 +8,7 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from accounts.current_user import AnyUser
 from accounts.models import User
 from core.db.constraints import always
 from council.models import ProgramYear
@@ -29,7 +30,7 @@ def english() -> Any:
 
 
 class ClosingReportQuerySet(models.QuerySet["ClosingReport"]):
-    def visible_to(self, user: Any) -> "ClosingReportQuerySet":
+    def visible_to(self, user: AnyUser) -> "ClosingReportQuerySet":
         return self if user.has_perm("editions.view_closingreport") else self.filter(is_published=True)
 
 

@@ -14,6 +14,8 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
+from accounts.current_user import signed_in_user
+from accounts.models import User
 from actionplans.desks.attachments import keep_files, kept_token
 from core.admin.pages import REFUSED, for_who_may
 from filing.idempotency import claim
@@ -113,7 +115,7 @@ def confirm(request: HttpRequest, scored: list[Any], day: DayForm) -> HttpRespon
         with transaction.atomic():
             is_first = claim("assess", request.POST.get("key", ""), *typed, user=request.user).is_first
             if is_first:
-                write(scored, day.cleaned_data["as_of"], by=request.user)
+                write(scored, day.cleaned_data["as_of"], by=signed_in_user(request))
     except RefusedError:
         return None
     if is_first:
@@ -124,7 +126,7 @@ def confirm(request: HttpRequest, scored: list[Any], day: DayForm) -> HttpRespon
     return redirect("admin:handover_assess_list")
 
 
-def write(scored: list[Any], day: dt.date, *, by: Any) -> None:
+def write(scored: list[Any], day: dt.date, *, by: User) -> None:
     """Raises RefusedError; the reasons are added to the forms."""
     for criterion in scored:
         data = criterion.form.cleaned_data

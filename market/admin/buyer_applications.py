@@ -10,6 +10,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from accounts.waiting import Kind, WaitingItem
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_told
@@ -63,7 +64,7 @@ def decide(request: Any) -> str:
     }
 
 
-def waiting_items(user: Any) -> list[WaitingItem]:
+def waiting_items(user: User) -> list[WaitingItem]:
     """One query, for those who may appoint."""
     if not user.has_perm(APPOINT):
         return []

@@ -1,11 +1,10 @@
 """Let staff correct cases that the office reported, until they are verified."""
 
-from typing import Any
-
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from core.admin.pages import REFUSED, for_who_may, framed
 from market.cases import reading
 from market.cases.firm_views import correction
@@ -14,7 +13,7 @@ from market.models import ProcurementCase
 FILE = "market.file_case"
 
 
-def is_correctable(case: ProcurementCase, user: Any) -> bool:
+def is_correctable(case: ProcurementCase, user: User) -> bool:
     return not case.filer and case.state == ProcurementCase.State.SUBMITTED and user.has_perm(FILE)
 
 

@@ -1,7 +1,5 @@
 """Findings in year planning: one that no plan addresses begins a plan, and a copied plan inherits its open ones."""
 
-from typing import Any
-
 from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils.translation import gettext_lazy as _
@@ -45,7 +43,7 @@ def inherit_findings(*, plan: ActionPlan, by: User) -> None:
 
 
 @transaction.atomic
-def plan_of_gap(*, row: Finding, year: ProgramYear, by: Any) -> ActionPlan:
+def plan_of_gap(*, row: Finding, year: ProgramYear, by: User) -> ActionPlan:
     """Create a draft plan from the gap's text and sector, without weight or activities."""
     plan = ActionPlan(
         title=row.title,
@@ -61,7 +59,7 @@ def plan_of_gap(*, row: Finding, year: ProgramYear, by: Any) -> ActionPlan:
 
 
 @transaction.atomic
-def free_gaps(*, plan: ActionPlan, by: Any) -> None:
+def free_gaps(*, plan: ActionPlan, by: User) -> None:
     """Unlink a dropped draft from its gaps."""
     for link in FindingPlan.objects.filter(plan=plan).select_related("finding"):
         if link.finding.is_open:

@@ -1,11 +1,10 @@
 """Applications for a buyer account that staff have not decided yet."""
 
-from typing import Any
-
 from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from accounts.current_user import AnyUser
 from core.db.constraints import once
 from persian.fields import NormalisedCharField, NormalisedTextField
 
@@ -13,7 +12,7 @@ APPOINT = "council.add_institutionagent"
 
 
 class BuyerApplicationQuerySet(models.QuerySet["BuyerApplication"]):
-    def visible_to(self, user: Any) -> "BuyerApplicationQuerySet":
+    def visible_to(self, user: AnyUser) -> "BuyerApplicationQuerySet":
         return self if user.has_perm(APPOINT) else self.none()
 
 

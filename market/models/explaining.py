@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from accounts.current_user import AnyUser
 from core.db.constraints import always
 from market.models.need import Need
 from members.models import Firm
@@ -18,7 +19,7 @@ from persian.fields import NormalisedTextField, part_of, required_link, user_lin
 
 
 class NeedQuestionQuerySet(models.QuerySet["NeedQuestion"]):
-    def visible_to(self, user: Any) -> "NeedQuestionQuerySet":
+    def visible_to(self, user: AnyUser) -> "NeedQuestionQuerySet":
         """Answered questions are as visible as the request; others only to the asking firm and the buyer."""
         seen = self.filter(need__in=Need.objects.visible_to(user).values("pk"))
         own = Q(firm__in=Firm.objects.of(user).values("pk"))

@@ -7,6 +7,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from accounts.current_user import AnyUser
 from core.db.constraints import always, once
 from market.models.need import WHOLE, NeedAnswer
 from members.models import Firm, Network
@@ -14,7 +15,7 @@ from persian.fields import NormalisedCharField, part_of, required_link
 
 
 class AnswerPartnerQuerySet(models.QuerySet["AnswerPartner"]):
-    def visible_to(self, user: Any) -> "AnswerPartnerQuerySet":
+    def visible_to(self, user: AnyUser) -> "AnswerPartnerQuerySet":
         """Partners of bids that the user may see, and invitations to the user's firms."""
         if not user.is_authenticated:
             return self.none()

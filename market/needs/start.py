@@ -1,7 +1,6 @@
 """Start page content: matching requests, winning bids and outcomes to report."""
 
 import datetime as dt
-from typing import Any
 
 from django.db.models import Q
 from django.urls import reverse
@@ -9,6 +8,7 @@ from django.utils import timezone
 from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from accounts.start import Ask, Offer, Panel, Part
 from council.models.agent import represented_institutions
 from market.models import AnswerPartner, Need, NeedAnswer
@@ -22,7 +22,7 @@ WON_SHOWN = dt.timedelta(days=30)
 WITH_ANSWER = ("firm", "answer__firm", "answer__need__institution")
 
 
-def firm_parts(firms: list[Firm], user: Any) -> list[Part]:
+def firm_parts(firms: list[Firm], user: User) -> list[Part]:
     """Five queries, whatever the number of firms and requests."""
     active = [firm for firm in firms if firm.state == Firm.State.ACTIVE]
     if not active:
@@ -114,7 +114,7 @@ def facts_of(need: Need) -> list[str]:
     return [need.buyer, _("bids due %(moment)s") % {"moment": format_day(need.deadline, "daymonth")}]
 
 
-def outcomes_owed(user: Any) -> list[Part]:
+def outcomes_owed(user: User) -> list[Part]:
     """Requests of the user's institutions that lack an outcome. One query."""
     needs = Need.objects.without_outcome(timezone.now())
     needs = needs.filter(institution__in=represented_institutions(user)).order_by("deadline", "pk")

@@ -8,6 +8,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
+from accounts.models import User
 from council.importing.institutions import names_of
 from council.models import Institution
 from filing.models import ImportBatch
@@ -74,7 +75,7 @@ ABOUT = gettext_lazy(
 LAST_MINUTE = dt.time(23, 59)
 
 
-def purchases_importer(by: Any, tellers: Sequence[Institution], *, key: str = "purchases") -> Importer:
+def purchases_importer(by: User, tellers: Sequence[Institution], *, key: str = "purchases") -> Importer:
     """``tellers``: the institutions that may announce the tenders; one is chosen for the whole file."""
     return importer_of(key, PURCHASES, partial(Purchases, by, tellers), UndoPurchases(by, tellers))
 
@@ -85,7 +86,7 @@ class Purchases(Records):
     heads = tuple(column.title for column in COLUMNS if column.name != "hour")
 
     def __init__(
-        self, by: Any, tellers: Sequence[Institution], sheets: list[Sheet], checked: Checked, answers: Answers
+        self, by: User, tellers: Sequence[Institution], sheets: list[Sheet], checked: Checked, answers: Answers
     ) -> None:
         super().__init__(sheets, checked, answers)
         self.by, self.tellers = by, {teller.key: teller for teller in tellers}
@@ -168,7 +169,7 @@ def deadline_of(line: Line) -> dt.datetime | None:
     return timezone.make_aware(dt.datetime.combine(day, time or LAST_MINUTE)) if day else None
 
 
-class UndoPurchases(Undo):
+class UndoPurchases(Undo[User]):
     """Staff see every import of tenders; a buyer sees their own, and undoes it while they act for its institution."""
 
     kind = "purchases"
@@ -176,11 +177,11 @@ class UndoPurchases(Undo):
         "Each tender will be withdrawn with your reason, and the firms that were told about it will be notified."
     )
 
-    def __init__(self, user: Any, tellers: Sequence[Institution]) -> None:
+    def __init__(self, user: User, tellers: Sequence[Institution]) -> None:
         super().__init__()
         self.user, self.tellers = user, tellers
 
-    def batches(self, user: Any) -> Any:
+    def batches(self, user: User) -> Any:
         return super().batches(user) if user.has_perm(POST) else super().batches(user).filter(by=user)
 
     def rows(self, batch: ImportBatch) -> Any:
@@ -196,7 +197,7 @@ class UndoPurchases(Undo):
             elif not need.is_open:
                 yield _("The deadline for “%(row)s” has passed.") % {"row": need}
 
-    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+    def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         for need in self.rows(batch):
             withdraw_need(need=need, by=by, why=reason)
 

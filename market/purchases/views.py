@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
+from accounts.current_user import signed_in_user
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from council.models import Cluster, Institution
@@ -70,7 +71,7 @@ def tell_once(request: HttpRequest, form: PurchaseForm) -> Need:
     page = claim_post(request, "tell purchase")
     if not page.is_first:
         return Need.objects.get(number=page.result)
-    need = tell_purchase(need=form.instance, capabilities=form.cleaned_data["capabilities"], by=request.user)
+    need = tell_purchase(need=form.instance, capabilities=form.cleaned_data["capabilities"], by=signed_in_user(request))
     page.save_result(need.key)
     return need
 
@@ -90,7 +91,7 @@ def purchase_correct(request: HttpRequest, number: int) -> HttpResponse:
         return redirect(page)
     if form.is_bound and form.is_valid() and not is_too_often(request, form, "add", f"need-{need.pk}"):
         with refusal_in(form, at_fields=True):
-            corrected = correct_tender(need=need, by=request.user, **form.facts())
+            corrected = correct_tender(need=need, by=signed_in_user(request), **form.facts())
             messages.success(request, _("Saved."))
             report_change(request, corrected)
             return redirect(page)
@@ -108,7 +109,9 @@ def purchase_import(request: HttpRequest) -> HttpResponse:
     tellers = who_may_tell(request)
     return import_steps(
         request,
-        purchases_importer(request.user, tellers, key=f"purchases-{tellers[0].pk}" if tellers else "purchases"),
+        purchases_importer(
+            signed_in_user(request), tellers, key=f"purchases-{tellers[0].pk}" if tellers else "purchases"
+        ),
         done=lambda: reverse("market:need_desk_list"),
         template="market/needs/mine/import.html",
         frame="market/needs/mine/base.html",
@@ -144,7 +147,9 @@ def purchase_won(request: HttpRequest, number: int) -> HttpResponse:
     if form.is_valid():
         facts: dict[str, Any] = form.facts()
         with refusal_in(form, at_fields=True):
-            case = conclude_purchase(need=need, by=request.user, institution=filer_of(need, request.user), **facts)
+            case = conclude_purchase(
+                need=need, by=signed_in_user(request), institution=filer_of(need, signed_in_user(request)), **facts
+            )
             messages.success(request, _("Case %(case)s was submitted and is awaiting staff review.") % {"case": case})
             return redirect("market:need_desk", need.number)
     return refused_page(request, own_need(request, number), "won", form)

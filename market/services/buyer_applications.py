@@ -1,7 +1,6 @@
 """Applying for a buyer account, and the decision on an application."""
 
 import uuid
-from typing import Any
 
 from django.conf import settings
 from django.core.exceptions import ValidationError
@@ -51,7 +50,7 @@ def remove_application(*, application: BuyerApplication) -> None:
 
 
 @transaction.atomic
-def approve_application(*, application: BuyerApplication, institution: Institution, by: Any) -> None:
+def approve_application(*, application: BuyerApplication, institution: Institution, by: User) -> None:
     """Appoints the applicant, unless somebody has already done so under “Representatives”."""
     remove_application(application=application)
     user = User.objects.find(application.contact)

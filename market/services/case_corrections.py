@@ -7,6 +7,7 @@ from django.db import transaction
 from django.utils import translation
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from filing.audit.labels import column_in_words
 from filing.corrections import CORRECTED
 from filing.services import record_change
@@ -20,7 +21,7 @@ from persian.numbers import rial
 
 @transaction.atomic
 def correct_case(
-    *, case: ProcurementCase, by: Any, seen: int | None, reasons: Any = (), files: Any = (), **facts: Any
+    *, case: ProcurementCase, by: User, seen: int | None, reasons: Any = (), files: Any = (), **facts: Any
 ) -> ProcurementCase:
     """Save the changes and record the former values in the case's history, which staff read.
 

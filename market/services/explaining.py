@@ -1,12 +1,11 @@
 """Questions and answers on an open request. Both are published once the buyer answers."""
 
-from typing import Any
-
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from filing.services import record_change
 from market.models import Need, NeedQuestion
 from market.notices.explaining import tell_asker, tell_of_question
@@ -21,7 +20,7 @@ ASKED, ANSWERED = "asked", "answered"
 
 
 @transaction.atomic
-def ask_question(*, need: Need, firm: Firm, text: str, by: Any) -> NeedQuestion:
+def ask_question(*, need: Need, firm: Firm, text: str, by: User) -> NeedQuestion:
     """Save a question and notify the buyer. Idempotent for the same firm and text.
 
     Raises ValidationError after the deadline for questions, or if the firm may not bid.
@@ -50,7 +49,7 @@ def require_questions(need: Need) -> None:
 
 
 @transaction.atomic
-def answer_question(*, need: Need, question: int, text: str, by: Any) -> NeedQuestion:
+def answer_question(*, need: Need, question: int, text: str, by: User) -> NeedQuestion:
     """Publish an answer, which cannot be changed. ``question`` is its id. Raises ValidationError."""
     need, text = lock_need(need), normalise(text)
     asked = need.questions.select_related("asked_by", "firm").filter(pk=question).first()

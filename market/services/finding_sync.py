@@ -1,12 +1,12 @@
 """Keeps a finding's state and its "addressed since" date in step with the plans and decisions they follow from."""
 
 from collections.abc import Iterator
-from typing import Any
 
 from django.db import transaction
 from django.db.models import Prefetch, Q
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from council.models import Decision
 from council.redating import DateChange
 from market.models import Finding, FindingPlan
@@ -21,7 +21,7 @@ def findings_of(decision: Decision) -> list[Finding]:
     return list(Finding.objects.filter(pk__in=linked, state__in=FOLLOWING_PLANS).order_by("pk"))
 
 
-def undo_decision(decision: Decision, by: Any, why: str) -> None:
+def undo_decision(decision: Decision, by: User, why: str) -> None:
     """Effects are undone in reverse order, so the plans still show what the revoked decision did to them."""
     for finding in findings_of(decision):
         settle(lock_finding(finding), by=by, why=why, without=decision)

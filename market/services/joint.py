@@ -12,6 +12,7 @@ from django.db.models import Sum
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from filing.services import record_change
 from market.models import AnswerPartner, NeedAnswer
 from market.models.need import WHOLE
@@ -30,7 +31,7 @@ ASKED, CONFIRMED, GONE = "asked", "confirmed", "gone"
 
 
 @transaction.atomic
-def ask_partner(*, answer: NeedAnswer, firm: Firm, share: Decimal, task: str, by: Any) -> AnswerPartner:
+def ask_partner(*, answer: NeedAnswer, firm: Firm, share: Decimal, task: str, by: User) -> AnswerPartner:
     """Invite a firm of the leader's network, or change its share and task, and notify it.
 
     Idempotent. Raises ValidationError, by field where possible.
@@ -77,7 +78,7 @@ def state_of(partner: AnswerPartner) -> str:
 
 
 @transaction.atomic
-def confirm_partner(*, partner: AnswerPartner, seen: str, by: Any = None) -> AnswerPartner:
+def confirm_partner(*, partner: AnswerPartner, seen: str, by: User | None = None) -> AnswerPartner:
     """Confirm the version of the bid whose ``stamp`` is ``seen``. Raises ValidationError.
 
     ``by`` is None for a contact person without an account.
@@ -116,20 +117,20 @@ def require_free(need: Any, firm: Firm) -> None:
 
 
 @transaction.atomic
-def leave_answer(*, partner: AnswerPartner, by: Any = None) -> Outcome:
+def leave_answer(*, partner: AnswerPartner, by: User | None = None) -> Outcome:
     """Decline or leave a joint bid and notify the leader. Raises ValidationError."""
     found = taken_out(partner, by)
     return notices.tell_leader(found) if found else Outcome()
 
 
 @transaction.atomic
-def drop_partner(*, partner: AnswerPartner, by: Any) -> None:
+def drop_partner(*, partner: AnswerPartner, by: User) -> None:
     """Remove a partner and notify it. Raises ValidationError."""
     if found := taken_out(partner, by):
         notices.tell_partners(notices.ENDED, [found])
 
 
-def taken_out(partner: AnswerPartner, by: Any) -> AnswerPartner | None:
+def taken_out(partner: AnswerPartner, by: User | None) -> AnswerPartner | None:
     """Delete and return the partner; None if it is already gone."""
     require_open(lock_need(partner.answer.need))
     found = standing_partner(partner)

@@ -7,6 +7,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from filing.corrections import CORRECTED
 from filing.services import record_change
 from market.models import Need, NeedAddendum, ProcurementCase
@@ -30,7 +31,7 @@ CORRECTABLE = ("setad_number", "title", "title_en", "text", "buyer_name", "city"
 
 
 @transaction.atomic
-def tell_purchase(*, need: Need, capabilities: Any, by: Any) -> Need:
+def tell_purchase(*, need: Need, capabilities: Any, by: User) -> Need:
     """Save and open a tender; the worker notifies matching firms. Raises ValidationError."""
     if not need.setad_number:
         raise ValidationError({"setad_number": _("Enter the tender’s Setad number.")})
@@ -48,7 +49,7 @@ def require_new_number(need: Need) -> None:
 
 
 @transaction.atomic
-def correct_tender(*, need: Need, by: Any, seen: int | None = None, capabilities: Any = None, **facts: Any) -> Need:
+def correct_tender(*, need: Need, by: User, seen: int | None = None, capabilities: Any = None, **facts: Any) -> Need:
     """Bring a tender in line with its notice: ``deadline``, earlier or later, and the ``CORRECTABLE`` fields.
 
     The former values stay on its page as an addendum. Earlier recipients are notified once, and so are firms that match
@@ -88,7 +89,7 @@ def correct_tender(*, need: Need, by: Any, seen: int | None = None, capabilities
 
 
 @transaction.atomic
-def conclude_purchase(*, need: Need, by: Any, institution: Any = None, **facts: Any) -> ProcurementCase:
+def conclude_purchase(*, need: Need, by: User, institution: Any = None, **facts: Any) -> ProcurementCase:
     """Record the winner after the deadline and return the resulting case.
 
     ``facts`` and ``institution`` as ``report_need`` takes them. Raises ValidationError.

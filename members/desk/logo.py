@@ -9,6 +9,7 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.current_user import signed_in_user
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from filing.public_images import image_field
@@ -43,7 +44,7 @@ def desk_logo(request: HttpRequest, firm: Firm) -> HttpResponse:
     form = LogoForm(request.POST if is_sent else None, request.FILES if is_sent else None, firm=firm)
     if form.is_valid():
         with refusal_in(form):
-            set_logo(firm=firm, upload=form.cleaned_data["upload"], by=request.user)
+            set_logo(firm=firm, upload=form.cleaned_data["upload"], by=signed_in_user(request))
             messages.success(request, _("Saved."))
             return redirect("members:desk_logo", firm.tracking_code)
     context = {"form": form, "may_edit": firm.state not in CLOSED, "is_listed": hasattr(firm, "entry")}

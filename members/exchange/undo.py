@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from simple_history.utils import bulk_update_with_history
 
+from accounts.models import User
 from filing.models import ImportBatch
 from filing.services import record_changes
 from members.exchange.columns import LISTS
@@ -37,7 +38,7 @@ def former_values(rows: list[Row]) -> list[tuple[Firm, Any]]:
     ]
 
 
-class UndoFirms(Undo):
+class UndoFirms(Undo[User]):
     """Reviews are append-only, so a new firm's application is closed by a review of its own and not deleted."""
 
     kind = "firms"
@@ -56,14 +57,14 @@ class UndoFirms(Undo):
                     yield _("“%(row)s” has been reviewed since the import.") % {"row": firm}
         yield from dependents(Firm, batch.created, own=[FirmReview])
 
-    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+    def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         for chunk in in_chunks(batch.created):
             close_applications(list(Firm.objects.filter(pk__in=chunk, state=Firm.State.APPLIED)), by, reason)
         for chunk in in_chunks(list(map(int, batch.changed))):
             restore(list(Firm.objects.filter(pk__in=chunk)), batch.changed, by)
 
 
-def close_applications(firms: list[Firm], by: Any, reason: str) -> None:
+def close_applications(firms: list[Firm], by: User, reason: str) -> None:
     now, note = timezone.now(), _("The import was undone: %(reason)s") % {"reason": reason}
     for firm in firms:
         firm.state, firm.row_version = Firm.State.REJECTED, firm.row_version + 1
@@ -74,7 +75,7 @@ def close_applications(firms: list[Firm], by: Any, reason: str) -> None:
     record_changes(firms, by=by, old=Firm.State.APPLIED, new=Firm.State.REJECTED, at=now, why_of=lambda _firm: note)
 
 
-def restore(firms: list[Firm], changed: dict[str, Any], by: Any) -> None:
+def restore(firms: list[Firm], changed: dict[str, Any], by: User) -> None:
     versions = Firm.history.in_bulk([changed[str(firm.pk)]["version"] for firm in firms])
     names = {"match_key", "match_key_en", "row_version", "sort_text"}
     for firm in firms:

@@ -11,6 +11,7 @@ from typing import Any
 from django.db import models
 from django.db.models import Q
 
+from accounts.models import User
 from filing.append_only import AppendOnlyQuerySet
 from members.models import Firm
 
@@ -21,7 +22,7 @@ NO_FIRM = 0  # foreign keys are checked at the commit, so a row can wait here wh
 class Merge:
     keep: Firm
     duplicate: Firm
-    by: Any = None
+    by: User | None = None
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Callable, Collection
-from typing import Any
 
 from django.conf import settings
 from django.contrib.admin.models import LogEntry
@@ -62,7 +61,7 @@ def is_erasable(firm: Firm) -> bool:
 
 
 @transaction.atomic
-def erase_producer(*, firm: Firm, by: Any, confirmed: Collection[str] = ()) -> None:
+def erase_producer(*, firm: Firm, by: User, confirmed: Collection[str] = ()) -> None:
     """Erase the producer, all linked records, and the ``confirmed`` ones (keys of ``personal_records.find()``).
 
     Raises ValidationError unless it is a producer who has left or was rejected.
@@ -88,7 +87,7 @@ def _erase_all(firm: Firm, found: list[personal_records.PersonalRecord], by: Use
             record.erase()
 
 
-def erase_record(firm: Firm, *, by: Any = None) -> None:
+def erase_record(firm: Firm, *, by: User | None = None) -> None:
     """Whatever its state; a membership or an application ends without a message."""
     firm = lock_firm(firm)
     if firm.state in Firm.MEMBER_STATES:

@@ -1,12 +1,11 @@
 """A member's logo. It is public only while the member is listed in the directory."""
 
-from typing import Any
-
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from filing.models import StoredFile
 from filing.public_images import LOGO_PIXELS, store_image
 from filing.services import record_change
@@ -17,7 +16,7 @@ from members.services.states import lock_firm
 
 
 @transaction.atomic
-def set_logo(*, firm: Firm, upload: UploadedFile | None, by: Any) -> None:
+def set_logo(*, firm: Firm, upload: UploadedFile | None, by: User) -> None:
     """Replace the logo, or remove it with ``upload=None``. Raises ValidationError."""
     firm = lock_firm(firm)
     if firm.state in CLOSED:

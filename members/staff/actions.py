@@ -10,6 +10,7 @@ from django.http import HttpRequest
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from members.desk.logo import LogoForm
 from members.models import Firm
 from members.notices.staff import write_to_member
@@ -36,7 +37,7 @@ class MemberAction:
     template: str = ""  # shown below the text
 
 
-def is_own(firm: Firm, user: Any) -> bool:
+def is_own(firm: Firm, user: User) -> bool:
     """Staff do not manage a firm that they represent or have represented."""
     return bool(firm.representatives.filter(user=user).exists())
 

@@ -6,6 +6,7 @@ from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.timezone import localdate
 
+from accounts.models import User
 from members.models import Firm, FirmReview, JointAction
 from members.services.membership import left_day
 from members.staff import registry
@@ -41,7 +42,7 @@ def directory_figure(firm: Firm, _user: Any) -> Figure:
     return Figure(_("Public directory"), _("Not listed"), note=why)
 
 
-def menu_of(firm: Firm, user: Any) -> list[Action]:
+def menu_of(firm: Firm, user: User) -> list[Action]:
     """Only what would be accepted."""
     found = []
     if user.has_perm("members.review_firm") and firm.state != State.DRAFT:

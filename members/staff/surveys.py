@@ -1,10 +1,9 @@
 """What the annual surveys add to a member's page."""
 
-from typing import Any
-
 from django.urls import reverse
 from django.utils.timezone import localdate
 
+from accounts.models import User
 from members.models import Channel, Firm, FirmReturn
 from members.staff.registry import Entry, Figure, Kind
 from persian.digits import localised
@@ -19,7 +18,7 @@ def entered_text(channel: str) -> str:
     return _("Entered by staff; given %(how)s") % {"how": Channel(channel).label} if channel else ""
 
 
-def survey_figure(firm: Firm, user: Any) -> Figure | None:
+def survey_figure(firm: Firm, user: User) -> Figure | None:
     last = FirmReturn.objects.visible_to(user).filter(firm=firm).select_related("year").first()
     if last is None:
         return None
@@ -27,7 +26,7 @@ def survey_figure(firm: Firm, user: Any) -> Figure | None:
     return Figure(_("People employed"), number(last.staff), note=note)
 
 
-def survey_entries(firm: Firm, user: Any) -> list[Entry]:
+def survey_entries(firm: Firm, user: User) -> list[Entry]:
     return [
         Entry(
             SURVEYS,

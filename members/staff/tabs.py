@@ -7,6 +7,7 @@ from typing import Any
 from django.db.models import Exists, OuterRef
 from django.utils.text import capfirst
 
+from accounts.models import User
 from filing.versions import readable
 from members.desk.returns import desk_returns
 from members.firm_fields import firm_field
@@ -22,11 +23,11 @@ MOST_VERSIONS = 100
 @dataclass(frozen=True)
 class Version:
     at: Any
-    by: Any
+    by: User | None
     changes: list[tuple[Any, str, str]]
 
 
-def entries_of(firm: Firm, user: Any) -> list[registry.Entry]:
+def entries_of(firm: Firm, user: User) -> list[registry.Entry]:
     """The newest first."""
     found = [entry for entries in registry.timeline.of(firm, user) for entry in entries]
     return sorted(found, key=lambda entry: entry.day, reverse=True)

@@ -11,6 +11,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from filing.services import record_change
 from members.models import Firm
 from notices import letters, sending
@@ -29,7 +30,7 @@ AWAITED_FOR = dt.timedelta(days=90)  # after the last day; later, nobody is told
 
 
 @transaction.atomic
-def ask_to_buy(*, notice: Notice, amount: Decimal | None, by: Any) -> Notice:
+def ask_to_buy(*, notice: Notice, amount: Decimal | None, by: User) -> Notice:
     """Send the call; ``amount``: what the asking firm needs itself. Raises ValidationError."""
     sent = send_notice(notice=notice, by=by)
     if sent.from_firm and amount:
@@ -38,7 +39,7 @@ def ask_to_buy(*, notice: Notice, amount: Decimal | None, by: Any) -> Notice:
 
 
 @transaction.atomic
-def correct_call(*, notice: Notice, values: Mapping[str, Any], amount: Decimal | None, by: Any) -> Outcome | None:
+def correct_call(*, notice: Notice, values: Mapping[str, Any], amount: Decimal | None, by: User) -> Outcome | None:
     """``correct_notice()``, and the asking firm's own amount, of which nobody is told."""
     outcome = correct_notice(notice=notice, values=values, by=by)
     if amount:
@@ -52,7 +53,7 @@ def is_over(notice: Notice) -> bool:
     return notice.last_day is not None and notice.last_day < today()
 
 
-def note_purchase(*, notice: Notice, bought: str, bought_on: dt.date, price: int | None, by: Any) -> Notice:
+def note_purchase(*, notice: Notice, bought: str, bought_on: dt.date, price: int | None, by: User) -> Notice:
     """Record the purchase and its optional unit price, and notify the participants.
 
     Idempotent. Raises ValidationError, by field where possible.
@@ -62,7 +63,7 @@ def note_purchase(*, notice: Notice, bought: str, bought_on: dt.date, price: int
 
 @transaction.atomic
 def note_and_tell(
-    *, notice: Notice, bought: str, bought_on: dt.date, price: int | None, by: Any
+    *, notice: Notice, bought: str, bought_on: dt.date, price: int | None, by: User
 ) -> tuple[Notice, Outcome]:
     """``note_purchase()``, with what was queued."""
     found = Notice.objects.select_for_update(of=("self",)).get(pk=notice.pk)

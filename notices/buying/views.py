@@ -15,6 +15,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 
 from accounts.closed_forms import closed_form
+from accounts.current_user import signed_in_user
 from accounts.start import Ask
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
@@ -36,7 +37,7 @@ from notices.states import closed_because, is_current
 @read_or_write
 def buying_new(request: HttpRequest) -> HttpResponse:
     """Start a joint purchase; the worker notifies the members."""
-    buyers = buyers_of(request.user)
+    buyers = buyers_of(signed_in_user(request))
     if not buyers:
         raise PermissionDenied(
             _("Joint purchases are for members of a network. Ask the secretariat which network suits your firm.")
@@ -74,7 +75,7 @@ def buying(request: HttpRequest, pk: int) -> HttpResponse:
     ):
         if form and form.is_bound and form.is_valid():
             with refusal_in(form, at_fields=True):
-                _notice, outcome = act(notice=notice, by=request.user, **form.cleaned_data)
+                _notice, outcome = act(notice=notice, by=signed_in_user(request), **form.cleaned_data)
                 messages.success(request, words)
                 report(request, notice, outcome)
                 return redirect("notices:buying", pk)

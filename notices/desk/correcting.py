@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 
 from accounts.closed_forms import closed_form
+from accounts.current_user import signed_in_user
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from core.forms.layouts import English, Group, laid_out
@@ -90,7 +91,9 @@ def notice_correct(request: HttpRequest, pk: int) -> HttpResponse:
     if is_post and form.is_valid():
         with refusal_in(form, at_fields=True):
             values = form.cleaned_data
-            outcome = correct_call(notice=notice, values=values, amount=values.get("amount"), by=request.user)
+            outcome = correct_call(
+                notice=notice, values=values, amount=values.get("amount"), by=signed_in_user(request)
+            )
             messages.success(request, _("Saved."))
             if outcome is not None:
                 report(request, notice, outcome)

@@ -7,13 +7,14 @@ from django.contrib import messages
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.models import User
 from notices.audience import reach_of
 from notices.models import READ, Notice
 from persian.digits import localised
 from post.outcome import Outcome
 
 
-def unreachable_text(user: Any, names: tuple[str, ...]) -> str:
+def unreachable_text(user: User, names: tuple[str, ...]) -> str:
     if not names or user.has_perm(READ):
         return Outcome(unreachable=names).unreachable_text
     text = ngettext(
@@ -24,7 +25,7 @@ def unreachable_text(user: Any, names: tuple[str, ...]) -> str:
     return text % {"count": localised(len(names))}
 
 
-def reach_context(user: Any, notice: Notice) -> dict[str, Any]:
+def reach_context(user: User, notice: Notice) -> dict[str, Any]:
     """``count``: the firms that get a message; ``unreachable``: a sentence about the others, or nothing."""
     audience = reach_of(notice)
     return {

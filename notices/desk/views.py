@@ -20,6 +20,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts.closed_forms import closed_form
+from accounts.models import User
 from accounts.waiting import Desk
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
@@ -168,7 +169,7 @@ def show(request: HttpRequest, name: str, *, status: int = 200, **context: Any) 
     return render(request, f"notices/{name}.html", context | {"room": "members"}, status=status)
 
 
-def own_pages(user: Any) -> list[Desk]:
+def own_pages(user: User) -> list[Desk]:
     """The link to notices for representatives of an institution or network. At most two queries."""
     institutions, networks = own_senders(user)
     return [Desk(_("New message"), reverse("notices:list"))] if institutions.exists() or networks.exists() else []

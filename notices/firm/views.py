@@ -12,6 +12,7 @@ from django.views.decorators.http import require_safe
 
 from accounts.closed_forms import closed_form
 from accounts.links import OpenedLink, link_view
+from accounts.models import User
 from accounts.start import Offer
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
@@ -110,7 +111,7 @@ def stop(request: HttpRequest, token: str) -> HttpResponse:
     return render(request, "notices/stop.html", context, status=200 if firm else 404)
 
 
-def firm_panel(firm: Firm, user: Any) -> dict[str, Any] | None:
+def firm_panel(firm: Firm, user: User) -> dict[str, Any] | None:
     """The firm's current notices and, for network members, the link to start a joint purchase.
 
     Two queries if there is nothing to show.

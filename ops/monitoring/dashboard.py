@@ -1,10 +1,9 @@
 """Monitoring's dashboard entries, and the scheduled check that the monitor itself is running."""
 
-from typing import Any
-
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from accounts.waiting import Kind, WaitingItem
 from ops.monitoring.health_checks import backup, errors, mail_server, slow_pages, watcher
 from ops.monitoring.incidents import notice
@@ -14,7 +13,7 @@ from ops.monitoring.nightly import nightly_results
 MAY_LOOK = "post.view_setaside"  # the permission to view failed jobs
 
 
-def waiting_items(user: Any) -> list[WaitingItem]:
+def waiting_items(user: User) -> list[WaitingItem]:
     """Problems that no other dashboard queue shows. No query."""
     if not user.has_perm(MAY_LOOK):
         return []

@@ -9,6 +9,7 @@ from django.core.management.color import no_style
 from django.db import connection
 from django.db.models import NOT_PROVIDED, Field, Max, Model
 
+from accounts.models import User
 from filing.models import StateChange
 from filing.services import hold_seals_off, line_hash, role_of
 
@@ -62,7 +63,7 @@ def next_key(model: type[Model]) -> int:
 class Book:
     """Builds audit entries like ``record_change()``, in bulk for one model and user."""
 
-    def __init__(self, model: type[Model], by: Any) -> None:
+    def __init__(self, model: type[Model], by: User | None) -> None:
         self.model, self.by, self.role = model._meta.label_lower, by, role_of(by)
 
     def line(self, key: str, old: str, new: str, at: Any, why: str = "") -> tuple:

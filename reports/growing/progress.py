@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
+from accounts.models import User
 from actionplans.models import Activity, ProgressEntry, Verification
 from council.loading.files import noon
 from reports.growing.pouring import Book, next_key, pour, write_lines
@@ -114,7 +115,7 @@ def between(there: list[Known], day: dt.date) -> Decimal:
     return (before.figure + (after.figure - before.figure) * part).quantize(Decimal("0.01"))
 
 
-def entry_row(one: Made, by: Any) -> tuple:
+def entry_row(one: Made, by: User) -> tuple:
     like = one.like
     texts = like.narrative, like.obstacle, like.corrective_action
     return one.pk, one.activity.pk, one.as_of, one.percent, *texts, by.pk, noon(one.as_of)

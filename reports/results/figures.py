@@ -9,6 +9,7 @@ from typing import Any
 from django.db.models import Q
 from django.db.models.functions import Coalesce
 
+from accounts.current_user import AnyUser
 from council.models import ProgramYear
 from members.aggregates import Sums, shown_growth
 from members.models import Firm, FirmReview, MembershipGap
@@ -66,7 +67,7 @@ class Results:
         return self.prices.in_real_terms(survey.growth.get(name), year - 1, year)
 
 
-def read_results(user: Any) -> Results:
+def read_results(user: AnyUser) -> Results:
     """The years that have begun, oldest first. Constant prices are those of the last surveyed year with an index."""
     years = [year for year in read_years(user, counted=True) if year.start <= today()]
     contacts = days_reached(years[0].start, years[-1].end) if years else []

@@ -1,13 +1,14 @@
 """Undoing an accepted import as a whole, while nothing rests on its rows."""
 
 from collections.abc import Collection, Iterator, Sequence
-from typing import Any
+from typing import Any, Generic, TypeVar
 
 from django.core.exceptions import ValidationError
 from django.db import models, transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from core.user_types import RequestUser
 from filing.models import ImportBatch
 from filing.services import record_change
 from persian.jalali import format_moment
@@ -15,9 +16,10 @@ from persian.text import normalise
 
 RECORDED, REVERSED = "recorded", "reversed"  # states in the audit log
 AT_A_TIME, MOST_OBSTACLES = 500, 20
+UserT = TypeVar("UserT", bound=RequestUser)  # subclasses name the user model, which this package cannot import
 
 
-class Undo:
+class Undo(Generic[UserT]):
     """How the imports of one kind are undone. ``subject`` tells apart those of two courses or two years.
 
     ``effect``: what undoing does, for the person who decides. ``permission``: needed beside that of the import's page.
@@ -30,10 +32,10 @@ class Undo:
     def __init__(self, subject: str = "") -> None:
         self.subject = subject
 
-    def is_allowed(self, user: Any) -> bool:
+    def is_allowed(self, user: RequestUser) -> bool:
         return not self.permission or user.has_perm(self.permission)
 
-    def batches(self, user: Any) -> models.QuerySet[ImportBatch]:
+    def batches(self, user: UserT) -> models.QuerySet[ImportBatch]:
         """The imports that this person sees on the importer's page."""
         return ImportBatch.objects.filter(kind=self.kind, subject=self.subject).select_related("by", "undone_by")
 
@@ -44,12 +46,12 @@ class Undo:
         """What rests on the rows, in sentences. Only reads."""
         raise NotImplementedError
 
-    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+    def undo(self, batch: ImportBatch, *, by: UserT, reason: str) -> None:
         raise NotImplementedError
 
 
 def record_import(
-    undo: Undo, *, name: str, by: Any, created: Sequence[Any], changed: Sequence[tuple[Any, Any]] = ()
+    undo: Undo, *, name: str, by: RequestUser, created: Sequence[Any], changed: Sequence[tuple[Any, Any]] = ()
 ) -> ImportBatch | None:
     """Call it in the transaction that writes the rows. None for an import that wrote nothing."""
     if not created and not changed:
@@ -58,7 +60,7 @@ def record_import(
         kind=undo.kind,
         subject=undo.subject,
         file_name=normalise(name, one_line=True)[:120],
-        by=by,
+        by_id=by.pk if by else None,
         created=[row.pk for row in created],
         changed={str(row.pk): former for row, former in changed},
     )
@@ -66,7 +68,7 @@ def record_import(
     return batch
 
 
-def obstacles_to(undo: Undo, batch: ImportBatch, user: Any) -> list[str]:
+def obstacles_to(undo: Undo, batch: ImportBatch, user: RequestUser) -> list[str]:
     """Why this person cannot undo the import now; empty if they can."""
     if batch.undone_at:
         return [_("This import has already been undone.")]
@@ -88,7 +90,7 @@ def obstacles_to(undo: Undo, batch: ImportBatch, user: Any) -> list[str]:
 
 
 @transaction.atomic
-def undo_import(*, undo: Undo, batch: ImportBatch, by: Any, reason: str) -> ImportBatch:
+def undo_import(*, undo: Undo, batch: ImportBatch, by: RequestUser, reason: str) -> ImportBatch:
     """All rows or none. Raises ValidationError without a reason, or with what rests on the rows."""
     reason = normalise(reason)
     if not reason:

@@ -15,7 +15,8 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
-from accounts.models import canonical_address
+from accounts.current_user import signed_in_user
+from accounts.models import User, canonical_address
 from core.admin.pages import read_or_write
 from members.exchange.lists import ENDINGS
 from members.exchange.sending import file_response
@@ -59,7 +60,7 @@ class Person:
         return self.contact or (self.firm and self.firm.pk, search_key(self.full_name))
 
 
-def importer_of(course: Course, by: Any) -> Importer:
+def importer_of(course: Course, by: User) -> Importer:
     kind = Kind("people", _("People"), tuple(COLUMNS))
     undo = UndoEnrolments(course)
     return Importer("people", (kind,), partial(check, course), partial(write, course, by), MOST_ROWS, undo)
@@ -227,7 +228,7 @@ def known_learners(people: list[Person]) -> dict[Any, int]:
     return found | {(firm, name): pk for firm, name, pk in nameless.values_list("added_by_firm", "full_name", "pk")}
 
 
-def write(course: Course, by: Any, checked: Checked) -> Written:
+def write(course: Course, by: User, checked: Checked) -> Written:
     correct_names({one["contact"]: one["full_name"] for one in checked.content if one["contact"]})
     rows, already = enrol_many(course=course, people=checked.content, door=Enrolment.Door.IMPORT, by=by)
     placed = sum(row.state == Enrolment.State.CONFIRMED for row in rows)
@@ -242,7 +243,7 @@ def course_import(request: HttpRequest, pk: int) -> HttpResponse:
     course = get_object_or_404(Course.objects.visible_to(request.user), pk=pk)
     return import_steps(
         request,
-        importer_of(course, request.user),
+        importer_of(course, signed_in_user(request)),
         done=lambda: reverse("admin:trainings_course_desk", args=[course.pk]),
         template="admin/trainings/import.html",
         around="admin/filing/import.html",

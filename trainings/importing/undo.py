@@ -7,13 +7,14 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from filing.models import ImportBatch
 from spreadsheets.importing.undo import Undo, dependents, in_chunks
 from trainings.models import Course, Enrolment, EnrolmentRequest, Learner
 from trainings.services.places import lock_course, withdraw
 
 
-class UndoEnrolments(Undo):
+class UndoEnrolments(Undo[User]):
     kind = "people"
     effect = gettext_lazy(
         "Each enrolment will be withdrawn and the people notified. The freed places go to the waiting list."
@@ -37,7 +38,7 @@ class UndoEnrolments(Undo):
         ids = list(self.rows(batch).values_list("pk", flat=True))
         yield from dependents(Enrolment, ids, own=[Enrolment, EnrolmentRequest])
 
-    def undo(self, batch: ImportBatch, *, by: Any, reason: str) -> None:
+    def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         """From the end of the queue, so that nobody of the file is offered a place on the way."""
         for row in self.rows(batch).order_by("-number"):
             withdraw(enrolment=row, by=by, why=reason)

@@ -13,6 +13,7 @@ from django.views.decorators.cache import never_cache
 
 from accounts import door
 from accounts.closed_forms import closed_form
+from accounts.current_user import signed_in_user
 from accounts.services import confirmed_addresses
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
@@ -101,7 +102,7 @@ def begin(request: HttpRequest, vacancy: Vacancy, form: ApplyForm) -> HttpRespon
         vacancy=vacancy,
         upload=values["upload"],
         file=form.retained_file,
-        by=request.user if is_proved else None,
+        by=signed_in_user(request) if is_proved else None,
         language=get_language() or "fa",
         **{name: values[name] for name in TYPED},
     )

@@ -22,6 +22,8 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
+from accounts.current_user import signed_in_user
+from accounts.models import User
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from council.models import Institution, InstitutionAgent
@@ -54,7 +56,7 @@ class Poster:
         return {"firm": self.who} if isinstance(self.who, Firm) else {"institution": self.who}
 
 
-def posters_of(user: Any) -> list[Poster]:
+def posters_of(user: User) -> list[Poster]:
     """The active firms and the institutions that this person acts for. Two queries."""
     firms = Firm.objects.of(user).active().order_by("sort_text", "pk")
     own = InstitutionAgent.objects.institutions_of(user)
@@ -92,26 +94,26 @@ def counted(vacancies: QuerySet[Any]) -> QuerySet[Any]:
     return rows.annotate(count=sent).order_by("-state", "-number")
 
 
-def own_vacancies(user: Any) -> QuerySet[Any]:
+def own_vacancies(user: User) -> QuerySet[Any]:
     return counted(Vacancy.objects.run_by(user))
 
 
 def own_vacancy(request: HttpRequest, number: int) -> Vacancy:
-    return get_object_or_404(own_vacancies(request.user), number=number)
+    return get_object_or_404(own_vacancies(signed_in_user(request)), number=number)
 
 
 @require_safe
 @for_posters
 def job_desk_list(request: HttpRequest) -> HttpResponse:
-    page = Paginator(own_vacancies(request.user), ON_A_PAGE).get_page(request.GET.get("page"))
-    return show(request, "list", page=page, may_post=bool(posters_of(request.user)))
+    page = Paginator(own_vacancies(signed_in_user(request)), ON_A_PAGE).get_page(request.GET.get("page"))
+    return show(request, "list", page=page, may_post=bool(posters_of(signed_in_user(request))))
 
 
 @read_or_write
 @for_posters
 def job_new(request: HttpRequest) -> HttpResponse:
     """``?as=`` names who offers it; the form is filled in as far as the portal knows."""
-    posters = posters_of(request.user)
+    posters = posters_of(signed_in_user(request))
     if not posters:
         raise PermissionDenied(_("Only active member firms and institutions can post vacancies here."))
     asked = request.POST.get("poster") or request.GET.get("as")
@@ -143,7 +145,7 @@ def post_once(request: HttpRequest, form: VacancyForm) -> tuple[Vacancy, bool]:
     claimed = claim("post job", form_key(request), user=request.user)
     if not claimed.is_first:
         return Vacancy.objects.get(number=claimed.result), False
-    vacancy = services.post_vacancy(vacancy=form.instance, by=request.user)
+    vacancy = services.post_vacancy(vacancy=form.instance, by=signed_in_user(request))
     claimed.save_result(vacancy.key)
     return vacancy, True
 
@@ -205,7 +207,7 @@ def form_page(request: HttpRequest, form: VacancyForm, vacancy: Vacancy | None =
 def job_desk(request: HttpRequest, number: int) -> HttpResponse:
     """One vacancy with who applied, for its own people alone. A POST replies to one applicant."""
     vacancy = own_vacancy(request, number)
-    applications, chosen = applications_to(vacancy, request.user), request.POST.get("application")
+    applications, chosen = applications_to(vacancy, signed_in_user(request)), request.POST.get("application")
     rows = [
         (one, ReplyForm(request.POST if str(one.pk) == chosen else None, auto_id=f"id_{one.pk.hex}_%s"))
         for one in applications
@@ -216,14 +218,14 @@ def job_desk(request: HttpRequest, number: int) -> HttpResponse:
             return closed_form(request, _("This application is no longer available."), back=request.path, form=form)
         if form.is_valid():
             with refusal_in(form):
-                by: Any = request.user
+                by = signed_in_user(request)
                 reply_to_application(application=application, text=form.cleaned_data["text"], by=by).report(request)
                 return redirect("trainings:job_desk", number)
     status = REFUSED if request.method == "POST" else 200
     return show(request, "vacancy", status=status, vacancy=vacancy, applications=applications, rows=rows)
 
 
-def applications_to(vacancy: Vacancy, user: Any) -> list[Application]:
+def applications_to(vacancy: Vacancy, user: User) -> list[Application]:
     """What this person may read, one for each applicant.
 
     ``parts`` holds it and its additions, oldest first; ``courses`` is filled if the latest of them agrees.
@@ -245,7 +247,7 @@ def applications_to(vacancy: Vacancy, user: Any) -> list[Application]:
 @for_posters
 def job_prolong(request: HttpRequest, number: int) -> HttpResponse:
     with refusal_told(request):
-        _vacancy, outcome = services.prolong_and_tell(vacancy=own_vacancy(request, number), by=request.user)
+        _vacancy, outcome = services.prolong_and_tell(vacancy=own_vacancy(request, number), by=signed_in_user(request))
         messages.success(request, _("The vacancy has been extended by 30 days."))
         report(request, outcome)
     return redirect("trainings:job_desk", number)
@@ -256,14 +258,16 @@ def job_prolong(request: HttpRequest, number: int) -> HttpResponse:
 def job_close(request: HttpRequest, number: int) -> HttpResponse:
     """Record or correct the outcome. Applicants who completed a course can be ticked."""
     vacancy = own_vacancy(request, number)
-    applied = [one for one in applications_to(vacancy, request.user) if one.courses]
+    applied = [one for one in applications_to(vacancy, signed_in_user(request)) if one.courses]
     graduates = [(str(one.pk), f"{one.full_name}: {_(', ').join(one.courses)}") for one in applied]
     known: dict[str, Any] = {"taken_on": vacancy.taken_on, "from_course": vacancy.from_course}
     known["people"] = [str(one.pk) for one in applied if one.is_taken_on]
     form = OutcomeForm(request.POST if request.method == "POST" else None, graduates=graduates, initial=known)
     if request.method == "POST" and form.is_valid():
         with refusal_in(form, at_fields=True):
-            _vacancy, outcome = services.close_and_tell(vacancy=vacancy, by=request.user, **form.cleaned_data)
+            _vacancy, outcome = services.close_and_tell(
+                vacancy=vacancy, by=signed_in_user(request), **form.cleaned_data
+            )
             messages.success(request, _("Thank you. The vacancy is closed and your figures have been recorded."))
             report(request, outcome)
             return redirect("trainings:job_desk", number)

@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.models import User
 from accounts.start import Ask, Offer, Part
 from accounts.waiting import Desk
 from council.models import InstitutionAgent
@@ -20,7 +21,7 @@ from trainings.models import Application, ApplicationReply, Vacancy
 MOST = 50
 
 
-def firm_panel(firm: Firm, user: Any) -> dict[str, Any] | None:
+def firm_panel(firm: Firm, user: User) -> dict[str, Any] | None:
     """The row under “Activity”; None while the firm is no active member."""
     if firm.state != Firm.State.ACTIVE:
         return None
@@ -38,14 +39,14 @@ def firm_panel(firm: Firm, user: Any) -> dict[str, Any] | None:
     return {"row": row, "is_business": True}
 
 
-def own_pages(user: Any) -> list[Desk]:
+def own_pages(user: User) -> list[Desk]:
     """The link for an institution's agents. One query."""
     if InstitutionAgent.objects.institutions_of(user).exists():
         return [Desk(_("Your institution’s student projects and jobs"), reverse("trainings:job_desk_list"))]
     return []
 
 
-def outcomes_owed(user: Any) -> list[Part]:
+def outcomes_owed(user: User) -> list[Part]:
     """An institution's expired vacancies without an outcome. One query."""
     own = Q(institution__in=represented_institutions(user))
     return [outcome_of(vacancy) for vacancy in Vacancy.objects.over().filter(own).order_by("last_day", "pk")[:MOST]]
@@ -63,14 +64,14 @@ def outcome_of(vacancy: Vacancy, place: str = "") -> Ask:
     )
 
 
-def firm_parts(firms: list[Firm], user: Any) -> list[Part]:
+def firm_parts(firms: list[Firm], user: User) -> list[Part]:
     """Where a firm's people land: vacancies that are past their last day. One query."""
     places = {firm.pk: firm.tracking_code for firm in firms if firm.state == Firm.State.ACTIVE}
     over = Vacancy.objects.over().filter(firm__in=places).order_by("last_day", "pk")
     return [outcome_of(vacancy, places[vacancy.firm_id or 0]) for vacancy in over[:MOST]]
 
 
-def application_files(user: Any) -> QuerySet[Any]:
+def application_files(user: User) -> QuerySet[Any]:
     """The attachments of applications that the user may read."""
     return Application.objects.visible_to(user).values("file_id")
 
@@ -80,7 +81,7 @@ def is_applicants_file() -> Q:
     return Q(pk__in=Application.objects.exclude(file=None).values("file"))
 
 
-def in_export(firm: Firm, user: Any) -> tuple[list[dict[str, Any]], list[Any]]:
+def in_export(firm: Firm, user: User) -> tuple[list[dict[str, Any]], list[Any]]:
     """What the firm offered and who applied, for the ZIP of all its data."""
     rows = []
     for vacancy in Vacancy.objects.filter(firm=firm).select_related("capability").order_by("number"):

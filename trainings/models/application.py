@@ -1,13 +1,13 @@
 """Job applications, which only the poster may read."""
 
 import uuid
-from typing import Any
 
 from django.db import models
 from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from accounts.current_user import AnyUser
 from accounts.models import ContactProof
 from core.db.constraints import once
 from filing.models import StoredFile
@@ -25,7 +25,7 @@ class ApplicationQuerySet(models.QuerySet["Application"]):
         """One for each applicant and vacancy: sent applications without their later additions."""
         return self.sent().filter(addition_to=None)
 
-    def visible_to(self, user: Any) -> "ApplicationQuerySet":
+    def visible_to(self, user: AnyUser) -> "ApplicationQuerySet":
         """Only the poster's representatives; staff do not read applications."""
         return self.sent().filter(vacancy__in=Vacancy.objects.filter(own_of(user)).values("pk"))
 
@@ -79,7 +79,7 @@ class Application(ContactProof):
 
 
 class ApplicationReplyQuerySet(models.QuerySet["ApplicationReply"]):
-    def visible_to(self, user: Any) -> "ApplicationReplyQuerySet":
+    def visible_to(self, user: AnyUser) -> "ApplicationReplyQuerySet":
         return self.filter(application__in=Application.objects.visible_to(user))
 
 

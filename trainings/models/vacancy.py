@@ -1,13 +1,13 @@
 """Work that a member firm or an institution offers: a job, an internship, a student project."""
 
 import datetime as dt
-from typing import Any
 
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
 
+from accounts.current_user import AnyUser
 from core.db.constraints import always
 from council.models import Institution, InstitutionAgent
 from council.models.cluster import in_language
@@ -34,7 +34,7 @@ def offered_on(day: dt.date) -> Q:
     return is_member & Q(state=Vacancy.State.OPEN, last_day__gte=day)
 
 
-def own_of(user: Any) -> Q:
+def own_of(user: AnyUser) -> Q:
     """The condition on rows of the firms and institutions that this person acts for."""
     institutions = InstitutionAgent.objects.institutions_of(user)
     return Q(firm__in=Firm.objects.of(user).values("pk")) | Q(institution__in=institutions)
@@ -45,13 +45,13 @@ class VacancyQuerySet(models.QuerySet["Vacancy"]):
         """Vacancies open today, whether or not the scheduler has run."""
         return self.filter(offered_on(today()))
 
-    def visible_to(self, user: Any) -> "VacancyQuerySet":
+    def visible_to(self, user: AnyUser) -> "VacancyQuerySet":
         """Open vacancies are public; others are visible to their poster and to course managers."""
         if user.has_perm(READ):
             return self
         return self.filter(offered_on(today()) | own_of(user)) if user.is_authenticated else self.offered()
 
-    def run_by(self, user: Any) -> "VacancyQuerySet":
+    def run_by(self, user: AnyUser) -> "VacancyQuerySet":
         """Vacancies that the user may edit: those of their firms and institutions, or all for course managers."""
         return self if user.has_perm(CHANGE) else self.filter(own_of(user))
 

@@ -41,7 +41,7 @@ def begin_application(
     vacancy: Vacancy,
     upload: UploadedFile | None = None,
     file: StoredFile | None = None,
-    by: Any = None,
+    by: User | None = None,
     **values: Any,
 ) -> Application:
     """Save an application and send its code. Idempotent.

@@ -9,6 +9,7 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from core.db.numbering import insert_with_next_number
 from filing.services import record_change
 from members.models import Firm
@@ -45,7 +46,7 @@ def check_last_day(day: dt.date) -> dt.date:
 
 
 @transaction.atomic
-def post_vacancy(*, vacancy: Vacancy, by: Any) -> Vacancy:
+def post_vacancy(*, vacancy: Vacancy, by: User) -> Vacancy:
     """Publish a vacancy; the worker notifies matching people. Concurrent calls get distinct numbers."""
     vacancy.posted_by = by
     insert_with_next_number(vacancy)
@@ -53,13 +54,13 @@ def post_vacancy(*, vacancy: Vacancy, by: Any) -> Vacancy:
     return vacancy
 
 
-def prolong_vacancy(*, vacancy: Vacancy, by: Any) -> Vacancy:
+def prolong_vacancy(*, vacancy: Vacancy, by: User) -> Vacancy:
     """Thirty days more, counted from the last day or from today, whichever is later. ValidationError once closed."""
     return prolong_and_tell(vacancy=vacancy, by=by)[0]
 
 
 @transaction.atomic
-def prolong_and_tell(*, vacancy: Vacancy, by: Any) -> tuple[Vacancy, Outcome]:
+def prolong_and_tell(*, vacancy: Vacancy, by: User) -> tuple[Vacancy, Outcome]:
     """``prolong_vacancy()``, with what was queued for its applicants."""
     vacancy = lock_vacancy(vacancy)
     if vacancy.state != State.OPEN:
@@ -119,7 +120,7 @@ def keep(vacancy: Vacancy, *fields: str) -> None:
 
 
 def close_vacancy(
-    *, vacancy: Vacancy, taken_on: int, from_course: int, people: set[Any] | None = None, by: Any
+    *, vacancy: Vacancy, taken_on: int, from_course: int, people: set[Any] | None = None, by: User
 ) -> Vacancy:
     """Close a vacancy with the self-reported number of hires. A repeated call corrects the figures.
 
@@ -130,7 +131,7 @@ def close_vacancy(
 
 @transaction.atomic
 def close_and_tell(
-    *, vacancy: Vacancy, taken_on: int, from_course: int, people: set[Any] | None = None, by: Any
+    *, vacancy: Vacancy, taken_on: int, from_course: int, people: set[Any] | None = None, by: User
 ) -> tuple[Vacancy, Outcome]:
     """``close_vacancy()``, with what was queued. After a correction only those newly hired are notified."""
     lock_hires()

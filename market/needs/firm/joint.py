@@ -1,7 +1,5 @@
 """Joint bid views: the leader invites or removes partners, who accept or decline."""
 
-from typing import Any
-
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -9,7 +7,9 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
+from accounts.current_user import signed_in_user
 from accounts.links import OpenedLink, link_view
+from accounts.models import User
 from core.admin.pages import read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from market.closed import closed_page
@@ -34,13 +34,13 @@ def firm_need_partners(request: HttpRequest, firm: Firm, number: int) -> HttpRes
         partner = answer.partners.filter(pk=sent_number(request.POST["out"], 0)).first()
         with refusal_told(request):
             if partner:
-                services.drop_partner(partner=partner, by=request.user)
+                services.drop_partner(partner=partner, by=signed_in_user(request))
             messages.success(request, _("The bid continues without this partner."))
         return back(firm, number)
     form = PartnerForm(request.POST, leader=firm)
     if form.is_valid():
         with refusal_in(form, at_fields=True):
-            asked = services.ask_partner(answer=answer, by=request.user, **form.cleaned_data)
+            asked = services.ask_partner(answer=answer, by=signed_in_user(request), **form.cleaned_data)
             messages.success(
                 request, _("The firm has been invited. Once it confirms, the buyer will see it as your partner.")
             )
@@ -63,11 +63,11 @@ def firm_need_join(request: HttpRequest, firm: Firm, number: int) -> HttpRespons
     """Accept or decline a joint bid from the firm's account."""
     rows = AnswerPartner.objects.select_related("answer__need")
     partner = rows.filter(firm=firm, answer__need__number=number, pk=sent_number(request.POST.get("partner", ""), 0))
-    answer_leader(request, partner.first(), by=request.user)
+    answer_leader(request, partner.first(), by=signed_in_user(request))
     return back(firm, number)
 
 
-def answer_leader(request: HttpRequest, partner: AnswerPartner | None, *, by: Any = None) -> None:
+def answer_leader(request: HttpRequest, partner: AnswerPartner | None, *, by: User | None = None) -> None:
     """Apply the partner's reply; errors are shown on the next page."""
     with refusal_told(request):
         if "no" in request.POST:

@@ -7,6 +7,7 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from actionplans.desks.forms import PercentField
 from actionplans.forms import FigureInput
 from market.models import AnswerPartner, Need, NeedAnswer
@@ -59,7 +60,7 @@ def asked_in(need: Need, firm: Firm) -> list[AnswerPartner]:
     return list(rows.select_related("firm", "answer__firm", "answer__file", "answer__need"))
 
 
-def readable(rows: Iterable[AnswerPartner], need: Need, user: Any = None) -> list[AnswerPartner]:
+def readable(rows: Iterable[AnswerPartner], need: Need, user: User | None = None) -> list[AnswerPartner]:
     """Set ``may_read`` on each row: confirmed partners and those who can still accept see the text and price.
 
     A firm in a rival bid does not, nor an inactive member, nor a ``user`` who acts for the buyer. At most two queries.

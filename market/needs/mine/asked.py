@@ -1,17 +1,16 @@
 """Start page tasks: firms' questions to a buyer."""
 
-from typing import Any
-
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from accounts.start import Ask
 from council.models.agent import represented_institutions
 from market.models import Need, NeedQuestion
 
 
-def questions_to(user: Any) -> list[Ask]:
+def questions_to(user: User) -> list[Ask]:
     """One task per open request with an unanswered question. One query."""
     own = Need.objects.filter(institution__in=represented_institutions(user))
     waiting = NeedQuestion.objects.waiting().values("need")
