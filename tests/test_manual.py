@@ -97,3 +97,17 @@ def test_the_tests_that_the_security_page_names_exist():
 
     assert len(named) > 50
     assert [path for path in named if not (ROOT / path).exists()] == []
+
+
+def test_the_files_in_the_tables_of_rules_exist():
+    tables = read("docs/architecture.md").partition("## Where each kind of rule lives")[2].partition("## Data flows")[0]
+    named = re.findall(r"`(\w+/[\w/.]*)`", tables)
+
+    assert len(named) > 50
+    assert [path for path in named if not (ROOT / path).exists()] == []
+
+
+def test_the_persian_page_installs_with_the_same_commands():
+    commands = read("docs/operations.md").partition("## In production")[2].split("```")[1]
+
+    assert commands == read("docs/operations.fa.md").split("```")[1]
