@@ -65,6 +65,8 @@ OTHER_DOOR = {"account_login", "account_request_login_code", "account_reset_pass
 WHEN_NEEDED = {"admin:council_agendaitem_move", "admin:data_review"}
 # Linked from the dashboard until the setup is done; from a course that has a fee.
 WHEN_NEEDED |= {"admin:setup", "admin:dues_course", "admin:dues_enrolment"}
+# Linked while an indicator lacks a recent reading; from a meeting that had no quorum.
+WHEN_NEEDED |= {"admin:actionplans_stale_indicators", "admin:council_meeting_second_call"}
 # Delete is linked only on a row that nothing refers to, and the world's rows of these kinds are in use.
 IN_USE = ("council_institution", "council_seat", "ideas_ideacall", "members_capability", "members_network")
 WHEN_NEEDED |= {f"admin:{name}_delete" for name in IN_USE}

@@ -38,6 +38,7 @@ def test_an_approved_plan_says_what_was_decided_and_by_whom(client):
         "key": "1403/1",
         "year": 1403,
         "number": 1,
+        "continues": None,
         "title": "برنامه یکم",
         "title_en": "Plan one",
         "objective": "",

@@ -66,13 +66,14 @@ def test_a_visit_is_corrected_and_deleted_and_the_count_follows(office, firm, pl
     visit, other = build_reach.visit(firm, by=office.user), build_firms.firm()
     form = office.open(f"{VISITS}{visit.pk}/change/").form("note")
     form.submit({"firm": other.pk, "plan": plan.pk}).accepted()
+    form.submit({"note": "From an older page"}).accepted()
     reach = firms_reached(today(), today())
     assert (reach.firm_ids, reach.by_plan) == ({other.pk}, {plan.pk: 1})
-    assert "Someone else saved this" in form.submit({"note": "From an older page"}).text
+    assert "Someone else saved this" in form.submit({"note": "Another note"}).text
     office.open(f"{VISITS}{visit.pk}/delete/").form("post").submit().accepted()
     assert firms_reached(today(), today()).total == 0
     logged = StateChange.objects.filter(model="reach.visit").order_by("pk")
-    assert [entry.new for entry in logged] == ["corrected", "deleted"]
+    assert [entry.new for entry in logged] == ["corrected", "corrected", "deleted"]
 
 
 def test_a_follow_up_comes_due_on_the_dashboard_and_is_done_once(office, firm, clock):
