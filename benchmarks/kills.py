@@ -1,10 +1,10 @@
 """Writers and their database killed in the middle of their work: what was acknowledged, and what of it is lost.
 
 Run as ``python -m benchmarks.kills``: 200 times ``kill -9`` on SQLite, and as many on a PostgreSQL of its own, as
-Debian ships it. Each transaction keeps a file and writes a line of the book, and is acknowledged once it is committed,
+Debian ships it. Each transaction stores a file and writes an audit entry, and is acknowledged once it is committed,
 as a page would be answered. On PostgreSQL the server's own process is killed too, so that it recovers each time.
 Processes die here, not the machine: what a disk forgets without power is not measured. Promised: nothing acknowledged
-is lost, and nothing is there by half. ``KILLS=20`` asks for fewer.
+is lost, and nothing is partly written. ``KILLS=20`` asks for fewer.
 """
 
 import io
@@ -58,7 +58,7 @@ def measure():
 
 
 def killed_writer():
-    """The keys that a writer acknowledged before it was killed at a moment of luck."""
+    """The keys that a writer acknowledged before it was killed at a random moment."""
     out, into = os.pipe()
     writer = os.fork()
     if not writer:
@@ -110,7 +110,7 @@ def wait_for_recovery(connection):
 
 
 def compare(acknowledged):
-    """How many acknowledged ones are gone, how many are there by half, and how many there are."""
+    """Count the files: acknowledged but lost, partly written, and stored in all."""
     from django.core.files.storage import default_storage
 
     from filing.content import sha256_of
