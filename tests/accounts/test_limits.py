@@ -114,7 +114,7 @@ def test_a_refusal_says_how_long_it_really_is(client, clock):
     clock.shift(dt.timedelta(seconds=5))
 
     again = client.post(asked.url, {"action": "resend"})
-    assert queued_messages(again) == ["تعداد تلاش‌ها بیش از اندازه بود. ۲۵ ثانیه دیگر دوباره امتحان کنید."]
+    assert queued_messages(again) == ["تعداد تلاش‌ها بیش از حد مجاز است. ۲۵ ثانیه دیگر دوباره امتحان کنید."]
 
     wrong = "000000" if code_sent_to("+989123456789") != "000000" else "111111"
     last = [client.post(asked.url, {"code": wrong}) for _try in range(3)][-1]

@@ -60,7 +60,7 @@ def test_staff_are_led_to_set_one_up_before_the_desk_opens(client, facilitator, 
     led = client.get(reverse("admin:index"), follow=True)
 
     assert [to for to, _status in led.redirect_chain][-1] == reverse("mfa_index")
-    assert "میز کار پس از راه‌اندازی ورود دومرحله‌ای باز می‌شود." in led.text
+    assert "برای دسترسی به پنل مدیریت، ورود دومرحله‌ای را فعال کنید." in led.text
     set_up_app(client)
     assert client.get(reverse("admin:index")).status_code == 200
 
@@ -127,7 +127,7 @@ def test_the_password_opens_only_with_the_app_s_code(client, facilitator, strict
     assert asked.url == reverse("mfa_authenticate")
     assert other.get(reverse("admin:index")).status_code == 302
     wrong = other.post(asked.url, {"code": "000000" if app_code(secret) != "000000" else "111111"})
-    assert wrong.context["form"].errors["code"] == ["کد درست نیست. آن را بررسی کنید و دوباره بکوشید."]
+    assert wrong.context["form"].errors["code"] == ["کد اشتباه است. آن را بررسی و دوباره وارد کنید."]
 
     opened = other.post(asked.url, {"code": to_persian(app_code(secret))})
 

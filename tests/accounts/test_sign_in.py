@@ -307,7 +307,7 @@ def test_changing_an_address_asks_who_it_is_once_the_sign_in_is_old(client, pers
 def test_the_address_comes_first_and_a_code_before_the_password(client, person):
     first = client.get("/accounts/login/?next=/council/meetings/").text.partition("<main")[2]
     assert 'name="password"' not in first
-    assert first.index("ارسال کد") < first.index("ورود با گذرواژه")
+    assert first.index("ارسال کد") < first.index("ورود با رمز عبور")
     assert first.count('name="next" value="/council/meetings/"') == 2  # of the address, and of a passkey
 
     second = client.post("/accounts/login/", {"login": person.email, "next": "/council/meetings/"})

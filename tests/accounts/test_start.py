@@ -59,7 +59,7 @@ def test_the_most_urgent_stands_first_and_nothing_empty_is_shown(client, firm_a,
 
     page = client.get(HOME).text
 
-    asked = ["از شما خواسته شده", "گذشته", "نامه", "فردا", "بی‌روز"]
+    asked = ["کارهای شما", "گذشته", "نامه", "فردا", "بی‌روز"]
     assert titles(page) == ["حساب من", *asked, "دوره‌ها", "پایتون", "کنار", "پیش‌نمایش", OFFICE]
     assert page.count("مهلت آن") == page.count('class="late"') == 1
     offer()
@@ -85,14 +85,14 @@ def test_one_place_names_the_page_and_several_have_a_heading_each(client, firm_a
     offer(first, ask("اظهارنامه", place="الف"), parts[0], parts[2])
     page = client.get(HOME).text
     assert titles(page) == [
-        "بنگاه الف", "از شما خواسته شده", "اظهارنامه", "نیاز الف", "سامانه", "دوره‌های من", "پایتون", OFFICE,
+        "بنگاه الف", "کارهای شما", "اظهارنامه", "نیاز الف", "سامانه", "دوره‌های من", "پایتون", OFFICE,
     ]  # fmt: skip
     assert page.count("بنگاه الف") == 2  # the title of the page, and its heading
 
     offer(first, second, ask("اظهارنامه", place="ب"), *parts)
     page = client.get(HOME).text
     assert titles(page) == [
-        "حساب من", "از شما خواسته شده", "اظهارنامه", "بنگاه الف", "نیاز الف", "سامانه", "بنگاه ب", "نیاز ب", "شبکه",
+        "حساب من", "کارهای شما", "اظهارنامه", "بنگاه الف", "نیاز الف", "سامانه", "بنگاه ب", "نیاز ب", "شبکه",
         "دوره‌های من", "پایتون", OFFICE,
     ]  # fmt: skip
     assert "بنگاه ب</bdi></span> </p>" in " ".join(page.split())  # whose request it is

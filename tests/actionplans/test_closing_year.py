@@ -125,7 +125,7 @@ def test_a_year_is_not_closed_while_the_council_has_something_of_it_to_decide(fa
     [message] = refusal_messages(services.close_year, year=plan.year, by=facilitator)
 
     assert (
-        message == "شورا هنوز باید درباره چیزی از این سال تصمیم بگیرد. تصمیم شورا را ثبت کنید یا پیشنهاد را پس بگیرید."
+        message == "یکی از پیشنهادهای این سال هنوز در دست بررسی شورا است. تصمیم را ثبت کنید یا پیشنهاد را پس بگیرید."
     )
     services.withdraw_proposal(proposal=decision.plan_proposals.get(), by=facilitator)
     assert services.close_year(year=plan.year, by=facilitator).state == "closed"

@@ -123,7 +123,7 @@ def test_who_is_passed_over_reads_why_in_one_letter_and_typed_rows_stay(client, 
     report = sent(first, agent)
     client.force_login(facilitator)
     empty = save(client, row(second, "45"), act="", **{"pass": report.pk})
-    assert [form.errors.get("answer") for form in empty.context["unsent"]] == [["برای فرستنده بنویسید چرا."]]
+    assert [form.errors.get("answer") for form in empty.context["unsent"]] == [["دلیل را در پاسخ به فرستنده توضیح دهید."]]
 
     word = {f"s{report.pk}-answer": "فهرست حضور پیوست نیست."}
     shown = save(client, row(second, "45"), act="", **{"pass": report.pk}, **word)

@@ -76,7 +76,7 @@ def test_a_count_becomes_a_reading_with_its_breakdown_as_public_evidence(client,
         ["دوره", "عنوان", "روز پایان", "آموزش‌دیدگان"],
         ["one", "دوره یکم", "۱۴۰۳/۰۴/۲۰", "2"],
         ["two", "دوره دوم", "۱۴۰۳/۰۷/۲۰", "2"],
-        ["قرائت (هر فرد و بنگاه یک بار)", "3.00"],
+        ["مقدار شاخص (بدون افراد و بنگاه‌های تکراری)", "3.00"],
     ]
 
 
@@ -95,7 +95,7 @@ def test_too_few_answers_refuse_and_nothing_of_the_post_is_written(client, facil
 
     assert response.status_code == 422
     assert [line.refusal for line in response.context["lines"]] == [
-        "", "شمار پاسخ‌ها برای شمارش کم است؛ چیزی ثبت نشد.",
+        "", "تعداد پاسخ‌ها برای محاسبه کافی نیست؛ مقداری ثبت نشد.",
     ]  # fmt: skip
     assert [line.is_chosen for line in response.context["lines"]] == [True, True]
     assert IndicatorReading.objects.count() == 0
@@ -128,7 +128,7 @@ def test_an_indicator_without_a_measure_is_refused(facilitator):
     with pytest.raises(ValidationError) as refusal:
         take_reading(indicator=row, as_of=day(12, 30), by=facilitator)
 
-    assert refusal.value.messages == ["درگاه این شاخص را نمی‌شمارد: نخست برگزینید که چه چیزی را بشمارد."]
+    assert refusal.value.messages == ["این شاخص خودکار نیست. ابتدا مبنای شمارش آن را انتخاب کنید."]
 
 
 @pytest.mark.parametrize(

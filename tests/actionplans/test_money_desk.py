@@ -233,7 +233,7 @@ def test_the_same_payment_sent_twice_is_paid_once(desk, funding):
     told = text_of(desk.get(second.url))
 
     assert first.url == second.url == address(PAYMENTS, funding)
-    assert "این پرداخت پیش‌تر ثبت شده است." in told
+    assert "این پرداخت قبلاً ثبت شده است." in told
     assert Payment.objects.count() == 1
 
 
@@ -279,7 +279,7 @@ def test_the_running_sum_leaves_out_what_was_reversed(desk, funding, facilitator
 
     assert list(empty.context["form"].errors) == ["reason"]
     assert (done.status_code, done.url) == (302, address(PAYMENTS, funding))
-    assert again.context["form"].errors == {"__all__": ["این پرداخت پیش‌تر برگشت داده شده است."]}
+    assert again.context["form"].errors == {"__all__": ["این پرداخت قبلاً برگشت داده شده است."]}
     rows = desk.get(done.url).context["payments"]
     assert [(row.amount, row.is_reversed, row.running) for row in rows] == [(50, True, 0), (300, False, 300)]
 

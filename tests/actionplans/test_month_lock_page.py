@@ -32,7 +32,7 @@ def test_a_month_is_locked_and_opened_again_with_a_reason(client, staff):
     assert (locked.url, opened.url) == (f"{address(MONTHS)}?year=1403",) * 2
     assert steps() == [(6, True, "", staff.pk), (6, False, "یک ثبت جا مانده بود.", staff.pk)]
     text = client.get(opened.url).content.decode()
-    assert "شهریور ۱۴۰۳ دوباره باز شد." in text
+    assert "شهریور ۱۴۰۳ بازگشایی شد." in text
     assert "یک ثبت جا مانده بود." in text
 
 

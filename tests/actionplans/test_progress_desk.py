@@ -108,8 +108,8 @@ def test_unchanged_needs_something_to_stay_the_same(client, facilitator):
     response = save(client, row(activity, same="on"), row(other, "70", before.pk, same="on"))
 
     assert problems(response) == {
-        1: ["هنوز چیزی گزارش نشده است، پس «بی‌تغییر» معنا ندارد. مقدار را وارد کنید."],
-        2: ["یا مقدار نو یا «بی‌تغییر»، نه هر دو."],
+        1: ["هنوز گزارشی ثبت نشده است و نمی‌توانید «بدون تغییر» را انتخاب کنید. مقدار را وارد کنید."],
+        2: ["یا مقدار جدید را وارد کنید یا «بدون تغییر» را علامت بزنید؛ انتخاب هر دو ممکن نیست."],
     }
     assert entries(activity) == []
 

@@ -26,7 +26,7 @@ from tests.actionplans.build_desk import (
 
 pytestmark = pytest.mark.django_db
 
-NUMBER = "عددی میان ۰ تا ۱۰۰ با حداکثر دو رقم اعشار بنویسید."
+NUMBER = "عددی بین ۰ تا ۱۰۰ با حداکثر دو رقم اعشار وارد کنید."
 BOTH_BOXES = "بیش از ۱۰ واحد از برنامه عقب است؛ هر دو کادر را پر کنید."
 
 
@@ -63,7 +63,7 @@ def test_a_text_without_a_value_asks_for_the_value(client, facilitator):
 
     response = save(client, row(activity, narrative="کار شد"))
 
-    assert problems(response) == {1: ["مقدار نو را بنویسید یا «بی‌تغییر» را بزنید."]}
+    assert problems(response) == {1: ["مقدار جدید را وارد کنید یا «بدون تغییر» را علامت بزنید."]}
 
 
 def test_who_is_behind_may_give_the_reasons_in_english_too(client, facilitator):
@@ -146,7 +146,7 @@ def test_a_locked_month_names_the_first_open_day(client, facilitator, staff):
     response = save(client, row(activity, "60"))
 
     assert response.context["refusal"] == (
-        "این ماه بسته است. نخستین روز باز ۱ مهر ۱۴۰۳ است؛ برای اصلاح ماه بسته، بخواهید باز شود."
+        "این ماه بسته شده است. اولین تاریخ مجاز ۱ مهر ۱۴۰۳ است. برای اصلاح ماه بسته‌شده، بازگشایی آن را درخواست کنید."
     )
     assert entries(activity) == []
     assert line_of(response, activity).form["percent"].value() == "60"

@@ -49,7 +49,7 @@ def test_a_text_that_was_changed_on_the_page_counts_though_the_earlier_day_says_
 
     response = client.post(reverse(PROGRESS), page)
 
-    assert problems(response) == {2: ["مقدار نو را بنویسید یا «بی‌تغییر» را بزنید."]}
+    assert problems(response) == {2: ["مقدار جدید را وارد کنید یا «بدون تغییر» را علامت بزنید."]}
 
 
 def test_unchanged_means_the_value_that_the_page_showed(client, rows):

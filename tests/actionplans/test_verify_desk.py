@@ -105,7 +105,7 @@ def test_verify_another_value_and_return_are_reviewed_and_then_written_together(
     text = review.content.decode()
     assert "با ثبت، ۳ مقدار تأیید می‌شود" in text
     assert "از ۲۸ به <strong>۴۵</strong>" in text
-    assert "برای نخستین بار <strong>۵۵٫۵</strong>" in text
+    assert "اولین مقدار: <strong>۵۵٫۵</strong>" in text
     assert [item.prefix for item in review.context["returned"]] == [f"e{three.pk}"]
     assert Verification.objects.count() == 1
 
@@ -197,8 +197,8 @@ PLAIN_OR_NOT = [  # percent, verified before, a file behind it, what keeps it fr
     ("48", "40", True, []),
     ("48", "20", True, []),  # a jump of 28 points, but within the plan of 50.82
     ("55", "45", True, []),  # above the plan, but a jump of 10 points only
-    ("55", "44.9", True, ["بیش از ۱۰ واحد جهش، بالاتر از برنامه؛ جداگانه بررسی شود"]),
-    ("48", "40", False, ["بدون مستند؛ جداگانه بررسی شود"]),
+    ("55", "44.9", True, ["بیش از ۱۰ واحد افزایش و جلوتر از برنامه؛ جداگانه بررسی شود"]),
+    ("48", "40", False, ["بدون مستندات؛ جداگانه بررسی شود"]),
     ("45", "48", True, ["کمتر از مقدار تأییدشده"]),
     ("40", "35", True, ["بیش از ۱۰ واحد عقب، بدون اقدام اصلاحی"]),
 ]

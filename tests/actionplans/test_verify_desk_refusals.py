@@ -85,7 +85,7 @@ def test_a_ready_reason_is_a_reason(client, supervisor):
 
     confirm(client, (f"e{entry.pk}", "r"), **{f"e{entry.pk}-ready": "none"})
 
-    assert list(Verification.objects.values_list("verdict", "reason")) == [("returned", "مستند پیوست نیست.")]
+    assert list(Verification.objects.values_list("verdict", "reason")) == [("returned", "مستندات پیوست نشده است.")]
 
 
 def test_what_another_supervisor_decided_first_holds_all_back(client, supervisor):
@@ -126,7 +126,7 @@ def test_the_same_confirmation_twice_writes_once(client, supervisor):
 
     assert [answer.status_code for answer in answers] == [302, 302]
     assert Verification.objects.count() == 1
-    assert "این نظرها پیش‌تر ثبت شده است." in client.get(answers[1].url).content.decode()
+    assert "این نظرها قبلاً ثبت شده است." in client.get(answers[1].url).content.decode()
 
 
 def test_nothing_decided_and_nothing_ticked_are_said(client, supervisor):

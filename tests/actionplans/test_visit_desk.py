@@ -125,7 +125,7 @@ def test_a_visit_that_did_not_see_the_plan_is_refused_before_the_review(supervis
         response = act(supervisor_client, (f"e{entry.pk}", "v"), visit=wrong.pk)
         [item] = response.context["failed"]
         assert [str(error) for error in item.other_errors] == [
-            f"در بازدید ۳۱ تیر ۱۴۰۳، «{plan}» دیده نشده است. بازدید دیگری برگزینید یا هیچ‌کدام را."
+            f"بازدید ۳۱ تیر ۱۴۰۳ شامل «{plan}» نبوده است. بازدید دیگری انتخاب کنید یا بدون بازدید ادامه دهید."
         ]
     assert not Verification.objects.exists()
 

@@ -107,7 +107,7 @@ def test_others_and_years_that_do_not_run_are_not_reminded(supervisor, council_m
 
     with on(DUE):
         [item] = visits.waiting_items(supervisor)
-        assert (item.count, item.hint) == (0, "ناظر در سال در حال اجرا هر دو ماه از برنامه‌ها بازدید می‌کند.")
+        assert (item.count, item.hint) == (0, "ناظر در طول سال، هر دو ماه یک بار از برنامه‌ها بازدید می‌کند.")
         assert [visits.waiting_items(person) for person in (council_member, administrator, firm_a)] == [[], [], []]
     tick_on(DUE)
     assert keys() == []

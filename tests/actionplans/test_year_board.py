@@ -42,7 +42,7 @@ def test_the_year_starts_and_closes_on_its_page(desk, facilitator):
 
     year.refresh_from_db()
     assert year.state == ProgramYear.State.CLOSED
-    assert said[3] == ["وضعیت سال ۱۴۰۳ «پایان‌یافته» است و نمی‌تواند به «پایان‌یافته» تغییر کند."]
+    assert said[3] == ["وضعیت سال ۱۴۰۳ را نمی‌توان از «پایان‌یافته» به «پایان‌یافته» تغییر داد."]
 
 
 def test_the_page_shows_plans_sums_and_the_next_step(desk, facilitator, django_assert_num_queries):

@@ -24,7 +24,7 @@ def test_a_real_meeting_goes_from_new_to_published_in_sixty_interactions(desk_of
     desk = desk_of("facilitator")
     keys = Keyboard(desk.page)
 
-    desk.press("آماده کردن نشست")
+    desk.press("آماده‌سازی جلسه")
     desk.write("#id_held_on", format_day(today(), "numeric", "fa"))
     desk.write("#id_starts_at", "۱۰:۰۰")
     desk.write("#id_place", "شرکت شهرک‌های صنعتی خوزستان")

@@ -37,7 +37,7 @@ def test_a_colleague_takes_the_place_by_the_letter(visit, firm_a, axe, no_horizo
     no_horizontal_scroll(colleague)
     colleague.click("main form button")
 
-    assert colleague.inner_text("h1") == "جای شما قطعی است"
+    assert colleague.inner_text("h1") == "ثبت‌نام شما قطعی شد"
     assert Enrolment.objects.get().firm == firm
 
 

@@ -123,7 +123,7 @@ def test_without_script_the_list_is_one_form(visit, client, person_in, course):
 
     tick(page, "زهرا", "حاضر")
     page.get_by_role("button", name="ذخیره فهرست").click()
-    page.get_by_text("فهرست ذخیره شد.").wait_for()
+    page.get_by_text("حضور و غیاب ذخیره شد.").wait_for()
 
     assert marks(course) == {"زهرا احمدی": True}
 

@@ -112,7 +112,7 @@ def test_a_course_from_its_announcement_to_the_figure_in_the_plan(visit, as_pers
     assert (course.state, course.slug.rsplit("-", 2)[0], course.sessions.count()) == ("open", "network-security", 2)
 
     first, second = as_person(width=360), as_person(width=360)
-    assert enrol(first, course, FIRST, "سارا کارون") == "جای شما قطعی است"
+    assert enrol(first, course, FIRST, "سارا کارون") == "ثبت‌نام شما قطعی شد"
     assert enrol(second, course, SECOND, "مریم کارون") == "در فهرست انتظار هستید"
 
     first.goto(path_in(letter_to(FIRST, "/confirmed/"), "/trainings/mine/"))

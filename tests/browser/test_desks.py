@@ -75,7 +75,7 @@ def test_a_month_is_recorded_from_the_keyboard(visit, client, month, axe):
     assert axe(page) == []
     assert page.locator("tr.bad").count() == 2
     assert [one.entries.count() for one in activities] == [2, 2, 1, 0]
-    assert page.locator("#tally").inner_text() == "۲ ردیف مقدار نو دارد."
+    assert page.locator("#tally").inner_text() == "۲ ردیف مقدار جدید دارد."
     page.locator(f"#a{activities[2].pk}-percent").fill("72")
     page.locator(f"#a{activities[0].pk}-percent").fill("")
     page.locator(f"#a{activities[0].pk}-evidence").evaluate("box => box.closest('details').open = true")

@@ -55,7 +55,7 @@ def test_the_pages_are_right(look_over, firms):
 def test_a_buyer_finds_a_firm_without_script_by_arabic_letters(visit, firms):
     page = visit(script=False).page
     page.goto("/members/")
-    page.get_by_label("نام بنگاه، توانمندی یا واژه‌ای از معرفی آن").fill("شبكه نمونه")
+    page.get_by_label("نام، توانمندی یا کلمه کلیدی").fill("شبكه نمونه")
     with page.expect_navigation():
         page.keyboard.press("Enter")
 

@@ -57,7 +57,7 @@ def test_the_office_invites_a_section_and_sees_who_came(visit, facilitator, look
     desk.fill("input[name^=came-]", "۲")
     desk.fill("#id_others", "۴")
     press(desk, ".deskform__end button")
-    assert "۲ نفر از آن‌ها و ۴ نفر دیگر آمدند" in desk.inner_text("#replies")
+    assert "۲ نفر از آن‌ها و ۴ نفر دیگر حضور داشتند" in desk.inner_text("#replies")
 
     number = Notice.objects.get().pk
     own = f"/notices/{number}/"

@@ -72,7 +72,7 @@ def test_the_hand_over_reaches_its_decision_after_one_refusal(as_person, supervi
     desk.forgive("Failed to load resource")
     refusal = adopt(desk.page, decision)
     assert "واگذاری را هنوز نمی‌توان بست" in refusal
-    assert "«شبکه فراگیر ثبت شده است»: امتیاز آن ۲ است و ۳ لازم است." in refusal
+    assert "«شبکه فراگیر ثبت شده است»: امتیاز فعلی ۲، امتیاز لازم ۳." in refusal
     assert "«شبکه فراگیر ثبت شده است»: شورا هنوز آن را تأیید نکرده است." in refusal
     assert HandoverClosing.objects.get().state == "proposed"
 

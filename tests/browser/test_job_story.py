@@ -76,7 +76,7 @@ def test_an_internship_is_filled_by_somebody_from_a_course_and_the_plan_counts_i
     press(sara, "main form .btn")
     sara.fill("#id_code", code_in(letter("application-code", WRITER)))
     press(sara, "[name=go][value=confirm]")
-    assert "درخواست شما فرستاده شد" in sara.inner_text("main")
+    assert "درخواست شما ارسال شد" in sara.inner_text("main")
 
     desk.goto(path_in(letter("application", "firm@example.org"), "mine/"))
     assert "دوره طراحی وب را گذرانده‌ام" in desk.inner_text("#applications")

@@ -78,7 +78,7 @@ def test_two_firms_answer_a_hospital_together_and_it_calls_both(as_person, group
     assert [name in buyer.inner_text("#answers") for name in (leader.name, partner.name, other.name)] == [
         True, True, False,
     ]  # fmt: skip
-    buyer.get_by_label("خرید از بنگاه خوشه").check()
+    buyer.get_by_label("خرید از بنگاه عضو").check()
     buyer.locator("[name=winner]").check()
     buyer.fill("#id_why", "همه کار در یک قرارداد")
     press(buyer, "#outcome button")

@@ -84,7 +84,7 @@ def answer(page, letter, text, price):
 
 
 def choose_the_last_offer(page, why):
-    page.get_by_label("خرید از بنگاه خوشه").check()
+    page.get_by_label("خرید از بنگاه عضو").check()
     page.locator("[name=winner]").last.check()
     page.fill("#id_why", why)
     press(page, "#outcome button")
@@ -105,14 +105,14 @@ def test_a_need_reaches_three_firms_and_one_wins(as_person, firms, look_over):
     assert NeedAnswer.objects.count() == 2
     buyer.goto(f"/market/needs/mine/{need.number}/")
     sealed = buyer.inner_text("#answers")
-    assert ("۲ بنگاه پاسخ داده‌اند" in sealed, OFFER in buyer.content()) == (True, False)
+    assert ("۲ بنگاه پیشنهاد قیمت داده‌اند" in sealed, OFFER in buyer.content()) == (True, False)
 
     build_needs.past(need)
     call_command("tick")
     buyer.goto(path_in(letters("need-closed")["buyer@example.org"]))
     assert OFFER in buyer.inner_text("#answers")
     choose_the_last_offer(buyer, "پشتیبانی بهتر")
-    assert "خرید از بنگاه خوشه" in buyer.inner_text("#outcome")
+    assert "خرید از بنگاه عضو" in buyer.inner_text("#outcome")
 
     came = letters("need-outcome")
     assert set(came) == {"f0@example.org", "f1@example.org"}

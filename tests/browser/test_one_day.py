@@ -66,7 +66,7 @@ class Person:
 
     def signs_in(self, user):
         self.page.fill("#id_login", user.email)
-        self.presses("ورود با گذرواژه")
+        self.presses("ورود با رمز عبور")
         self.page.fill("#id_password", "a long test password")
         self.presses("ورود")
 
@@ -121,8 +121,8 @@ def hold_the_course(person, user, course, learner):
     person.follows("امنیت شبکه")
     person.page.fill("#id_sessions-0-day", format_day(today(), "numeric"))
     person.presses("ذخیره")
-    person.follows("دیدن و خبر دادن به آنان")
-    person.presses("خبر دادن به آنان، همراه با رویداد تازه تقویم")
+    person.follows("بررسی و اطلاع‌رسانی")
+    person.presses("اطلاع‌رسانی و ارسال رویداد جدید تقویم")
     learner.opens(letters_to(SARA).last())
     assert format_day(today()) in learner.reads()
 
@@ -130,10 +130,10 @@ def hold_the_course(person, user, course, learner):
     person.page.get_by_role("button", name="همه حاضر").click()
     person.page.locator(".who__state", has_text="ذخیره شد").wait_for()
     person.follows("امنیت شبکه")
-    person.follows("پایان دوره با نتیجه‌ها")
-    person.presses("پایان با همین نتیجه‌ها")
+    person.follows("پایان دوره و ثبت نتایج")
+    person.presses("پایان دوره با این نتایج")
     person.follows("گواهی‌نامه‌ها", "main")
-    person.presses("صدور ۱ گواهی‌نامه و فرستادن نامه")
+    person.presses("صدور ۱ گواهی‌نامه و ارسال پیام")
     call_command("worker", "--once")
     learner.opens(letters_to(SARA).get(key__startswith="certificate/"), 1)  # the first is the PDF
     assert "سارا کریمی" in learner.reads()

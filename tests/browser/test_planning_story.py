@@ -47,9 +47,9 @@ def desk(visit, person_in):
 
 def test_last_years_plans_in_a_spreadsheet_become_nine_drafts(next_year, desk, axe, no_horizontal_scroll):
     desk.press("برنامه‌ریزی سالانه")
-    desk.press("برنامه‌ها از فایل اکسل")
+    desk.press("ورود برنامه‌ها از فایل")
     desk.give("برنامه‌ها.xlsx", last_years_plans())
-    desk.press("فرستادن و بررسی")
+    desk.press("بارگذاری و بررسی")
     assert axe(desk.page) == []
     no_horizontal_scroll(desk.page)
     assert "محل اجرا" in desk.page.locator("[aria-labelledby=h-skipped]").inner_text()
@@ -64,11 +64,11 @@ def test_last_years_plans_in_a_spreadsheet_become_nine_drafts(next_year, desk, a
 
 def test_nine_plans_with_forty_activities_go_from_last_year_to_the_councils_table(last_year, desk, axe):
     desk.press("برنامه‌ریزی سالانه")
-    desk.press("باز کردن سال ۱۴۰۴")
+    desk.press("ایجاد سال ۱۴۰۴")
     assert axe(desk.page) == []
     for left_out in last_year.plans.first().activities.all()[:2]:
         desk.tick(f"input[name=activity][value='{left_out.pk}']")
-    desk.press("بردن به سال ۱۴۰۴")
+    desk.press("کپی به سال ۱۴۰۴")
 
     plans = list(ActionPlan.objects.filter(year__year=1404).order_by("number"))
     for plan, weight in zip(plans, ["۱۲", "۱۴", "۱۰", "۱۲", "۱۴", "۱۰", "۱۰", "۸", "۹"], strict=True):

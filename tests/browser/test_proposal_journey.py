@@ -73,7 +73,7 @@ def test_a_proposal_survives_a_deferral_a_cancellation_and_a_second_call(visit, 
     press(page, "carry")
     cancel(page)
     look_over(board(cancelled), move_page(cancelled.agenda.get()), user=facilitator)
-    page.get_by_role("link", name="انتقال به نشست دیگر").click()
+    page.get_by_role("link", name="انتقال به جلسه دیگر").click()
     missed = hold(enter_day(page, first.held_on + 2 * WEEK), present=2)
 
     page.reload()

@@ -64,7 +64,7 @@ def test_the_pages_are_right(look_over, year):
 def test_a_visitor_goes_back_in_time_and_follows_a_figure_without_script(visit, year):
     page = visit(script=False).page
     page.goto("/")
-    page.get_by_role("link", name="صفحه کامل پیشرفت").click()
+    page.get_by_role("link", name="مشاهده جزئیات پیشرفت").click()
     page.click("#months > summary")
     page.get_by_role("link", name="خرداد", exact=True).click()
     assert "تا ۳۱ خرداد ۱۴۰۳" in page.locator("#figures").inner_text()

@@ -12,9 +12,9 @@ from tests.actionplans import build_plans
 from tests.browser.meeting_keys import Keyboard
 
 OLD, NEW = 1403, 1404
-TO_VERIFY = "ثبت پیشرفت در انتظار تأیید ناظر"  # as the first page calls what waits
-RETURNED = "ثبت پیشرفت برگشت‌خورده از ناظر"
-UNPAID = "مبلغ‌های مصوب پرداخت‌نشده"
+TO_VERIFY = "گزارش‌های پیشرفت در انتظار تأیید"  # as the first page calls what waits
+RETURNED = "گزارش‌های پیشرفت برگشت‌خورده از ناظر"
+UNPAID = "مبالغ مصوب پرداخت‌نشده"
 
 
 @pytest.fixture
@@ -56,8 +56,8 @@ def test_the_turn_of_a_year_loses_nothing(old_year, desk_of):
 
 def plan_the_next_year(desk):
     desk.press("برنامه‌ریزی سالانه")
-    desk.press("باز کردن سال ۱۴۰۴")
-    desk.press("بردن به سال ۱۴۰۴")
+    desk.press("ایجاد سال ۱۴۰۴")
+    desk.press("کپی به سال ۱۴۰۴")
     desk.press("ذخیره و پیشنهاد به شورا")
     desk.write("#id_held_on", "۱۳ اسفند ۱۴۰۳")
     desk.press("پیشنهاد", "#content-main form")
@@ -108,7 +108,7 @@ def meet_again(desk):
     desk.tick(f"#dec-{wrong.pk} .menu > summary")
     desk.press("پس گرفتن", f"#dec-{wrong.pk}")
     desk.write("#why", "شورا درباره برنامه دیگری رأی داده بود.")
-    desk.press("پس گرفتن مصوبه", "#content-main form")
+    desk.press("ابطال مصوبه", "#content-main form")
     third.refresh_from_db()
     assert third.state == "running"
 
@@ -118,8 +118,8 @@ def correct_the_day(desk):
     for step in ("تأیید صورت‌جلسه", "انتشار صورت‌جلسه"):
         desk.press(step, ".stages")
     desk.tick(".object-tools .menu > summary")
-    desk.press("دعوت‌ها و اصلاحیه‌ها")
-    desk.press("اصلاح روز، ساعت یا مکان")
+    desk.press("دعوت‌نامه‌ها و اصلاحیه‌ها")
+    desk.press("اصلاح تاریخ، ساعت یا مکان")
     desk.write("#id_held_on", "۲۱ اسفند ۱۴۰۳")
     desk.write("#id_reason", "روز نادرست نوشته شده بود.")
     desk.press("اصلاح", "#content-main form")
@@ -163,7 +163,7 @@ def verify(desk, year, *, returned=0, left=0):
         entries.nth(place).locator(f"input[value={'r' if is_back else 'v'}]").check(force=True)
         if is_back:
             entries.nth(place).locator("textarea").fill("برگه حضور پیوست نیست.")
-    desk.press("مرور و ثبت همه", ".sticky-end")
+    desk.press("بازبینی و ثبت همه نظرها", ".sticky-end")
     desk.press("ثبت نظرها")
 
 
@@ -171,7 +171,7 @@ def close_the_old_year(desk):
     desk.page.goto("/admin/")
     desk.press("بستن سال ۱۴۰۳")
     text = desk.page.inner_text("#content-main")
-    for kind in ("گزارش‌های در انتظار ناظر", "گزارش‌های برگشت‌خورده"):
+    for kind in ("گزارش‌های در انتظار تأیید", "گزارش‌های برگشت‌خورده"):
         assert kind in text
     desk.press("بستن سال", "#content-main form")
     assert ProgramYear.objects.get(year=OLD).state == "closed"

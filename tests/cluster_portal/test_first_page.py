@@ -64,19 +64,19 @@ def test_queues_stand_by_why_they_matter_and_an_empty_one_does_not_show(client, 
 def test_who_has_nothing_to_do_reads_so(client, council_member, monkeypatch):
     monkeypatch.setattr(waiting, "_providers", [])
 
-    assert "چیزی در انتظار شما نیست." in first_page(client, council_member).text
+    assert "موردی در انتظار اقدام نیست." in first_page(client, council_member).text
 
 
 def test_the_card_follows_a_meeting_from_its_preparation_to_its_day(client, facilitator, council_member):
-    assert card(client, facilitator) == ("", "", "آماده کردن نشست", reverse("admin:council_meeting_add"))
+    assert card(client, facilitator) == ("", "", "آماده‌سازی جلسه", reverse("admin:council_meeting_add"))
     assert card(client, council_member) == ("", "", "", "")
 
     build.rule()
     seat = build.seat(email="member@example.org")
     meeting = build.meeting(state="draft", held_on=today() + dt.timedelta(days=2), starts_at=dt.time(10), place="")
     build.agenda_item(meeting, kind="report")
-    about, board = "نشست ۱: ۱ بند در دستور", reverse("admin:council_meeting_board", args=[meeting.pk])
-    assert card(client, facilitator) == (about, "مکان نشست تعیین نشده است.", "دستور جلسه", board)
+    about, board = "نشست ۱: ۱ بند در دستور جلسه", reverse("admin:council_meeting_board", args=[meeting.pk])
+    assert card(client, facilitator) == (about, "مکان جلسه تعیین نشده است.", "دستور جلسه", board)
     assert card(client, council_member) == (about, "", "دستور جلسه", board)
     assert "۲ روز دیگر، ساعت ۱۰:۰۰" in first_page(client, facilitator).text
 
@@ -87,7 +87,7 @@ def test_the_card_follows_a_meeting_from_its_preparation_to_its_day(client, faci
 
     seat.invitations.update(answer="coming", meeting=meeting)
     type(meeting).objects.update(held_on=today())
-    assert card(client, facilitator)[1:] == ("۱ نفر گفته‌اند که می‌آیند؛ حد نصاب ۱ نفر است.", "آغاز نشست", board)
+    assert card(client, facilitator)[1:] == ("۱ نفر اعلام حضور کرده‌اند؛ حد نصاب ۱ نفر است.", "آغاز نشست", board)
 
 
 def test_minutes_that_wait_are_a_task_beside_the_meeting_to_come(client, facilitator):
@@ -204,7 +204,7 @@ def test_a_person_is_found_by_the_number_as_it_is_dialled(client, administrator)
 def test_what_cannot_be_found_says_what_to_do(client, facilitator):
     client.force_login(facilitator)
 
-    assert "دو حرف یا بیشتر بنویسید." in find(client, "ک").text
+    assert "حداقل دو کاراکتر وارد کنید." in find(client, "ک").text
     assert "املای دیگری را بیازمایید" in find(client, "چیزی که نیست").text
     assert find(client, "a" * 100_000).status_code == find(client, "%00\0_").status_code == 200
 

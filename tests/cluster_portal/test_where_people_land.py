@@ -20,7 +20,7 @@ from trainings.models import Certificate, Course, EnrolmentRequest
 
 pytestmark = pytest.mark.django_db
 HOME = "/accounts/"
-OFFICE, ASKED = "دبیرخانه خوشه", "از شما خواسته شده"
+OFFICE, ASKED = "دبیرخانه خوشه", "کارهای شما"
 
 
 @pytest.fixture
@@ -88,7 +88,7 @@ def test_a_learner_finds_courses_certificates_and_what_comes_next(client):
 
     assert page == [
         "حساب من", ASKED, "دوربین", "شبکه", "دوره‌های من", "شبکه", "پایتون", "دوره‌های گذرانده", "دوربین",
-        "دوره‌هایی برای شما", "امنیت", "عضویت", "بنگاه دارید؟", OFFICE,
+        "دوره‌های پیشنهادی", "امنیت", "عضویت", "بنگاه دارید؟", OFFICE,
     ]  # fmt: skip
     text = client.get(HOME).text
     assert "/certificates/ABCD-EFGH-JKMN/" in text
@@ -108,7 +108,7 @@ def test_a_place_that_a_firm_asked_for_waits_for_the_person_s_word(client, firm_
         )
 
     assert lands(client, person)[1:3] == [ASKED, "sara@example.org"]
-    assert "کارون داده برای شما جا خواسته است." in client.get(HOME).text
+    assert "کارون داده شما را برای این دوره معرفی کرده است." in client.get(HOME).text
 
 
 def test_who_speaks_for_an_institution_finds_its_plans_cases_and_what_is_owed(client):
@@ -128,7 +128,7 @@ def test_who_speaks_for_an_institution_finds_its_plans_cases_and_what_is_owed(cl
     assert found[:4] == ["حساب من", ASKED, "قبول مسئولیت واگذارشده", "سامانه نوبت‌دهی"]
     assert found[4].startswith("فعالیت‌های نهاد شما")
     ways = client.get(HOME).text.partition('class="lines ways"')[2].partition("</ul>")[0]
-    pages = ["نیازهای نهاد من", "خریدهای برون‌استانی", "برنامه‌های نهاد شما", "وظیفه‌های شبکه من"]
+    pages = ["نیازهای نهاد من", "خریدهای برون‌استانی", "برنامه‌های نهاد شما", "وظایف واگذاری شبکه من"]
     assert [name for name in re.findall(r"<b>(.*?)</b>", ways) if name in pages] == pages
 
 
@@ -144,7 +144,7 @@ def test_staff_see_what_waits_at_their_desk_and_come_there_by_one_press(client, 
     client.force_login(council_member)
     page = client.get(HOME).text
     assert re.search(r'<a class="btn" href="/council/desk/">', page)
-    assert "چیزی در انتظار شما نیست" in page
+    assert "موردی در انتظار اقدام نیست" in page
 
 
 @pytest.mark.parametrize("count", [1, 3])

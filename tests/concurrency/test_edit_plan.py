@@ -104,7 +104,7 @@ def test_two_meetings_that_approve_one_plan_at_once_leave_one_baseline(transacti
     answers = at_once(*[lambda d=decision: adopted(d, person) for decision in decisions])
 
     plan.refresh_from_db()
-    assert sorted(answers) == ["", f"برنامه «{plan}» پیش‌تر با مصوبه دیگری تصویب شده است."]
+    assert sorted(answers) == ["", f"برنامه «{plan}» قبلاً با مصوبه دیگری تصویب شده است."]
     assert [plan.approved_by_id] == [row.pk for row in Decision.objects.adopted()]
     assert Baseline.objects.count() == 1
 

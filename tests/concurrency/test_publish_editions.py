@@ -104,7 +104,7 @@ def test_the_later_edition_takes_the_place_of_the_one_that_was_published_a_momen
 def test_the_earlier_edition_is_refused_when_the_later_one_was_published_a_moment_ago(decisions):
     told = at_once(*reversed(decisions), build.user())
 
-    assert told == "نسخه تازه‌تری از این سال پیش‌تر منتشر شده است."
+    assert told == "نسخه جدیدتری از این گزارش سالانه منتشر شده است."
     assert states() == ["frozen", "published"]
 
 

@@ -102,8 +102,8 @@ def test_a_list_shows_jalali_days_and_its_filter(two_meetings, client, facilitat
 @pytest.mark.parametrize(
     ("language", "typed", "message"),
     [
-        ("fa", "1403/13/01", "ماه ۱۳ وجود ندارد؛ ماه‌ها از ۱ تا ۱۲ هستند."),
-        ("fa", "۱۴۰۴/۱۲/۳۰", "اسفند ۱۴۰۴ تنها ۲۹ روز دارد؛ روز ۳۰ ندارد."),
+        ("fa", "1403/13/01", "ماه ۱۳ وجود ندارد. ماه باید بین ۱ تا ۱۲ باشد."),
+        ("fa", "۱۴۰۴/۱۲/۳۰", "اسفند ۱۴۰۴ ۲۹ روز است و روز ۳۰ ندارد."),
         ("en", "2024-02-30", "February 2024 has 29 days; there is no day 30."),
     ],
 )

@@ -54,7 +54,7 @@ def test_only_a_held_meeting_adopts(state):
 def test_one_member_below_the_quorum_refuses_and_says_how_many_are_missing():
     assert refusal(ready(voting=7, present=4)) == (
         "quorum",
-        ["نشست به حد نصاب نرسیده است: از ۷ عضو دارای رأی ۴ نفر حاضرند و ۵ نفر لازم است."],
+        ["جلسه به حد نصاب نرسیده است: از ۷ عضو دارای حق رأی ۴ نفر حاضرند و ۵ نفر لازم است."],
     )
 
 
@@ -64,7 +64,7 @@ def test_without_a_rule_in_force_that_day_nothing_is_adopted():
 
     assert refusal(decision) == (
         "other",
-        ["در روز نشست هیچ قاعده‌ای برای شورا برقرار نبوده است. نخست قاعده را ثبت کنید."],
+        ["برای تاریخ این جلسه قواعد رأی‌گیری تعیین نشده است. ابتدا آن را ثبت کنید."],
     )
 
 
@@ -126,13 +126,13 @@ def test_at_a_tie_only_a_chair_who_is_there_decides():
 def test_more_votes_than_members_present_are_refused():
     decision = ready(voting=7, present=5, votes_for=4, votes_against=1, votes_abstain=1)
 
-    assert refusal(decision) == ("other", ["۶ رأی شمرده شده، اما تنها ۵ عضو دارای رأی حاضرند. شمار آرا را اصلاح کنید."])
+    assert refusal(decision) == ("other", ["۶ رأی ثبت شده است، اما فقط ۵ عضو دارای حق رأی حاضرند."])
 
 
 def test_without_votes_or_consensus_nothing_is_adopted():
     assert refusal(ready(by_consensus=False)) == (
         "other",
-        ["شمار آرا را بنویسید یا «به اجماع» را برگزینید."],
+        ["تعداد آرا را وارد کنید یا گزینه «به اجماع» را علامت بزنید."],
     )
 
 

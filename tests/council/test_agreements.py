@@ -108,4 +108,4 @@ def test_many_views_of_an_institution_stand_on_several_pages(client, office):
     assert 'href="?page=2"' in first
     second = client.get(reverse("council:institution_detail", args=[office.key]), {"page": 2}).text
     assert ("نظر 19;" in second, "نظر 20;" in second) == (False, True)
-    assert "نشست‌های آن در صفحه‌های پیشین آمده است." in second
+    assert "جلسات این نهاد در صفحه‌های قبل آمده است." in second

@@ -58,7 +58,7 @@ def test_a_link_shows_the_meeting_with_its_proposals_and_answers_at_one_press(cl
     assert "no-store" in pages[0].headers["Cache-Control"]
 
     done = client.post(comes, {"answer": "coming"}, follow=True)
-    assert [str(text) for text in done.context["messages"]] == ["سپاس، پاسخ شما ثبت شد."]
+    assert [str(text) for text in done.context["messages"]] == ["با تشکر، پاسخ شما ثبت شد."]
     assert answers() == [("coming", ""), ("", ""), ("", "")]
     assert client.post(sends, {"answer": "alternate", "alternate": " "}).status_code == 422
     client.post(sends, {"answer": "alternate", "alternate": "نادر"})
@@ -170,9 +170,9 @@ def test_a_second_call_says_what_has_changed_and_keeps_answers_while_the_time_st
     letter = Message.objects.filter(to="zahra@example.org").latest("pk")
     assert letter.subject.startswith("تغییر کرد: نشست ۱")
     assert changes_in(letter) == [
-        "مکان؛ پیش از این: استانداری",
-        "به دستور نشست افزوده شد: گزارش",
-        "در دستور نشست تغییر کرد: بودجه",
+        "مکان (قبلاً: استانداری)",
+        "به دستور جلسه اضافه شد: گزارش",
+        "بند دستور جلسه تغییر کرد: بودجه",
     ]
     assert "پاسخ شما تا کنون: شرکت می‌کنم." in letter.body
     sms = Message.objects.filter(channel="sms").latest("pk")
@@ -202,4 +202,4 @@ def test_a_meeting_that_was_cancelled_and_is_called_after_all_says_so(meeting, s
     services.move_meeting(meeting=meeting, state="called", by=staff)
 
     letter = Message.objects.filter(to="zahra@example.org").latest("pk")
-    assert changes_in(letter) == ["این نشست لغو شده بود، ولی برگزار می‌شود."]
+    assert changes_in(letter) == ["این جلسه که قبلاً لغو شده بود، برگزار می‌شود."]

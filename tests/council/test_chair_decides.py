@@ -63,7 +63,7 @@ def test_a_chair_who_abstained_by_name_has_decided_nothing(desk):
         Vote.objects.create(decision=decision, seat=seat, choice=choice)
 
     assert refused(desk, decision) == [
-        "۱ رأی موافق و ۱ رأی مخالف: در تساوی آرا رأی رئیس تعیین‌کننده است. بنویسید رئیس چه رأیی داده است."
+        "۱ رأی موافق و ۱ رأی مخالف. در تساوی آرا، رأی رئیس تعیین‌کننده است. رأی رئیس را وارد کنید."
     ]
 
 
@@ -73,7 +73,7 @@ def test_with_counted_votes_the_secretary_is_asked_how_the_chair_voted(desk):
     meeting = decision.agenda_item.meeting
 
     assert refused(desk, decision, **{f"{name}-for": "۴", f"{name}-against": "۴"}) == [
-        "۴ رأی موافق و ۴ رأی مخالف: در تساوی آرا رأی رئیس تعیین‌کننده است. بنویسید رئیس چه رأیی داده است."
+        "۴ رأی موافق و ۴ رأی مخالف. در تساوی آرا، رأی رئیس تعیین‌کننده است. رأی رئیس را وارد کنید."
     ]
     assert len(refused(desk, decision, **{f"{name}-chair": "against"})) == 1
     post(desk, meeting, act=f"adopt-{decision.pk}", **{f"{name}-chair": "for"})

@@ -162,7 +162,7 @@ def test_the_rule_of_the_day_on_which_it_was_sent_holds(noon):
 def test_without_a_rule_nothing_is_sent():
     members()
 
-    assert refused(sent) == ["قاعده‌ای برای تصمیم مکاتبه‌ای برقرار نیست. نخست قاعده را ثبت کنید."]
+    assert refused(sent) == ["قواعد معتبری برای رأی‌گیری مکاتبه‌ای وجود ندارد. ابتدا آن را ثبت کنید."]
     assert (Ballot.objects.count(), Message.objects.count()) == (0, 0)
 
 
@@ -185,7 +185,7 @@ def test_the_result_waits_for_everybody_or_the_last_day(noon):
     answer("for", "for", "for")
 
     assert refused(lambda: close(decision)) == [
-        "هنوز ۱ پاسخ نرسیده است. نتیجه پس از واپسین روز، ۱۹ خرداد ۱۴۰۳، ثبت می‌شود."
+        "هنوز ۱ پاسخ دریافت نشده است. نتیجه پس از پایان مهلت (۱۹ خرداد ۱۴۰۳) قابل ثبت است."
     ]
     noon.move_to(LATER)
     close(decision)
@@ -236,13 +236,13 @@ def test_what_members_are_deciding_on_stays_as_it_was_sent(client, facilitator):
     rule()
     decision = sent()
     election = SeatElection(decision=decision, person="نادر", role="actor")
-    asked = ["اعضا به‌صورت مکاتبه‌ای در حال تصمیم‌گیری درباره این پیشنهادند؛ همان‌گونه که فرستاده شد می‌ماند."]
+    asked = ["این مورد در حال رأی‌گیری مکاتبه‌ای است و قابل تغییر نیست."]
 
     assert refused(lambda: services.propose_election(election=election, by=facilitator)) == asked
     client.force_login(facilitator)
     assert 'name="text"' not in client.get(reverse("admin:council_decision_ballot", args=[decision.pk])).text
     services.settle_decision(decision=decision, state="withdrawn", by=facilitator, why="پرسش نادرست بود")
-    assert refused(lambda: answer("for")) == ["نتیجه ثبت شده است و دیگر رأیی پذیرفته نمی‌شود."]
+    assert refused(lambda: answer("for")) == ["نتیجه ثبت شده و رأی‌گیری پایان یافته است."]
 
 
 def test_no_meeting_decides_on_it_and_no_ballot_on_what_a_meeting_has():

@@ -34,14 +34,14 @@ def test_they_count_in_the_quorum_where_the_rule_says_so_and_the_decision_tells_
 
     assert (decision.snapshot["present"], decision.snapshot["needed"]) == (5, 5)
     assert [one.get("has_interest") for one in decision.snapshot["electors"][:2]] == [True, None]
-    assert "ذی‌نفع، بدون رأی" in client.get("/council/decisions/1403-01-01/").text
+    assert "دارای تعارض منافع، بدون رأی" in client.get("/council/decisions/1403-01-01/").text
 
 
 def test_they_do_not_where_the_rule_says_otherwise():
     build.rule(interested_count=False)
 
     assert refusal(declared()) == [
-        "این بند به حد نصاب نرسیده است: بدون اعضای ذی‌نفع، از ۷ عضو دارای رأی ۴ نفر حاضرند و ۵ نفر لازم است."
+        "این بند به حد نصاب نرسیده است: بدون اعضای ذی‌نفع، از ۷ عضو دارای حق رأی ۴ نفر حاضرند و ۵ نفر لازم است."
     ]
 
 
@@ -57,7 +57,7 @@ def test_more_votes_than_those_who_may_vote_are_refused():
     build.rule()
 
     assert refusal(declared(votes_for=5)) == [
-        "۵ رأی شمرده شده است، اما از حاضران تنها ۴ نفر حق رأی دارند؛ عضو ذی‌نفع در این بند رأی نمی‌دهد."
+        "۵ رأی ثبت شده است، اما فقط ۴ نفر از حاضران حق رأی دارند. اعضای ذی‌نفع در این بند حق رأی ندارند."
     ]
 
 
@@ -65,7 +65,7 @@ def test_their_vote_by_name_is_refused_and_all_others_are_entered_without_them()
     build.rule()
     decision = declared(by_consensus=False)
     own = Vote.objects.create(decision=decision, seat=Seat.objects.first(), choice="for")
-    assert refusal(decision) == ["عضو شماره 1 در این بند ذی‌نفع است و رأی نمی‌دهد."]
+    assert refusal(decision) == ["عضو شماره 1 خود را در این بند ذی‌نفع اعلام کرده است و حق رأی ندارد."]
 
     own.delete()
     services.record_rest_for(decision=decision)
@@ -111,8 +111,8 @@ def test_the_editor_takes_parts_of_names_and_asks_no_vote_of_them(desk, table):
 @pytest.mark.parametrize(
     ("typed", "reason"),
     [
-        ("نایل", "محمود نایل حاضر ثبت نشده است؛ تنها عضو حاضر می‌تواند ذی‌نفع بودن خود را اعلام کند."),
-        ("نماینده", "«نماینده» تنها یک عضو را نشان نمی‌دهد. نام کامل را بنویسید."),
+        ("نایل", "حضور محمود نایل ثبت نشده است. فقط اعضای حاضر می‌توانند اعلام تعارض منافع کنند."),
+        ("نماینده", "مشخص نیست منظور از «نماینده» کدام عضو است. نام کامل را وارد کنید."),
     ],
 )
 def test_who_is_not_there_or_not_known_is_refused_and_stays_in_the_box(desk, table, typed, reason):

@@ -88,7 +88,7 @@ def test_without_quorum_nothing_is_adopted_and_the_text_is_kept(desk):
 
     reasons = refused(desk, meeting, decision, **{f"dec-{decision.pk}-text": "متن تازه"})
 
-    assert reasons == ["نشست به حد نصاب نرسیده است: از ۷ عضو دارای رأی ۴ نفر حاضرند و ۵ نفر لازم است."]
+    assert reasons == ["جلسه به حد نصاب نرسیده است: از ۷ عضو دارای حق رأی ۴ نفر حاضرند و ۵ نفر لازم است."]
     assert decision.text == "متن تازه"
 
 
@@ -98,7 +98,7 @@ def test_more_votes_than_members_who_are_there_are_refused(desk):
     decision = proposal(meeting, by_consensus=False)
 
     assert refused(desk, meeting, decision, **{f"dec-{decision.pk}-for": "4"}) == [
-        "۴ رأی شمرده شده، اما تنها ۳ عضو دارای رأی حاضرند. شمار آرا را اصلاح کنید."
+        "۴ رأی ثبت شده است، اما فقط ۳ عضو دارای حق رأی حاضرند."
     ]
 
 
@@ -123,7 +123,7 @@ def test_only_those_there_at_the_time_of_the_vote_make_its_quorum(desk):
     decision = proposal(meeting)
 
     assert refused(desk, meeting, decision, **{f"dec-{decision.pk}-at": "۹:۳۰"}) == [
-        "نشست به حد نصاب نرسیده است: از ۳ عضو دارای رأی ۱ نفر حاضرند و ۲ نفر لازم است."
+        "جلسه به حد نصاب نرسیده است: از ۳ عضو دارای حق رأی ۱ نفر حاضرند و ۲ نفر لازم است."
     ]
     post(desk, meeting, act=f"adopt-{decision.pk}", **{f"dec-{decision.pk}-at": "۱۰:۰۰"})
     decision.refresh_from_db()
@@ -140,10 +140,10 @@ def test_once_a_member_left_early_the_time_of_the_vote_is_asked_for(desk):
     box = f"dec-{decision.pk}-at"
 
     assert refused(desk, meeting, decision) == [
-        "برخی اعضا دیرتر آمده یا زودتر رفته‌اند. ساعت رأی‌گیری را بنویسید: حاضران همان ساعت شمرده می‌شوند."
+        "برخی اعضا دیرتر آمده یا زودتر رفته‌اند. ساعت رأی‌گیری را وارد کنید تا فقط حاضران در آن ساعت محاسبه شوند."
     ]
     assert refused(desk, meeting, decision, **{box: "۹:۲۰"}) == [
-        "نشست به حد نصاب نرسیده است: از ۸ عضو دارای رأی ۷ نفر حاضرند و ۸ نفر لازم است."
+        "جلسه به حد نصاب نرسیده است: از ۸ عضو دارای حق رأی ۷ نفر حاضرند و ۸ نفر لازم است."
     ]
     post(desk, meeting, act=f"adopt-{decision.pk}", **{box: "۹:۱۰"})
 
@@ -195,7 +195,7 @@ def test_a_number_that_supersedes_is_looked_up_however_it_is_typed(desk):
     box = f"dec-{decision.pk}-supersedes"
 
     response = send(desk, meeting, **{box: "۱۴۰۳/۹۹-۰۱"})
-    assert errors(response) == {box: ["مصوبه‌ای با این شماره نیست. شماره را مانند ۱۴۰۳/۰۱-۰۲ بنویسید."]}
+    assert errors(response) == {box: ["مصوبه‌ای با این شماره وجود ندارد. شماره را به شکل ۱۴۰۳/۰۱-۰۲ وارد کنید."]}
     post(desk, meeting, **{box: "۱۴۰۳/۰۱-۰۱"})
     decision.refresh_from_db()
     assert decision.supersedes == adopted

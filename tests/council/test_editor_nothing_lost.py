@@ -24,7 +24,7 @@ def test_a_new_action_item_without_an_owner_keeps_its_words_and_its_day(desk, ta
 
     response = send(desk, table, **{f"{box}-text": "گردآوری فهرست", f"{box}-due": "۱۴۰۳/۰۴/۱۵"})
 
-    assert errors(response) == {f"{box}-owner": ["مسئول پیگیری را برگزینید."]}
+    assert errors(response) == {f"{box}-owner": ["مسئول پیگیری را انتخاب کنید."]}
     assert (stands(response)[f"{box}-text"], stands(response)[f"{box}-due"]) == ("گردآوری فهرست", "۱۴۰۳/۰۴/۱۵")
 
 
@@ -152,9 +152,9 @@ def test_what_is_typed_on_an_item_that_somebody_removed_stays_until_it_is_emptie
 
     assert response.status_code == 422
     assert [(str(one.words), one.text) for one in response.context["board"].leftovers] == [
-        ("آنچه گفته شد", "سخن من\nدر دو سطر"),
+        ("مطالب مطرح‌شده", "سخن من\nدر دو سطر"),
         ("نظر", "تأکید شد"),
-        ("کاری که باید انجام شود", "کار"),
+        ("اقدام لازم", "کار"),
     ]
     assert "نوشته‌های شما اینجاست" in text_of(response)
     assert Attendance.objects.get().person == "مهمان"  # the rest is saved
@@ -311,7 +311,7 @@ def test_a_page_that_somebody_else_opened_is_neither_saved_nor_kept_under_my_nam
     response = send(desk, table, guests="مهمان", who=str(staff.pk))
     kept = keep(desk, table, "{}", guests="مهمان", who=str(staff.pk))
 
-    assert shown_messages(response) == ["این صفحه را کس دیگری باز کرده بود و چیزی از آن ذخیره نشد."]
+    assert shown_messages(response) == ["این صفحه را کاربر دیگری باز کرده بود؛ بنابراین اطلاعات آن ذخیره نشد."]
     assert (kept.json()["kept"], Attendance.objects.count(), EditorDraft.objects.count()) == (False, 0, 0)
 
 

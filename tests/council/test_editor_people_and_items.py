@@ -105,10 +105,10 @@ def test_presence_alternate_and_times_are_saved_in_any_digits(desk):
 @pytest.mark.parametrize(
     ("typed", "box", "message"),
     [
-        ({"": "alternate"}, "-alt", "نام جانشین این عضو را بنویسید."),
-        ({"": "absent", "-alt": "نادر"}, "-alt", "جانشین، حاضر است: «جانشین» را برگزینید یا نام را پاک کنید."),
-        ({"": "present", "-in": "۲۵:۰۰"}, "-in", "ساعت را مانند ۹:۴۰ بنویسید."),
-        ({"": "nonsense"}, "", "یکی از گزینه‌ها را برگزینید."),
+        ({"": "alternate"}, "-alt", "نام جانشین این عضو را وارد کنید."),
+        ({"": "absent", "-alt": "نادر"}, "-alt", "نام جانشین وارد شده است. گزینه «جانشین» را انتخاب کنید یا نام را پاک کنید."),
+        ({"": "present", "-in": "۲۵:۰۰"}, "-in", "ساعت را به شکل ۹:۴۰ وارد کنید."),
+        ({"": "nonsense"}, "", "یکی از گزینه‌های موجود را انتخاب کنید."),
     ],
 )
 def test_what_is_wrong_with_an_attendance_stands_at_its_box_and_stays_typed(desk, typed, box, message):
@@ -130,7 +130,7 @@ def test_nobody_leaves_before_they_came(desk):
         f"seat-{seat.pk}": "present", f"seat-{seat.pk}-in": "۱۰:۰۰", f"seat-{seat.pk}-out": "۹:۰۰",
     })  # fmt: skip
 
-    assert errors(response) == {f"seat-{seat.pk}": ["ساعت خروج پیش از ساعت ورود است؛ هر دو را بررسی کنید."]}
+    assert errors(response) == {f"seat-{seat.pk}": ["ساعت خروج نباید قبل از ساعت ورود باشد. هر دو را بررسی کنید."]}
 
 
 def test_guests_are_lines_and_a_line_that_stays_keeps_its_row(desk):
@@ -163,7 +163,7 @@ def test_the_quorum_is_that_of_the_electorate(desk):
 
     page = desk.get(board(meeting))
 
-    assert "۳ از ۶ رأی‌دهنده؛ کمینه ۴" in text_of(page)
+    assert "۳ از ۶ عضو دارای حق رأی؛ حد نصاب ۴" in text_of(page)
     assert (page.context["board"].quorum.is_met, page.context["board"].quorum.needed) == (False, 4)
 
 
@@ -197,7 +197,7 @@ def test_an_item_with_a_proposal_is_not_dropped(desk):
     response = send(desk, meeting, act=f"drop-{item.pk}")
 
     assert response.context["refusals"] == [
-        "«دستور آزمایشی» پیشنهاد یا پیگیری دارد؛ پیش از حذف بند آن‌ها را پس بگیرید یا جابه‌جا کنید."
+        "«دستور آزمایشی» مصوبه یا پیگیری دارد. قبل از حذف بند، آن‌ها را پس بگیرید یا منتقل کنید."
     ]
     assert AgendaItem.objects.count() == 1
 
@@ -265,7 +265,7 @@ def test_an_action_item_without_an_owner_is_refused_at_the_box(desk):
 
     response = send(desk, meeting, **{f"item-{item.pk}-act-text": "کاری"})
 
-    assert errors(response) == {f"item-{item.pk}-act-owner": ["مسئول پیگیری را برگزینید."]}
+    assert errors(response) == {f"item-{item.pk}-act-owner": ["مسئول پیگیری را انتخاب کنید."]}
     assert ActionItem.objects.count() == 0
 
 

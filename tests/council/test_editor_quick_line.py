@@ -93,9 +93,9 @@ def test_a_note_is_called_private_before_it_is_added(desk, table):
 @pytest.mark.parametrize(
     ("typed", "kind", "reason"),
     [
-        ("", "auto", "پس از دونقطه چیزی بنویسید."),
-        ("پیگیری ناشناس: کاری", "auto", "میان واژه و دونقطه، یک مسئول نام ببرید؛ مانند «پیگیری استانداری ۱۵ تیر: …»."),
-        ("سخنی بی‌نام", "rem", "با نام نهاد و دونقطه آغاز کنید؛ مانند «صمت: …»."),
+        ("", "auto", "بعد از دونقطه، متن را وارد کنید."),
+        ("پیگیری ناشناس: کاری", "auto", "بین کلیدواژه و دونقطه، نام یک مسئول را وارد کنید؛ مانند «پیگیری استانداری ۱۵ تیر: …»."),
+        ("سخنی بی‌نام", "rem", "ابتدا نام نهاد و دونقطه را وارد کنید؛ مانند «صمت: …»."),
     ],
 )
 def test_a_line_that_is_not_complete_is_kept_with_what_to_add(desk, table, typed, kind, reason):
@@ -176,7 +176,7 @@ def test_a_line_that_is_refused_beside_the_page_writes_nothing_at_all(desk, tabl
 
     answer = send_line(desk, table, "پیگیری ناشناس: کاری", **{text: "نوشته"})
 
-    reason = "میان واژه و دونقطه، یک مسئول نام ببرید؛ مانند «پیگیری استانداری ۱۵ تیر: …»."
+    reason = "بین کلیدواژه و دونقطه، نام یک مسئول را وارد کنید؛ مانند «پیگیری استانداری ۱۵ تیر: …»."
     assert (answer.status_code, answer.json()) == (422, {"refusals": [reason]})
     assert table.agenda.get().text == ""
 

@@ -57,7 +57,7 @@ def test_the_quorum_of_an_adoption_counts_only_who_is_present(desk, status):
     response = send(desk, meeting, act=f"adopt-{decision.pk}")
 
     assert response.context["board"].decision(decision.pk).errors == [
-        "نشست به حد نصاب نرسیده است: از ۳ عضو دارای رأی ۱ نفر حاضرند و ۲ نفر لازم است."
+        "جلسه به حد نصاب نرسیده است: از ۳ عضو دارای حق رأی ۱ نفر حاضرند و ۲ نفر لازم است."
     ]
     post(desk, meeting, act=f"adopt-{decision.pk}", **{f"seat-{seats[1].pk}": "present"})
     assert Decision.objects.get().number == "1403/01-01"
@@ -67,7 +67,7 @@ def test_the_bar_names_the_quorum_of_the_second_call(desk):
     build.rule()
     meeting = held_meeting(council(9)[:5], call=2)
 
-    assert "۵ از ۹ رأی‌دهنده؛ کمینه ۵" in text_of(desk.get(board(meeting)))
+    assert "۵ از ۹ عضو دارای حق رأی؛ حد نصاب ۵" in text_of(desk.get(board(meeting)))
 
 
 # Bad input --------------------------------------------------------------------
@@ -78,7 +78,7 @@ def test_a_meeting_in_the_past_is_not_called_and_nothing_typed_is_lost(desk):
     response = send(desk, meeting, act="move-called", **{f"item-{item.pk}-text": "متن", "c-text": "صمت: نیمه"})
 
     assert response.context["refusals"] == [
-        "روز نشست گذشته است. روز را اصلاح کنید؛ نشستی که برگزار شده است با «برگزارشده» ثبت می‌شود."
+        "تاریخ جلسه گذشته است. تاریخ را اصلاح کنید یا اگر جلسه تشکیل شده است، برگزاری آن را ثبت کنید."
     ]
     assert (AgendaItem.objects.get().text, response.context["quick"]) == ("متن", "صمت: نیمه")
 
@@ -92,7 +92,7 @@ def test_votes_beyond_the_electorate_are_refused_at_the_proposal_and_stay_typed(
     response = send(desk, meeting, act=f"adopt-{decision.pk}", **{f"{name}-for": "۳", f"{name}-abstain": "۱"})
 
     assert response.context["board"].decision(decision.pk).errors == [
-        "۴ رأی شمرده شده، اما تنها ۳ عضو دارای رأی حاضرند. شمار آرا را اصلاح کنید."
+        "۴ رأی ثبت شده است، اما فقط ۳ عضو دارای حق رأی حاضرند."
     ]
     assert (stands(response)[f"{name}-for"], stands(response)[f"{name}-abstain"]) == ("۳", "۱")
 
@@ -131,7 +131,7 @@ def test_nobody_sits_in_for_somebody_who_is_no_member(client, staff, desk):
     seat = Seat(person="جانشین", role="actor", alternate_for=former, valid_from=dt.date(2024, 1, 1))
     with pytest.raises(ValidationError) as refused:
         seat.full_clean()
-    assert refused.value.message_dict == {"alternate_for": ["این کرسی در آن زمان متصدی ندارد و جانشین نمی‌پذیرد."]}
+    assert refused.value.message_dict == {"alternate_for": ["این سمت در این دوره متصدی ندارد و نمی‌توان برای آن جانشین تعیین کرد."]}
 
 
 # What it costs ----------------------------------------------------------------

@@ -136,7 +136,7 @@ def test_a_meeting_goes_its_way_from_the_editor(desk, facilitator):
     Meeting.objects.update(state="called")
 
     for state, word in [("held", "برگزارشده"), ("confirmed", "صورت‌جلسه تأییدشده"), ("published", "منتشرشده")]:
-        assert shown_messages(send(desk, meeting, act=f"move-{state}")) == [f"وضعیت نشست اکنون «{word}» است."]
+        assert shown_messages(send(desk, meeting, act=f"move-{state}")) == [f"وضعیت جلسه به «{word}» تغییر کرد."]
 
     assert set(StateChange.objects.values_list("by", flat=True)) == {facilitator.pk}
 
@@ -144,10 +144,10 @@ def test_a_meeting_goes_its_way_from_the_editor(desk, facilitator):
 @pytest.mark.parametrize(
     ("act", "fields", "message"),
     [
-        ("move-draft", {}, "یکی از گام‌های زیر را برگزینید."),
-        ("move-nonsense", {}, "یکی از گام‌های زیر را برگزینید."),
-        ("move-cancelled", {}, "دلیل لغو نشست را بنویسید."),
-        ("move-cancelled", {"why": " \u202e "}, "دلیل لغو نشست را بنویسید."),
+        ("move-draft", {}, "یکی از مراحل زیر را انتخاب کنید."),
+        ("move-nonsense", {}, "یکی از مراحل زیر را انتخاب کنید."),
+        ("move-cancelled", {}, "دلیل لغو جلسه را وارد کنید."),
+        ("move-cancelled", {"why": " \u202e "}, "دلیل لغو جلسه را وارد کنید."),
     ],
 )
 def test_a_refused_step_says_why(desk, act, fields, message):
@@ -176,7 +176,7 @@ def test_what_is_typed_while_the_minutes_close_is_kept_and_changes_nothing(desk,
     response = send(desk, table, base=base, **{f"item-{item.pk}-text": "دیر رسید"})
 
     assert shown_messages(response) == [
-        "صورت‌جلسه این نشست بسته شده است و دیگر تغییر نمی‌کند. به جای آن، اصلاح ثبت کنید."
+        "صورت‌جلسه بسته شده و قابل ویرایش نیست. برای تغییر، اصلاحیه ثبت کنید."
     ]
     item.refresh_from_db()
     assert (item.text, EditorDraft.objects.get().fields[f"item-{item.pk}-text"]) == ("", "دیر رسید")

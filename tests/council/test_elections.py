@@ -64,14 +64,14 @@ def refusal(decision, **fields):
 
 
 def test_a_second_chair_is_refused_at_the_field(decision):
-    assert refusal(decision) == {"replaces": ["در آن روز شورا رئیس دارد؛ بنویسید کرسی چه کسی واگذار می‌شود."]}
+    assert refusal(decision) == {"replaces": ["در این تاریخ شخص دیگری رئیس است. مشخص کنید عضو جدید جایگزین چه کسی می‌شود."]}
 
 
 def test_nobody_comes_into_a_second_role(decision):
     actor = Seat.objects.filter(role="actor").first()
 
     assert refusal(decision, person=actor.person.replace("ی", "ي"), role=Seat.Role.SUPPORT) == {
-        "role": [f"{actor.person} در آن زمان کرسی «فعال خوشه» دارد؛ هرکس در هر زمان یک سمت دارد."]
+        "role": [f"{actor.person} در این دوره با سمت «فعال خوشه» عضو است. هر شخص در یک زمان فقط می‌تواند یک سمت داشته باشد."]
     }
 
 
@@ -79,7 +79,7 @@ def test_who_replaces_takes_over_a_seat_of_the_same_role(decision):
     actor = Seat.objects.filter(role="actor").first()
 
     assert refusal(decision, role=Seat.Role.SUPPORT, replaces=actor)["replaces"] == [
-        "کرسی جایگزین‌شونده سمتی دیگر دارد."
+        "سمت عضو قبلی با این سمت یکسان نیست."
     ]
 
 
@@ -152,7 +152,7 @@ def test_the_plain_form_of_a_seat_refuses_two_roles_and_two_chairs(client, staff
 
     assert list(two_roles.context["adminform"].form.errors) == ["role"]
     assert two_chairs.context["adminform"].form.errors == {
-        "__all__": ["هم‌اکنون رئیسی بدون تاریخ پایان ثبت شده است؛ نخست پایان آن کرسی را بنویسید."]
+        "__all__": ["رئیس دیگری بدون تاریخ پایان ثبت شده است. ابتدا تاریخ پایان عضویت او را وارد کنید."]
     }
 
 
@@ -185,7 +185,7 @@ def test_only_the_last_of_the_chain_can_be_superseded(decision):
     assert second.number == "1403/02-01"
     assert refused.value.message_dict == {
         "supersedes": [
-            "مصوبه \u2066۱۴۰۳/۰۱-۰۱\u2069 پیش‌تر با \u2066۱۴۰۳/۰۲-۰۱\u2069 جایگزین شده است؛ همان را نام ببرید."
+            "مصوبه \u2066۱۴۰۳/۰۲-۰۱\u2069 قبلاً جایگزین مصوبه \u2066۱۴۰۳/۰۱-۰۱\u2069 شده است. مصوبه جدیدتر را وارد کنید."
         ]
     }
 
@@ -196,4 +196,4 @@ def test_a_proposal_cannot_be_superseded_nor_can_a_decision_itself(decision):
         decision.supersedes = older
         with pytest.raises(ValidationError) as refused:
             decision.full_clean()
-        assert refused.value.message_dict == {"supersedes": ["تنها مصوبه تصویب‌شده را می‌توان جایگزین کرد."]}
+        assert refused.value.message_dict == {"supersedes": ["فقط مصوبه‌ای که به تصویب رسیده باشد قابل جایگزینی است."]}

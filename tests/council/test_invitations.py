@@ -85,14 +85,14 @@ def test_the_letter_says_weekday_time_and_place_asks_for_an_answer_and_holds_wha
     assert re.sub(r"(/answer/)\S+/", r"\1…/", letter.body).split("\n") == [
         "زهرا کریمی گرامی،",
         "",
-        "شما به نشست زیر از شورای راهبری دعوت می‌شوید.",
+        "از شما دعوت می‌شود در جلسه شورای راهبری با مشخصات زیر شرکت کنید.",
         "",
         "نشست ۱ سال ۱۴۰۳، خوشه فناوری",
         f"روز: {weekday_name(meeting.held_on.weekday(), 'fa')} {format_day(meeting.held_on)}",
         "ساعت: ۱۰:۰۰",
         "مکان: استانداری",
         "",
-        "لطفاً پاسخ دهید: یکی از این پیوندها را باز کنید و دکمه را بزنید. تا آغاز نشست می‌توانید پاسخ خود را عوض کنید.",
+        "برای اعلام پاسخ، یکی از لینک‌های زیر را باز کنید و دکمه را بزنید. تا شروع جلسه می‌توانید پاسخ خود را تغییر دهید.",
         "شرکت می‌کنم: https://portal.example/council/answer/…/",
         "جانشین می‌فرستم: https://portal.example/council/answer/…/",
         "نمی‌توانم شرکت کنم: https://portal.example/council/answer/…/",
@@ -103,7 +103,7 @@ def test_the_letter_says_weekday_time_and_place_asks_for_an_answer_and_holds_wha
         "پیشنهاد: بودجه تصویب شود.",
         "از امروز.",
         "",
-        "پیوست این نامه نشست را در تقویم شما ثبت می‌کند.",
+        "برای افزودن جلسه به تقویم خود، فایل پیوست را باز کنید.",
         "دبیرخانه شورا",
         "خوشه فناوری",
     ]
@@ -186,10 +186,10 @@ def test_a_hostile_name_breaks_neither_subject_nor_calendar():
     [
         (
             {"held_on": today() - TOMORROW},
-            "روز نشست گذشته است. روز را اصلاح کنید؛ نشستی که برگزار شده است با «برگزارشده» ثبت می‌شود.",
+            "تاریخ جلسه گذشته است. تاریخ را اصلاح کنید یا اگر جلسه تشکیل شده است، برگزاری آن را ثبت کنید.",
         ),
-        ({"starts_at": None}, "ساعت آغاز نشست را بنویسید؛ دعوت‌نامه آن را نام می‌برد."),
-        ({"place": ""}, "مکان نشست را بنویسید؛ دعوت‌نامه آن را نام می‌برد."),
+        ({"starts_at": None}, "ساعت شروع جلسه را برای درج در دعوت‌نامه وارد کنید."),
+        ({"place": ""}, "مکان جلسه را برای درج در دعوت‌نامه وارد کنید."),
     ],
 )  # fmt: skip
 def test_a_call_that_could_not_be_followed_is_refused_and_nobody_is_written_to(fields, message):
@@ -210,7 +210,7 @@ def test_a_meeting_without_agenda_is_not_called():
     with pytest.raises(ValidationError) as refused:
         call(meeting)
 
-    assert refused.value.messages == ["پیش از دعوت به نشست دست‌کم یک دستور بنویسید."]
+    assert refused.value.messages == ["قبل از دعوت، حداقل یک بند به دستور جلسه اضافه کنید."]
 
 
 def test_a_meeting_that_is_entered_afterwards_is_held_without_a_call():

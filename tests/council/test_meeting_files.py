@@ -47,7 +47,7 @@ def test_papers_of_an_item_and_of_the_meeting_are_added_on_one_page(desk, held, 
     answer = desk.post(page_of(held), {"upload": paper("list.pdf", b"2")}, follow=True)
 
     assert form["agenda_item"].value() == str(item.pk)
-    assert shown_messages(answer)[-1] == "فایل نگهداری شد."
+    assert shown_messages(answer)[-1] == "فایل ذخیره شد."
     rows = MeetingFile.objects.values_list("agenda_item", "caption", "file__name", "kind", "added_by")
     assert list(rows) == [
         (item.pk, "گزارش شش‌ماهه", "report.pdf", "paper", facilitator.pk),
@@ -155,7 +155,7 @@ def test_a_wrong_scan_is_taken_away_also_later(client, facilitator):
 
     answer = client.post(reverse("admin:council_meeting_file_drop", args=[meeting.pk, row.pk]), follow=True)
 
-    assert shown_messages(answer) == ["فایل برداشته شد."]
+    assert shown_messages(answer) == ["فایل حذف شد."]
     assert MeetingFile.objects.count() == 0
 
 

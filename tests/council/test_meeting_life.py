@@ -61,10 +61,10 @@ def test_each_step_leaves_a_line_in_the_book_and_a_new_row_version(facilitator):
 @pytest.mark.parametrize(
     ("old", "new", "prepare", "message"),
     [
-        ("draft", "called", None, "پیش از دعوت به نشست دست‌کم یک دستور بنویسید."),
-        ("draft", "cancelled", None, "دلیل لغو نشست را بنویسید."),
-        ("called", "held", "tomorrow", "روز نشست در آینده است؛ پس از برگزاری ثبت کنید."),
-        ("held", "confirmed", "proposal", "نخست هر مصوبه پیشنهادی را تصویب، رد، موکول یا پس بگیرید."),
+        ("draft", "called", None, "قبل از دعوت، حداقل یک بند به دستور جلسه اضافه کنید."),
+        ("draft", "cancelled", None, "دلیل لغو جلسه را وارد کنید."),
+        ("called", "held", "tomorrow", "تاریخ جلسه هنوز نرسیده است."),
+        ("held", "confirmed", "proposal", "ابتدا همه پیشنهادها را تعیین تکلیف کنید: تصویب، رد، تعویق یا پس گرفتن."),
     ],
 )
 def test_a_step_says_what_it_still_needs(old, new, prepare, message):
@@ -132,4 +132,4 @@ def test_after_the_minutes_are_confirmed_nothing_is_settled(state):
     with pytest.raises(ValidationError) as refused:
         services.settle_decision(decision=decision, state="rejected", by=None)
 
-    assert refused.value.messages == ["صورت‌جلسه تأیید شده است و آنچه درباره این مصوبه می‌گوید به جا می‌ماند."]
+    assert refused.value.messages == ["صورت‌جلسه نهایی شده و اطلاعات این مصوبه در آن قابل تغییر نیست."]

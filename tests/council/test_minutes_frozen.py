@@ -245,7 +245,7 @@ def test_a_correction_needs_confirmed_minutes_and_is_added_once(facilitator):
     meeting = rich_meeting(state=Meeting.State.HELD)
     with pytest.raises(ValidationError) as early:
         services.add_correction(meeting=meeting, text="نادرست", by=facilitator)
-    assert early.value.messages == ["صورت‌جلسه هنوز تأیید نشده است؛ آن را در ویرایشگر اصلاح کنید."]
+    assert early.value.messages == ["صورت‌جلسه هنوز نهایی نشده است. آن را در ویرایشگر اصلاح کنید."]
 
     meeting = services.move_meeting(meeting=meeting, state="confirmed", by=None)
     services.add_correction(meeting=meeting, text=" نادرست\u202e ", by=facilitator)
@@ -254,7 +254,7 @@ def test_a_correction_needs_confirmed_minutes_and_is_added_once(facilitator):
     with pytest.raises(ValidationError):
         services.add_correction(meeting=meeting, text=" \u202e", by=facilitator)
 
-    assert twice.value.messages == ["این اصلاحیه پیش از این افزوده شده است."]
+    assert twice.value.messages == ["این اصلاحیه قبلاً ثبت شده است."]
     assert list(Correction.objects.values_list("text", "by")) == [("نادرست", facilitator.pk)]
     assert StateChange.objects.order_by("-pk").first().why == "corrected: نادرست"
     assert check()[1] == 0

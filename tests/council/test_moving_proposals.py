@@ -149,7 +149,7 @@ def test_unfinished_items_come_from_cancelled_and_older_meetings_too_and_only_on
     answers = [shown_messages(send(desk, meeting, act="carry")) for meeting in (third, fourth)]
 
     assert list(third.agenda.values_list("title", flat=True)) == ["کهنه", "آخرین", "لغوشده"]
-    assert answers == [["۳ بند به این نشست منتقل شد."], ["از نشست‌های پیشین بند ناتمامی نمانده است."]]
+    assert answers == [["۳ بند به این جلسه منتقل شد."], ["از جلسات قبل بند ناتمامی باقی نمانده است."]]
 
 
 def test_an_item_that_went_to_a_second_call_is_not_offered_again(desk, first, facilitator):

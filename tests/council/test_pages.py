@@ -73,7 +73,7 @@ def test_an_adopted_decision_shows_the_frozen_electorate(client):
 
     page = text_of(client.get("/council/decisions/1403-01-01/"))
 
-    assert "۱ نفر از ۲ عضو دارای رأی؛ حد نصاب ۱ نفر بود" in page
+    assert "۱ نفر از ۲ عضو دارای حق رأی؛ حد نصاب ۱ نفر بود" in page
     assert "۱ موافق، ۰ مخالف، ۰ ممتنع" in page
     assert "شرکت میزبان" in page
     assert "سارا" in page
@@ -163,7 +163,7 @@ def test_the_composition_lists_seats_of_today_in_the_order_of_roles_and_former_o
     assert "<bdi>پ</bdi>" not in current
     assert "<bdi>پ</bdi>" in former
     assert "۲ عضو دارای رأی" in page
-    assert "نشست با حضور دست‌کم دوسوم اعضای دارای حق رأی رسمیت می‌یابد." in page
+    assert "جلسه با حضور دست‌کم دوسوم اعضای دارای حق رأی رسمیت می‌یابد." in page
     assert "پیشنهاد با موافقت بیش از نیمی از رأی‌دهندگان تصویب می‌شود." in page
     assert "نرم‌افزار" in page
 
@@ -192,7 +192,7 @@ def test_twenty_five_meetings_stand_on_a_page_each_with_what_it_adopted(client):
 def test_an_empty_council_says_what_will_appear_and_who_enters_it(client):
     build.cluster(reported_section_count=3)
     page = text_of(client.get("/council/"))
-    assert "هنوز کرسی‌ای وارد نشده است" in page
+    assert "هنوز عضوی ثبت نشده است" in page
     assert "خوشه در ۳ بخش مرتبط" in page
 
 

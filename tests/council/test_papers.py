@@ -34,7 +34,7 @@ def at(meeting, name="papers"):
 def test_the_page_says_who_was_invited_and_how(desk, called):
     page = compact_html(desk.get(at(called)))
 
-    for words in ["زهرا کریمی", "شرکت میزبان", "دعوت ۱،", "رایانامه: در انتظار", "نشانی ندارد؛ دعوت‌نامه کاغذی بدهید"]:
+    for words in ["زهرا کریمی", "شرکت میزبان", "دعوت ۱،", "رایانامه: در انتظار", "بدون اطلاعات تماس؛ دعوت‌نامه چاپی ارسال کنید"]:
         assert words in page, words
     assert "تغییر کرده پس از واپسین دعوت" not in page
 
@@ -47,10 +47,10 @@ def test_a_changed_place_is_pointed_out_and_sent_again_once(desk, called):
     first = desk.post(at(called, "call-again"), {"round": "1"}, follow=True)
     twice = desk.post(at(called, "call-again"), {"round": "1"}, follow=True)
 
-    assert "تغییر کرده پس از واپسین دعوت: مکان. دعوت‌نامه را دوباره بفرستید." in page
+    assert "تغییرات پس از آخرین دعوت‌نامه: مکان. دعوت‌نامه را دوباره ارسال کنید." in page
     outcome = Outcome(queued=1, unreachable=("بی‌نشانی",))
     assert shown_messages(first) == [outcome.queued_text, outcome.unreachable_text]
-    assert shown_messages(twice) == ["دعوت‌نامه پیش از این دوباره فرستاده شده است."]
+    assert shown_messages(twice) == ["ارسال مجدد دعوت‌نامه قبلاً انجام شده است."]
     assert list(Invitation.objects.values_list("round", flat=True)) == [1, 1, 2, 2]
     assert "فرمانداری" in Message.objects.order_by("-pk").first().body
     assert "تغییر کرده پس از واپسین دعوت" not in compact_html(first)
@@ -71,7 +71,7 @@ def test_a_refused_call_is_a_message(desk, called):
     Meeting.objects.update(place="")
 
     assert shown_messages(desk.post(at(called, "call-again"), {"round": "1"}, follow=True)) == [
-        "مکان نشست را بنویسید؛ دعوت‌نامه آن را نام می‌برد."
+        "مکان جلسه را برای درج در دعوت‌نامه وارد کنید."
     ]
     assert Invitation.objects.count() == 2
 
@@ -79,10 +79,10 @@ def test_a_refused_call_is_a_message(desk, called):
 def test_a_correction_stands_dated_on_the_page_the_desk_and_in_the_list(desk, facilitator):
     meeting = rich_meeting()
 
-    assert "اصلاحیه بر صورت‌جلسه تأییدشده" in desk.get(at(meeting, "correct")).text
+    assert "ثبت اصلاحیه صورت‌جلسه نهایی" in desk.get(at(meeting, "correct")).text
     response = desk.post(at(meeting, "correct"), {"text": "به جای ۴۵٫۳ باید ۴۵٫۶ باشد."}, follow=True)
 
-    assert shown_messages(response) == ["اصلاحیه با تاریخ امروز به صورت‌جلسه افزوده شد."]
+    assert shown_messages(response) == ["اصلاحیه با تاریخ امروز به صورت‌جلسه اضافه شد."]
     assert list(Correction.objects.values_list("text", "by")) == [("به جای ۴۵٫۳ باید ۴۵٫۶ باشد.", facilitator.pk)]
     desk.logout()
     page = compact_html(desk.get("/council/meetings/1403-02/"))
@@ -108,7 +108,7 @@ def test_before_confirmation_there_is_nothing_to_correct(desk):
     response = desk.post(at(meeting, "correct"), {"text": "نادرست"})
 
     assert response.context["form"].non_field_errors() == [
-        "صورت‌جلسه هنوز تأیید نشده است؛ آن را در ویرایشگر اصلاح کنید."
+        "صورت‌جلسه هنوز نهایی نشده است. آن را در ویرایشگر اصلاح کنید."
     ]
     assert Correction.objects.count() == 0
 

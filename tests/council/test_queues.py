@@ -33,7 +33,7 @@ def queue(user, title):
     return item
 
 
-NEXT, PAPERS, PROPOSALS = "نشست آینده", "کمبودهای نشست آینده", "مصوبه‌های پیشنهادی"
+NEXT, PAPERS, PROPOSALS = "نشست آینده", "کارهای باقی‌مانده برای جلسه بعدی", "مصوبه‌های پیشنهادی"
 
 
 def test_the_next_meeting_is_the_nearest_one_from_today_on(facilitator):
@@ -59,10 +59,10 @@ def test_the_papers_of_a_draft_that_are_missing_stand_on_the_page_that_the_numbe
     item = queue(facilitator, PAPERS)
 
     assert missing_papers(meeting) == [
-        "بند ۲ دستور جلسه تصمیم می‌خواهد، ولی هنوز چیزی برای آن پیشنهاد نشده است.",
-        "ساعت نشست تعیین نشده است.",
-        "مکان نشست تعیین نشده است.",
-        "دعوت‌نامه فرستاده نشده است؛ به نشست هنوز دعوت نشده است.",
+        "بند ۲ نیاز به تصمیم‌گیری دارد، اما هنوز پیشنهادی برای آن ثبت نشده است.",
+        "ساعت جلسه تعیین نشده است.",
+        "مکان جلسه تعیین نشده است.",
+        "دعوت به جلسه هنوز انجام نشده و دعوت‌نامه‌ها ارسال نشده است.",
     ]
     page = desk.get(item.url)
     assert (item.count, page.context["missing"]) == (4, missing_papers(meeting))
@@ -89,8 +89,8 @@ def test_a_called_meeting_lacks_what_changed_who_is_new_and_whom_no_letter_reach
     Message.objects.filter(to="ali@example.org").update(state="failed")
 
     assert missing_papers(meeting) == [
-        "تغییر کرده پس از واپسین دعوت: مکان.",
-        "۱ کرسی دعوت نشده است.",
+        "تغییرات پس از آخرین دعوت‌نامه: مکان.",
+        "۱ عضو دعوت نشده است.",
         "۱ دعوت‌نامه نرسید.",
     ]
     services.call_again(meeting=meeting, by=facilitator)

@@ -90,7 +90,7 @@ def test_a_refused_value_is_said_at_its_field_and_the_way_back_is_shown(client, 
     page = client.get("/council/decisions/?year=1399").text
 
     assert 'id="filter_year_error"' in page
-    assert "هیچ مصوبه‌ای با این جست‌وجو نمی‌خواند" in page
+    assert "مصوبه‌ای پیدا نشد" in page
     assert 'href="/council/decisions/"' in page
 
 

@@ -150,7 +150,7 @@ def test_a_year_that_was_approved_on_the_decision_comes_first(decision, facilita
 
     messages = refusal(adopted, facilitator).messages
 
-    assert messages[0] == "سال ۱۴۰۳ بر پایه این مصوبه تصویب شده است. نخست تصویب سال را پس بگیرید."
+    assert messages[0] == "سال ۱۴۰۳ بر اساس این مصوبه تصویب شده است. ابتدا تصویب سال را ابطال کنید."
 
 
 def test_a_changed_plan_is_as_its_earlier_baseline_says(decision, facilitator):

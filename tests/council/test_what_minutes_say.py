@@ -120,15 +120,15 @@ def test_a_chair_who_was_not_there_in_person_presided_over_nothing(desk, facilit
     page = desk.get(f"/admin/council/meeting/{meeting.pk}/board/")
     services.move_meeting(meeting=meeting, state="confirmed", by=facilitator)
 
-    assert "رئیس شخصاً حاضر نبوده است؛ بگویید چه کسی نشست را اداره کرد." in page.text
+    assert "رئیس شخصاً حضور نداشته است. مشخص کنید چه کسی جلسه را اداره کرده است." in page.text
     assert Meeting.objects.get().presider is None
 
 
 @pytest.mark.parametrize(
     ("box", "typed", "reason"),
     [
-        ("meeting-ended_at", "9", "پایان نشست پس از آغاز آن و در همان روز است."),
-        ("meeting-next_on", "1403/02/26", "روز نشست آینده باید پس از روز این نشست باشد."),
+        ("meeting-ended_at", "9", "ساعت پایان باید بعد از ساعت شروع و در همان روز باشد."),
+        ("meeting-next_on", "1403/02/26", "تاریخ جلسه بعدی باید بعد از تاریخ این جلسه باشد."),
     ],
 )
 def test_an_end_before_the_beginning_and_a_next_meeting_before_this_one_are_refused(desk, table, box, typed, reason):
@@ -182,7 +182,7 @@ def test_a_statement_without_a_speaker_stays_in_its_box_with_what_to_write(desk,
 
     answer = send(desk, table, **{box: "سخنی بی‌نام"})
 
-    assert errors(answer) == {box: ["هر سطر را به شکل «نام: سخن» بنویسید."]}
+    assert errors(answer) == {box: ["هر سطر را به شکل «نام: اظهارات» وارد کنید."]}
     assert Remark.objects.count() == 0
 
 

@@ -129,7 +129,7 @@ def test_what_is_kept_already_is_said_to_be_and_a_word_is_not_emptied(client, be
     again = client.post(PREPARE, sent)
     emptied = client.post(PREPARE, posted_note("behind", "1403/2", reason="", corrective_action=""))
 
-    assert again.context["refused_words"] == ["چیزی نوشته نشده است که پیش‌تر نگه داشته نشده باشد."]
+    assert again.context["refused_words"] == ["تغییری برای ذخیره وجود نداشت."]
     assert [list(form.errors) for form in emptied.context["wrong_forms"]] == [["reason", "corrective_action"]]
     assert notes() == {"1403/2": (REASON["reason"], REASON["corrective_action"])}
 
@@ -233,7 +233,7 @@ def test_what_became_missing_since_the_order_is_told_by_the_job():
     run_waiting()
 
     assert EditionJob.objects.get().problem.splitlines()[1:] == [
-        "برنامه ۲ به اندازه ۱۰۰٫۰ واحد عقب است: دلیل و اقدام اصلاحی را بنویسید."
+        "برنامه ۲ به میزان ۱۰۰٫۰ واحد درصد عقب است. دلیل و اقدام اصلاحی را وارد کنید."
     ]
 
 
@@ -258,7 +258,7 @@ def test_taking_off_a_decision_that_holds_nothing_says_so(client, staff):
     page = client.post(reverse("admin:editions_propose", args=[proposal.pk]), {"act": "withdraw"})
 
     assert page.status_code == 422
-    assert page.context["form"].errors == {"__all__": ["هیچ نسخه‌ای به این مصوبه گره نخورده است."]}
+    assert page.context["form"].errors == {"__all__": ["دیگر هیچ گزارش سالانه‌ای به این مصوبه متصل نیست."]}
 
 
 def test_another_choice_takes_the_place_of_the_edition_that_was_tied(client, staff):
@@ -322,8 +322,8 @@ def test_the_years_and_their_editions_stand_in_one_list(client, facilitator, dja
     assert [[edition.number for edition in year.editions.all()] for year in page.context["years"]] == [[1]]
     waits = client.get("/admin/").context["waiting"]
     assert [(item.count, item.title) for item in waits if "نسخه" in str(item.title)] == [
-        (0, "سال‌های پایان‌یافته بدون نسخه قطعی"),
-        (1, "نسخه‌های قطعی در انتظار انتشار"),
+        (0, "سال‌های بسته‌شده بدون گزارش سالانه"),
+        (1, "گزارش‌های سالانه نهایی در انتظار انتشار"),
     ]
 
 

@@ -88,7 +88,7 @@ def test_the_persian_feed_has_the_same_names_in_persian_words(client, years):
 
     assert [row["id"] for row in persian] == [row["id"] for row in english]
     assert [row["title"] for row in persian] == [
-        "سال ۱۴۰۳، نسخه قطعی ۲", "نمونه: سال ۱۴۰۲، نسخه قطعی ۱", "سال ۱۴۰۳، نسخه قطعی ۱ (جایگزین‌شده)",
+        "گزارش سالانه نهایی ۱۴۰۳، نسخه ۲", "نمونه: سال ۱۴۰۲، نسخه قطعی ۱", "گزارش سالانه نهایی ۱۴۰۳، نسخه ۱ (جایگزین‌شده)",
     ]  # fmt: skip
     assert persian[0]["summary"].startswith("گزارش تیر تأیید شد. · ")
     assert persian[0]["link"] == "https://portal.example/progress/1403/editions/2/"

@@ -32,11 +32,11 @@ def test_freezing_is_refused_with_everything_that_is_missing():
         freeze_edition(edition=edition, by=made.facilitator)
 
     assert refused.value.messages == [
-        "هنوز نمی‌توان نسخه را قطعی کرد. نخست این کارها را انجام دهید:",
-        "صورت‌جلسه نشست ۷ مورخ ۱ تیر ۱۴۰۳ را منتشر کنید؛ اکنون «برگزارشده» است.",
-        "گزارش ۳۱ تیر ۱۴۰۳ درباره فعالیت ۱ از برنامه ۱ را به تأیید یا بازگشت برسانید، یا بنویسید چرا تأییدنشده می‌ماند.",
-        "برنامه ۱ به اندازه ۸۵٫۰ واحد عقب است: دلیل و اقدام اصلاحی را بنویسید.",
-        "برنامه ۲ به اندازه ۱۰۰٫۰ واحد عقب است: دلیل و اقدام اصلاحی را بنویسید.",
+        "هنوز نمی‌توان گزارش سالانه را نهایی کرد. ابتدا این کارها را انجام دهید:",
+        "صورت‌جلسه شماره ۷ مورخ ۱ تیر ۱۴۰۳ را منتشر کنید (وضعیت فعلی: «برگزارشده»).",
+        "گزارش مورخ ۳۱ تیر ۱۴۰۳ فعالیت ۱ برنامه ۱ باید تأیید یا برگشت داده شود؛ در غیر این صورت دلیل تأیید نشدن را وارد کنید.",
+        "برنامه ۱ به میزان ۸۵٫۰ واحد درصد عقب است. دلیل و اقدام اصلاحی را وارد کنید.",
+        "برنامه ۲ به میزان ۱۰۰٫۰ واحد درصد عقب است. دلیل و اقدام اصلاحی را وارد کنید.",
     ]
     assert YearEdition.objects.get().state == State.DRAFT
     assert not EditionFile.objects.exists()
@@ -122,7 +122,7 @@ def test_a_later_edition_says_what_it_corrects():
     with pytest.raises(ValidationError) as refused:
         begin_edition(year=made.year, by=made.facilitator)
 
-    assert refused.value.messages == ["بنویسید این نسخه چه چیزی را و چرا اصلاح می‌کند."]
+    assert refused.value.messages == ["موارد اصلاح‌شده در این نسخه و دلیل آن را توضیح دهید."]
     assert YearEdition.objects.count() == 1
 
 
@@ -165,7 +165,7 @@ def test_what_came_to_be_missing_since_the_beginning_refuses_the_freezing():
         freeze_edition(edition=edition, by=made.facilitator)
 
     assert refused.value.messages[1:] == [
-        "گزارش ۳۱ تیر ۱۴۰۳ درباره فعالیت ۱ از برنامه ۱ را به تأیید یا بازگشت برسانید، یا بنویسید چرا تأییدنشده می‌ماند."
+        "گزارش مورخ ۳۱ تیر ۱۴۰۳ فعالیت ۱ برنامه ۱ باید تأیید یا برگشت داده شود؛ در غیر این صورت دلیل تأیید نشدن را وارد کنید."
     ]
 
 

@@ -20,7 +20,7 @@ def test_an_edition_whose_document_was_changed_is_not_published():
     with pytest.raises(ValidationError) as refused:
         run_publication(decision, build.user())
 
-    assert refused.value.messages == ["سند نسخه تغییر کرده است؛ نخست دستور verify_editions را اجرا کنید."]
+    assert refused.value.messages == ["داده‌های گزارش سالانه تغییر کرده است. ابتدا دستور verify_editions را اجرا کنید."]
     assert states() == ["frozen"]
 
 
@@ -31,7 +31,7 @@ def test_an_edition_is_not_published_after_a_later_one():
     with pytest.raises(ValidationError) as refused:
         build_here.publish(first)
 
-    assert refused.value.messages == ["نسخه تازه‌تری از این سال پیش‌تر منتشر شده است."]
+    assert refused.value.messages == ["نسخه جدیدتری از این گزارش سالانه منتشر شده است."]
     assert states() == ["frozen", "published"]
 
 
@@ -44,7 +44,7 @@ def test_an_edition_waits_for_one_proposal():
     with pytest.raises(ValidationError) as refused:
         propose_edition(edition=edition, decision=other, by=made.facilitator)
 
-    text = "این نسخه به مصوبه پیشنهادی دیگری گره خورده است. نخست آن را از آنجا بردارید."
+    text = "گزارش سالانه به مصوبه پیشنهادی دیگری متصل است. ابتدا گزارش را از آن مصوبه حذف کنید."
     assert refused.value.messages == [text]
     assert YearEdition.objects.get().decision == one
 
@@ -60,6 +60,6 @@ def test_an_edition_is_not_taken_off_an_adopted_decision(is_published):
     with pytest.raises(ValidationError) as refused:
         withdraw_edition(edition=edition, decision=decision, by=made.facilitator)
 
-    text = "این مصوبه تصویب شده است؛ تنها مصوبه‌ای دیرتر می‌تواند آن را تغییر دهد."
+    text = "این پیشنهاد تصویب شده است و فقط با مصوبه جدید قابل تغییر است."
     assert refused.value.messages == [text]
     assert YearEdition.objects.get().decision == decision

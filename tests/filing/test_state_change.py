@@ -165,7 +165,7 @@ def test_the_book_names_objects_and_reasons_as_people_do(client, staff):
             "بسته‌شده با گزارش: برنامه ۲ سال ۱۴۰۳، شاخص ۱ · ۲۰ تیر ۱۴۰۳",
         ),
         ("market.need", "5", "2024-07-10 → 2024-07-21", "۵", "۲۰ تیر ۱۴۰۳ → ۳۱ تیر ۱۴۰۳"),
-        ("handover.criterion", "x", "weight 12, must-have yes, threshold -", "x", "وزن ۱۲، الزامی: بله، آستانه -"),
+        ("handover.criterion", "x", "weight 12, must-have yes, threshold -", "x", "وزن ۱۲، الزامی: بله، امتیاز قبولی -"),
     ]
     StateChange.objects.bulk_create(
         StateChange(model=model, object_key=key, new="x", why=why, sha256="0") for model, key, why, _key, _why in said

@@ -60,7 +60,7 @@ def test_a_must_have_below_its_threshold_refuses_and_is_named(facilitator):
     decision = ready()
     services.propose_closing(decision=decision, by=facilitator)
 
-    assert refused(decision) == [f"«{low.text}»: امتیاز آن ۲ است و ۳ لازم است."]
+    assert refused(decision) == [f"«{low.text}»: امتیاز فعلی ۲، امتیاز لازم ۳."]
 
 
 def test_what_was_not_assessed_or_has_no_threshold_refuses(facilitator):
@@ -71,7 +71,7 @@ def test_what_was_not_assessed_or_has_no_threshold_refuses(facilitator):
 
     assert refused(decision) == [
         f"«{first.text}»: هنوز ارزیابی نشده است.",
-        f"«{second.text}»: امتیازی را که از آن برآورده است شورا تعیین می‌کند.",
+        f"«{second.text}»: شورا هنوز امتیاز قبولی را تعیین نکرده است.",
     ]
 
 
@@ -101,7 +101,7 @@ def test_the_scores_are_those_of_the_meetings_day(facilitator):
     decision = ready()
     services.propose_closing(decision=decision, by=facilitator)
 
-    assert refused(decision) == [f"«{late.text}»: امتیاز آن ۱ است و ۳ لازم است."]
+    assert refused(decision) == [f"«{late.text}»: امتیاز فعلی ۱، امتیاز لازم ۳."]
 
     services.propose_closing(decision=decision, exception="شورا می‌پذیرد", by=facilitator)
     adopt_decision(decision=decision, by=facilitator)
@@ -124,7 +124,7 @@ def test_nothing_listed_is_nothing_handed_over(facilitator):
     decision = ready()
     services.propose_closing(decision=decision, by=facilitator)
 
-    assert refused(decision) == ["هیچ معیار الزامی تعیین نشده است.", "هیچ وظیفه‌ای فهرست نشده است."]
+    assert refused(decision) == ["هیچ معیار الزامی تعیین نشده است.", "وظیفه‌ای ثبت نشده است."]
 
 
 def test_a_stated_exception_closes_all_the_same_and_keeps_what_was_missing(facilitator):

@@ -42,7 +42,7 @@ def test_it_shows_scores_what_is_missing_and_the_duties(client):
     assert [words in text for words in ("۸۷٫۵", "پایان سال ۱۴۰۳", "نیازمند تأیید شورا")] == [True] * 3
     assert response.context["card"].missing[:3] == [
         f"«{high.text}»: شورا هنوز آن را تأیید نکرده است.",
-        f"«{low.text}»: امتیاز آن ۲ است و ۳ لازم است.",
+        f"«{low.text}»: امتیاز فعلی ۲، امتیاز لازم ۳.",
         f"«{low.text}»: شورا هنوز آن را تأیید نکرده است.",
     ]
     assert f"«{duty.title}»" in response.context["card"].missing[3]
@@ -71,7 +71,7 @@ def test_without_a_row_it_says_what_will_appear(client):
 
     assert "هنوز معیاری تعیین نشده است" in text
     assert "هنوز وظیفه‌ای فهرست نشده است" in text
-    assert "چه کم است" not in text
+    assert "نواقص باقی‌مانده" not in text
 
 
 def test_what_the_source_says_stands_with_its_source(client):

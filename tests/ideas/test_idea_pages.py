@@ -94,7 +94,7 @@ def test_the_plans_page_says_from_which_idea_it_came(client):
     page = client.get("/progress/1403/plans/7/")
 
     assert ("بازار مشترک", f"/ideas/{idea.pk}/") in shown(page).links()
-    assert "از یک ایده" in shown(page).text
+    assert "برگرفته از ایده" in shown(page).text
 
 
 def test_a_call_shows_its_days_weights_and_ideas(client):
@@ -116,7 +116,7 @@ def test_a_closed_call_offers_no_form(client):
     page = client.get(f"/ideas/calls/{call.slug}/")
 
     assert f"?call={call.slug}" not in page.text
-    assert "فراخوان بسته است" in page.text
+    assert "مهلت این فراخوان تمام شده است" in page.text
 
 
 def many(count):

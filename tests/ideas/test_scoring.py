@@ -93,7 +93,7 @@ def test_the_author_neither_is_asked_nor_scores(council_member, supervisor, faci
         services.give_score(idea=idea, by=council_member, grades=GRADES)
 
     assert code_of(asking) == code_of(scoring) == "conflict"
-    assert scoring.value.messages == ["این ایده از خود شماست؛ دیگران درباره آن داوری می‌کنند."]
+    assert scoring.value.messages == ["این ایده متعلق به شماست؛ بنابراین افراد دیگری آن را ارزیابی می‌کنند."]
     assert idea.scores.get().given_at is None
 
 

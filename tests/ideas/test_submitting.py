@@ -229,7 +229,7 @@ def test_a_call_that_closes_while_one_writes_is_refused_with_words(client):
     response = client.get(f"{page}send/")
 
     assert response.headers["Location"] == f"{page}?errors=1"
-    assert "در پاسخ به فراخوان" in error_summary(client.get(response.headers["Location"]))
+    assert "فراخوان ایده" in error_summary(client.get(response.headers["Location"]))
     assert send(client, page, code).status_code == 302
     assert Idea.objects.count() == 0
 

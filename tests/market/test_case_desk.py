@@ -121,10 +121,10 @@ def test_the_queues_lead_to_exactly_what_waits(client, staff, facilitator, counc
 
     found = {item.title: item for item in waiting.items_for(staff)}
 
-    for title, number in (("خریدهای گزارش‌شده برای بررسی", 1), ("خریدهای بررسی‌شده، آماده منظور کردن در آمار یا رد", 2)):
+    for title, number in (("گزارش‌های خرید در انتظار بررسی", 1), ("خریدهای بررسی‌شده در انتظار ثبت در آمار یا رد", 2)):
         page = client.get(found[title].url)
         assert (found[title].count, page.context["cl"].result_count) == (number, number)
-    assert "خریدهای بررسی‌شده، آماده منظور کردن در آمار یا رد" not in {
+    assert "خریدهای بررسی‌شده در انتظار ثبت در آمار یا رد" not in {
         item.title for item in waiting.items_for(facilitator)
     }
     assert not {item.title for item in waiting.items_for(council_member)} & set(list(found)[-2:])

@@ -175,7 +175,7 @@ def test_a_second_report_of_one_need_is_taken_with_a_word(client, firm, union, c
     page = client.post(path("firm_case_new", firm.tracking_code), typed(key="k2"), follow=True)
 
     said = [str(message) for message in page.context["messages"]]
-    assert said[1] == f"پیش از این پرونده‌ای با همین شماره نیاز ثبت کرده‌اید: {first.code}."
+    assert said[1] == f"قبلاً پرونده‌ای با همین شماره نیاز ثبت کرده‌اید: {first.code}."
 
 
 def test_fields_that_are_not_in_the_form_cannot_be_sent(client, firm):

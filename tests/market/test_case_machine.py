@@ -62,7 +62,7 @@ def test_a_case_is_filed_checked_and_counted_and_the_book_tells_it(staff, firm_a
     assert (case.state, case.checked_by, case.able_members, case.decided_by) == ("counted", staff, 2, staff)
     assert book(case) == [("", "submitted", ""), ("submitted", "checked", "yes 2"), ("checked", "counted", "")]
     [letter] = Message.objects.all()
-    assert (letter.to, letter.subject) == (firm_a.email, f"پرونده {case.code} در آمار آمد")
+    assert (letter.to, letter.subject) == (firm_a.email, f"ثبت پرونده {case.code} در آمار")
 
 
 def test_the_office_the_union_and_a_firm_are_filers_and_never_two_at_once(staff):
@@ -108,7 +108,7 @@ def test_only_an_active_firm_files(firm_a):
     with pytest.raises(ValidationError) as refused:
         build_cases.case(by=firm_a, firm=firm)
 
-    assert words(refused) == {"firm": ["فقط بنگاه‌های فعال پرونده می‌فرستند."]}
+    assert words(refused) == {"firm": ["فقط بنگاه‌های فعال می‌توانند گزارش خرید ثبت کنند."]}
 
 
 def test_a_rejection_gives_its_reason_to_the_union(staff):

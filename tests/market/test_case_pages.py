@@ -183,7 +183,7 @@ def test_a_release_that_is_taken_back_takes_the_name_out(client, named, staff):
         release_case(case=case, by=staff, seen=case.row_version, names_buyer=False, names_firm=False, why="خواست شرکت")
 
     assert told(page(client, "case_released")) == set()
-    assert "خریدی آزاد نشده است" in page(client, "case_released")
+    assert "هیچ خریدی منتشر نشده است" in page(client, "case_released")
 
 
 def test_what_is_only_submitted_checked_or_rejected_is_nowhere_in_public(client, firms):

@@ -148,7 +148,7 @@ def test_closing_without_a_verified_report_is_refused_and_keeps_what_was_typed(d
     waiting = make.reading(plan, verified=False)
     bare = make.entry(plan, evidence=False)
     answer = desk(row, "close", report=f"reading-{waiting.pk}", note="نوشته من")
-    assert problem(answer) == "مشاور-ناظر فنی هنوز این گزارش را تأیید نکرده است. یافته را پس از آن ببندید."
+    assert problem(answer) == "مشاور-ناظر فنی هنوز این گزارش را تأیید نکرده است. پس از تأیید می‌توانید یافته را ببندید."
     assert "نوشته من" in answer.text
     assert "مستندی ندارد" in problem(desk(row, "close", report=f"entry-{bare.pk}"))
     foreign = make.reading(make.approved_plan())

@@ -88,7 +88,7 @@ def test_a_letter_names_need_and_deadline_and_leads_to_the_firm_s_desk_and_to_st
     write_letters()
 
     letter = Message.objects.get()
-    assert letter.subject == "نیاز یک خریدار: سامانه نوبت"
+    assert letter.subject == "درخواست خرید: سامانه نوبت"
     for words in (
         str(need.institution),
         reverse("market:firm_need", args=[firm.tracking_code, need.number]),

@@ -106,9 +106,9 @@ def test_public_pages_are_kept_for_a_minute_and_a_second_look_is_not_modified(cl
 @pytest.mark.parametrize(
     ("state", "words"),
     [
-        ("open", "باز برای پاسخ"),
+        ("open", "در حال دریافت پیشنهاد"),
         ("closed", "نتیجه هنوز ثبت نشده است"),
-        ("decided", "خرید از بیرون خوشه"),
+        ("decided", "خرید از خارج خوشه"),
         ("withdrawn", "پیش از پایان مهلت پس گرفت"),
     ],
 )
@@ -135,7 +135,7 @@ def test_the_feed_tells_public_needs_and_what_came_of_them(client):
 
     text = client.get(f"{LIST}feed.atom").content.decode()
     assert text.count("<entry>") == 1
-    for words in ("سامانه نوبت", "خرید از بیرون خوشه", f"tag:portal.example,2024:need/{need.number}"):
+    for words in ("سامانه نوبت", "خرید از خارج خوشه", f"tag:portal.example,2024:need/{need.number}"):
         assert words in text
 
 
@@ -167,8 +167,8 @@ def test_a_deadline_on_a_holiday_is_kept_and_warned_of(client, agent, monkeypatc
     ("fields", "where", "words"),
     [
         ({"deadline_0": "۱۴۰۵/۰۷/۰۱", "deadline_1": "۱۱:۳۰"}, "deadline", "گذشته است: اکنون ۱ مهر ۱۴۰۵، ۱۱:۳۰ است"),
-        ({"deadline_0": "۱۴۰۳/۱۲/۳۱"}, "deadline", "اسفند ۱۴۰۳ تنها ۳۰ روز دارد؛ روز ۳۱ ندارد."),
-        ({"deadline_1": ""}, "deadline", "روز و ساعت را هر دو بنویسید"),
+        ({"deadline_0": "۱۴۰۳/۱۲/۳۱"}, "deadline", "اسفند ۱۴۰۳ ۳۰ روز است و روز ۳۱ ندارد."),
+        ({"deadline_1": ""}, "deadline", "تاریخ و ساعت را کامل وارد کنید"),
         ({"title": ""}, "title", "«عنوان» را بنویسید"),
         ({"capabilities": []}, "capabilities", "دست‌کم یکی را برگزینید"),
         ({"institution": "other"}, "institution", "معتبر انتخاب کنید"),
@@ -269,7 +269,7 @@ def test_the_outcome_is_recorded_once_and_a_refusal_keeps_what_was_typed(client,
 
     page = client.post(address, data)
     assert page.status_code == 422
-    assert page.context["outcome"].errors == {"winner": ["پاسخ برگزیده را مشخص کنید."]}
+    assert page.context["outcome"].errors == {"winner": ["پیشنهاد قیمت برنده را انتخاب کنید."]}
     assert page.context["outcome"]["amount"].value() == "۱٬۵۰۰٬۰۰۰"
 
     client.post(address, data | {"winner": answer.pk})

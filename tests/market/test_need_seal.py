@@ -152,7 +152,7 @@ def test_the_buyer_sees_how_many_answered_while_they_are_sealed(client, cast, se
 
     page = client.get(DOORS["buyer's page"](sealed))
     assert (page.context["need"].answer_count, page.context["answers"]) == (2, [])
-    assert "۲ بنگاه پاسخ داده‌اند." in page.content.decode()
+    assert "۲ بنگاه پیشنهاد قیمت داده‌اند." in page.content.decode()
 
 
 def test_who_acts_for_the_buyer_and_for_a_firm_that_answered_reads_no_rival_s_offer(client, cast, sealed, staff):

@@ -102,7 +102,7 @@ def test_a_deadline_that_is_over_opens_nothing_and_the_refusal_tells_the_time_of
     with pytest.raises(ValidationError) as refusal:
         open_need(need=need, by=staff)
     assert refusal.value.message_dict == {
-        "deadline": ["مهلت ۳۱ شهریور ۱۴۰۳، ۱۴:۲۹ گذشته است: اکنون ۳۱ شهریور ۱۴۰۳، ۱۴:۳۰ است. زمان دیرتری برگزینید."]
+        "deadline": ["مهلت ۳۱ شهریور ۱۴۰۳، ۱۴:۲۹ گذشته است (زمان فعلی: ۳۱ شهریور ۱۴۰۳، ۱۴:۳۰). زمانی در آینده انتخاب کنید."]
     }
 
 
@@ -253,7 +253,7 @@ def test_every_firm_that_answered_is_told_the_outcome_once_and_only_the_winner_t
     letters = {letter.to: letter.body for letter in Message.objects.all()}
     assert set(letters) == {"won@example.org", "lost@example.org"}
     assert "بنگاه won" in letters["won@example.org"]
-    assert "بنگاه دیگری از خوشه برگزیده شد" in letters["lost@example.org"]
+    assert "یکی دیگر از بنگاه‌های عضو انتخاب شد" in letters["lost@example.org"]
     assert [words for words in ("بنگاه won", "بنگاه lost") if words in letters["lost@example.org"]] == []
     assert all("ارزان‌تر بود" in body for body in letters.values())
     states = dict(NeedAnswer.objects.values_list("pk", "state"))

@@ -194,7 +194,7 @@ def test_an_invitation_to_a_joint_bid_is_not_sent_after_the_bid_was_withdrawn(ne
     ask_partner(answer, firms[1])
     withdraw_answer(answer=answer, by=firms[0].person)
 
-    assert (delivered(), mail.outbox[0].subject) == ([firms[1].person.email], "پیشنهاد مشترک پس گرفته شد")
+    assert (delivered(), mail.outbox[0].subject) == ([firms[1].person.email], "پیشنهاد مشترک لغو شد")
 
 
 def test_a_buyer_s_former_agent_gets_no_message_and_is_not_the_winner_s_contact(client, need, firms, agent):
@@ -247,7 +247,7 @@ def test_opening_a_request_reports_who_will_be_notified_and_names_the_unreachabl
         for person in (agent, staff)
     ]
 
-    assert all("به ۱ بنگاه خبر داده می‌شود" in text and "۱ بنگاه مرتبط دریافت" in text for text in told)
+    assert all("به ۱ بنگاه اطلاع داده می‌شود" in text and "۱ بنگاه مرتبط دریافت" in text for text in told)
     assert [imported.name in text for text in told] == [False, True]
     assert (write_letters(), NeedLetters.objects.filter(firm=imported).exists()) == (1, False)
 

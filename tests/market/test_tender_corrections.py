@@ -70,7 +70,7 @@ def test_a_tender_s_sms_names_buyer_and_town(tender):
     write_letters()
 
     assert Message.objects.get(to=person.mobile).body.splitlines()[:2] == [
-        "خرید دولتی تازه: تعمیر چاپگر",
+        "مناقصه جدید: تعمیر چاپگر",
         "شهرداری (آبادان)",
     ]
 
@@ -141,7 +141,7 @@ def test_a_correction_of_a_withdrawn_tender_shows_what_was_typed(client, tender,
     page = client.post(reverse("market:purchase_correct", args=[tender.number]), {"title": "نوشته من"})
 
     assert (page.status_code, "نوشته من</bdi>" in page.text, delivered()) == (422, True, ["firm@example.org"])
-    assert mail.outbox[0].subject == "لغو خرید دولتی: تعمیر چاپگر"
+    assert mail.outbox[0].subject == "لغو مناقصه: تعمیر چاپگر"
 
 
 def facts(**fields):
@@ -201,4 +201,4 @@ def test_whoever_the_last_release_told_hears_of_a_correction_once(client, tender
     REPAIR.name_announcements(apps, EDITOR)
     correct(client, tender, city="اهواز")
 
-    assert (delivered(), mail.outbox[0].subject) == (["firm@example.org"], "اصلاح خرید دولتی: تعمیر چاپگر")
+    assert (delivered(), mail.outbox[0].subject) == (["firm@example.org"], "اصلاح مناقصه: تعمیر چاپگر")

@@ -198,7 +198,7 @@ def test_a_firm_that_was_suspended_meanwhile_is_told_so(client):
     address = link_in(letters()[0])
     Firm.objects.filter(pk=firm.pk).update(state=Firm.State.SUSPENDED)
 
-    assert "تنها مشخصات بنگاه فعال را می‌توان تأیید کرد" in client.post(address).text
+    assert "فقط مشخصات بنگاه فعال قابل تأیید است" in client.post(address).text
 
 
 def test_the_page_of_a_link_is_kept_by_nobody(client):

@@ -51,8 +51,8 @@ def test_an_import_says_that_one_address_and_one_number_belong_in_a_cell():
     )
 
     assert job.problems == [
-        [2, "رایانامه تماس", "تنها یک نشانی رایانامه بنویسید."],
-        [2, "تلفن تماس", "تنها یک شماره تلفن بنویسید."],
+        [2, "رایانامه تماس", "فقط یک ایمیل وارد کنید."],
+        [2, "تلفن تماس", "فقط یک شماره تلفن وارد کنید."],
     ]
     assert not Firm.objects.exists()
 

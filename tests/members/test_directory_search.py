@@ -288,5 +288,5 @@ def test_the_page_can_be_kept_and_asked_again(client):
 def test_an_empty_directory_says_how_to_join(client):
     page = client.get(LIST).text
 
-    assert "هنوز بنگاهی فهرست نشده است" in page
+    assert "هنوز بنگاهی در فهرست درج نشده است" in page
     assert 'href="/members/register/"' in page

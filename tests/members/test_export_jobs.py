@@ -109,7 +109,7 @@ def test_who_lost_the_permission_before_the_run_gets_no_file(staff, firms):
     exports.run_waiting()
 
     job.refresh_from_db()
-    assert (job.state, job.file, job.problem) == (State.FAILED, None, "دیگر اجازه ندارید این فهرست را ببرید.")
+    assert (job.state, job.file, job.problem) == (State.FAILED, None, "شما دیگر مجوز خروجی گرفتن از این فهرست را ندارید.")
 
 
 def test_a_list_shows_only_what_its_person_may_see(staff, firms, monkeypatch):
@@ -269,7 +269,7 @@ def test_the_clock_takes_the_file_after_thirty_days_and_leaves_the_order(
     job.refresh_from_db()
     assert (job.state, job.file, job.total) == (State.DONE, None, 3)
     client.force_login(staff)
-    assert "این فایل دیگر نگه داشته نمی‌شود." in client.get(page_of(job)).text
+    assert "این فایل دیگر موجود نیست." in client.get(page_of(job)).text
 
 
 def test_a_file_that_names_a_forgotten_person_goes_and_what_is_written_begins_anew(

@@ -98,7 +98,7 @@ def test_each_mistake_names_its_column(changed, head):
 def test_the_same_number_twice_in_one_file_is_a_mistake_of_the_second_row():
     job = sent(xlsx([firm_row(1), firm_row(1, name="دیگر")]))
 
-    assert job.problems == [[3, "شناسه ملی", "همین شماره در سطر ۲ نیز آمده است."]]
+    assert job.problems == [[3, "شناسه ملی", "این شماره در ردیف ۲ هم آمده است."]]
 
 
 def test_a_column_that_stands_twice_is_told():

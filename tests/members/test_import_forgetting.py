@@ -127,5 +127,5 @@ def test_the_clock_does_it_and_the_pages_open_without_the_file(client, staff, st
     job.refresh_from_db()
     assert job.file is None
     assert (page.status_code, rows.status_code) == (200, 200)
-    assert "فایل دیگر نگه داشته نمی‌شود" in page.text
+    assert "فایل دیگر موجود نیست" in page.text
     assert "<table" not in page.text

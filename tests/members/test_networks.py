@@ -167,7 +167,7 @@ def test_a_file_names_a_firm_in_a_network_only_once_at_a_time(tmp_path):
         load(stays, stays)
     load(left, stays)
 
-    assert "این بنگاه هم‌اکنون عضو این شبکه است." in str(refused.value)
+    assert "این بنگاه قبلاً عضو شبکه شده است." in str(refused.value)
     assert NetworkMember.objects.count() == 2
 
 
@@ -197,7 +197,7 @@ def test_a_firm_that_is_in_the_network_is_refused_at_its_row(client, facilitator
     twice = client.post(address, form(former, row_version="0", **second | {"members-1-firm": former.pk}))
     taken = client.post(address, form(former, row_version="0", **second | {"members-TOTAL_FORMS": "1"}))
 
-    words = [["این بنگاه هم‌اکنون عضو این شبکه است."]]
+    words = [["این بنگاه قبلاً عضو شبکه شده است."]]
     errors = [
         [row.non_field_errors() for row in page.context["inline_admin_formsets"][0].formset]
         for page in (refused, twice)

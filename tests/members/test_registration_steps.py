@@ -258,7 +258,7 @@ def test_the_check_lists_every_problem_with_a_link_and_sends_nothing(client):
         ("place", "شمار کارکنان"),
         ("place", "شهر"),
         ("contacts", "نام و نام خانوادگی شما"),
-        ("public", "بنگاه شما در فهرست عمومی بیاید؟"),
+        ("public", "بنگاه شما در فهرست عمومی اعضا درج شود؟"),
     ]
     assert Firm.objects.count() == 0
     link = response.context["problems"][0][0]
@@ -284,7 +284,7 @@ def test_the_summary_says_of_each_value_whether_the_public_will_see_it(client):
         "سال تأسیس": ("۱۳۹۵", None),
         "بخش‌های خوشه": ("نرم‌افزار", True),
         "توانمندی‌های شما": ("طراحی وب", False),
-        "بنگاه شما چه می‌کند": ("سامانه می‌سازیم.", False),
+        "شرح فعالیت بنگاه شما": ("سامانه می‌سازیم.", False),
         "وب‌گاه": ("karun.example", False),
         "شمار کارکنان": ("کوچک: ۱۰ تا ۴۹ نفر", True),
         "شهر": ("اهواز", True),
@@ -294,7 +294,7 @@ def test_the_summary_says_of_each_value_whether_the_public_will_see_it(client):
         "سمت شما": ("مدیر", None),
         "تلفن": ("۰۶۱ ۳۳۳۳ ۰۰۰۰", None),
         "نشانی رایانامه": (EMAIL, None),
-        "بنگاه شما در فهرست عمومی بیاید؟": ("بله، با اطلاعاتی که در زیر علامت خورده است", None),
+        "بنگاه شما در فهرست عمومی اعضا درج شود؟": ("بله، با اطلاعاتی که در زیر علامت خورده است", None),
         "اطلاعاتی که نمایش داده نمی‌شود": ("توانمندی‌ها، شرح فعالیت بنگاه، وب‌گاه", None),
     }
 

@@ -54,7 +54,7 @@ def test_an_accepted_change_is_public_at_once_and_told(client, staff, firm, chan
     change.refresh_from_db()
     assert (change.state, change.decided_by) == ("accepted", staff)
     assert firm.reviews.get().act == "change_accepted"
-    assert Message.objects.get().subject == "تغییر نام تازه پذیرفته شد"
+    assert Message.objects.get().subject == "تغییرات نام تازه تأیید شد"
     book = StateChange.objects.filter(model="members.firmchange").order_by("pk")
     assert [(line.old, line.new) for line in book] == [("", "pending"), ("pending", "accepted")]
 

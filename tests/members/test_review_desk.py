@@ -107,7 +107,7 @@ def test_no_firm_is_approved_while_one_check_is_not_right(client, staff, case):
 
             firm.refresh_from_db()
             assert (response.status_code, firm.state) == (422, "applied")
-            assert errors(response) == {"__all__": ["بنگاه هنگامی پذیرفته می‌شود که همه موارد «درست» باشد."]}
+            assert errors(response) == {"__all__": ["برای پذیرش بنگاه، نتیجه بررسی همه موارد باید «درست» باشد."]}
             assert not Message.objects.exists()
 
 
@@ -258,7 +258,7 @@ def test_asking_for_nothing_is_refused(client, facilitator):
 
     response = send(client, facilitator, firm, "ask")
 
-    assert (response.status_code, errors(response)) == (422, {"message": ["آنچه را بنگاه باید بخواند بنویسید."]})
+    assert (response.status_code, errors(response)) == (422, {"message": ["متن پیام به بنگاه را وارد کنید."]})
 
 
 @pytest.mark.parametrize("verdict", ["approve", "reject"])
@@ -275,7 +275,7 @@ def test_the_facilitator_neither_approves_nor_rejects(client, facilitator, verdi
 
 def waiting_firms(client):
     waiting = client.get(reverse("admin:index")).context["waiting"]
-    return next(item for item in waiting if item.title == "بنگاه‌ها برای بررسی")
+    return next(item for item in waiting if item.title == "درخواست‌های عضویت در انتظار بررسی")
 
 
 def test_the_facilitator_passes_a_firm_on_and_staff_need_only_accept_it(client, facilitator, staff, firm_a):
@@ -303,7 +303,7 @@ def test_a_rejection_needs_a_reason_and_is_told(client, staff, firm_a):
     reason("outside", use="reject", text="بنگاه بیرون از استان است.")
 
     refused = send(client, staff, firm, "reject", message="متن")
-    assert (refused.status_code, errors(refused)) == (422, {"__all__": ["دست‌کم یک دلیل برای رد انتخاب کنید."]})
+    assert (refused.status_code, errors(refused)) == (422, {"__all__": ["حداقل یک دلیل برای رد انتخاب کنید."]})
 
     send(client, staff, firm, "reject", reasons=["outside"])
     firm.refresh_from_db()
@@ -323,7 +323,7 @@ def test_nobody_reviews_a_firm_for_which_they_act_or_acted(client, staff, verdic
 
     firm.refresh_from_db()
     assert (response.status_code, firm.state, len(steps(firm))) == (422, "applied", 1)
-    assert errors(response)["__all__"] == ["شما نماینده این بنگاه هستید یا بوده‌اید: شخص دیگری آن را بررسی می‌کند."]
+    assert errors(response)["__all__"] == ["شما نماینده فعلی یا سابق این بنگاه هستید؛ بنابراین شخص دیگری باید آن را بررسی کند."]
 
 
 @pytest.mark.parametrize("verdict", ["approve", "reject"])
@@ -378,7 +378,7 @@ def test_what_waits_leads_to_the_queue_for_facilitator_and_staff(client, facilit
         client.force_login(person)
         items = {item.title: item for item in client.get(reverse("admin:index")).context["waiting"]}
 
-        assert (items["بنگاه‌ها برای بررسی"].count, items["تغییر بنگاه‌ها برای بررسی"].count) == (1, 0)
-        assert items["بنگاه‌ها برای بررسی"].url == "/admin/members/firm/review/#h-firms"
+        assert (items["درخواست‌های عضویت در انتظار بررسی"].count, items["درخواست‌های تغییر در انتظار بررسی"].count) == (1, 0)
+        assert items["درخواست‌های عضویت در انتظار بررسی"].url == "/admin/members/firm/review/#h-firms"
     client.force_login(supervisor)
     assert not [item for item in client.get(reverse("admin:index")).context["waiting"] if "بنگاه" in item.title]

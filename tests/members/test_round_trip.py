@@ -137,7 +137,7 @@ def test_the_same_row_twice_in_an_export_is_told(staff):
 
     checked = check_file(f"{head}\n{row}\n{row}".encode(), "firms.csv")
 
-    assert checked.problems == [[3, "شناسه ملی", "همین شماره در سطر ۲ نیز آمده است."]]
+    assert checked.problems == [[3, "شناسه ملی", "این شماره در ردیف ۲ هم آمده است."]]
     assert Firm.objects.count() == 1
 
 

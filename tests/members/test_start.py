@@ -46,7 +46,7 @@ def test_what_a_firm_owes_is_asked_until_it_is_done(firm_a):
     letter = enquiry(firm)
 
     found = asked(firm_a)
-    confirm = found.pop("آنچه همگان می‌خوانند هنوز درست است؟")
+    confirm = found.pop("آیا مشخصات عمومی شما همچنان درست است؟")
     assert found == {
         "اظهارنامه سال ۱۴۰۳": (due.due_on, account_url(firm, "firm_return", 1403)),
         "۲ پیام به بنگاه": (today() - dt.timedelta(5), account_url(firm, "desk_enquiries")),
@@ -61,7 +61,7 @@ def test_what_a_firm_owes_is_asked_until_it_is_done(firm_a):
 
 @pytest.mark.parametrize(
     ("state", "title"),
-    [("more_information", "بررسی‌کنندگان چیزی خواسته‌اند"), ("rejected", "درخواست عضویت رد شده است"), ("applied", None)],
+    [("more_information", "برای بررسی درخواست، اطلاعات بیشتری لازم است"), ("rejected", "درخواست عضویت رد شده است"), ("applied", None)],
 )
 def test_an_application_asks_only_when_the_firm_has_the_next_word(firm_a, staff, state, title):
     firm = own(firm_a, state=state)

@@ -44,7 +44,7 @@ def test_nobody_is_written_to_while_all_is_well(healthy, minutes):
 def test_a_dead_worker_is_told_once_and_its_return_once(healthy, minutes, clock):
     minutes(5, is_worker_alive=False)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: کارگر درگاه"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: کارگر درگاه"]
     assert mail.outbox[0].to == [healthy.email]
     assert "چه باید کرد: " in mail.outbox[0].body
     assert "https://portal.example/admin/watch/" in mail.outbox[0].body
@@ -54,7 +54,7 @@ def test_a_dead_worker_is_told_once_and_its_return_once(healthy, minutes, clock)
     minutes(10)
     assert len(subjects()) == 1
     minutes(1)
-    assert subjects()[1:] == ["درگاه دوباره خوب است: کارگر درگاه"]
+    assert subjects()[1:] == ["مشکل سامانه رفع شد: کارگر درگاه"]
     clock.shift(dt.timedelta(days=3))
     minutes(1)
     assert len(subjects()) == 2
@@ -68,7 +68,7 @@ def test_codes_and_letters_that_a_dead_worker_leaves_behind_are_no_news_of_their
 
     minutes(8, is_worker_alive=False)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: کارگر درگاه"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: کارگر درگاه"]
 
 
 def test_what_breaks_again_and_again_fills_no_mailbox():
@@ -92,7 +92,7 @@ def test_each_reads_it_in_their_language(healthy, minutes):
 
     assert sorted(subjects()) == [
         "The portal needs attention: Background worker",
-        "درگاه به شما نیاز دارد: کارگر درگاه",
+        "سامانه نیاز به بررسی دارد: کارگر درگاه",
     ]
     body = next(letter.body for letter in mail.outbox if letter.to == ["english@example.org"])
     assert "What to do: Codes, messages and reminders are not being sent. Restart the background worker;" in body
@@ -111,7 +111,7 @@ def test_a_dead_mail_server_is_told_by_the_second_one(healthy, minutes, settings
 
         assert [to for to, _text in second.letters] == [healthy.email]
     assert [(path, text.splitlines()[0]) for path, text in web.calls] == [
-        ("/ntfy", "درگاه به شما نیاز دارد: سرور رایانامه")
+        ("/ntfy", "سامانه نیاز به بررسی دارد: سرور رایانامه")
     ]
     assert Message.objects.values_list("state", flat=True).get() == "sent"
 
@@ -127,7 +127,7 @@ def test_what_no_server_takes_is_one_letter_once_the_server_is_back(healthy, min
         assert Message.objects.values_list("state", flat=True).get() == "waiting"
     minutes(11)
 
-    assert subjects() == ["درگاه دوباره خوب است: سرور رایانامه"]
+    assert subjects() == ["مشکل سامانه رفع شد: سرور رایانامه"]
     assert set(Message.objects.values_list("state", flat=True)) == {"closed", "sent"}
 
 
@@ -144,10 +144,10 @@ def test_a_dead_database_is_told_without_it(healthy, minutes, settings, monkeypa
         patch.setattr(heartbeat, "show_life", lambda: None)
         minutes(5)
 
-        assert subjects() == ["درگاه به شما نیاز دارد: پایگاه داده"] * 2
+        assert subjects() == ["سامانه نیاز به بررسی دارد: پایگاه داده"] * 2
         assert {letter.to[0] for letter in mail.outbox} == {healthy.email, "outside@example.org"}
     minutes(12)
-    assert subjects()[2:] == ["درگاه دوباره خوب است: پایگاه داده"] * 2
+    assert subjects()[2:] == ["مشکل سامانه رفع شد: پایگاه داده"] * 2
 
 
 def test_new_files_before_their_tables_are_no_news_unless_nobody_goes_on(healthy, minutes, hours, monkeypatch):
@@ -160,7 +160,7 @@ def test_new_files_before_their_tables_are_no_news_unless_nobody_goes_on(healthy
     hours(0.5)
     minutes(1)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: پایگاه داده"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: پایگاه داده"]
     assert "/deploy/setup.sh" in mail.outbox[0].body
 
 
@@ -180,7 +180,7 @@ def test_a_full_disk_is_told_and_no_new_byte_is_needed_for_that(healthy, minutes
 
     minutes(3)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: دیسک فایل‌ها"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: دیسک فایل‌ها"]
 
 
 def in_place(pwrite):
@@ -202,7 +202,7 @@ def test_a_disk_that_takes_nothing_at_all_is_no_reason_to_repeat(healthy, minute
     minutes(4, is_worker_alive=False)
     minutes(3, is_worker_alive=False)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: کارگر درگاه"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: کارگر درگاه"]
 
 
 @pytest.fixture
@@ -221,7 +221,7 @@ def test_a_backup_that_was_not_made_last_night_is_told(backups, minutes, hours):
     hours(26)
     minutes(2)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: آخرین پشتیبان"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین پشتیبان"]
 
 
 def test_a_portal_without_any_backup_has_a_day_for_the_first(backups, minutes, hours):
@@ -231,7 +231,7 @@ def test_a_portal_without_any_backup_has_a_day_for_the_first(backups, minutes, h
     hours(26)
     minutes(2)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: آخرین پشتیبان"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین پشتیبان"]
 
 
 @pytest.mark.parametrize("has_one", [True, False])
@@ -246,7 +246,7 @@ def test_a_machine_that_was_off_over_the_weekend_has_an_hour_for_its_backup(back
     hours(1)
     minutes(1)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: آخرین پشتیبان"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین پشتیبان"]
 
 
 def test_a_web_server_that_answered_before_and_does_not_now_is_told(healthy, minutes, web_server):
@@ -259,7 +259,7 @@ def test_a_web_server_that_answered_before_and_does_not_now_is_told(healthy, min
     del web_server["ends"]
     minutes(3)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: سرور وب"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: سرور وب"]
     assert "systemctl restart nginx" in mail.outbox[0].body
 
 
@@ -270,7 +270,7 @@ def test_a_certificate_that_was_not_renewed_is_told_two_weeks_before_its_end(hea
 
     minutes(2)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: گواهی وب‌گاه"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: گواهی وب‌گاه"]
     assert "/deploy/certificate.sh" in mail.outbox[0].body
 
 
@@ -294,7 +294,7 @@ def test_an_upgrade_is_no_news_unless_it_never_ends(healthy, minutes, django_ass
     with django_assert_num_queries(0):  # a restore gives up when anybody writes
         minutes(11, is_worker_alive=False)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: نگهداری"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: نگهداری"]
 
 
 def test_work_that_failed_twice_is_told(healthy, minutes):
@@ -305,13 +305,13 @@ def test_work_that_failed_twice_is_told(healthy, minutes):
     set_aside("seal the book of changes", "", ValueError())
     minutes(1)
 
-    assert subjects() == ["درگاه به شما نیاز دارد: کارها"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: کارها"]
 
 
 @pytest.mark.parametrize(
     ("answer", "told"),
     [
-        ("SMTPAuthenticationError", ["درگاه به شما نیاز دارد: کدهای یک‌بارمصرف"]),
+        ("SMTPAuthenticationError", ["سامانه نیاز به بررسی دارد: کدهای یک‌بارمصرف"]),
         ("SMTPRecipientsRefused", []),  # a visitor mistyped the address
     ],
 )

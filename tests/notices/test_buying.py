@@ -115,7 +115,7 @@ def test_members_answer_by_one_press_until_the_last_day_and_the_asker_reads_them
     assert needs(call)["اروند"] is None
     read = client.get(page).text
     assert [word in read for word in ("دز", "۵۵٫۵", "۰۶۱۳۳۳۳۰۰۰۰", "اروند")] == [True, True, True, False]
-    assert "دیدن همراهان خرید" in client.get(reverse("accounts:home")).text
+    assert "مشاهده شرکت‌کنندگان در خرید" in client.get(reverse("accounts:home")).text
 
 
 def test_the_asker_is_told_once_when_the_last_day_is_over(call, firms):

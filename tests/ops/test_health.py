@@ -31,7 +31,7 @@ def test_readyz_and_the_desk_say_when_the_worker_was_last_at_work(client, staff)
         with time_machine.travel(moment, tick=False):
             client.force_login(staff)
             desk = {item.title: item for item in client.get("/admin/").context["waiting"]}
-            item = desk["توقف کارگر درگاه"]
+            item = desk["سرویس پس‌زمینه متوقف شده است"]
             return client.get("/readyz").json()["worker"], item.count, "۱۴۰۳، ۱۵:۳۰" in item.hint
 
     noon = datetime(2024, 5, 15, 12, 0, tzinfo=UTC)

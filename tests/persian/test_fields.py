@@ -58,7 +58,7 @@ def test_text_that_is_too_long_is_refused_on_every_write_and_on_both_databases()
     ):
         with pytest.raises(ValidationError) as refused, transaction.atomic():
             write()
-        assert refused.value.messages == ["«نام» حداکثر می‌تواند ۲۰۰ نویسه داشته باشد."]
+        assert refused.value.messages == ["«نام» باید حداکثر ۲۰۰ کاراکتر باشد."]
     assert list(Institution.objects.values_list("name", flat=True)) == ["کارون"]
 
 

@@ -118,11 +118,11 @@ def test_english_refuses_in_its_own_calendar(typed, message):
 
 
 def test_a_moment_needs_both_halves():
-    assert errors(moment_0="1403/06/31") == {"moment": ["ساعت را نیز بنویسید، مانند ۱۴:۳۰."]}
-    assert errors(moment_1="14:30") == {"moment": ["روز را نیز بنویسید."]}
-    assert errors(moment_0="1403/13/31", moment_1="14:30") == {"moment": ["ماه ۱۳ وجود ندارد؛ ماه‌ها از ۱ تا ۱۲ هستند."]}
+    assert errors(moment_0="1403/06/31") == {"moment": ["ساعت را هم وارد کنید، مانند ۱۴:۳۰."]}
+    assert errors(moment_1="14:30") == {"moment": ["تاریخ را هم وارد کنید."]}
+    assert errors(moment_0="1403/13/31", moment_1="14:30") == {"moment": ["ماه ۱۳ وجود ندارد. ماه باید بین ۱ تا ۱۲ باشد."]}
     assert errors(moment_0="1403/06/31", moment_1="24:00") == {
-        "moment": ["ساعت را به شکل ساعت:دقیقه بنویسید، مانند ۱۴:۳۰."]
+        "moment": ["ساعت را به‌صورت ساعت:دقیقه وارد کنید، مانند ۱۴:۳۰."]
     }
 
 
@@ -228,7 +228,7 @@ def test_tomans_are_asked_back_with_their_rials():
     with pytest.raises(ValidationError) as caught:
         RialField().clean("۱۵۰ هزار تومان")
 
-    assert caught.value.messages == ["مبلغ را به ریال بنویسید: این مقدار تومان برابر با ۱٬۵۰۰٬۰۰۰ ریال است."]
+    assert caught.value.messages == ["مبلغ را به ریال وارد کنید. این مبلغ به تومان، معادل ۱٬۵۰۰٬۰۰۰ ریال است."]
 
 
 @pytest.mark.parametrize("typed", ["0", "-5", "−1,000"])
@@ -236,7 +236,7 @@ def test_rials_are_above_zero(typed):
     with pytest.raises(ValidationError) as caught:
         RialField().clean(typed)
 
-    assert caught.value.messages == ["مبلغ، عددی درست و بزرگ‌تر از صفر به ریال است."]
+    assert caught.value.messages == ["مبلغ باید به ریال، بدون اعشار و بیشتر از صفر باشد."]
 
 
 def test_rials_are_shown_in_groups_and_come_back_as_typed_when_they_were_bad():

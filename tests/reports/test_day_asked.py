@@ -32,8 +32,8 @@ def test_no_day_is_the_default_day(client):
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("دیروز", "روز را به شکل سال/ماه/روز بنویسید، مانند ۱۴۰۳/۰۶/۳۱."),
-        ("1403-13-01", "ماه ۱۳ وجود ندارد؛ ماه‌ها از ۱ تا ۱۲ هستند."),
+        ("دیروز", "تاریخ را به‌صورت سال/ماه/روز وارد کنید، مانند ۱۴۰۳/۰۶/۳۱."),
+        ("1403-13-01", "ماه ۱۳ وجود ندارد. ماه باید بین ۱ تا ۱۲ باشد."),
         ("1402-12-29", "۲۹ اسفند ۱۴۰۲ در سال برنامه ۱۴۰۳ نیست."),
         ("1404-01-01", "۱ فروردین ۱۴۰۴ در سال برنامه ۱۴۰۳ نیست."),
     ],
@@ -45,16 +45,16 @@ def test_a_day_that_is_none_of_the_year_gets_a_message_with_a_way_on(client, tex
 
     page = shown(response)
     assert response.status_code == 400
-    assert page.one("h1").text == "برای این تاریخ رقمی در دست نیست"
+    assert page.one("h1").text == "برای این تاریخ آماری وجود ندارد"
     assert [line.text for line in page.one("div", class_="notice").all("p")] == [
         message,
         f"درخواست‌شده: {to_persian(text)}",
-        "روزی از سال ۱۴۰۳ تا امروز بنویسید، یا پایان یکی از ماه‌های زیر را برگزینید.",
+        "تاریخی در سال ۱۴۰۳ وارد کنید که بعد از امروز نباشد، یا پایان یکی از ماه‌های زیر را انتخاب کنید.",
     ]
     field = page.one("input", id="as_of").attributes
     assert (field["value"], field["aria-invalid"]) == (to_persian(text), "true")
     assert len(page.one("ol", class_="ruler").links()) == 12
-    assert ("صفحه با تازه‌ترین ارقام", "/progress/1403/") in page.links()
+    assert ("مشاهده آخرین ارقام", "/progress/1403/") in page.links()
 
 
 def test_a_day_to_come_is_refused_with_today_as_the_limit(client, monkeypatch):
@@ -99,4 +99,4 @@ def test_a_plan_page_keeps_to_its_own_address(client):
     page = shown(client.get("/progress/1403/plans/1/?as_of=x"))
 
     assert page.one("main").one("form").attributes["action"] == "/progress/1403/plans/1/"
-    assert ("صفحه با تازه‌ترین ارقام", "/progress/1403/plans/1/") in page.links()
+    assert ("مشاهده آخرین ارقام", "/progress/1403/plans/1/") in page.links()

@@ -28,10 +28,10 @@ def test_growth_is_that_of_the_firms_that_filed_in_both_years(client):
 
     assert total["staff"] == "۳۷۲"
     assert total["changes"] == {
-        "firms": "به اندازه سال پیش",
-        "staff": "۱۲ بیشتر از سال پیش در همان بنگاه‌ها",
-        "women": "به اندازه سال پیش در همان بنگاه‌ها",
-        "graduates": "به اندازه سال پیش در همان بنگاه‌ها",
+        "firms": "بدون تغییر نسبت به سال قبل",
+        "staff": "۱۲ بیشتر از سال قبل در همان بنگاه‌ها",
+        "women": "بدون تغییر نسبت به سال قبل در همان بنگاه‌ها",
+        "graduates": "بدون تغییر نسبت به سال قبل در همان بنگاه‌ها",
     }
     opened = ReturnRound.objects.get(year=year)
     assert opened.growth == grown_anew(opened) == [6, 12, 0, 0]

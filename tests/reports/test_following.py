@@ -74,7 +74,7 @@ def test_the_end_of_a_plan_is_told(plan):
     type(plan).objects.update(state="completed")
     record_change(plan, by=None, old="running", new="completed", at=an_hour_ago())
 
-    assert [letter.subject for letter in next_morning()] == ["همه برنامه انجام شد"]
+    assert [letter.subject for letter in next_morning()] == ["برنامه تکمیل شد"]
 
 
 def test_a_draft_cannot_be_followed(client):

@@ -103,7 +103,7 @@ def test_the_yearly_page_says_what_was_paid_of_the_budget_and_leads_to_the_rest(
     assert [bar_of(bar) for bar in part.one("ul").all(class_="meter")] == [
         {"track": "33.3%", "fill": "23.3%"}, {"track": "100%", "fill": "16.7%"},
     ]  # fmt: skip
-    assert part.links()[-1] == ("همه تعهدها و پرداخت‌ها به ریال", MONEY)
+    assert part.links()[-1] == ("همه تعهدات و پرداخت‌ها به ریال", MONEY)
 
 
 def test_a_page_of_an_earlier_day_counts_what_was_decided_and_paid_by_then(client, paid):
@@ -115,7 +115,7 @@ def test_a_page_of_an_earlier_day_counts_what_was_decided_and_paid_by_then(clien
         ["جمع", "۱٬۵۰۰", "۳۰۰", "۲۰٫۰"],
     ]
     assert part.links()[-1] == ("برنامه یکم", f"{PLAN}?as_of=1403-06-31#money")
-    assert "صفحه نهادها جمع آن‌ها را تا امروز نشان می‌دهد." in part.text
+    assert "جمع مبالغ هر نهاد تا امروز در صفحه همان نهاد آمده است." in part.text
 
 
 def test_the_bars_are_scaled_to_the_largest_budget(client, paid, council_member):
@@ -152,7 +152,7 @@ def test_the_plan_shows_its_commitments_with_their_decisions_and_every_payment(c
             ["جمع", "", "", "۱٬۵۰۰", "۱٬۲۰۰", ""],
         ],
         [
-            ["روز و نهاد", "نوع", "مبلغ", "جمع تا این پرداخت", "یادداشت"],
+            ["تاریخ و نهاد", "نوع", "مبلغ", "جمع تجمعی", "یادداشت"],
             ["۱ تیر ۱۴۰۳ شرکت", "نقدی", "۳۰۰", "۳۰۰", "پیش‌پرداخت"],
             ["۱ مهر ۱۴۰۳ شرکت", "نقدی", "۴۰۰", "۷۰۰", "—"],
             ["۱ مهر ۱۴۰۳ آموزشگاه", "غیرنقدی", "۵۰۰", "۱٬۲۰۰", "—"],
@@ -160,7 +160,7 @@ def test_the_plan_shows_its_commitments_with_their_decisions_and_every_payment(c
         ],
     ]
     assert part.links()[:3] == [
-        ("منابع مالی سال", "/progress/1403/#money"),
+        ("بودجه سال", "/progress/1403/#money"),
         ("شرکت", "/council/institutions/company/#money"),
         ("۱۴۰۳/۰۱-۰۱", "/council/decisions/1403-01-01/"),
     ]
@@ -171,7 +171,7 @@ def test_the_plan_page_of_an_earlier_day_stops_there(client, paid):
 
     assert tables(part)[0][-1] == ["جمع", "", "", "۱٬۵۰۰", "۳۰۰", ""]
     assert [row[2] for row in tables(part)[1][1:]] == ["۳۰۰"]
-    assert part.links()[0] == ("منابع مالی سال", "/progress/1403/?as_of=1403-06-31#money")
+    assert part.links()[0] == ("بودجه سال", "/progress/1403/?as_of=1403-06-31#money")
 
 
 def test_money_that_comes_after_the_years_end_counts_on_the_page_of_today(client, paid):

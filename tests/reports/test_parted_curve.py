@@ -47,7 +47,7 @@ def test_both_lines_are_drawn_with_the_decision_that_parted_them(client):
     curve = section(response, "curve")
     assert len(curve.one("g", class_="former").all("polyline")) == 1
     assert ("مصوبه ۱۴۰۳/۰۴-۰۱", "/council/decisions/1403-04-01/") in curve.links()
-    assert "برنامه‌ای پیش از ۴ آذر ۱۴۰۳، تغییر با مصوبه ۱۴۰۳/۰۴-۰۱" in curve.text
+    assert "پیشرفت برنامه‌ای قبل از ۴ آذر ۱۴۰۳، تغییر با مصوبه ۱۴۰۳/۰۴-۰۱" in curve.text
 
 
 def test_the_table_holds_the_numbers_of_both_lines(client):

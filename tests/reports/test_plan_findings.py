@@ -55,7 +55,7 @@ def test_the_story_goes_from_the_finding_to_its_closing(client):
     assert "بسته‌شده با مستند" not in last
     make.give_back(proof)
     again = shown(client.get(PAGE)).one("ol", class_="story").all("li")[-1]
-    assert again.one("b").text == "بسته‌شده، و گزارش آن پس از آن برگشت خورد"
+    assert again.one("b").text == "بسته شده، اما گزارش آن بعداً برگشت خورده است"
 
 
 @pytest.mark.parametrize("rows", [1, 3])

@@ -28,7 +28,7 @@ def test_the_answer_is_the_verified_figure_and_who_verified_it(client, superviso
     ]  # fmt: skip
     assert texts(answer, "li") == ["گزارش‌شده ۴۰٫۰٪", "برنامه‌ای ۱۰۰٪"]
     before = section(client.get("/progress/1403/plans/2/"), "figures")
-    assert (before.all(class_="figure"), texts(before, class_="verdict-words")) == ([], ["هنوز چیزی تأیید نشده است"])
+    assert (before.all(class_="figure"), texts(before, class_="verdict-words")) == ([], ["هنوز موردی تأیید نشده است"])
 
 
 def test_the_chart_is_in_view_below_its_finding(client):
@@ -280,7 +280,7 @@ def test_reports_that_are_left_out_can_be_asked_for(client, monkeypatch):
     page = client.get(PAGE)
 
     assert section(page, "entries").text.startswith(
-        "۳ گزارش از ۴ گزارش: تازه‌ترین‌ها و آن‌ها که در ارقام این صفحه به شمار آمده‌اند."
+        "نمایش ۳ گزارش از ۴ گزارش: آخرین گزارش‌ها و گزارش‌هایی که در ارقام این صفحه منظور شده‌اند."
     )
     assert ("همه گزارش‌ها", "/progress/1403/plans/1/?reports=all#entries") in section(page, "activities").links()
 

@@ -114,7 +114,7 @@ def test_a_draft_and_what_is_not_there_have_none_whoever_asks(client, year, admi
 def test_a_year_without_figures_has_a_badge_that_says_so(client):
     build.year(1404, "planning")
 
-    assert "هنوز رقمی نیست" in texts(client.get("/progress/1404/badge.svg"))
+    assert "هنوز آماری ثبت نشده" in texts(client.get("/progress/1404/badge.svg"))
 
 
 def test_a_picture_is_drawn_once_for_the_same_figures(client, year, drawn):

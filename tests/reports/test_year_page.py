@@ -162,7 +162,7 @@ def test_the_page_says_how_much_of_it_was_not_known_on_its_day(client):
     assert known == {
         KHORDAD: "ارقام ۵ خرداد ۱۴۰۳، بر پایه دانسته‌های امروز. یک گزارش که در این ارقام به شمار آمده، پس از این "
         "تاریخ ثبت یا تأیید شده است.",
-        SHAHRIVAR: "ارقام ۳۱ شهریور ۱۴۰۳، بر پایه دانسته‌های امروز.",
+        SHAHRIVAR: "ارقام تا ۳۱ شهریور ۱۴۰۳، بر اساس اطلاعات فعلی.",
     }
 
 
@@ -222,7 +222,7 @@ def test_an_approved_year_in_planning_is_not_rolled_up_before(client):
 
     assert sections(response) == ["plans", "decisions"]
     assert section(response, "plans").all("p", class_="note")[0].text == (
-        "خود سال هنوز تصویب نشده است؛ پس هر برنامه جداگانه و بدون جمع سال نشان داده می‌شود."
+        "برنامه کلی سال هنوز تصویب نشده است؛ بنابراین برنامه‌ها جداگانه و بدون جمع کل نمایش داده می‌شوند."
     )
     assert sections(client.get(PLANS)) == ["slipped", "gantt", "plans"]
 

@@ -29,7 +29,7 @@ def test_whom_the_courses_reached(client):
     block = section(client.get(TRAININGS), "sums")
 
     assert [node.text for node in block.all("span", class_="fig__val")] == ["۳", "۲", "۲", "۲"]
-    assert block.links()[0] == ("دوره‌ها و شمارش", TRAININGS)
+    assert block.links()[0] == ("دوره‌ها و روش محاسبه", TRAININGS)
 
 
 def test_reading_and_count_stand_side_by_side(client):
@@ -43,7 +43,7 @@ def test_reading_and_count_stand_side_by_side(client):
     block = section(client.get(TRAININGS), "sums")
 
     assert block.rows() == [
-        ["شاخص", "تازه‌ترین قرائت", "شمارش امروز درگاه"],
+        ["شاخص", "تازه‌ترین قرائت", "محاسبه خودکار امروز"],
         ["آموزش‌دیدگان نفر · برنامه ۱ · ۳۰ آذر · هنوز تأیید نشده", "۴", "۳"],
         ["رضایت درصد · برنامه ۱", "—", "پاسخ‌های کم‌شمار"],
     ]
@@ -62,8 +62,8 @@ def test_what_learners_thought_is_counted_from_five_answers_of_a_course_on(clien
     block = section(client.get(TRAININGS), "sums")
     assert block.rows() == [["۱", "۲", "۳", "۴", "۵"], ["۱", "۱", "۰", "۱", "۲"]]
     assert block.one("caption").text.startswith("۵ پاسخ فراگیران")
-    whole = [row for row in section(client.get(TRAININGS), "feedback").rows() if row[0] == "دوره در مجموع"]
-    assert whole == [["دوره در مجموع", "۱", "۱", "۰", "۱", "۲", "۳٫۴"]]
+    whole = [row for row in section(client.get(TRAININGS), "feedback").rows() if row[0] == "ارزیابی کلی دوره"]
+    assert whole == [["ارزیابی کلی دوره", "۱", "۱", "۰", "۱", "۲", "۳٫۴"]]
 
 
 def test_a_year_without_courses_and_counts_has_no_block(client):
@@ -87,7 +87,7 @@ def test_the_page_of_the_years_courses_shows_each_and_the_sums(client, django_as
         ["دوره دوم مرکز آموزش آزمایشی · برنامه ۱", "۲۰ مهر ۱۴۰۳", "۲", "۲", "۱", "۲"],
     ]
     assert page.one("p", class_="lead").text == (
-        "۴ نفر در ۳ دوره شرکت کردند و ۳ نفر دوره‌ای را به پایان بردند؛ ۲ بنگاه کسی را به دوره‌ها فرستادند."
+        "۴ نفر در ۳ دوره شرکت کردند و ۳ نفر از آن‌ها دوره را گذراندند. ۲ بنگاه کارکنان خود را معرفی کردند."
     )
 
 

@@ -62,7 +62,7 @@ def test_another_day_is_shown_at_the_desk_and_told_once(client, course):
     assert format_day(day(9)) in line
     assert line in desk.text
     assert told.context["untold"] == []
-    assert [str(text) for text in again.context["messages"]] == ["همه آن را چنان‌که هست می‌دانند."]
+    assert [str(text) for text in again.context["messages"]] == ["آخرین اطلاعات قبلاً برای همه ارسال شده است."]
     letters = changed()
     assert [letter.to for letter in letters] == [row.learner.address for row in people]
     assert latecomer.learner.address not in {letter.to for letter in letters}

@@ -86,7 +86,7 @@ def test_registration_that_reaches_the_first_day_is_refused_in_the_form(client, 
 
     _errors, texts = refusals(response)
     first = format_day(day(5))
-    assert texts == [f"ثبت‌نام تا {first} باز است، ولی دوره از {first} آغاز می‌شود."]
+    assert texts == [f"مهلت ثبت‌نام تا {first} است، اما دوره از {first} شروع می‌شود."]
     assert course.sessions.first().day == day(7)
 
 
@@ -96,7 +96,7 @@ def test_an_announced_course_keeps_a_day(client, facilitator):
 
     response = client.post(page(course), typed(course, kept(course), **{"sessions-0-DELETE": "on"}))
 
-    assert refusals(response)[1] == ["دوره اعلام‌شده باید روز داشته باشد: روز دیگری بیفزایید یا دوره را لغو کنید."]
+    assert refusals(response)[1] == ["دوره اعلام‌شده باید حداقل یک جلسه داشته باشد. جلسه دیگری اضافه یا دوره را لغو کنید."]
     assert CourseSession.objects.count() == 1
 
 
@@ -186,7 +186,7 @@ def test_a_course_that_is_over_can_only_be_read(client, facilitator, state):
     response = client.post(page(course), typed(course, kept(course), teacher="مدرس تازه"), follow=True)
 
     assert [str(message) for message in response.context["messages"]] == [
-        "چیزی ذخیره نشد: این مورد در این میان بسته شده است و تنها خواندنی است."
+        "تغییرات ذخیره نشد. این مورد در این فاصله بسته شده است و قابل ویرایش نیست."
     ]
     course.refresh_from_db()
     assert course.teacher == ""
@@ -245,8 +245,8 @@ def test_a_series_is_added_once(client, facilitator):
     answers = [client.post(page(course, "series"), series, follow=True) for _time in range(2)]
 
     assert [str(message) for answer in answers for message in answer.context["messages"]] == [
-        f"۳ جلسه افزوده شد، از {format_day(day(10))} تا {format_day(day(12))}.",
-        "دوره همین جلسه‌ها را دارد.",
+        f"۳ جلسه از {format_day(day(10))} تا {format_day(day(12))} اضافه شد.",
+        "این جلسات قبلاً برای دوره ثبت شده است.",
     ]
     course.refresh_from_db()
     assert [row.day for row in course.sessions.all()] == [day(10), day(11), day(12)]

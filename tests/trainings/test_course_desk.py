@@ -65,7 +65,7 @@ def test_a_person_is_enrolled_and_the_next_one_waits(client, facilitator):
     )
 
     assert shown_messages(first) == ["زهرا احمدی جا دارد."]
-    assert shown_messages(second) == ["دوره پر است: علی رضایی در فهرست انتظار قرار گرفت."]
+    assert shown_messages(second) == ["ظرفیت دوره تکمیل است و علی رضایی در فهرست انتظار قرار گرفت."]
     facts = course.enrolments.values_list("learner__mobile", "learner__email", "state", "door", "enrolled_by")
     assert list(facts) == [
         ("+989123456789", None, State.CONFIRMED, "staff", facilitator.pk),
@@ -123,7 +123,7 @@ def test_a_refusal_keeps_what_was_typed_and_leaves_nobody_behind(client, facilit
 
     form = response.context["enrolling"]
     assert response.status_code == 422
-    assert form.errors["__all__"] == ["این دوره ویژه کارکنان بنگاه‌های عضو است: بنگاه شما از حساب خود ثبت‌نام می‌کند."]
+    assert form.errors["__all__"] == ["این دوره ویژه کارکنان بنگاه‌های عضو است. بنگاه می‌تواند از حساب خود شما را ثبت‌نام کند."]
     assert (form["full_name"].value(), form["contact"].value()) == ("زهرا احمدی", "z@example.org")
     assert Learner.objects.count() == 0
 

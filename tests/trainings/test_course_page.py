@@ -48,8 +48,8 @@ def test_the_page_says_everything_before_one_enrols(client, course):
         "مکان": "سالن آزمایشی، اهواز · برخط؛ نشانی آن برای کسانی که جا دارند فرستاده می‌شود",
         "مدرس": "مینا",
         "هزینه": "۱٬۵۰۰٬۰۰۰ ریال",
-        "برای چه کسانی": capfirst(Course.Eligibility.ANYONE.label) + " · حداکثر ۱ نفر از هر بنگاه",
-        "حضور": "دست‌کم ۷۵ درصد جلسه‌ها",
+        "مخاطبان": capfirst(Course.Eligibility.ANYONE.label) + " · حداکثر ۱ نفر از هر بنگاه",
+        "حضور": "حداقل ۷۵ درصد جلسات",
     }
     assert page.one(id="sessions").rows()[1][:2] == ["۸ مهر ۱۴۰۵", "۰۹:۰۰–۱۳:۰۰"]
     assert [line.text for line in page.one(id="syllabus").all("li")] == ["متغیر", "حلقه"]
@@ -73,11 +73,11 @@ def test_the_address_of_the_online_class_is_in_no_public_page(client, course):
 @pytest.mark.parametrize(
     ("fields", "words"),
     [
-        ({}, "۲ از ۲ جا خالی است"),
-        ({"taken": 2}, "ورود به فهرست انتظار"),
-        ({"opens_on": dt.date(2026, 9, 25)}, "ثبت‌نام از ۳ مهر ۱۴۰۵ آغاز می‌شود و در ۷ مهر ۱۴۰۵ پایان می‌یابد. ۲ جا هست."),
+        ({}, "ظرفیت باقی‌مانده: ۲ از ۲ نفر"),
+        ({"taken": 2}, "ثبت‌نام در فهرست انتظار"),
+        ({"opens_on": dt.date(2026, 9, 25)}, "مهلت ثبت‌نام از ۳ مهر ۱۴۰۵ تا ۷ مهر ۱۴۰۵ و ظرفیت دوره ۲ نفر است."),
         ({"closes_on": dt.date(2026, 9, 22)}, "ثبت‌نام در ۳۱ شهریور ۱۴۰۵ پایان یافت."),
-        ({"state": "running"}, "دوره آغاز شده است؛ دیگر نمی‌توان ثبت‌نام کرد."),
+        ({"state": "running"}, "دوره شروع شده و ثبت‌نام بسته است."),
         ({"state": "closed"}, "دوره در ۸ مهر ۱۴۰۵ پایان یافت."),
         ({"state": "cancelled", "cancelled_because": "مدرس نیامد"}, "دیگر نمی‌توان ثبت‌نام کرد؛"),
     ],
@@ -95,7 +95,7 @@ def test_a_lapsed_offer_is_free_before_the_clock_meets_it(client, course):
     build_trainings.enrolment(course, state=Enrolment.State.OFFERED, offered_until=NOW - dt.timedelta(minutes=1))
     build_trainings.enrolment(course)
 
-    assert "۱ از ۲ جا خالی است" in page_of(client, course).one("section", id="places").text
+    assert "ظرفیت باقی‌مانده: ۱ از ۲ نفر" in page_of(client, course).one("section", id="places").text
 
 
 def test_a_cancelled_course_says_why(client, course):

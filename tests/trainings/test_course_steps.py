@@ -24,8 +24,8 @@ def test_a_course_is_announced_once(client, facilitator):
     answers = [client.post(page(course, "act/announce"), follow=True) for _time in range(2)]
 
     assert [[str(message) for message in answer.context["messages"]] for answer in answers] == [
-        ["دوره اکنون در سایت دیده می‌شود."],
-        ["این کار پیش‌تر انجام شده است."],
+        ["دوره در سایت منتشر شد."],
+        ["این کار قبلاً انجام شده است."],
     ]
     assert StateChange.objects.filter(model="trainings.course", new="open").count() == 1
 
@@ -37,7 +37,7 @@ def test_a_course_without_days_is_not_announced(client, facilitator):
     response = client.post(page(course, "act/announce"))
 
     assert response.status_code == 422
-    assert response.context["form"].errors["__all__"] == ["نخست روزهای دوره را بیفزایید."]
+    assert response.context["form"].errors["__all__"] == ["ابتدا جلسات دوره را اضافه کنید."]
 
 
 def test_cancelling_says_how_many_letters_and_needs_a_reason(client, facilitator):

@@ -39,7 +39,7 @@ def test_a_code_gives_the_place_and_leads_to_ones_own_courses(client):
 
     enrolment = Enrolment.objects.get()
     assert (enrolment.state, enrolment.door, enrolment.learner.email) == ("confirmed", "public", EMAIL)
-    assert shown(done).one("h1").text == "جای شما قطعی است"
+    assert shown(done).one("h1").text == "ثبت‌نام شما قطعی شد"
     [link] = {to for _text, to in shown(done).one("main", id="main").links() if "/trainings/mine/" in to}
     assert "برنامه‌نویسی" in client.get(link).text
 
@@ -191,8 +191,8 @@ def test_whoever_begins_with_a_strangers_address_learns_nothing_of_them(client):
     assert [to for _text, to in shown_to_other.one("main", id="main").links() if "/trainings/mine/" in to] == [
         "/trainings/mine/"
     ]
-    assert shown_to_other.one("h1").text == "به این درخواست پاسخ داده شد"
-    assert shown_to_victim.one("h1").text == "جای شما قطعی است"
+    assert shown_to_other.one("h1").text == "به این درخواست قبلاً رسیدگی شده است"
+    assert shown_to_victim.one("h1").text == "ثبت‌نام شما قطعی شد"
     assert confirm(client, page, "000000").status_code == 422
 
 
@@ -314,9 +314,9 @@ def test_the_form_asks_the_same_however_many_are_in_the_course(client, django_as
     ("state", "course_state", "title", "is_live"),
     [
         (State.OFFERED, "open", "پیشنهاد بی‌پاسخ ماند", False),
-        (State.CONFIRMED, "cancelled", "این دوره برگزار نمی‌شود", False),
+        (State.CONFIRMED, "cancelled", "این دوره لغو شده است", False),
         (State.WITHDRAWN, "open", "پس‌گرفته", False),
-        (State.CONFIRMED, "open", "جای شما قطعی است", True),
+        (State.CONFIRMED, "open", "ثبت‌نام شما قطعی شد", True),
     ],
 )
 def test_the_page_after_the_code_says_how_it_is_now(client, state, course_state, title, is_live):

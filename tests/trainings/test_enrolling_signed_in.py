@@ -29,7 +29,7 @@ def test_a_confirmed_address_of_the_account_needs_no_code(client):
     ]
     enrolment = Enrolment.objects.get()
     assert (enrolment.learner.user, enrolment.enrolled_by, enrolment.state) == (user, user, State.CONFIRMED)
-    assert shown(client.get(page)).one("h1").text == "جای شما قطعی است"
+    assert shown(client.get(page)).one("h1").text == "ثبت‌نام شما قطعی شد"
 
 
 def test_another_address_needs_one_and_so_does_one_that_was_never_confirmed(client):

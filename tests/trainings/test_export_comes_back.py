@@ -35,7 +35,7 @@ HOSTILE = {
     "رضا": "رضا",
 }
 KEPT = list(HOSTILE.values())
-PLACE, ALREADY = "جا می‌گیرد", "از پیش در دوره است"
+PLACE, ALREADY = "جا می‌گیرد", "قبلاً ثبت‌نام شده است"
 
 
 def check_file(content, name, course):
@@ -129,9 +129,9 @@ def test_one_bad_row_of_a_hundred_is_named_and_nobody_is_enrolled(course):
     rows[55][1] = "p56(at)example.org"
     before = Enrolment.objects.count()
 
-    checked = check_file(csv_bytes(rows, ["نام و نام خانوادگی", "رایانامه یا شماره همراه"]), "a.csv", course)
+    checked = check_file(csv_bytes(rows, ["نام و نام خانوادگی", "ایمیل یا شماره همراه"]), "a.csv", course)
 
-    assert [problem[1:3] for problem in checked.problems] == [(57, "رایانامه یا شماره همراه")]
+    assert [problem[1:3] for problem in checked.problems] == [(57, "ایمیل یا شماره همراه")]
     assert Enrolment.objects.count() == before
 
 

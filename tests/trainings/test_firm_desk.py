@@ -76,7 +76,7 @@ def test_refused_rows_come_back_as_typed_and_the_good_ones_are_empty(client, fir
     assert typed == [("", ""), ("سارا", "sara@"), ("", ""), ("مینا", "mina@example.org")]
     assert list(page.context["rows"][1].errors) == ["contact"]
     assert page.context["rows"][3].non_field_errors() == [
-        "کارون داده همه ۲ جای خود را در این دوره گرفته است. نخست ثبت‌نام یک نفر را پس بگیرید."
+        "سهمیه ۲ نفری کارون داده در این دوره تکمیل شده است. ابتدا ثبت‌نام یک نفر را لغو کنید."
     ]
     assert page.context["key"] != "k1"
     assert not Learner.objects.filter(email="mina@example.org").exists()
@@ -100,7 +100,7 @@ def test_without_the_page_s_key_each_post_counts(client, firm):
     page = client.post(path(firm, course), data)
 
     assert page.status_code == 422
-    assert page.context["rows"][0].non_field_errors() == ["علی هم‌اکنون در این دوره است."]
+    assert page.context["rows"][0].non_field_errors() == ["علی قبلاً در این دوره ثبت‌نام شده است."]
 
 
 def test_a_key_of_another_course_is_another_key(client, firm):
@@ -117,7 +117,7 @@ def test_nothing_typed_is_said(client, firm):
 
     page = client.post(path(firm, course), posted(None))
 
-    assert (page.status_code, shown_messages(page)) == (422, ["نام دست‌کم یک نفر را بنویسید."])
+    assert (page.status_code, shown_messages(page)) == (422, ["نام حداقل یک نفر را وارد کنید."])
 
 
 def test_an_address_without_a_name_asks_for_the_name(client, firm):
@@ -144,7 +144,7 @@ def test_an_offer_is_taken_up_and_a_place_given_back_for_the_firm_s_own_people(c
     assert client.post(path(firm, course, "withdraw", theirs.number)).status_code == 404
     accepted = client.post(path(firm, course, "accept", mine.number), follow=True)
     assert [row[2] for row in people(course)] == ["confirmed", "confirmed", "waiting"]
-    assert shown_messages(accepted) == ["کارآموز آزمایشی جا را گرفت."]
+    assert shown_messages(accepted) == ["ثبت‌نام کارآموز آزمایشی قطعی شد."]
     client.post(path(firm, course, "withdraw", mine.number))
 
     assert [row[2] for row in people(course)] == ["withdrawn", "confirmed", "offered"]
@@ -213,8 +213,8 @@ def test_the_page_shows_free_places_and_the_quota(client, firm):
     page = client.get(path(firm))
 
     assert [(row.free, row.used) for row in page.context["courses"]] == [(2, 1)]
-    assert "بنگاه شما ۱ جا از ۲ جای خود را دارد" in page.content.decode()
-    assert "بنگاه شما ۱ جا از ۲ جای خود را دارد" in client.get(path(firm, course)).content.decode()
+    assert "بنگاه شما ۱ نفر از سهمیه ۲ نفری خود را معرفی کرده است" in page.content.decode()
+    assert "بنگاه شما ۱ نفر از سهمیه ۲ نفری خود را معرفی کرده است" in client.get(path(firm, course)).content.decode()
 
 
 @pytest.mark.parametrize("count", [1, 3])

@@ -19,7 +19,7 @@ from trainings.models import Enrolment, Learner
 from trainings.services.learners import learner_of
 
 pytestmark = pytest.mark.django_db
-HEADS = ["نام و نام خانوادگی", "رایانامه یا شماره همراه", "کد رهگیری یا شناسه ملی بنگاه"]
+HEADS = ["نام و نام خانوادگی", "ایمیل یا شماره همراه", "کد رهگیری یا شناسه ملی بنگاه"]
 State = Enrolment.State
 
 
@@ -77,8 +77,8 @@ def test_the_preview_says_who_finds_a_place_and_writes_nothing(desk):
     assert counts(page) == ["۱", "۱", "۱"]
     assert page.context["checked"].rows == [
         ["سارا کریمی", "sara@example.org", "", "جا می‌گیرد"],
-        ["مینا", "mina@example.org", "", "از پیش در دوره است"],
-        ["رضا", "۰۹۱۶۱۱۱۲۲۳۳", "", "به فهرست انتظار می‌رود"],
+        ["مینا", "mina@example.org", "", "قبلاً ثبت‌نام شده است"],
+        ["رضا", "۰۹۱۶۱۱۱۲۲۳۳", "", "در فهرست انتظار قرار می‌گیرد"],
     ]
     assert (course.enrolments.count(), Learner.objects.count()) == (1, 1)
 
@@ -90,7 +90,7 @@ def test_all_rows_are_written_with_book_and_letters(desk, staff, name):
 
     response = written(desk, course, rows, name=name)
 
-    assert said(response) == ["۲ نفر جا دارند، ۱ نفر در فهرست انتظار است و ۰ نفر از پیش در دوره بود."]
+    assert said(response) == ["ثبت‌نام‌شده: ۲ نفر. در فهرست انتظار: ۱ نفر. دارای ثبت‌نام قبلی: ۰ نفر."]
     assert people(course) == [
         (1, "سارا", "sara@example.org", "confirmed", None),
         (2, "علی", "", "confirmed", firm),
@@ -117,7 +117,7 @@ def test_the_same_file_twice_and_the_same_word_twice_enrol_nobody_twice(desk):
 
     again = written(desk, course, rows)
 
-    assert said(again)[-1] == "۰ نفر جا دارند، ۰ نفر در فهرست انتظار است و ۲ نفر از پیش در دوره بود."
+    assert said(again)[-1] == "ثبت‌نام‌شده: ۰ نفر. در فهرست انتظار: ۰ نفر. دارای ثبت‌نام قبلی: ۲ نفر."
     assert [row[0] for row in people(course)] == [1, 2]
 
 
@@ -168,7 +168,7 @@ def test_two_columns_of_one_name_are_a_mistake(desk):
 
 SARA = ("سارا کریمی", "09161112233")
 LISTS = [
-    (["ردیف", "نام و نام خانوادگی", "رایانامه یا شماره همراه"], [1, *SARA]),
+    (["ردیف", "نام و نام خانوادگی", "ایمیل یا شماره همراه"], [1, *SARA]),
     (["نام", "نام خانوادگی", "شماره همراه"], ["سارا", "کریمی", SARA[1]]),
     (["نام و نام‌خانوادگی", "کد ملی", "تلفن همراه", "نام شرکت"], [SARA[0], "1234567891", 9161112233.0, "دز"]),
     (["نام مرکز", "نام", "نام خانوادگی", "نام پدر", "شماره موبایل"], ["الف", "سارا", "کریمی", "علی", "9161112233"]),
@@ -212,7 +212,7 @@ def test_what_is_no_spreadsheet_is_refused_before_it_is_read(desk, content, name
 def test_five_thousand_people_and_no_more(desk):
     page = sent(desk, make.course(), [[f"نفر {at}", f"p{at}@example.org"] for at in range(5001)], name="a.csv")
 
-    assert page.context["form"].errors["file"] == ["در هر فایل حداکثر ۵۰۰۰ ردیف. آن را در چند بخش بفرستید."]
+    assert page.context["form"].errors["file"] == ["فایل باید حداکثر ۵۰۰۰ ردیف داشته باشد. آن را در چند قسمت بارگذاری کنید."]
 
 
 def test_a_file_changes_nothing_when_one_person_cannot_be_enrolled_any_more(desk):

@@ -84,7 +84,7 @@ def test_the_colleague_takes_the_place_by_the_letter(client, firm, firm_a):
     assert (made.learner.email, made.state, made.firm, made.door, made.enrolled_by) == (
         ADDRESS, "confirmed", firm, "firm", firm_a,
     )  # fmt: skip
-    assert "جای شما قطعی است" in done.text
+    assert "ثبت‌نام شما قطعی شد" in done.text
     assert reader.post(link_to(), follow=True).status_code == 200
     assert Enrolment.objects.count() == 1
     assert client.get(page_of(firm, course)).context["invited"] == []

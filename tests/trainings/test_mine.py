@@ -50,7 +50,7 @@ def test_the_link_shows_where_one_stands(client, learner):
 
     page = shown(response)
     assert page.all("h2")[0].text == "برنامه‌نویسی"
-    assert page.one("a", href=LINK).text == "رفتن به کلاس برخط"
+    assert page.one("a", href=LINK).text == "ورود به کلاس آنلاین"
     assert page.one("a", href=f"/trainings/{course.slug}/course.ics").text == "افزودن به تقویم (iCalendar)"
     assert "no-store" in response.headers["Cache-Control"]
     assert page.one("meta", name="robots").attributes["content"] == "noindex"
@@ -86,7 +86,7 @@ def test_an_offer_is_taken_up_within_its_time(client, learner):
     with time_machine.travel("2026-09-23T08:00:00Z", tick=False):
         own = build_trainings.enrolment(course, learner, state=State.OFFERED)
         page = page_of(learner)
-        assert "جای شما در دوره تا ۳ مهر ۱۴۰۵، ۱۱:۳۰ نگه داشته می‌شود" in words(client.get(page))
+        assert "تا ۳ مهر ۱۴۰۵، ۱۱:۳۰ فرصت دارید ثبت‌نام خود را قطعی کنید" in words(client.get(page))
 
         done = do(client, page, "accept", own)
 
@@ -201,7 +201,7 @@ def test_who_is_signed_in_sees_what_was_enrolled_under_a_confirmed_address(clien
     assert "برنامه‌نویسی" in words(client.get("/trainings/mine/"))
     user.emailaddress_set.update(verified=False)
     assert "برنامه‌نویسی" not in words(client.get("/trainings/mine/"))
-    assert "هنوز در دوره‌ای نیستید" in words(client.get("/trainings/mine/"))
+    assert "هنوز در دوره‌ای ثبت‌نام نکرده‌اید" in words(client.get("/trainings/mine/"))
 
 
 def test_a_row_that_is_tied_to_another_account_is_not_mine(client, learner):

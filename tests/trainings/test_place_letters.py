@@ -101,8 +101,8 @@ def test_each_end_of_a_wait_has_its_own_word(clock):
 
     start_course(course=made)
 
-    assert "دوره آغاز شده است و دیگر جایی پیشنهاد نمی‌شود." in letters(offered)[-1].body
-    assert letters(never)[-1].subject == "دوره آغاز شد و جایی برای شما آزاد نشد: شبکه"
+    assert "دوره شروع شده است و دیگر پیشنهاد ثبت‌نام ارسال نمی‌شود." in letters(offered)[-1].body
+    assert letters(never)[-1].subject == "دوره شروع شد و نوبت به شما نرسید: شبکه"
     clock.shift(dt.timedelta(days=2))
     settle_courses()
     close_course(course=made, by=build.user())
