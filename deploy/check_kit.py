@@ -35,7 +35,7 @@ PUBLIC = ["/members/", "/en/members/", "/market/", "/en/council/"]
 EXPOSURE = 20  # tenths; systemd counts from 0 (closed) to 100, and an ordinary service has 96
 SLOW = 40
 CUSTOMER = "firm@customer.example"
-BOTH_LANGUAGES = ["درگاه", "The portal"]
+BOTH_LANGUAGES = ["سامانه", "The portal"]
 
 
 class UntriedError(Exception):
@@ -215,7 +215,7 @@ class Checks:
                 file.flush()
         content = pdf(5 * MB)
         refused = self.send_paper(content)
-        expect(refused.status == 422 and "جای" in refused.text, f"a full disk: {refused.status}")
+        expect(refused.status == 422 and "فضای کافی" in refused.text, f"a full disk: {refused.status}")
         filler.unlink()
         expect(self.send_paper(content).status == 302 and self.is_stored(content), "nothing arrives after that")
 

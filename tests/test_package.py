@@ -146,7 +146,7 @@ def test_the_command_says_in_both_languages_what_comes_next(program, tmp_path):
 
     assert (said.returncode, said.stderr) == (0, "")
     assert "Try the portal with a sample year:\n    cluster-portal demo" in said.stdout
-    assert "دیدن درگاه با یک سال نمونه:\n    cluster-portal demo" in said.stdout
+    assert "اجرای آزمایشی سامانه با یک سال نمونه:\n    cluster-portal demo" in said.stdout
     assert list(tmp_path.iterdir()) == []
 
 

@@ -23,7 +23,7 @@ from tests.debian_postgres import DebianPostgres
 from tests.live import LivePortal
 
 WITHIN, A_MOMENT = 60, 0.5  # seconds: on a busy machine; between two tries
-PAUSED = "تا چند دقیقه چیزی ذخیره نمی‌شود"
+PAUSED = "تا چند دقیقه امکان ذخیره تغییرات در سامانه وجود ندارد"
 
 
 @pytest.fixture

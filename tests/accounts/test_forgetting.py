@@ -142,7 +142,7 @@ def test_who_gets_another_password_from_an_administrator_is_told(client, facilit
 
     client.post(reverse("admin:auth_user_password_change", args=[facilitator.pk]), new)
 
-    assert "گذرواژه" in letters_to(facilitator.email).get().body
+    assert "رمز عبور" in letters_to(facilitator.email).get().body
     assert signed_in.get(reverse("accounts:home")).status_code == 302
 
 

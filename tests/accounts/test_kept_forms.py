@@ -41,7 +41,7 @@ def test_what_was_typed_is_sent_after_signing_in_again(browser, staff):
 
     refused = browser.post(ADD, page)
     assert refused.url.startswith("/accounts/login/?next=%2Faccounts%2Fkept%2F")
-    assert "آنچه نوشته‌اید نگه داشته شده است" in browser.get(refused.url, follow=True).text
+    assert "اطلاعات واردشده حفظ شده است" in browser.get(refused.url, follow=True).text
     browser.force_login(staff)
     address = refused.url.split("next=")[1].replace("%2F", "/")
     kept = browser.get(address)

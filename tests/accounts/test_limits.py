@@ -138,7 +138,7 @@ def test_a_code_that_came_late_says_so_and_the_page_one_wanted_is_remembered(cli
 
     late = client.post(asked.url, {"code": code, "next": wanted})
     page = client.get(late.url)
-    assert "این کد دیگر باز نمی‌کند" in page.text
+    assert "این کد دیگر معتبر نیست" in page.text
     again = client.post(late.url, {"login": person.email, "next": page.context["redirect_field_value"]})
 
     assert client.post(again.url, {"code": code_sent_to(person.email), "next": wanted}).url == wanted

@@ -40,7 +40,7 @@ def test_no_door_offers_or_takes_a_mobile_number(client, doors):
         assert (address, page.status_code, "همراه" in page.text) == (address, 200, False)
 
         refused = client.post(address, more | {box: MOBILE})
-        assert (address, "درگاه اکنون نمی‌تواند پیامک بفرستد" in refused.text) == (address, True)
+        assert (address, "در حال حاضر امکان ارسال پیامک وجود ندارد" in refused.text) == (address, True)
     assert Message.objects.count() == 0
 
 

@@ -34,7 +34,7 @@ def test_the_permissions_are_named_in_the_readers_language(desk, groups):
     field = desk.get(form_of(groups["facilitator"])).context["adminform"].form.fields["permissions"]
     labels = {permission.codename: field.label_from_instance(permission) for permission in field.queryset}
 
-    assert labels["view_meeting"] == "شورای راهبری | نشست | مشاهده"
+    assert labels["view_meeting"] == "شورای راهبری | جلسه | مشاهده"
     assert not [name for name in labels if "_historical" in name]
     assert "Can" not in " ".join(labels[name] for name in ("adopt_decision", "close_year", "record_progress"))
 

@@ -46,7 +46,7 @@ def test_from_the_unions_report_to_the_public_table(visit, axe, no_horizontal_sc
     desk.sign_in(Client(), staff)
 
     union.page.goto("/accounts/")
-    union.page.click("text=خریدهای برون‌استانی")
+    union.page.click("text=خریدهای خارج از استان")
     union.forgive("422")
     file(union.page, "سازمان آب", "مبلغ زیاد")
     assert union.page.locator("#errors").inner_text().count("ریال") >= 1
@@ -61,7 +61,7 @@ def test_from_the_unions_report_to_the_public_table(visit, axe, no_horizontal_sc
 
     for code in codes:
         desk.page.goto("/admin/")
-        desk.page.click("text=خریدهای گزارش‌شده برای بررسی")
+        desk.page.click("text=گزارش‌های خرید در انتظار بررسی")
         desk.page.click(f"text={code}")
         desk.page.select_option("#id_supply", "yes")
         desk.page.fill("#id_able_members", "۳")
@@ -74,7 +74,7 @@ def test_from_the_unions_report_to_the_public_table(visit, axe, no_horizontal_sc
     assert ProcurementCase.objects.published().count() == 7
 
     union.page.goto(f"/market/cases/mine/{codes[0]}/")
-    assert union.page.get_by_text("در آمار آمد.").count() == 1
+    assert union.page.get_by_text("این پرونده پذیرفته شد").count() == 1
     assert axe(union.page) == []
 
     look_over("/market/cases/", height=2400)
@@ -84,8 +84,8 @@ def test_from_the_unions_report_to_the_public_table(visit, axe, no_horizontal_sc
     rows = [row.split("\t") for row in public.locator("#reasons tbody tr").all_inner_texts()]
     # one-maker is of two firms; of the next smallest, of three, the first in the list hides it; 9 of 28 billion rials
     assert [(row[0], row[1], row[-1].strip()) for row in rows] == [
-        ("هزینه‌های مازاد سامانه یا مناقصه", "پنهان", "پنهان"),
-        ("مشخصات فنی فقط با یک سازنده جور است", "پنهان", "پنهان"),
+        ("هزینه‌های مازاد سامانه یا مناقصه", "محرمانه", "محرمانه"),
+        ("مشخصات فنی فقط با یک سازنده جور است", "محرمانه", "محرمانه"),
         ("ضمانت‌نامه", "۳", "۳۲٫۱ درصد"),
         ("قیمت", "۷", "۱۰۰٫۰ درصد"),
     ]

@@ -86,7 +86,7 @@ def test_certificates_are_issued_in_bulk_and_a_stranger_checks_one_by_its_code(
     stranger.page.goto("/certificates/")
     stranger.page.locator("#code").fill(code.lower().replace("-", " "))
     with stranger.page.expect_navigation():
-        stranger.page.get_by_role("button", name="بررسی").click()
+        stranger.page.get_by_role("button", name="استعلام").click()
     assert stranger.page.url.endswith(f"/certificates/{code}/")
     assert stranger.page.get_by_text("حسین نوری").count() == 1
 
@@ -108,5 +108,5 @@ def test_a_learner_answers_on_a_phone_by_touch(visit):
 
     page.locator('label[for="id_overall_3"]').click()
     page.get_by_role("button", name="ارسال").click()
-    assert page.get_by_text("سپاس‌گزاریم").count() >= 1
+    assert page.get_by_text("متشکریم").count() >= 1
     assert list(CourseFeedback.objects.values_list(*CourseFeedback.QUESTIONS)) == [(5, 5, 5, 5, 4)]

@@ -52,7 +52,7 @@ def test_nothing_is_lost_when_the_connection_is(visit, client, person_in, course
     tick(page, "علی", "غایب")
     tick(page, "مریم", "حاضر")
     tick(page, "زهرا", "غایب")
-    state_of(page, "مریم").get_by_text("در گوشی مانده است").wait_for()
+    state_of(page, "مریم").get_by_text("ذخیره‌شده در گوشی").wait_for()
     line = page.locator("#line")
     assert line.is_visible()
     assert marks(course) == {"زهرا احمدی": True}
@@ -73,7 +73,7 @@ def test_ticks_of_a_closed_page_are_sent_when_it_is_opened_again(visit, client, 
     page.goto(door(course))
     browser.context.set_offline(True)
     tick(page, "علی", "حاضر")
-    state_of(page, "علی").get_by_text("در گوشی مانده است").wait_for()
+    state_of(page, "علی").get_by_text("ذخیره‌شده در گوشی").wait_for()
     page.close()
     browser.context.set_offline(False)
     assert marks(course) == {}
@@ -122,7 +122,7 @@ def test_without_script_the_list_is_one_form(visit, client, person_in, course):
     page.goto(door(course))
 
     tick(page, "زهرا", "حاضر")
-    page.get_by_role("button", name="ذخیره فهرست").click()
+    page.get_by_role("button", name="ذخیره حضور و غیاب").click()
     page.get_by_text("حضور و غیاب ذخیره شد.").wait_for()
 
     assert marks(course) == {"زهرا احمدی": True}

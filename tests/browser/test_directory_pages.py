@@ -69,7 +69,7 @@ def test_filters_and_pages_are_links(visit, firms):
     page.goto("/members/")
     page.get_by_role("link", name="صفحه بعد").click()
     assert page.locator(".firms > li").count() == 2
-    page.get_by_role("link", name="صفحه پیش").click()
+    page.get_by_role("link", name="صفحه قبل").click()
     assert page.locator(".firms > li").count() == 20
 
     page.get_by_role("link", name="بندر ماهشهر").click()
@@ -79,6 +79,6 @@ def test_filters_and_pages_are_links(visit, firms):
 def test_a_representative_confirms_on_a_phone(look_over, link):
     def confirm(page):
         page.get_by_role("button", name="بله، درست است").click()
-        assert "سپاسگزاریم" in page.locator(".notice--good").inner_text()
+        assert "با تشکر" in page.locator(".notice--good").inner_text()
 
     look_over(link, public=True, steps=[confirm], languages=["fa"])

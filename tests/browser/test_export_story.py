@@ -36,7 +36,7 @@ def test_a_long_list_is_ordered_left_found_again_and_downloaded(
         looked_at()
     page.reload()
     ExportJob.objects.update(state="running", claimed_at=timezone.now() - timedelta(hours=1), done=1, total=3)
-    page.wait_for_selector("text=۱ از ۳ سطر")  # the page finds out by itself
+    page.wait_for_selector("text=۱ از ۳ ردیف")  # the page finds out by itself
     page.goto("/admin/members/exportjob/")
     exports.run_waiting()
     page.locator("#result_list tbody th a").first.click()

@@ -46,7 +46,7 @@ def test_the_office_invites_a_section_and_sees_who_came(visit, facilitator, look
     firm.check("[name=is_coming][value=yes]")
     firm.fill("#id_people", "۳")
     press(firm, "main form .btn")
-    assert "می‌آیید" in firm.inner_text("main")
+    assert "پاسخ فعلی شما: شرکت می‌کنید" in firm.inner_text("main")
 
     press(desk, "a[href$='/correct/']")
     desk.fill("#id_place", "مرکز رشد دانشگاه")

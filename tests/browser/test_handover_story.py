@@ -71,7 +71,7 @@ def test_the_hand_over_reaches_its_decision_after_one_refusal(as_person, supervi
     press_first(desk.page, "[name=act][value=propose]")
     desk.forgive("Failed to load resource")
     refusal = adopt(desk.page, decision)
-    assert "واگذاری را هنوز نمی‌توان بست" in refusal
+    assert "تأیید نهایی واگذاری هنوز ممکن نیست" in refusal
     assert "«شبکه فراگیر ثبت شده است»: امتیاز فعلی ۲، امتیاز لازم ۳." in refusal
     assert "«شبکه فراگیر ثبت شده است»: شورا هنوز آن را تأیید نکرده است." in refusal
     assert HandoverClosing.objects.get().state == "proposed"

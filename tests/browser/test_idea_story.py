@@ -49,7 +49,7 @@ def submit(browser, call):
     """From the call to the tracking page, with one break: the draft is kept and opened again by the mailed link."""
     page = browser.page
     page.goto(f"/ideas/calls/{call.slug}/")
-    page.click("a:has-text('پاسخ به این فراخوان')")
+    page.click("a:has-text('شرکت در این فراخوان')")
     page.fill("#id_contact", "۰۹۱۶ ۱۲۳ ۴۵۶۷")
     press(page, "form .btn--full")
     for name, text in TYPED.items():
@@ -110,7 +110,7 @@ def test_an_idea_travels_to_a_plan(
     assert idea.title in desk.page.inner_text("h1")
 
     phone.page.goto(f"/ideas/track/{code}/")
-    assert "برنامه شد" in phone.page.inner_text("main")
+    assert "تبدیل‌شده به برنامه" in phone.page.inner_text("main")
     idea.refresh_from_db()
     pages = ["/ideas/", f"/ideas/{idea.pk}/", f"/ideas/calls/{call.slug}/", "/ideas/submit/", f"/ideas/track/{code}/"]
     look_over(*pages)

@@ -121,7 +121,7 @@ def test_members_of_a_network_buy_together(as_person, groups, look_over):
     letter.goto(path_in("notice-new", member.person.email))
     letter.fill("#id_amount", "۳۰")
     press(letter, "form button:not([name])")
-    assert "بنگاه شما با ۳۰" in letter.inner_text("main")
+    assert "بنگاه شما با مقدار ۳۰" in letter.inner_text("main")
     desk.reload()
     assert ("۲ بنگاه" in desk.inner_text("#replies"), member.name in desk.inner_text("main")) == (True, False)
     own, read = urlsplit(desk.url).path, urlsplit(letter.url).path

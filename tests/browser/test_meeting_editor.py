@@ -163,7 +163,7 @@ def test_voting_by_name_opens_the_names_and_one_press_says_that_all_others_were_
 
     page.locator(f"#dec-{decision.pk}-mode label", has=page.locator("[value=n]")).click()
     page.locator(f"#dec-{decision.pk} [data-names] label", has=page.locator("[value=against]")).first.click()
-    page.get_by_role("button", name="بقیه موافق").click()
+    page.get_by_role("button", name="ثبت رأی موافق برای بقیه").click()
     page.wait_for_url(f"**#dec-{decision.pk}")
 
     assert sorted(decision.votes.values_list("choice", flat=True)) == ["against", *["for"] * 7]
@@ -179,7 +179,7 @@ def test_the_quorum_is_counted_while_one_marks_who_is_there(visit, stage):
     for _seat in range(6):
         page.keyboard.press("1")
 
-    assert "حد نصاب برقرار است ۶ از ۸ رأی‌دهنده" in " ".join(quorum.inner_text().split())
+    assert "به حد نصاب رسیده است ۶ از ۸ عضو دارای حق رأی" in " ".join(quorum.inner_text().split())
 
 
 def test_what_was_typed_is_offered_again_after_the_tab_was_closed(visit, stage):

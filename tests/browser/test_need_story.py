@@ -168,7 +168,7 @@ def test_one_monday_a_state_purchase_reaches_a_shop_and_a_buyer_finds_it(as_pers
     union.goto("/accounts/")
     hand = Hand(union)
     hand.press(".ways a[href$='/market/needs/mine/']")
-    hand.press("text=اعلام خرید دولتی")
+    hand.press("text=اعلام مناقصه")
     hand.fill("#id_notice", NOTICE)
     hand.press("[name=read]")
     assert union.get_by_label("تعمیر رایانه").is_checked()
@@ -181,7 +181,7 @@ def test_one_monday_a_state_purchase_reaches_a_shop_and_a_buyer_finds_it(as_pers
     buyer = as_person(head, 360)
     buyer.goto("/members/")
     press(buyer, "text=تعمیرگاه کارون")
-    press(buyer, "text=نوشتن به این بنگاه")
+    press(buyer, "text=ارسال پیام به این بنگاه")
     buyer.fill("#id_text", "ده رایانه مدرسه ما را تعمیر می‌کنید؟")
     press(buyer, ".deskform__end button")
     assert "ده رایانه" in letters("enquiry")["shop@example.org"].body

@@ -126,7 +126,7 @@ def hold_the_course(person, user, course, learner):
     learner.opens(letters_to(SARA).last())
     assert format_day(today()) in learner.reads()
 
-    person.follows("حضور")
+    person.follows("حضور و غیاب")
     person.page.get_by_role("button", name="همه حاضر").click()
     person.page.locator(".who__state", has_text="ذخیره شد").wait_for()
     person.follows("امنیت شبکه")
@@ -139,7 +139,7 @@ def hold_the_course(person, user, course, learner):
     assert "سارا کریمی" in learner.reads()
     person.page.get_by_role("link", name="(ZIP)").wait_for()  # the page looks again by itself
     person.follows("امنیت شبکه")
-    assert "میز دوره · پایان‌یافته" in person.reads()
+    assert "مدیریت دوره · پایان‌یافته" in person.reads()
 
 
 def file_the_return(person, firm):
@@ -150,7 +150,7 @@ def file_the_return(person, firm):
     for name, typed in FIGURES.items():
         person.page.fill(f"[name={name}]", typed)
     person.page.select_option("[name=sales_band]", "1_to_10")
-    person.presses("فرستادن اظهارنامه")
+    person.presses("ارسال پاسخ‌ها")
     person.follows("حساب من")
     person.follows("فعالیت‌ها")
     assert "۱۴۰۳ ارسال شده است" in person.reads()
@@ -161,13 +161,13 @@ def write_the_minutes(person, user, meeting):
     """The sign-in ends while the secretary types."""
     person.begins()
     person.signs_in(user)
-    person.follows("آغاز نشست")
+    person.follows("شروع جلسه")
     item = meeting.agenda.get()
     person.page.fill(f"#item-{item.pk}-text", WORDS)
     lose_the_session(person.browser)
     person.presses("ذخیره")
     person.signs_in(user)
-    person.follows("بازگرداندن")
+    person.follows("بازیابی")
     person.presses("ذخیره")
     item.refresh_from_db()
     assert item.text == WORDS

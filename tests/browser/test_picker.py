@@ -60,7 +60,7 @@ ENGLISH = [
 
 @pytest.mark.parametrize(
     ("language", "rows", "button"),
-    [("fa", PERSIAN, "انتخاب از تقویم: روز"), ("en", ENGLISH, "Choose from the calendar: Date")],
+    [("fa", PERSIAN, "انتخاب از تقویم: تاریخ"), ("en", ENGLISH, "Choose from the calendar: Date")],
 )
 def test_a_day_is_picked_by_keyboard_alone_in_the_calendar_of_the_language(form, language, rows, button):
     page = form(language)

@@ -53,7 +53,7 @@ def test_last_years_plans_in_a_spreadsheet_become_nine_drafts(next_year, desk, a
     assert axe(desk.page) == []
     no_horizontal_scroll(desk.page)
     assert "محل اجرا" in desk.page.locator("[aria-labelledby=h-skipped]").inner_text()
-    desk.press("ثبت همه")
+    desk.press("ورود اطلاعات")
 
     drafts = ActionPlan.objects.filter(year__year=1404, state=ActionPlan.State.DRAFT)
     assert [plan.title for plan in drafts.order_by("number")] == [title for title, _weight in PLANS]
@@ -87,7 +87,7 @@ def test_nine_plans_with_forty_activities_go_from_last_year_to_the_councils_tabl
 
     desk.press("ذخیره و پیشنهاد به شورا")
     desk.write("#id_held_on", "۲۰ اسفند ۱۴۰۳")
-    desk.press("پیشنهاد", "#content-main form")
+    desk.press("ثبت پیشنهاد", "#content-main form")
 
     decision = Decision.objects.get(state=Decision.State.PROPOSED)
     assert decision.plan_proposals.filter(plan__year__year=1404).count() == 9

@@ -114,4 +114,4 @@ def test_the_quick_entry_does_not_slip_a_changed_amount_into_an_adoption(visit, 
     press(page, f"adopt-{decision.pk}")
 
     assert approvals() == NOTHING_APPROVED
-    assert "چیزی تصویب نشد" in page.locator(f"#dec-{decision.pk}").inner_text()
+    assert "تصویب ثبت نشد" in page.locator(f"#dec-{decision.pk}").inner_text()

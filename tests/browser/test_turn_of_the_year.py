@@ -60,7 +60,7 @@ def plan_the_next_year(desk):
     desk.press("کپی به سال ۱۴۰۴")
     desk.press("ذخیره و پیشنهاد به شورا")
     desk.write("#id_held_on", "۱۳ اسفند ۱۴۰۳")
-    desk.press("پیشنهاد", "#content-main form")
+    desk.press("ثبت پیشنهاد", "#content-main form")
 
 
 def record_who_came(desk, count):
@@ -77,9 +77,9 @@ def record_who_came(desk, count):
 def meet_without_quorum(desk):
     record_who_came(desk, 3)
     assert "به حد نصاب نرسیده است" in desk.page.inner_text("#quorum")
-    desk.press("دعوت دوم")
+    desk.press("دعوت نوبت دوم")
     desk.write("#id_held_on", "۲۰ اسفند ۱۴۰۳")
-    desk.press("ساختن نشست", "#content-main form")
+    desk.press("ایجاد جلسه", "#content-main form")
 
 
 def meet_again(desk):
@@ -106,7 +106,7 @@ def meet_again(desk):
     assert third.state == "stopped"
 
     desk.tick(f"#dec-{wrong.pk} .menu > summary")
-    desk.press("پس گرفتن", f"#dec-{wrong.pk}")
+    desk.press("ابطال", f"#dec-{wrong.pk}")
     desk.write("#why", "شورا درباره برنامه دیگری رأی داده بود.")
     desk.press("ابطال مصوبه", "#content-main form")
     third.refresh_from_db()
@@ -115,17 +115,17 @@ def meet_again(desk):
 
 def correct_the_day(desk):
     """The minutes are public, and then somebody sees that the day is wrong."""
-    for step in ("تأیید صورت‌جلسه", "انتشار صورت‌جلسه"):
+    for step in ("نهایی کردن صورت‌جلسه", "انتشار صورت‌جلسه"):
         desk.press(step, ".stages")
     desk.tick(".object-tools .menu > summary")
     desk.press("دعوت‌نامه‌ها و اصلاحیه‌ها")
     desk.press("اصلاح تاریخ، ساعت یا مکان")
     desk.write("#id_held_on", "۲۱ اسفند ۱۴۰۳")
     desk.write("#id_reason", "روز نادرست نوشته شده بود.")
-    desk.press("اصلاح", "#content-main form")
+    desk.press("ذخیره اصلاحیه", "#content-main form")
     meeting = Meeting.objects.get(call=2)
     assert meeting.held_on == dt.date(2025, 3, 10)  # the consequences are previewed first
-    desk.press("اصلاح", "#content-main form")
+    desk.press("ذخیره اصلاحیه", "#content-main form")
     desk.page.goto(f"/council/meetings/{meeting.key}/")
     text = desk.page.inner_text("main")
     assert ("۲۱ اسفند ۱۴۰۳" in text, "۲۰ اسفند ۱۴۰۳" in text) == (True, True)
@@ -135,7 +135,7 @@ def start_the_next_year(desk):
     desk.page.goto("/admin/")
     desk.press("تصویب سال ۱۴۰۴")
     desk.press("تصویب سال", "#content-main form")
-    desk.press("آغاز سال", "#content-main form")
+    desk.press("شروع سال", "#content-main form")
     assert list(ProgramYear.objects.filter(state="running").values_list("year", flat=True)) == [NEW, OLD]
 
 

@@ -75,7 +75,7 @@ def test_the_card_follows_a_meeting_from_its_preparation_to_its_day(client, faci
     seat = build.seat(email="member@example.org")
     meeting = build.meeting(state="draft", held_on=today() + dt.timedelta(days=2), starts_at=dt.time(10), place="")
     build.agenda_item(meeting, kind="report")
-    about, board = "نشست ۱: ۱ بند در دستور جلسه", reverse("admin:council_meeting_board", args=[meeting.pk])
+    about, board = "جلسه ۱: ۱ بند در دستور جلسه", reverse("admin:council_meeting_board", args=[meeting.pk])
     assert card(client, facilitator) == (about, "مکان جلسه تعیین نشده است.", "دستور جلسه", board)
     assert card(client, council_member) == (about, "", "دستور جلسه", board)
     assert "۲ روز دیگر، ساعت ۱۰:۰۰" in first_page(client, facilitator).text
@@ -87,7 +87,7 @@ def test_the_card_follows_a_meeting_from_its_preparation_to_its_day(client, faci
 
     seat.invitations.update(answer="coming", meeting=meeting)
     type(meeting).objects.update(held_on=today())
-    assert card(client, facilitator)[1:] == ("۱ نفر اعلام حضور کرده‌اند؛ حد نصاب ۱ نفر است.", "آغاز نشست", board)
+    assert card(client, facilitator)[1:] == ("۱ نفر اعلام حضور کرده‌اند؛ حد نصاب ۱ نفر است.", "شروع جلسه", board)
 
 
 def test_minutes_that_wait_are_a_task_beside_the_meeting_to_come(client, facilitator):
@@ -154,8 +154,8 @@ def find(client, asked):
 def test_the_name_of_a_list_opens_it_in_any_spelling(client, facilitator):
     client.force_login(facilitator)
 
-    for asked in ("مصوبه‌ها", "مصوبه ها", " مصوبه‌ها "):
-        assert find(client, asked).url == reverse("admin:council_decision_changelist")
+    for asked in ("شاخص‌ها", "شاخص ها", " شاخص‌ها "):
+        assert find(client, asked).url == reverse("admin:actionplans_indicator_changelist")
 
 
 @pytest.mark.parametrize("asked", ["plan 3", "Action plan #3", "برنامه ۳", "برنامه عمل شماره ۳"])
@@ -205,7 +205,7 @@ def test_what_cannot_be_found_says_what_to_do(client, facilitator):
     client.force_login(facilitator)
 
     assert "حداقل دو کاراکتر وارد کنید." in find(client, "ک").text
-    assert "املای دیگری را بیازمایید" in find(client, "چیزی که نیست").text
+    assert "املای دیگری جست‌وجو کنید" in find(client, "چیزی که نیست").text
     assert find(client, "a" * 100_000).status_code == find(client, "%00\0_").status_code == 200
 
 

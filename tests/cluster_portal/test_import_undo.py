@@ -138,15 +138,15 @@ def month_locked():
 OBSTACLES = [
     ("payments", "بسته", lambda: ProgramYear.objects.filter(year=1403).update(state="closed")),
     ("readings", "تأیید", lambda: services.verify_reading(reading=IndicatorReading.objects.get(), by=build.user())),
-    ("readings", "قفل", month_locked),
+    ("readings", "بسته", month_locked),
     ("plans", "شورا", lambda: build.approve(ActionPlan.objects.get(title=MARKET))),
     ("plans", "شورا", pledge_proposed),
-    ("plans", "به کار رفته", lambda: Course.objects.update(plan=ActionPlan.objects.get(title=MARKET))),
-    ("seats", "به کار رفته", lambda: build.attendance(build.meeting(), Seat.objects.get())),
+    ("plans", "استفاده شده", lambda: Course.objects.update(plan=ActionPlan.objects.get(title=MARKET))),
+    ("seats", "استفاده شده", lambda: build.attendance(build.meeting(), Seat.objects.get())),
     ("people", "نتیجه", lambda: Enrolment.objects.update(state="completed", ended_at=NOW)),
     ("purchases", "مهلت", lambda: Need.objects.update(opened_at=NOW - dt.timedelta(days=1), deadline=NOW)),
     ("firms", "بررسی", lambda: imports.approve_imported(firms=Firm.objects.all(), by=build.user())),
-    ("firms", "به کار رفته", lambda: build_firms.representative(Firm.objects.get(), build.user())),
+    ("firms", "استفاده شده", lambda: build_firms.representative(Firm.objects.get(), build.user())),
 ]
 
 

@@ -188,7 +188,7 @@ def test_a_finding_is_offered_items_of_meetings_that_took_place(desk):
 
     assert len(offered(desk.get("/admin/market/finding/add/"), "agenda_item")) == 2
     assert found(desk, "market.finding.agenda_item", "خریدهای") == [
-        (item.pk, f"{item.meeting}، دستور ۱: خریدهای استان") for item in held
+        (item.pk, f"{item.meeting}، بند ۱: خریدهای استان") for item in held
     ]
 
 

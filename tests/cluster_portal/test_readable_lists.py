@@ -31,8 +31,8 @@ def test_a_history_shows_states_days_and_hours_as_forms_do(client, facilitator):
 
     for words in (
         "وضعیت: از پیش‌نویس به برگزارشده",
-        "روز: از ۲۶ اردیبهشت ۱۴۰۳ به ۱ خرداد ۱۴۰۳",
-        "آغاز: از ۰۹:۰۰ به ۱۰:۳۰",
+        "تاریخ: از ۲۶ اردیبهشت ۱۴۰۳ به ۱ خرداد ۱۴۰۳",
+        "ساعت شروع: از ۰۹:۰۰ به ۱۰:۳۰",
     ):
         assert words in text, words
     assert "chars" not in text

@@ -87,7 +87,7 @@ def test_a_learner_finds_courses_certificates_and_what_comes_next(client):
     page = lands(client, person)
 
     assert page == [
-        "حساب من", ASKED, "دوربین", "شبکه", "دوره‌های من", "شبکه", "پایتون", "دوره‌های گذرانده", "دوربین",
+        "حساب من", ASKED, "دوربین", "شبکه", "دوره‌های من", "شبکه", "پایتون", "دوره‌های گذرانده‌شده", "دوربین",
         "دوره‌های پیشنهادی", "امنیت", "عضویت", "بنگاه دارید؟", OFFICE,
     ]  # fmt: skip
     text = client.get(HOME).text
@@ -128,7 +128,7 @@ def test_who_speaks_for_an_institution_finds_its_plans_cases_and_what_is_owed(cl
     assert found[:4] == ["حساب من", ASKED, "قبول مسئولیت واگذارشده", "سامانه نوبت‌دهی"]
     assert found[4].startswith("فعالیت‌های نهاد شما")
     ways = client.get(HOME).text.partition('class="lines ways"')[2].partition("</ul>")[0]
-    pages = ["نیازهای نهاد من", "خریدهای برون‌استانی", "برنامه‌های نهاد شما", "وظایف واگذاری شبکه من"]
+    pages = ["درخواست‌های خرید نهاد شما", "خریدهای خارج از استان", "برنامه‌های نهاد شما", "وظایف واگذاری شبکه من"]
     assert [name for name in re.findall(r"<b>(.*?)</b>", ways) if name in pages] == pages
 
 

@@ -60,7 +60,7 @@ def report(plan, by):
 def test_who_reports_while_the_year_is_closed_is_told_so(plan, monkeypatch):
     told = while_closing(plan, report(plan, build.user()), monkeypatch)
 
-    assert told.startswith("پیشرفت")
+    assert told.startswith("ثبت پیشرفت فقط برای سال در حال اجرا")
     assert not ProgressEntry.objects.exists()
 
 

@@ -35,7 +35,7 @@ def test_of_many_desks_that_save_one_activity_at_once_one_wins_and_the_others_ar
     )
 
     assert sorted(answer.status for answer in answers) == [200] * (AT_ONCE - 1) + [302]
-    assert sum("در این میان" in answer.text for answer in answers) == AT_ONCE - 1
+    assert sum("در این فاصله" in answer.text for answer in answers) == AT_ONCE - 1
     assert [one.entries.count() for one in activities] == [1, 1]
     assert len(set(ProgressEntry.objects.values_list("percent", flat=True))) == 1
 

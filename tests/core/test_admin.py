@@ -175,7 +175,7 @@ def test_a_list_and_a_history_say_how_much_they_hold(client, staff):
         form_with(client.get(reverse("admin:council_cluster_change", args=[cluster.pk])), "years") | {"years": "۷"},
     )
 
-    assert "۱ قاعده شورا" in words_of(client.get(reverse("admin:council_councilrule_changelist")))
+    assert "۱ قاعده رأی‌گیری جلسات" in words_of(client.get(reverse("admin:council_councilrule_changelist")))
     assert "۱ مورد" in words_of(client.get(reverse("admin:council_cluster_history", args=[cluster.pk])))
 
 

@@ -29,7 +29,7 @@ def test_every_page_says_so_without_a_question_to_the_database(client, db, upgra
         page, answer, ready = client.get("/"), client.get("/api/v1/plans"), client.get("/readyz")
 
     assert (page.status_code, page.headers["Retry-After"]) == (503, "60")
-    assert "<h1>درگاه در حال به‌روزرسانی است</h1>" in page.text
+    assert "<h1>سامانه در حال به‌روزرسانی است</h1>" in page.text
     assert "<h2>The portal is being upgraded</h2>" in page.text
     assert (answer.status_code, answer.json()["code"], answer.headers["Retry-After"]) == (503, "unavailable", "60")
     assert (ready.status_code, ready.json()) == (503, {"status": "upgrading"})

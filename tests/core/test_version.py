@@ -34,5 +34,5 @@ def test_the_foot_of_the_desk_names_the_version_to_staff_alone(client, staff):
     assert portal_version() not in client.get("/").text
     client.force_login(staff)
 
-    assert f"نسخه درگاه: {portal_version()}" in client.get("/admin/").text
+    assert f"نسخه سامانه: {portal_version()}" in client.get("/admin/").text
     assert portal_version() not in client.get("/admin/council/section/add/?_popup=1").text

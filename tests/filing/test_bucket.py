@@ -97,7 +97,7 @@ def test_what_is_there_is_never_written_again(bucket):
 def test_a_storage_that_is_away_refuses_the_upload_in_words_and_leaves_no_row(use, client, monkeypatch):
     use(f"s3://uploads?endpoint=http://127.0.0.1:{free_port()}")
 
-    with pytest.raises(Exception, match="در این لحظه") as refused:
+    with pytest.raises(Exception, match="در حال حاضر") as refused:
         store()
 
     assert (refused.value.code, StoredFile.objects.count()) == ("storage_away", 0)
@@ -112,7 +112,7 @@ def test_a_file_that_cannot_be_fetched_is_said_to_come_back(bucket, use, client,
     response = client.get(reverse("filing:file", args=[row.pk]))
 
     assert (response.status_code, response["Retry-After"]) == (503, "5")
-    assert "این فایل اکنون در دسترس نیست" in response.text
+    assert "این فایل موقتاً در دسترس نیست" in response.text
 
 
 def test_the_watcher_says_whether_the_storage_answers(bucket, use):
@@ -183,7 +183,7 @@ def test_a_mounted_folder_that_is_away_loses_nothing_and_takes_nothing(use, tmp_
     assert (before.is_wrong, after.is_wrong) == (False, True)
     with pytest.raises(StorageError, match="is it mounted"):
         default_storage.open(row.path)
-    with pytest.raises(ValidationError, match="در این لحظه"):
+    with pytest.raises(ValidationError, match="در حال حاضر"):
         store(b"text", "a.txt")
     assert not mounted.exists()
 

@@ -65,7 +65,7 @@ def test_the_day_of_published_minutes_is_corrected_with_that_of_its_decisions(cl
     meeting.refresh_from_db()
     decision.refresh_from_db()
     assert (meeting.held_on, decision.adopted_on) == (RIGHT_DAY, RIGHT_DAY)
-    assert told(meeting) == [("روز", "۲۶ اردیبهشت ۱۴۰۳", "روز نادرست نوشته شده بود")]
+    assert told(meeting) == [("تاریخ", "۲۶ اردیبهشت ۱۴۰۳", "روز نادرست نوشته شده بود")]
     client.logout()
     minutes = client.get(reverse("council:meeting_detail", args=[meeting.key])).content.decode()
     assert "۲۵ اردیبهشت ۱۴۰۳" in minutes

@@ -138,7 +138,7 @@ def test_staff_read_the_book_in_words(client, staff):
 
     assert rows == {
         "council.programyear": ["سال برنامه", "۱۴۰۳", "مصوب", "در حال اجرا"],
-        "actionplans.actionplan": ["برنامه عمل", "شماره ۱ سال ۱۴۰۳", "خط مبنا ۱", "خط مبنا ۲"],
+        "actionplans.actionplan": ["برنامه عمل", "شماره ۱ سال ۱۴۰۳", "نسخه مصوب ۱", "نسخه مصوب ۲"],
         "gone.model": ["gone.model", "۱", "", "بسته"],
     }
     assert [row.model for row in page.context["cl"].queryset] == ["council.programyear"]
@@ -155,17 +155,23 @@ def test_the_book_names_objects_and_reasons_as_people_do(client, staff):
         ("actionplans.progressentry", "1403/2/1@2024-07-10#1", "", "برنامه ۲ سال ۱۴۰۳، فعالیت ۱ · ۲۰ تیر ۱۴۰۳", ""),
         ("actionplans.supervisionvisit", "1403/visit@2024-07-21#1", "", "۱۴۰۳ · ۳۱ تیر ۱۴۰۳", ""),
         ("council.councilrule", "2024-03-20", "", "۱ فروردین ۱۴۰۳", ""),
-        ("actionplans.payment", "1403/2/f1/p3", "", "برنامه ۲ سال ۱۴۰۳، تأمین مالی ۱، پرداخت ۳", ""),
-        ("council.actionitem", "1403-02/a3", "", "نشست ۲ سال ۱۴۰۳، پیگیری ۳", ""),
+        ("actionplans.payment", "1403/2/f1/p3", "", "برنامه ۲ سال ۱۴۰۳، ردیف بودجه ۱، پرداخت ۳", ""),
+        ("council.actionitem", "1403-02/a3", "", "جلسه ۲ سال ۱۴۰۳، پیگیری ۳", ""),
         (
             "market.finding",
             "4",
             "closed on: 1403/2/i1@2024-07-10#1",
             "۴",
-            "بسته‌شده با گزارش: برنامه ۲ سال ۱۴۰۳، شاخص ۱ · ۲۰ تیر ۱۴۰۳",
+            "بسته‌شده بر اساس گزارش: برنامه ۲ سال ۱۴۰۳، شاخص ۱ · ۲۰ تیر ۱۴۰۳",
         ),
         ("market.need", "5", "2024-07-10 → 2024-07-21", "۵", "۲۰ تیر ۱۴۰۳ → ۳۱ تیر ۱۴۰۳"),
-        ("handover.criterion", "x", "weight 12, must-have yes, threshold -", "x", "وزن ۱۲، الزامی: بله، امتیاز قبولی -"),
+        (
+            "handover.criterion",
+            "x",
+            "weight 12, must-have yes, threshold -",
+            "x",
+            "وزن ۱۲، الزامی: بله، امتیاز قبولی -",
+        ),
     ]
     StateChange.objects.bulk_create(
         StateChange(model=model, object_key=key, new="x", why=why, sha256="0") for model, key, why, _key, _why in said
@@ -178,7 +184,7 @@ def test_the_book_names_objects_and_reasons_as_people_do(client, staff):
 
     assert shown[::-1] == [[key, why] for *_stored, key, why in said]
     found = {part.title: part.rows for part in client.get(reverse("admin:find"), {"q": "host"}).context["found"]}
-    assert plain_of(found["سابقه تغییرات"][0].title) == "نماینده نهاد شرکت میزبان · ۷: x"
+    assert plain_of(found["سوابق تغییرات"][0].title) == "نماینده نهاد شرکت میزبان · ۷: x"
 
 
 def plain_of(text):

@@ -76,9 +76,9 @@ def test_what_the_server_in_front_says_by_itself_stands_beside_the_sheet_that_it
     (sheet,) = collected.glob("css/site.*.css")
 
     for status, persian, english in [
-        (503, "درگاه اکنون در دسترس نیست", "The portal is temporarily unavailable"),
-        (429, "درخواست‌های بسیار در یک زمان", "Too many requests at once"),
-        (413, "فایل‌ها بیش از اندازه بزرگ‌اند", "The files are too large"),
+        (503, "سامانه موقتاً در دسترس نیست", "The portal is temporarily unavailable"),
+        (429, "تعداد درخواست‌ها بیش از حد مجاز است", "Too many requests at once"),
+        (413, "حجم فایل‌ها بیش از حد مجاز است", "The files are too large"),
     ]:
         page = (collected / f"proxy/{status}.html").read_text(encoding="utf-8")
         assert f'href="/static/css/{sheet.name}"' in page

@@ -175,10 +175,10 @@ def test_a_forged_form_is_refused_on_a_page_of_ours(db):
 @pytest.mark.parametrize(
     ("name", "heading"),
     [
-        ("400.html", "این درخواست خوانده نشد"),
-        ("500.html", "در درگاه خطایی رخ داد"),
-        ("503.html", "درگاه چند لحظه پاسخ نمی‌دهد"),
-        ("503_upgrade.html", "درگاه در حال به‌روزرسانی است"),
+        ("400.html", "درخواست نامعتبر است"),
+        ("500.html", "خطایی در سامانه رخ داد"),
+        ("503.html", "سامانه موقتاً در دسترس نیست"),
+        ("503_upgrade.html", "سامانه در حال به‌روزرسانی است"),
     ],
 )
 def test_the_pages_for_the_worst_need_nothing(name, heading):

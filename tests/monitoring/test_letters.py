@@ -44,9 +44,9 @@ def test_nobody_is_written_to_while_all_is_well(healthy, minutes):
 def test_a_dead_worker_is_told_once_and_its_return_once(healthy, minutes, clock):
     minutes(5, is_worker_alive=False)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: کارگر درگاه"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: سرویس پس‌زمینه"]
     assert mail.outbox[0].to == [healthy.email]
-    assert "چه باید کرد: " in mail.outbox[0].body
+    assert "اقدام لازم: " in mail.outbox[0].body
     assert "https://portal.example/admin/watch/" in mail.outbox[0].body
 
     clock.shift(dt.timedelta(days=3))
@@ -54,7 +54,7 @@ def test_a_dead_worker_is_told_once_and_its_return_once(healthy, minutes, clock)
     minutes(10)
     assert len(subjects()) == 1
     minutes(1)
-    assert subjects()[1:] == ["مشکل سامانه رفع شد: کارگر درگاه"]
+    assert subjects()[1:] == ["مشکل سامانه رفع شد: سرویس پس‌زمینه"]
     clock.shift(dt.timedelta(days=3))
     minutes(1)
     assert len(subjects()) == 2
@@ -68,7 +68,7 @@ def test_codes_and_letters_that_a_dead_worker_leaves_behind_are_no_news_of_their
 
     minutes(8, is_worker_alive=False)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: کارگر درگاه"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: سرویس پس‌زمینه"]
 
 
 def test_what_breaks_again_and_again_fills_no_mailbox():
@@ -92,7 +92,7 @@ def test_each_reads_it_in_their_language(healthy, minutes):
 
     assert sorted(subjects()) == [
         "The portal needs attention: Background worker",
-        "سامانه نیاز به بررسی دارد: کارگر درگاه",
+        "سامانه نیاز به بررسی دارد: سرویس پس‌زمینه",
     ]
     body = next(letter.body for letter in mail.outbox if letter.to == ["english@example.org"])
     assert "What to do: Codes, messages and reminders are not being sent. Restart the background worker;" in body
@@ -111,7 +111,7 @@ def test_a_dead_mail_server_is_told_by_the_second_one(healthy, minutes, settings
 
         assert [to for to, _text in second.letters] == [healthy.email]
     assert [(path, text.splitlines()[0]) for path, text in web.calls] == [
-        ("/ntfy", "سامانه نیاز به بررسی دارد: سرور رایانامه")
+        ("/ntfy", "سامانه نیاز به بررسی دارد: سرور ایمیل")
     ]
     assert Message.objects.values_list("state", flat=True).get() == "sent"
 
@@ -127,7 +127,7 @@ def test_what_no_server_takes_is_one_letter_once_the_server_is_back(healthy, min
         assert Message.objects.values_list("state", flat=True).get() == "waiting"
     minutes(11)
 
-    assert subjects() == ["مشکل سامانه رفع شد: سرور رایانامه"]
+    assert subjects() == ["مشکل سامانه رفع شد: سرور ایمیل"]
     assert set(Message.objects.values_list("state", flat=True)) == {"closed", "sent"}
 
 
@@ -202,7 +202,7 @@ def test_a_disk_that_takes_nothing_at_all_is_no_reason_to_repeat(healthy, minute
     minutes(4, is_worker_alive=False)
     minutes(3, is_worker_alive=False)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: کارگر درگاه"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: سرویس پس‌زمینه"]
 
 
 @pytest.fixture
@@ -221,7 +221,7 @@ def test_a_backup_that_was_not_made_last_night_is_told(backups, minutes, hours):
     hours(26)
     minutes(2)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین پشتیبان"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین نسخه پشتیبان"]
 
 
 def test_a_portal_without_any_backup_has_a_day_for_the_first(backups, minutes, hours):
@@ -231,7 +231,7 @@ def test_a_portal_without_any_backup_has_a_day_for_the_first(backups, minutes, h
     hours(26)
     minutes(2)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین پشتیبان"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین نسخه پشتیبان"]
 
 
 @pytest.mark.parametrize("has_one", [True, False])
@@ -246,7 +246,7 @@ def test_a_machine_that_was_off_over_the_weekend_has_an_hour_for_its_backup(back
     hours(1)
     minutes(1)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین پشتیبان"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین نسخه پشتیبان"]
 
 
 def test_a_web_server_that_answered_before_and_does_not_now_is_told(healthy, minutes, web_server):
@@ -259,7 +259,7 @@ def test_a_web_server_that_answered_before_and_does_not_now_is_told(healthy, min
     del web_server["ends"]
     minutes(3)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: سرور وب"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: وب‌سرور"]
     assert "systemctl restart nginx" in mail.outbox[0].body
 
 
@@ -270,7 +270,7 @@ def test_a_certificate_that_was_not_renewed_is_told_two_weeks_before_its_end(hea
 
     minutes(2)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: گواهی وب‌گاه"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: گواهی وب‌سایت"]
     assert "/deploy/certificate.sh" in mail.outbox[0].body
 
 
@@ -294,7 +294,7 @@ def test_an_upgrade_is_no_news_unless_it_never_ends(healthy, minutes, django_ass
     with django_assert_num_queries(0):  # a restore gives up when anybody writes
         minutes(11, is_worker_alive=False)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: نگهداری"]
+    assert subjects() == ["سامانه نیاز به بررسی دارد: تعمیر و نگهداری"]
 
 
 def test_work_that_failed_twice_is_told(healthy, minutes):

@@ -63,7 +63,7 @@ def test_a_named_front_that_never_answered_raises_an_alert(healthy, minutes, set
 
     minutes(3)
 
-    assert alerts() == ["سرور وب"]
+    assert alerts() == ["وب‌سرور"]
 
 
 @pytest.mark.django_db(transaction=True)

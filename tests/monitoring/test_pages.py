@@ -23,7 +23,7 @@ def test_staff_come_from_the_first_page_to_what_is_wrong_and_what_to_do(client, 
     persian, english = client.get("/admin/watch/"), client.get("/en/admin/watch/")
 
     assert [reading.name for reading in persian.context["wrong"]] == ["worker", "watcher"]
-    assert "کارگر درگاه را دوباره راه بیندازید" in persian.text
+    assert "سرویس پس‌زمینه را دوباره راه‌اندازی کنید" in persian.text
     assert "Restart the background worker" in english.text
 
 

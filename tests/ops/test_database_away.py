@@ -52,7 +52,7 @@ def test_while_the_database_is_away_everybody_is_told_within_seconds(server, por
     took = time.monotonic() - begun
 
     assert [(page.status, page.headers["Retry-After"]) for page in pages] == [(503, "5")] * VISITORS
-    assert "درگاه چند لحظه پاسخ نمی‌دهد" in pages[0].text
+    assert "سامانه موقتاً در دسترس نیست" in pages[0].text
     assert "Reload this page in a few seconds" in pages[0].text
     assert health.status == 200
     assert took < 12  # one finds out in three seconds; each for itself would make them wait 24

@@ -25,7 +25,7 @@ def test_readyz_asks_the_database_one_question(client, db, django_assert_num_que
 
 
 def test_readyz_and_the_desk_say_when_the_worker_was_last_at_work(client, staff):
-    """«توقف کارگر درگاه» counts one only while it stands still."""
+    """«سرویس پس‌زمینه متوقف شده است» counts one only while it stands still."""
 
     def seen(moment):
         with time_machine.travel(moment, tick=False):

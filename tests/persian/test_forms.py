@@ -120,7 +120,9 @@ def test_english_refuses_in_its_own_calendar(typed, message):
 def test_a_moment_needs_both_halves():
     assert errors(moment_0="1403/06/31") == {"moment": ["ساعت را هم وارد کنید، مانند ۱۴:۳۰."]}
     assert errors(moment_1="14:30") == {"moment": ["تاریخ را هم وارد کنید."]}
-    assert errors(moment_0="1403/13/31", moment_1="14:30") == {"moment": ["ماه ۱۳ وجود ندارد. ماه باید بین ۱ تا ۱۲ باشد."]}
+    assert errors(moment_0="1403/13/31", moment_1="14:30") == {
+        "moment": ["ماه ۱۳ وجود ندارد. ماه باید بین ۱ تا ۱۲ باشد."]
+    }
     assert errors(moment_0="1403/06/31", moment_1="24:00") == {
         "moment": ["ساعت را به‌صورت ساعت:دقیقه وارد کنید، مانند ۱۴:۳۰."]
     }
@@ -149,7 +151,7 @@ def test_a_year_is_read_as_people_and_spreadsheets_write_it(typed):
 
 
 def test_an_empty_day_asks_for_one():
-    assert errors(day="") == errors(day="  ") == {"day": ["«Day» را بنویسید."]}
+    assert errors(day="") == errors(day="  ") == {"day": ["«Day» را وارد کنید."]}
 
 
 @pytest.mark.parametrize("typed", HOSTILE)

@@ -14,7 +14,7 @@ DAY = dt.date(2024, 9, 21)
 MOMENT = dt.datetime(2024, 9, 21, 11, 0, tzinfo=dt.UTC)
 PERSIAN_DAY = (
     '<span class="day-input"><input type="text" name="{name}"{value} dir="ltr" inputmode="numeric" autocomplete="off" '
-    'data-day-picker="persian" data-open="انتخاب از تقویم" data-previous="ماه پیش" data-next="ماه بعد" '
+    'data-day-picker="persian" data-open="انتخاب از تقویم" data-previous="ماه قبل" data-next="ماه بعد" '
     'data-close="بستن" size="11" maxlength="60"{more}></span>'
 )
 ENGLISH_DAY = (
@@ -51,7 +51,7 @@ def test_a_moment_is_two_fields_of_tehran_time():
         'maxlength="10" aria-label="{}">'
     )
     assert html("moment", initial={"moment": MOMENT}) == PERSIAN_DAY.format(
-        name="moment_0", value=' value="۱۴۰۳/۰۶/۳۱"', more=label.format("روز")
+        name="moment_0", value=' value="۱۴۰۳/۰۶/۳۱"', more=label.format("تاریخ")
     ) + time.format("۱۴:۳۰", "ساعت")
     with translation.override("en"):
         assert html("moment", initial={"moment": MOMENT}) == ENGLISH_DAY.format(

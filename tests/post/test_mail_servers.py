@@ -66,11 +66,11 @@ def test_who_is_refused_for_good_is_not_tried_again_and_stands_on_the_desk(mail_
     assert "no such user" in refused.last_error
     client.force_login(staff)
     waiting = {item.title: item.count for item in client.get(reverse("admin:index")).context["waiting"]}
-    assert waiting["پیام‌های نرسیده"] == 1
+    assert waiting["پیام‌های تحویل‌نشده"] == 1
 
     client.post(reverse("admin:post_message_changelist"), {"action": "close", "_selected_action": [refused.pk]})
     waiting = {item.title: item.count for item in client.get(reverse("admin:index")).context["waiting"]}
-    assert waiting["پیام‌های نرسیده"] == 0
+    assert waiting["پیام‌های تحویل‌نشده"] == 0
 
 
 @pytest.mark.parametrize(
@@ -105,7 +105,7 @@ def test_staff_learn_within_two_hours_that_the_mail_server_takes_nothing(mail_to
             deliver_due()
 
     client.force_login(staff)
-    [item] = [one for one in client.get(reverse("admin:index")).context["waiting"] if one.title == "پیام‌های نرسیده"]
+    [item] = [one for one in client.get(reverse("admin:index")).context["waiting"] if one.title == "پیام‌های تحویل‌نشده"]
     assert item.count == 2
     assert "Connection refused" in client.get(item.url).context["cl"].result_list[0].last_error
 

@@ -50,7 +50,7 @@ def test_an_appointed_person_who_never_confirmed_stops_no_tick(client, staff, on
     assert (aside.row, aside.problem, aside.tries) == (f"accounts.user/{appointed.pk}", "ProtectedError", 1)
     client.force_login(staff)
     listed = client.get(reverse("admin:post_setaside_changelist"))
-    assert "پاک کردن آنچه ورود" in listed.text
+    assert "پاک‌سازی اطلاعات منقضی‌شده ورود" in listed.text
     assert reverse("admin:post_setaside_changelist") in client.get(reverse("admin:index")).text
 
 

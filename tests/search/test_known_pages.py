@@ -61,9 +61,9 @@ def test_spellings_of_one_question_have_one_answer(client, rows):
 def test_some_of_the_words_follow_where_nothing_holds_them_all(client, rows):
     page = client.get("/search/", {"q": "شبکه کارون قلنبه"})
 
-    assert "برخی از آنها" in page.content.decode()
+    assert "برخی از آن‌هاست" in page.content.decode()
     assert page.context["groups"][0]["items"][0]["url"] == "/progress/1403/plans/3/"
-    assert "برخی از آنها" not in client.get("/search/", {"q": "شبکه کارون"}).content.decode()
+    assert "برخی از آن‌هاست" not in client.get("/search/", {"q": "شبکه کارون"}).content.decode()
     hidden = results(client, "محرمانه کارون فولاد پنهان")
     assert [url for url in hidden if "1403-04-02" in url] == []
 

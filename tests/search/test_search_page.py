@@ -204,7 +204,7 @@ def test_the_page_is_kept_for_everybody_and_found_by_no_robot(client, rows):
 
 
 def test_the_empty_page_and_the_page_without_results_say_what_to_do(client, rows):
-    assert "همان‌گونه که می‌پرسید" in client.get("/search/").content.decode()
+    assert "عبارت دلخواه خود را وارد کنید" in client.get("/search/").content.decode()
     nothing = client.get("/en/search/", {"q": "zzzz", "kind": "plan"}).content.decode()
     assert "Try fewer or shorter words" in nothing
     assert 'href="/en/search/?q=zzzz"' in nothing
