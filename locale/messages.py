@@ -43,6 +43,28 @@ TEMPLATE_CALL = re.compile(rf"(?<!\w)({'|'.join(CALLS)})\(\s*({TEXT}(?:\s*,\s*{T
 PLACEHOLDER = re.compile(r"%\(\w+\)(?=[a-z])|%[sdf]|\{\w*\}")
 # Django's words for developers; the Persian ones tell a person what to do and name no model.
 WITHOUT_NAMES = {"%(model)s instance with %(field)s %(value)r is not a valid choice."}
+# The glossary in CONTRIBUTING.md: a retired term's pattern, matched at the start of a word, and what to write instead.
+RETIRED = {
+    r"نشست(?![هن])": "جلسه",
+    r"درگاه(?!(?:\u200cهای)? (?:پیامک|پرداخت))": "سامانه",
+    r"رایانامه": "ایمیل",
+    r"وب\W?گاه": "وب‌سایت",
+    r"گذر\W?واژه": "رمز عبور",
+    r"نامه": "پیام",
+    r"میز\W?کار": "پیشخوان",
+    r"بر(?:ن?می\W?)?گزی[ند]": "انتخاب",
+    r"شمار\b": "تعداد",
+    r"تازه": "جدید",
+    r"نخست": "اول",
+    r"کرسی": "عضویت در شورا",
+    r"اظهار\W?نامه": "پرسشنامه سالانه",
+    r"قرائت": "مقدار شاخص",
+    r"مستندها": "مستندات",
+    r"کارگر(?:ها|های|ی)?\b": "سرویس پس‌زمینه",
+}
+RETIRED_EXCEPTIONS = {  # (English text, term)
+    ("latest last newest recent", "تازه"),  # words that people type into the search
+}
 
 
 @dataclass
@@ -102,6 +124,7 @@ def check():
     wanted = {entry.key for entry in entries}
     problems = [f"no translation: {entry.id!r}" for entry in entries if not entry.is_translated]
     problems += [f"other placeholders: {entry.id!r}" for entry in entries if not _placeholders_agree(entry)]
+    problems += _retired_terms(entries)
     problems += [f"fuzzy: {message.id!r}" for message in catalogue if message.id and message.fuzzy]
     problems += [f"obsolete: {message.id!r}" for message in catalogue if message.id and _key(message) not in wanted]
     problems += [f"obsolete: {key!r}" for key in catalogue.obsolete]
@@ -168,6 +191,15 @@ def _placeholders_agree(entry):
     wanted = set(PLACEHOLDER.findall(entry.id)) | set(PLACEHOLDER.findall(entry.plural))
     used = [set(PLACEHOLDER.findall(text)) for text in entry.strings]
     return used[-1] == wanted and all(names <= wanted for names in used)
+
+
+def _retired_terms(entries):
+    for pattern, replacement in RETIRED.items():
+        term = re.compile(rf"(?<![\w\u200c]){pattern}")
+        for entry in entries:
+            found = term.search("\n".join(entry.strings))
+            if found and (entry.id, found[0]) not in RETIRED_EXCEPTIONS:
+                yield f"retired term «{found[0]}», write «{replacement}»: {entry.id!r}"
 
 
 def _as_po(entries):

@@ -6,6 +6,9 @@ from pathlib import Path
 
 import pytest
 from babel.messages import Catalog
+from django.contrib.admin.actions import delete_selected
+from django.contrib.auth.forms import PasswordChangeForm
+from django.utils import translation
 
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT / "locale"))
@@ -99,3 +102,39 @@ def test_a_stale_binary_is_named(house, persian):
     messages.PO.write_text(messages.PO.read_text().replace("سلام", "درود"), encoding="utf-8")
 
     assert messages.check() == ["django.mo is not made from django.po: run `make messages`"]
+
+
+@pytest.mark.parametrize(
+    ("text", "term", "replacement"),
+    [("نشست‌های شورا", "نشست", "جلسه"), ("ورود به درگاه", "درگاه", "سامانه"), ("وبگاه", "وبگاه", "وب‌سایت")],
+)
+def test_a_retired_term_is_rejected_even_in_a_plural(house, persian, text, term, replacement):
+    persian.get("%(n)d firm").string = ("%(n)d شرکت", f"%(n)d {text}")
+    messages.write(known=persian)
+
+    assert messages.check() == [f"retired term «{term}», write «{replacement}»: '%(n)d firm'"]
+
+
+def test_gateways_and_words_that_contain_a_retired_term_are_accepted(house, persian):
+    persian.get("Hello").string = "درگاه پیامک، برنامه، دعوت‌نامه، شماره، کارگروه، بازنشسته"
+    messages.write(known=persian)
+
+    assert messages.check() == []
+
+
+def test_an_exception_allows_one_term_in_one_text(house, persian, monkeypatch):
+    monkeypatch.setattr(messages, "RETIRED_EXCEPTIONS", {("Hello", "نامه")})
+    persian.get("Hello").string = "نامه تازه"
+    persian.get("Bye").string = "نامه"
+    messages.write(known=persian)
+
+    assert messages.check() == [
+        "retired term «نامه», write «پیام»: 'Bye'",
+        "retired term «تازه», write «جدید»: 'Hello'",
+    ]
+
+
+def test_library_texts_are_overridden():
+    with translation.override("fa"):
+        assert delete_selected.short_description % {"verbose_name_plural": "جلسات"} == "حذف جلسات انتخاب‌شده"
+        assert PasswordChangeForm.base_fields["old_password"].label == "رمز عبور فعلی"

@@ -1,4 +1,4 @@
-"""Words of Django that its own Persian catalogue lacks: named here so that ours carries them."""
+"""Library texts whose Persian is missing, broken or against the glossary. Listed so that our catalogue has them."""
 
 from django.utils.translation import gettext_noop as _
 from django.utils.translation import ngettext_lazy
@@ -60,7 +60,123 @@ OF_THE_SCRIPTS = [  # of the desk: choosing several of a long list
     _("Type into this box to filter down the list of selected %s."),
     _("(click to clear)"),
 ]
+ADMIN = [
+    _("Add %(name)s"),
+    _("Add %s"),
+    _("Add another %(model)s"),
+    _("Add another %(verbose_name)s"),
+    _("Change %s"),
+    _("Change selected %(model)s"),
+    _("View selected %(model)s"),
+    _("Delete selected %(model)s"),
+    _("Select %s"),
+    _("Save and continue editing"),
+    _("Go"),
+    _("Run the selected action"),
+    _("Click here to select the objects across all pages"),
+    _("Items must be selected in order to perform actions on them. No items have been changed."),
+    _("Delete selected %(verbose_name_plural)s"),
+    _("Delete multiple objects"),
+    _(
+        'Are you sure you want to delete the %(object_name)s "%(escaped_object)s"? All of the following related items'
+        " will be deleted:"
+    ),
+    _(
+        "Are you sure you want to delete the selected %(objects_name)s? All of the following objects and their "
+        "related items will be deleted:"
+    ),
+    _(
+        "Deleting the %(object_name)s '%(escaped_object)s' would require deleting the following protected related "
+        "objects:"
+    ),
+    _(
+        "Deleting the %(object_name)s '%(escaped_object)s' would result in deleting related objects, but your account"
+        " doesn't have permission to delete the following types of objects:"
+    ),
+    _("Deleting the selected %(objects_name)s would require deleting the following protected related objects:"),
+    _(
+        "Deleting the selected %(objects_name)s would result in deleting related objects, but your account doesn't "
+        "have permission to delete the following types of objects:"
+    ),
+    _(
+        "Deleting %(class_name)s %(instance)s would require deleting the following protected related objects: "
+        "%(related_objects)s"
+    ),
+    _("Successfully deleted %(count)d %(items)s."),
+    _("The %(name)s “%(obj)s” was deleted successfully."),
+    _("This object doesn’t have a change history. It probably wasn’t added via this admin site."),
+    _("Site administration"),
+]
+USERS = [
+    _("password"),
+    _("Old password"),
+    _("Password confirmation"),
+    _("New password confirmation"),
+    _("Password change"),
+    _("Change my password"),
+    _("Change password: %s"),
+    _("Set password: %s"),
+    _("Password change successful"),
+    _("Password changed successfully."),
+    _("Enter a new password for the user <strong>%(username)s</strong>."),
+    _(
+        "Please enter your old password, for security’s sake, and then enter your new password twice so we can verify"
+        " you typed it in correctly."
+    ),
+    _("Your old password was entered incorrectly. Please enter it again."),
+    _("The two password fields didn’t match."),
+    _("This password is entirely numeric."),
+    _("Enable password-based authentication"),
+    _("Disable password-based authentication"),
+    _("Enable password-based authentication for this user by setting a password."),
+    _("Password-based authentication was disabled."),
+    _("Conflicting form data submitted. Please try again."),
+    _("Designates that this user has all permissions without explicitly assigning them."),
+]
+FORMS = [
+    _("Select a valid choice. %(value)s is not one of the available choices."),
+    _("Select a valid choice. That choice is not one of the available choices."),
+    _("No file was submitted."),
+    _("No file was submitted. Check the encoding type on the form."),
+    _("The submitted file is empty."),
+    _("File extension “%(extension)s” is not allowed. Allowed extensions are: %(allowed_extensions)s."),
+    _("Upload a valid image. The file you uploaded was either not an image or a corrupted image."),
+]
+ALLAUTH = [
+    _("Current Password"),
+    _("New Password"),
+    _("New Password (again)"),
+    _("Password (again)"),
+    _("Forgot your password?"),
+    _("Use your password"),
+    _("Passwordless"),
+    _(
+        "Enabling passwordless operation allows you to sign in using just this key, but imposes additional "
+        "requirements such as biometrics or PIN protection."
+    ),
+    _("You must type the same password each time."),
+    _("The password reset token was invalid."),
+    _("You cannot remove your primary email address."),
+    _("You cannot deactivate two-factor authentication."),
+    _("You cannot add an email address to an account protected by two-factor authentication."),
+    _("Please select only one."),
+    _("Are you sure you want to sign out?"),
+]
+HISTORY = [
+    _("View %(verbose_name)s"),
+    _("Change History"),
+]
 COUNTED = [
+    ngettext_lazy(
+        "This password is too short. It must contain at least %d character.",
+        "This password is too short. It must contain at least %d characters.",
+        2,
+    ),
+    ngettext_lazy(
+        "Ensure this filename has at most %(max)d character (it has %(length)d).",
+        "Ensure this filename has at most %(max)d characters (it has %(length)d).",
+        2,
+    ),
     ngettext_lazy("Please correct the error below.", "Please correct the errors below.", 2),
     ngettext_lazy("Please submit at most %(num)d form.", "Please submit at most %(num)d forms.", 2),
     ngettext_lazy("Please submit at least %(num)d form.", "Please submit at least %(num)d forms.", 2),

@@ -8,6 +8,7 @@ from django.utils.html import format_html
 
 from core.admin.admin import choice_filter, jalali_year_filter
 from core.governance import gettext_lazy as _
+from core.governance import pgettext_lazy
 from council import services
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
 from council.admin.seat_access import missing_access
@@ -84,7 +85,12 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
     )
     import_help = "calling"
     list_display = ["person", "shown_role", "affiliation", "is_voting", "valid_from", "valid_to", "is_sample"]
-    list_filter = [choice_filter(_("held"), "held", HELD), "role", "is_voting", jalali_year_filter("valid_from")]
+    list_filter = [
+        choice_filter(pgettext_lazy("of a seat", "held"), "held", HELD),
+        "role",
+        "is_voting",
+        jalali_year_filter("valid_from"),
+    ]
     list_select_related = ["institution"]
     search_fields = ["person", "person_en", "institution__name", "firm_name"]
     autocomplete_fields = ["institution", "alternate_for"]

@@ -148,7 +148,7 @@ class Seat(models.Model):
 
     class Meta:
         verbose_name = _("seat")
-        verbose_name_plural = _("seats")
+        verbose_name_plural = governance.gettext_lazy("seats")
         ordering = ["-is_voting", "pk"]
         constraints = [
             always(

@@ -9,6 +9,7 @@ from typing import Any
 from django.apps import apps
 from django.core.exceptions import FieldDoesNotExist
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from persian.digits import localised
 from persian.direction import left_to_right, reference
@@ -100,7 +101,7 @@ WORDS: dict[str, Any] = {
     "deleted": _("deleted"),
     "withdrawn": _("withdrawn"),
     "address corrected": _("address corrected"),
-    "address": _("address"),
+    "address": pgettext_lazy("email or mobile", "address"),
     "lists loaded": _("lists loaded"),
     "not released": _("not released"),
 }

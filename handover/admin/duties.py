@@ -7,7 +7,7 @@ from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext_lazy
 from django.views.decorators.http import require_POST, require_safe
 
 from core.admin.admin import WorkingDaysAdmin, column
@@ -138,5 +138,5 @@ class DutyAdmin(WorkingDaysAdmin, ClosingAdmin, CouncilAdmin):
         record_change(obj, by=request.user, old=obj.state, new="deleted")
         super().delete_model(request, obj)
 
-    shown_giver = column(gettext_lazy("held by"), "giver_name", order=None)
+    shown_giver = column(pgettext_lazy("of a duty", "held by"), "giver_name", order=None)
     shown_due = column(gettext_lazy("handover deadline"), "due_on", format_day)

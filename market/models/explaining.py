@@ -39,7 +39,7 @@ class NeedQuestion(models.Model):
     need = part_of(Need, _("buyer request"), related_name="questions")
     firm = required_link(Firm, _("firm"), related_name="need_questions")
     text = NormalisedTextField(_("question"), max_length=1000)
-    asked_by = user_link(_("asked by"), editable=False)
+    asked_by = user_link(pgettext_lazy("of a question", "asked by"), editable=False)
     asked_at = models.DateTimeField(_("asked at"), default=timezone.now, editable=False)
     answer = NormalisedTextField(_("answer"), max_length=2000, blank=True)
     answered_by = user_link(_("answered by"), null=True, editable=False)

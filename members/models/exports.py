@@ -5,6 +5,7 @@ import uuid
 from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import once
 from filing.models import StoredFile
@@ -43,7 +44,7 @@ class ExportJob(OrderedWork):
 
     class Meta(OrderedWork.Meta):
         verbose_name = _("list export")
-        verbose_name_plural = _("exports")
+        verbose_name_plural = pgettext_lazy("files", "exports")
         constraints = [
             once(
                 ["by", "kind", "query", "ending"],
