@@ -102,7 +102,9 @@ ACTIVITY = {
         pattern="(?:(?:طول)?مدت(?:زمان)?|طول|زمانلازم|زمانموردنیاز)(?:اجرای?|انجام)?(?:فعالیت|اقدام|دوره)?"
         "(?:به|برحسب)?(?:روز|هفته|ماه)?|(?:تعداد|زمان(?:اجرا)?به)(?:روز|هفته|ماه)|duration(?:in)?(?:day|week|month)?s?",
     ),
-    "profile": Column("profile", pgettext_lazy("of progress", "Profile"), ("نوع فعالیت", "نقطه عطف", "نوع پیشرفت", "Milestone")),
+    "profile": Column(
+        "profile", pgettext_lazy("of progress", "Profile"), ("نوع فعالیت", "نقطه عطف", "نوع پیشرفت", "Milestone")
+    ),
     "done_when": Column(
         "done_when",
         _("Done when"),
