@@ -136,7 +136,7 @@ def test_a_treasurer_waives_the_dues_of_their_own_firm_only_if_nobody_else_can(t
 
 
 def test_what_a_treasurer_enters_for_their_own_firm_stays_marked(treasurer, member, firm, charge):
-    page, mark = page_of(charge), "توسط نمایندهٔ خود عضو"
+    page, mark = page_of(charge), "توسط نماینده خود عضو"
     act(treasurer, page, "pay", amount="1", paid_on="1404/01/15")
     office = firm.representatives.create(user=treasurer.user, joined_at=timezone.now())
     send(member, firm)

@@ -124,9 +124,7 @@ def test_the_queues_lead_to_exactly_what_waits(client, staff, facilitator, counc
     for title, number in (("گزارش‌های خرید در انتظار بررسی", 1), ("خریدهای بررسی‌شده در انتظار ثبت در آمار یا رد", 2)):
         page = client.get(found[title].url)
         assert (found[title].count, page.context["cl"].result_count) == (number, number)
-    assert "خریدهای بررسی‌شده در انتظار ثبت در آمار یا رد" not in {
-        item.title for item in waiting.items_for(facilitator)
-    }
+    assert "خریدهای بررسی‌شده در انتظار ثبت در آمار یا رد" not in {item.title for item in waiting.items_for(facilitator)}
     assert not {item.title for item in waiting.items_for(council_member)} & set(list(found)[-2:])
 
 
@@ -139,9 +137,9 @@ def test_the_button_publishes_and_says_why_not(client, firms, branches, staff):
     again = client.post(add)
 
     assert (CaseFigures.objects.get().made_by, again.status_code) == (staff, 422)
-    assert "پرونده تازه‌ای در آمار نیامده است" in again.content.decode()
+    assert "پرونده جدیدی در آمار منظور نشده است" in again.content.decode()
     page = client.get(reverse("admin:market_casefigures_change", args=[CaseFigures.objects.get().pk])).text
-    assert ("برنده‌ها از کجا بودند" in page, "&quot;tables&quot;" in page) == (True, False)
+    assert ("محل استقرار برندگان" in page, "&quot;tables&quot;" in page) == (True, False)
 
 
 def test_only_staff_publish(client, facilitator):

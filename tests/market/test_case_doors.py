@@ -137,7 +137,7 @@ def test_a_good_file_is_kept_while_the_rest_is_mended(client, firm, firm_a):
     url = path("firm_case_new", firm.tracking_code)
     page = client.post(url, typed(amount="", upload=SimpleUploadedFile("آگهی.pdf", PDF)))
     kept = StoredFile.objects.get()
-    assert "«آگهی.pdf» نگه داشته شده" in page.content.decode()
+    assert "«آگهی.pdf» ذخیره شده" in page.content.decode()
 
     client.post(url, typed(kept=str(kept.pk)))
 

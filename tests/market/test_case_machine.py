@@ -78,9 +78,9 @@ def test_the_office_the_union_and_a_firm_are_filers_and_never_two_at_once(staff)
     ("wrong", "field", "text"),
     [
         ({"decided_on": None}, "decided_on", "آینده"),
-        ({"reasons": []}, "reasons", "دست‌کم یک دلیل"),
-        ({"amount": 0}, "__all__", "بزرگ‌تر از صفر"),
-        ({"amount": 10**14 + 1}, "__all__", "بزرگ‌تر از صفر"),
+        ({"reasons": []}, "reasons", "حداقل یک دلیل"),
+        ({"amount": 0}, "__all__", "بیشتر از صفر"),
+        ({"amount": 10**14 + 1}, "__all__", "بیشتر از صفر"),
         ({"buyer_name": "  "}, "buyer_name", ""),
     ],
 )

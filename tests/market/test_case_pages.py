@@ -34,7 +34,7 @@ def published(firms, branches, staff):
 def test_before_the_first_publication_the_page_says_when_figures_come(client):
     build.cluster()
 
-    assert "دست‌کم ۵ گزارش‌دهنده" in page(client)
+    assert "حداقل ۵ گزارش‌دهنده" in page(client)
     assert client.get(reverse("market:case_csv")).status_code == 404
 
 
@@ -45,7 +45,7 @@ def test_the_page_shows_the_figures_and_the_shares(client, published):
     assert "۹۷٫۳ درصد" in text
     assert "۴۰٫۰ درصد" in text
     assert "۲٬۲۰۰ ریال" in text
-    assert text.count("پنهان</td>") == 3 * 4  # two reasons and two branches, three columns each
+    assert text.count("محرمانه</td>") == 3 * 4  # two reasons and two branches, three columns each
     assert "تابستان ۱۴۰۳" in text
 
 

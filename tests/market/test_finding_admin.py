@@ -138,8 +138,8 @@ def test_the_desk_takes_a_finding_its_whole_way(desk, client):
     assert desk(row, "reject", why="تکراری").status_code == 302
     steps = [line.text for line in shown(client.get(f"{LIST}{row.pk}/desk/")).all("ol")[-1].all("li")]
     assert len(steps) == 8
-    assert "برنامه پیوند شد: شماره ۴ سال ۱۴۰۳" in steps[1]
-    assert f"بسته‌شده با گزارش: {number_of(proof.indicator.key)} · {format_day(proof.as_of)}" in steps[3]
+    assert "برنامه متصل شد: شماره ۴ سال ۱۴۰۳" in steps[1]
+    assert f"بسته‌شده بر اساس گزارش: {number_of(proof.indicator.key)} · {format_day(proof.as_of)}" in steps[3]
     assert "تکراری" in steps[-1]
 
 
@@ -150,7 +150,7 @@ def test_closing_without_a_verified_report_is_refused_and_keeps_what_was_typed(d
     answer = desk(row, "close", report=f"reading-{waiting.pk}", note="نوشته من")
     assert problem(answer) == "مشاور-ناظر فنی هنوز این گزارش را تأیید نکرده است. پس از تأیید می‌توانید یافته را ببندید."
     assert "نوشته من" in answer.text
-    assert "مستندی ندارد" in problem(desk(row, "close", report=f"entry-{bare.pk}"))
+    assert "مستندات ندارد" in problem(desk(row, "close", report=f"entry-{bare.pk}"))
     foreign = make.reading(make.approved_plan())
     for report in (f"reading-{foreign.pk}", "entry-999999", "x", ""):
         assert desk(row, "close", report=report).status_code == 422
@@ -164,16 +164,16 @@ def test_each_offered_report_says_what_it_lacks(client, facilitator):
     make.reading(plan, verified=False)
     page = shown(client.get(f"{LIST}{row.pk}/desk/"))
     assert [option.text for option in page.one("select", name="close-report").all("option")] == [
-        "گزارشی برگزینید",
-        "برنامه ۴ سال ۱۴۰۳: شاخص آزمایشی، ۱۰۰ نفر، ۳۱ شهریور ۱۴۰۳: در انتظار ناظر",
+        "گزارشی انتخاب کنید",
+        "برنامه ۴ سال ۱۴۰۳: شاخص آزمایشی، ۱۰۰ نفر، ۳۱ شهریور ۱۴۰۳: در انتظار بررسی ناظر",
     ]
-    assert "هنوز هیچ گزارشی نمی‌تواند آن را ببندد" in page.text
+    assert "هنوز هیچ گزارشی شرایط لازم برای بستن این یافته را ندارد" in page.text
 
 
 @pytest.mark.parametrize("act", ["reject", "reopen"])
 def test_a_reason_is_asked_for(desk, act):
     row = make.finding() if act == "reject" else make.closed()[0]
-    assert "چرا" in problem(desk(row, act, why=" "))
+    assert "دلیل" in problem(desk(row, act, why=" "))
     assert Finding.objects.get().state == row.state
 
 

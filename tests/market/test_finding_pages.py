@@ -44,7 +44,7 @@ def test_the_board_shows_each_quadrant_the_weightiest_first_and_what_is_closed_l
 
     parts = {kind: page.one("div", id=kind) for kind in ("strength", "weakness", "threat")}
     assert [(part.one("h4").text, len(part.all("a"))) for part in parts.values()] == [
-        ("قوت‌ها", 1), ("ضعف‌ها", 3), ("تهدیدها", 0),
+        ("نقاط قوت", 1), ("نقاط ضعف", 3), ("تهدیدها", 0),
     ]  # fmt: skip
     assert [link.text for link in parts["weakness"].all("a")] == ["مهم", "کم‌اهمیت", "رفع‌شده"]
     assert "نپذیرفته" not in page.text
@@ -58,7 +58,7 @@ def test_a_quadrant_holds_six_and_leads_to_the_rest(client, section):
     part = shown(client.get("/market/?section=1")).one("div", id="opportunity")
 
     assert len(part.all("a", class_="title")) == 6
-    assert part.links()[-1] == ("هر ۷ مورد", "/market/findings/?kind=opportunity&section=1")
+    assert part.links()[-1] == ("همه ۷ مورد", "/market/findings/?kind=opportunity&section=1")
     assert len(heads(client.get("/market/findings/?kind=opportunity&section=1"))) == 7
 
 
@@ -87,8 +87,8 @@ def test_the_register_tells_the_days_the_plan_its_decision_and_the_proof(client,
         "۱. کمبود نیرو خدمات ابری · اهمیت: متوسط",
         "۱۲ خرداد ۱۴۰۳",
         "۱۲ خرداد ۱۴۰۳ برنامه ۴ سال ۱۴۰۳ · مصوبه ۱۴۰۳/۰۱-۰۱",
-        "۱۰ مهر ۱۴۰۳ گزارش تأییدشده با مستند آن",
-        "بسته‌شده با مستند",
+        "۱۰ مهر ۱۴۰۳ گزارش تأییدشده و مستندات",
+        "بسته‌شده با مستندات",
     ]
     assert [address for _words, address in line.links()] == [
         "/market/findings/1/",
@@ -112,10 +112,10 @@ def test_the_counts_leave_out_what_is_in_doubt_and_say_so(client):
     card, part = page.one("section", id="gaps"), page.one("details", id="register")
 
     assert [figure.one("b").text for figure in part.one("ul", class_="funnel").all("li")] == ["۴", "۱", "۱", "۱"]
-    assert "گزارشِ پشتوانه ۱ کمبود دیگر پس از بستن برگشت خورد" in card.text
+    assert "۱ کمبود دیگر بسته شده بود، اما گزارش مبنای آن بعداً برگشت داده شد" in card.text
     assert (card.one("h3").text, len(card.all("li"))) == ("از ۴ کمبود بازار، ۱ مورد رفع شده است", 3)
     assert [row[4] for row in part.rows()[1:]] == [
-        "پذیرفته‌شده، هنوز بدون برنامه", "دارای برنامه", "بسته‌شده با مستند", "گزارش مبنا برگشت داده شده",
+        "پذیرفته‌شده، هنوز بدون برنامه", "دارای برنامه", "بسته‌شده با مستندات", "گزارش مبنا برگشت داده شده",
     ]  # fmt: skip
 
 
@@ -174,10 +174,10 @@ def test_the_page_tells_the_whole_story(client):
     page = shown(client.get(f"/market/findings/{row.number}/"))
 
     assert [(event.one("b").text, event.one("h3").text) for event in page.one("ol", class_="story").all("li")] == [
-        ("شناسایی‌شده", "نشست \u2066۱۴۰۳-۰۱\u2069، دستور ۱: گزارش بازار"),
+        ("شناسایی‌شده", "جلسه \u2066۱۴۰۳-۰۱\u2069، بند ۱ دستور جلسه: گزارش بازار"),
         ("پذیرفته‌شده", "در این تاریخ به‌عنوان یافته خوشه پذیرفته و منتشر شد."),
         ("دارای برنامه", "در یکی از برنامه‌های مصوب شورا به آن رسیدگی می‌شود."),
-        ("پیوند به برنامه", "برنامه عمل ۴ سال ۱۴۰۳: برنامه مهارت"),
+        ("برنامه مرتبط ثبت شد", "برنامه عمل ۴ سال ۱۴۰۳: برنامه مهارت"),
         ("بسته‌شده", "دوره برگزار شد"),
         ("تأییدشده", "شاخص آزمایشی: ۱۰۰ نفر"),
     ]
@@ -204,7 +204,7 @@ def test_a_finding_in_doubt_says_why(client):
     row, proof = make.closed()
     make.give_back(proof)
     page = shown(client.get(f"/market/findings/{row.number}/"))
-    assert page.one("div", role="alert").text.startswith("ناظر گزارشی را که این یافته با آن بسته شد برگرداند.")
+    assert page.one("div", role="alert").text.startswith("ناظر گزارشی را که مبنای بستن این یافته بود برگشت داده است.")
     assert "سند دیگری است" in page.one("section", id="story").text
 
 

@@ -49,7 +49,7 @@ def test_a_local_purchase_is_a_case_with_one_press_and_each_leads_to_the_other(c
     assert (case.decided_on, case.filed_by, case.text) == (
         need.decided_on,
         agent,
-        f"نیاز شماره {localised(need.number)}: سامانه",
+        f"درخواست خرید {localised(need.number)}: سامانه",
     )
     own = reverse("market:own_case", args=[case.code])
     assert own in client.get(f"/market/needs/mine/{need.number}/").content.decode()

@@ -75,7 +75,7 @@ def test_an_answer_after_the_deadline_is_refused_with_the_time_and_keeps_what_wa
 
     page = client.post(desk(firm, need), {"text": "دیر", "key": "k1"})
     assert (page.status_code, page.context["form"]["text"].value()) == (422, "دیر")
-    assert "مهلت تا" in page.context["form"].non_field_errors()[0]
+    assert "مهلت در" in page.context["form"].non_field_errors()[0]
     assert not NeedAnswer.objects.exists()
 
 

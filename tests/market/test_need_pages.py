@@ -109,7 +109,7 @@ def test_public_pages_are_kept_for_a_minute_and_a_second_look_is_not_modified(cl
         ("open", "در حال دریافت پیشنهاد"),
         ("closed", "نتیجه هنوز ثبت نشده است"),
         ("decided", "خرید از خارج خوشه"),
-        ("withdrawn", "پیش از پایان مهلت پس گرفت"),
+        ("withdrawn", "قبل از پایان مهلت، درخواست را لغو کرد"),
     ],
 )
 def test_the_page_says_how_the_need_stands_and_neither_whom_to_ask_nor_why(client, state, words):
@@ -166,11 +166,11 @@ def test_a_deadline_on_a_holiday_is_kept_and_warned_of(client, agent, monkeypatc
 @pytest.mark.parametrize(
     ("fields", "where", "words"),
     [
-        ({"deadline_0": "۱۴۰۵/۰۷/۰۱", "deadline_1": "۱۱:۳۰"}, "deadline", "گذشته است: اکنون ۱ مهر ۱۴۰۵، ۱۱:۳۰ است"),
+        ({"deadline_0": "۱۴۰۵/۰۷/۰۱", "deadline_1": "۱۱:۳۰"}, "deadline", "گذشته است (زمان فعلی: ۱ مهر ۱۴۰۵، ۱۱:۳۰)"),
         ({"deadline_0": "۱۴۰۳/۱۲/۳۱"}, "deadline", "اسفند ۱۴۰۳ ۳۰ روز است و روز ۳۱ ندارد."),
         ({"deadline_1": ""}, "deadline", "تاریخ و ساعت را کامل وارد کنید"),
-        ({"title": ""}, "title", "«عنوان» را بنویسید"),
-        ({"capabilities": []}, "capabilities", "دست‌کم یکی را برگزینید"),
+        ({"title": ""}, "title", "«عنوان» را وارد کنید"),
+        ({"capabilities": []}, "capabilities", "حداقل یک گزینه انتخاب کنید"),
         ({"institution": "other"}, "institution", "معتبر انتخاب کنید"),
         ({"band": "cheap"}, "band", "معتبر انتخاب کنید"),
     ],

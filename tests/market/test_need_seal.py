@@ -167,7 +167,7 @@ def test_who_acts_for_the_buyer_and_for_a_firm_that_answered_reads_no_rival_s_of
         client.force_login(person)
         page = client.get(DOORS["buyer's page"](sealed))
         assert [answer.firm for answer in page.context["answers"]] == [rival]
-        assert (page.context["outcome"], "تنها پیشنهاد همان" in page.text) == (None, True)
+        assert (page.context["outcome"], "فقط پیشنهاد همان" in page.text) == (None, True)
     NeedAnswer.objects.filter(firm=rival).update(state="withdrawn")
     assert readers(cast, sealed) == BUYER_S
 

@@ -102,7 +102,9 @@ def test_a_deadline_that_is_over_opens_nothing_and_the_refusal_tells_the_time_of
     with pytest.raises(ValidationError) as refusal:
         open_need(need=need, by=staff)
     assert refusal.value.message_dict == {
-        "deadline": ["مهلت ۳۱ شهریور ۱۴۰۳، ۱۴:۲۹ گذشته است (زمان فعلی: ۳۱ شهریور ۱۴۰۳، ۱۴:۳۰). زمانی در آینده انتخاب کنید."]
+        "deadline": [
+            "مهلت ۳۱ شهریور ۱۴۰۳، ۱۴:۲۹ گذشته است (زمان فعلی: ۳۱ شهریور ۱۴۰۳، ۱۴:۳۰). زمانی در آینده انتخاب کنید."
+        ]
     }
 
 
@@ -269,7 +271,7 @@ def test_the_buyer_s_people_are_told_that_the_deadline_is_over_and_how_many_answ
 
     letter = Message.objects.get()
     assert (letter.to, letter.key) == ("buyer@example.org", f"need-closed/{need.pk}/{agent.pk}")
-    assert "۱ بنگاه پاسخ داد" in letter.body
+    assert "۱ بنگاه پیشنهاد قیمت داده است" in letter.body
 
 
 @pytest.mark.parametrize(

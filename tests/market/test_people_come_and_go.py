@@ -204,7 +204,7 @@ def test_a_buyer_s_former_agent_gets_no_message_and_is_not_the_winner_s_contact(
     leave(agent)
     client.force_login(firms[0].person)
     page = reverse("market:firm_need", args=[firms[0].tracking_code, need.number])
-    assert "در دسترس نیست" in notes(client.post(f"{page}ask/", {"text": "تا کی؟"}, follow=True))
+    assert "نمایندگان خریدار ممکن نشد" in notes(client.post(f"{page}ask/", {"text": "تا کی؟"}, follow=True))
     assert delivered() == []
 
     build_cases.agent(need.institution, successor)

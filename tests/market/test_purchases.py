@@ -118,7 +118,7 @@ def test_a_pasted_notice_reaches_the_firms_that_fit_with_one_press(client, union
     assert Need.objects.count() == 1
     again = tell(client, key="k2")
     assert again.status_code == 422
-    assert "این خرید پیش‌تر" in again.content.decode()
+    assert "این خرید قبلاً" in again.content.decode()
 
 
 def test_reading_the_notice_fills_the_boxes_and_tells_nobody_yet(client, union, repair):

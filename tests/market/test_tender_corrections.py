@@ -86,7 +86,7 @@ def test_a_correction_with_an_earlier_deadline_is_told_once_and_stays_on_the_pag
     assert tender.addenda.get().corrections == {"title": ["تعمیر چاپگر", "تعمیر پویشگر"]}
     assert [str(message)[:2] for message in page.context["messages"]][-1] == "۱ "
     assert delivered() == ["firm@example.org"]
-    assert all(words in mail.outbox[0].body for words in ("جلو افتاده", "تعمیر چاپگر", format_moment(deadline)))
+    assert all(words in mail.outbox[0].body for words in ("کوتاه‌تر شده", "تعمیر چاپگر", format_moment(deadline)))
     assert "تعمیر چاپگر" in client.get(reverse("market:need_detail", args=[tender.number])).text
 
 

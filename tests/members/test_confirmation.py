@@ -153,7 +153,7 @@ def test_a_used_link_says_until_when_it_is_confirmed_and_does_nothing(client):
 
     for answer in (client.get(address), client.post(address)):
         assert answer.status_code == 200
-        assert "تأیید شده است. سپاسگزاریم" in answer.text
+        assert "تأیید شد. اقدام دیگری لازم نیست" in answer.text
         assert '<form method="post"' not in answer.text
     firm.refresh_from_db()
     assert firm.row_version == 1

@@ -51,7 +51,7 @@ def test_an_import_says_that_one_address_and_one_number_belong_in_a_cell():
     )
 
     assert job.problems == [
-        [2, "رایانامه تماس", "فقط یک ایمیل وارد کنید."],
+        [2, "ایمیل تماس", "فقط یک ایمیل وارد کنید."],
         [2, "تلفن تماس", "فقط یک شماره تلفن وارد کنید."],
     ]
     assert not Firm.objects.exists()

@@ -109,7 +109,7 @@ def test_a_hostile_name_never_leaves_its_place(client):
 def test_a_stale_profile_says_so_on_the_page_and_in_the_list(client):
     firm = build_firms.firm(confirmed_until=dt.date.today() - dt.timedelta(days=3))  # noqa: DTZ011
 
-    assert "بیش از یک سال است که کسی این مشخصات را تأیید نکرده است" in page_of(client, firm)
+    assert "این مشخصات بیش از یک سال است که تأیید نشده" in page_of(client, firm)
     assert "اخیراً تأیید نشده" in client.get("/members/").text
 
 

@@ -109,7 +109,11 @@ def test_who_lost_the_permission_before_the_run_gets_no_file(staff, firms):
     exports.run_waiting()
 
     job.refresh_from_db()
-    assert (job.state, job.file, job.problem) == (State.FAILED, None, "شما دیگر مجوز خروجی گرفتن از این فهرست را ندارید.")
+    assert (job.state, job.file, job.problem) == (
+        State.FAILED,
+        None,
+        "شما دیگر مجوز خروجی گرفتن از این فهرست را ندارید.",
+    )
 
 
 def test_a_list_shows_only_what_its_person_may_see(staff, firms, monkeypatch):
@@ -162,7 +166,7 @@ def test_the_page_tells_how_far_it_is_can_be_left_and_gives_the_file(client, sta
         "2", True, False,
     )  # fmt: skip
     ExportJob.objects.update(state=State.RUNNING, claimed_at=timezone.now(), done=1, total=3)
-    assert "۱ از ۳ سطر" in client.get(page_of(job)).text
+    assert "۱ از ۳ ردیف" in client.get(page_of(job)).text
     assert page_of(job) in client.get("/admin/members/exportjob/").text
     ExportJob.objects.update(state=State.WAITING, claimed_at=None)
 

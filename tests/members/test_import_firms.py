@@ -222,7 +222,7 @@ def test_a_firm_that_was_a_member_before_the_portal_keeps_its_day(staff):
     since = list(Firm.objects.order_by("pk").values_list("active_since", flat=True))
     assert since == [dt.date(2022, 9, 23)] * 3 + [today()]
     late = checking.check_file(xlsx([[*firm_row(9), "۱۴۹۹/۰۱/۰۱"]], [*HEADS, "عضو از"]), "firms.xlsx")
-    assert [problem[:2] for problem in late.problems] == [[2, "عضو از"]]
+    assert [problem[:2] for problem in late.problems] == [[2, "تاریخ عضویت"]]
 
 
 def test_what_a_reviewer_has_touched_is_not_approved_with_the_rest(staff):

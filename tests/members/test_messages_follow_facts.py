@@ -191,7 +191,7 @@ def test_whoever_was_reminded_hears_that_the_survey_moved_or_closed_early(firm, 
     deliver_due()
 
     _reminder, moved, closed = mailoutbox
-    assert (format_day(later) in moved.subject, "زودتر پایان یافت" in closed.subject) == (True, True)
+    assert (format_day(later) in moved.subject, "قبل از موعد بسته شد" in closed.subject) == (True, True)
 
 
 def test_a_firm_that_answered_and_then_left_is_still_among_those_asked(firm, person, survey, staff):

@@ -134,7 +134,7 @@ def test_an_answer_to_what_was_rejected_meanwhile_is_no_answer(asked, staff):
     draft = reopen_application(firm=asked, by=asked.representatives.get().user, payload={})
     Firm.objects.filter(pk=asked.pk).update(state="rejected")
 
-    with pytest.raises(ValidationError, match="فرستاد"):
+    with pytest.raises(ValidationError, match="امکان ارسال"):
         answer_request(draft=draft, values={})
 
     asked.refresh_from_db()

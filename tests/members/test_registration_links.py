@@ -127,7 +127,7 @@ def test_five_wrong_codes_and_the_right_one_no_longer_counts(client):
 
     draft.refresh_from_db()
     assert (response.status_code, draft.code_tries, draft.confirmed_at) == (422, 5, None)
-    assert "کد تازه بخواهید" in response.content.decode()
+    assert "کد جدید درخواست کنید" in response.content.decode()
 
 
 def test_the_button_pressed_again_with_the_code_goes_on_and_with_another_it_does_not(client):

@@ -219,7 +219,7 @@ def test_going_back_keeps_what_was_typed_right_or_wrong(client):
     assert draft.payload["place"]["postal_code"] == ["۶۱۳"]
     page = client.get(address(token, "place")).content.decode()
     assert 'value="۶۱۳"' in page
-    assert "کد پستی ۱۰ رقم" not in page.replace('data-words="کد پستی ۱۰ رقم', "")
+    assert "کد پستی باید ۱۰ رقم" not in page.replace('data-words="کد پستی باید ۱۰ رقم', "")
 
 
 def test_continue_later_says_until_when_and_the_mailed_link_opens_it_elsewhere(client):
@@ -255,7 +255,7 @@ def test_the_check_lists_every_problem_with_a_link_and_sends_nothing(client):
     assert found == [
         ("who", "شناسه ملی شرکت"),
         ("what", "بخش‌های خوشه"),
-        ("place", "شمار کارکنان"),
+        ("place", "تعداد کارکنان"),
         ("place", "شهر"),
         ("contacts", "نام و نام خانوادگی شما"),
         ("public", "بنگاه شما در فهرست عمومی اعضا درج شود؟"),
@@ -277,7 +277,7 @@ def test_the_summary_says_of_each_value_whether_the_public_will_see_it(client):
     }
 
     assert {str(label): value for label, value in lines.items()} == {
-        "بنگاه شما": ("شرکت (دارای شناسه ملی)", None),
+        "نوع بنگاه": ("شرکت (دارای شناسه ملی)", None),
         "شناسه ملی شرکت": ("۱۰۳۸۰۲۸۴۷۹۰", None),
         "نام بنگاه": ("شرکت داده‌پرداز کارون", True),
         "نام به انگلیسی": ("Karun Data", True),
@@ -285,17 +285,17 @@ def test_the_summary_says_of_each_value_whether_the_public_will_see_it(client):
         "بخش‌های خوشه": ("نرم‌افزار", True),
         "توانمندی‌های شما": ("طراحی وب", False),
         "شرح فعالیت بنگاه شما": ("سامانه می‌سازیم.", False),
-        "وب‌گاه": ("karun.example", False),
-        "شمار کارکنان": ("کوچک: ۱۰ تا ۴۹ نفر", True),
+        "وب‌سایت": ("karun.example", False),
+        "تعداد کارکنان": ("کوچک: ۱۰ تا ۴۹ نفر", True),
         "شهر": ("اهواز", True),
         "کد پستی": ("۶۱۳۵۷-۱۸۹۴۶", None),
         "نشانی": ("کیان‌پارس", None),
         "نام و نام خانوادگی شما": ("مریم کارون", None),
         "سمت شما": ("مدیر", None),
         "تلفن": ("۰۶۱ ۳۳۳۳ ۰۰۰۰", None),
-        "نشانی رایانامه": (EMAIL, None),
+        "ایمیل": (EMAIL, None),
         "بنگاه شما در فهرست عمومی اعضا درج شود؟": ("بله، با اطلاعاتی که در زیر علامت خورده است", None),
-        "اطلاعاتی که نمایش داده نمی‌شود": ("توانمندی‌ها، شرح فعالیت بنگاه، وب‌گاه", None),
+        "اطلاعاتی که نمایش داده نمی‌شود": ("توانمندی‌ها، شرح فعالیت بنگاه، وب‌سایت", None),
     }
 
 

@@ -124,8 +124,8 @@ def test_nobody_is_written_to_more_than_three_times_then_staff_ring(client, open
     with at(320):
         hints = [item.hint for item in items_for(staff) if "returnround" in item.url]
         page = client.get(reverse("admin:members_returnround_change", args=[opened.pk])).content.decode()
-    assert ["زنگ بزنید" in hint for hint in hints] == [True]
-    assert ["زنگ بزنید" in page, "۰۶۱۳۳۳۳۰۰۰۰" in page, "۹۱۲۱۲۳۴۵۶۷" in page] == [True] * 3
+    assert ["تماس بگیرید" in hint for hint in hints] == [True]
+    assert ["تماس بگیرید" in page, "۰۶۱۳۳۳۳۰۰۰۰" in page, "۹۱۲۱۲۳۴۵۶۷" in page] == [True] * 3
 
 
 @pytest.mark.parametrize("firms", [1, 3])

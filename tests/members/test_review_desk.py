@@ -68,7 +68,7 @@ def test_the_page_shows_what_the_firm_wrote_beside_its_documents(client, facilit
     assert reverse("filing:file", args=[paper.file_id]) in page
     assert "۱۰۳۸۰۲۸۴۷۹۰" in page
     assert [label for label, _lines, _box in response.context["checks"]] == [
-        "شناسه", "نام ثبتی", "محل و نشانی", "زمینه کار", "اندازه", "نماینده",
+        "شناسه", "نام ثبتی", "محل و نشانی", "زمینه فعالیت", "اندازه", "نماینده",
     ]  # fmt: skip
 
 
@@ -323,7 +323,9 @@ def test_nobody_reviews_a_firm_for_which_they_act_or_acted(client, staff, verdic
 
     firm.refresh_from_db()
     assert (response.status_code, firm.state, len(steps(firm))) == (422, "applied", 1)
-    assert errors(response)["__all__"] == ["شما نماینده فعلی یا سابق این بنگاه هستید؛ بنابراین شخص دیگری باید آن را بررسی کند."]
+    assert errors(response)["__all__"] == [
+        "شما نماینده فعلی یا سابق این بنگاه هستید؛ بنابراین شخص دیگری باید آن را بررسی کند."
+    ]
 
 
 @pytest.mark.parametrize("verdict", ["approve", "reject"])
@@ -350,7 +352,7 @@ def test_who_comes_too_late_is_told_by_whom_it_was_decided_and_keeps_the_letter(
 
     assert response.status_code == 409
     page = response.content.decode()
-    assert f"پیش‌تر {staff} در" in page
+    assert f"{staff} قبلاً در" in page
     assert "نامه من" in page
     assert (Message.objects.count(), steps(firm)[-1][1]) == (0, "approved")
 
@@ -368,7 +370,7 @@ def test_a_page_from_before_the_answer_decides_nothing(client, staff):
 def test_a_review_row_never_changes(staff):
     row = application().reviews.get()
 
-    with pytest.raises(Exception, match="هرگز تغییر نمی"):
+    with pytest.raises(Exception, match="قابل تغییر نیست"):
         FirmReview.objects.filter(pk=row.pk).update(message="دیگر")
 
 
@@ -378,7 +380,10 @@ def test_what_waits_leads_to_the_queue_for_facilitator_and_staff(client, facilit
         client.force_login(person)
         items = {item.title: item for item in client.get(reverse("admin:index")).context["waiting"]}
 
-        assert (items["درخواست‌های عضویت در انتظار بررسی"].count, items["درخواست‌های تغییر در انتظار بررسی"].count) == (1, 0)
+        assert (items["درخواست‌های عضویت در انتظار بررسی"].count, items["درخواست‌های تغییر در انتظار بررسی"].count) == (
+            1,
+            0,
+        )
         assert items["درخواست‌های عضویت در انتظار بررسی"].url == "/admin/members/firm/review/#h-firms"
     client.force_login(supervisor)
     assert not [item for item in client.get(reverse("admin:index")).context["waiting"] if "بنگاه" in item.title]

@@ -48,7 +48,7 @@ def test_what_a_firm_owes_is_asked_until_it_is_done(firm_a):
     found = asked(firm_a)
     confirm = found.pop("آیا مشخصات عمومی شما همچنان درست است؟")
     assert found == {
-        "اظهارنامه سال ۱۴۰۳": (due.due_on, account_url(firm, "firm_return", 1403)),
+        "پرسشنامه سال ۱۴۰۳": (due.due_on, account_url(firm, "firm_return", 1403)),
         "۲ پیام به بنگاه": (today() - dt.timedelta(5), account_url(firm, "desk_enquiries")),
     }
     assert confirm[0] == firm.confirmed_until
@@ -61,7 +61,11 @@ def test_what_a_firm_owes_is_asked_until_it_is_done(firm_a):
 
 @pytest.mark.parametrize(
     ("state", "title"),
-    [("more_information", "برای بررسی درخواست، اطلاعات بیشتری لازم است"), ("rejected", "درخواست عضویت رد شده است"), ("applied", None)],
+    [
+        ("more_information", "برای بررسی درخواست، اطلاعات بیشتری لازم است"),
+        ("rejected", "درخواست عضویت رد شده است"),
+        ("applied", None),
+    ],
 )
 def test_an_application_asks_only_when_the_firm_has_the_next_word(firm_a, staff, state, title):
     firm = own(firm_a, state=state)
@@ -102,7 +106,7 @@ def test_one_press_lists_the_firm_and_one_takes_it_back(client, firm_a):
     firm = own(firm_a, about="سامانه می‌سازیم", **HIDDEN)
     client.force_login(firm_a)
     page = client.get(account_url(firm, "account_profile")).text
-    assert page.index("هیچ‌کس بنگاه را نمی‌یابد") < page.index("سامانه می‌سازیم")  # what would be read
+    assert page.index("بنگاه در فهرست اعضا نیست. اطلاعات تماس") < page.index("سامانه می‌سازیم")  # what would be read
 
     assert press(client, firm, "is_listed", "yes").url == account_url(firm, "account_profile")
     assert (firm.is_listed, firm.shows_about, firm.entry.about) == (True, True, "سامانه می‌سازیم")
@@ -115,8 +119,8 @@ def test_one_press_lists_the_firm_and_one_takes_it_back(client, firm_a):
     assert (firm.is_listed, firm.shows_about, firm.shows_capabilities) == (True, True, False)  # what it chose stays
     assert list(StateChange.objects.order_by("pk").values_list("why", flat=True)) == [
         "listed with everything",
-        "دیگر نه: همگان توانمندی‌های بنگاه را می‌بینند",
-        "دیگر نه: بنگاه در فهرست عمومی نمایش داده می‌شود",
+        "لغو رضایت: توانمندی‌های بنگاه برای عموم نمایش داده می‌شود",
+        "لغو رضایت: بنگاه در فهرست عمومی نمایش داده می‌شود",
         "بنگاه در فهرست عمومی نمایش داده می‌شود",
     ]
 

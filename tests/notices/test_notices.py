@@ -66,7 +66,7 @@ def test_it_is_written_previewed_and_sent_by_the_office(client, staff):
 
     preview = client.post(reverse("notices:new"), typed)
     assert Notice.objects.count() == 0
-    assert "این متن با رایانامه یا پیامک به ۱ بنگاه می‌رسد" in preview.content.decode()
+    assert "این متن با ایمیل یا پیامک برای ۱ بنگاه ارسال می‌شود" in preview.content.decode()
 
     for _time in range(2):  # a second press sends nothing more
         sent = client.post(reverse("notices:new"), typed | {"send": "1"})
@@ -88,9 +88,9 @@ def test_what_is_wrong_is_said_and_nothing_is_lost(client, staff, case):
     yesterday = format_day(today() - dt.timedelta(days=1), "numeric", "fa")
     for more, word in [
         ({"title": ""}, "عنوان"),
-        ({"held_on": yesterday, "starts_at": "10:00", "place": "اهواز"}, "این روز گذشته است"),
-        ({"held_on": "1499/1/1"}, "ساعت آغاز را بنویسید"),
-        ({"place": "اهواز"}, "روز گردهمایی را هم بنویسید"),
+        ({"held_on": yesterday, "starts_at": "10:00", "place": "اهواز"}, "این تاریخ گذشته است"),
+        ({"held_on": "1499/1/1"}, "ساعت شروع را وارد کنید"),
+        ({"place": "اهواز"}, "تاریخ گردهمایی را هم وارد کنید"),
     ]:
         with case(more=more):
             page = client.post(reverse("notices:new"), typed | more)

@@ -88,5 +88,5 @@ def test_staff_find_what_only_they_can_correct_until_it_is_correct(client, staff
     look_again()
 
     assert reverse("admin:members_firm_change", args=[firm.pk]) in before
-    assert "نشانی یا شماره‌ای خوانا نیست" in before
+    assert "ایمیل یا شماره تلفن نامعتبر است" in before
     assert listed() == {}

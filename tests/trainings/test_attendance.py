@@ -163,7 +163,7 @@ def test_a_refusal_of_the_form_is_said_above_the_list(client, facilitator):
     response = client.post(door(course, session), {f"m-{one.pk}": "p"})
 
     assert response.status_code == 422
-    assert response.context["refusal"].startswith(f"این جلسه در {format_day(session.day)} است")
+    assert response.context["refusal"].startswith(f"تاریخ این جلسه {format_day(session.day)} است")
     assert SessionAttendance.objects.count() == 0
 
 

@@ -57,7 +57,7 @@ def test_the_turn_stays_and_both_addresses_are_told(client, waiting):
 def test_an_address_of_another_person_is_refused_and_what_was_typed_stays(client, waiting):
     make.learner("علی رضایی", email=RIGHT)
 
-    for typed, reason in ((RIGHT, "علی رضایی"), (WRONG, "همین نشانی کنونی"), ("sara@", "")):
+    for typed, reason in ((RIGHT, "علی رضایی"), (WRONG, "همین اطلاعات تماس"), ("sara@", "")):
         refused = client.post(page(waiting.learner), {"contact": typed})
         assert refused.status_code == 422
         assert refused.context["form"]["contact"].value() == typed

@@ -96,7 +96,9 @@ def test_an_announced_course_keeps_a_day(client, facilitator):
 
     response = client.post(page(course), typed(course, kept(course), **{"sessions-0-DELETE": "on"}))
 
-    assert refusals(response)[1] == ["دوره اعلام‌شده باید حداقل یک جلسه داشته باشد. جلسه دیگری اضافه یا دوره را لغو کنید."]
+    assert refusals(response)[1] == [
+        "دوره اعلام‌شده باید حداقل یک جلسه داشته باشد. جلسه دیگری اضافه یا دوره را لغو کنید."
+    ]
     assert CourseSession.objects.count() == 1
 
 

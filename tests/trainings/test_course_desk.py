@@ -64,7 +64,7 @@ def test_a_person_is_enrolled_and_the_next_one_waits(client, facilitator):
         desk(course), {"act": "enrol", "full_name": "علی رضایی", "contact": "ali@example.org"}, follow=True
     )
 
-    assert shown_messages(first) == ["زهرا احمدی جا دارد."]
+    assert shown_messages(first) == ["زهرا احمدی ثبت‌نام شد."]
     assert shown_messages(second) == ["ظرفیت دوره تکمیل است و علی رضایی در فهرست انتظار قرار گرفت."]
     facts = course.enrolments.values_list("learner__mobile", "learner__email", "state", "door", "enrolled_by")
     assert list(facts) == [
@@ -85,7 +85,7 @@ def test_a_firms_person_needs_no_address(client, facilitator):
 @pytest.mark.parametrize(
     ("text", "error"),
     [
-        ("داده", "چند بنگاه چنین نامی دارند"),
+        ("داده", "چند بنگاه با این نام پیدا شد"),
         ("هیچ", "بنگاه فعالی با این نام یا کد رهگیری پیدا نشد"),
         ("تعلیق", "بنگاه فعالی با این نام یا کد رهگیری پیدا نشد"),
     ],
@@ -123,7 +123,9 @@ def test_a_refusal_keeps_what_was_typed_and_leaves_nobody_behind(client, facilit
 
     form = response.context["enrolling"]
     assert response.status_code == 422
-    assert form.errors["__all__"] == ["این دوره ویژه کارکنان بنگاه‌های عضو است. بنگاه می‌تواند از حساب خود شما را ثبت‌نام کند."]
+    assert form.errors["__all__"] == [
+        "این دوره ویژه کارکنان بنگاه‌های عضو است. بنگاه می‌تواند از حساب خود شما را ثبت‌نام کند."
+    ]
     assert (form["full_name"].value(), form["contact"].value()) == ("زهرا احمدی", "z@example.org")
     assert Learner.objects.count() == 0
 
@@ -188,7 +190,7 @@ def test_a_place_out_of_turn_needs_a_free_place(client, facilitator):
     client.post(desk(course), {"act": "promote", "enrolment": second.pk})
 
     assert refused.status_code == 422
-    assert refused.context["problem"][0].startswith("جای خالی نیست")
+    assert refused.context["problem"][0].startswith("ظرفیت خالی وجود ندارد")
     assert [Enrolment.objects.get(pk=row.pk).state for row in (first, second)] == [State.WAITING, State.CONFIRMED]
 
 
@@ -311,6 +313,6 @@ def test_a_lapsed_offer_is_open_nowhere_in_the_lists_although_the_clock_stood_st
     enrolments, learner = "/admin/trainings/enrolment/", f"/admin/trainings/learner/{row.learner_id}/change/"
 
     for address in (enrolments, f"{enrolments}{row.pk}/change/", learner):
-        assert "پیشنهاد بی‌پاسخ ماند</" in client.get(address).text, address
+        assert "پایان مهلت تأیید</" in client.get(address).text, address
     export = client.get(f"{desk(course)}list.csv")
     assert "پیشنهاد بی‌پاسخ ماند" in b"".join(export.streaming_content).decode()

@@ -43,13 +43,13 @@ def test_the_page_says_everything_before_one_enrols(client, course):
     page = page_of(client, course)
 
     assert facts(page) == {
-        "روزها": "۸ مهر ۱۴۰۵",
+        "تاریخ‌ها": "۸ مهر ۱۴۰۵",
         "ساعت آموزش": "۱۶",
-        "مکان": "سالن آزمایشی، اهواز · برخط؛ نشانی آن برای کسانی که جا دارند فرستاده می‌شود",
+        "مکان": "سالن آزمایشی، اهواز · آنلاین؛ لینک کلاس برای ثبت‌نام‌شدگان ارسال می‌شود",
         "مدرس": "مینا",
         "هزینه": "۱٬۵۰۰٬۰۰۰ ریال",
         "مخاطبان": capfirst(Course.Eligibility.ANYONE.label) + " · حداکثر ۱ نفر از هر بنگاه",
-        "حضور": "حداقل ۷۵ درصد جلسات",
+        "حضور و غیاب": "حداقل ۷۵ درصد جلسات",
     }
     assert page.one(id="sessions").rows()[1][:2] == ["۸ مهر ۱۴۰۵", "۰۹:۰۰–۱۳:۰۰"]
     assert [line.text for line in page.one(id="syllabus").all("li")] == ["متغیر", "حلقه"]
@@ -79,7 +79,7 @@ def test_the_address_of_the_online_class_is_in_no_public_page(client, course):
         ({"closes_on": dt.date(2026, 9, 22)}, "ثبت‌نام در ۳۱ شهریور ۱۴۰۵ پایان یافت."),
         ({"state": "running"}, "دوره شروع شده و ثبت‌نام بسته است."),
         ({"state": "closed"}, "دوره در ۸ مهر ۱۴۰۵ پایان یافت."),
-        ({"state": "cancelled", "cancelled_because": "مدرس نیامد"}, "دیگر نمی‌توان ثبت‌نام کرد؛"),
+        ({"state": "cancelled", "cancelled_because": "مدرس نیامد"}, "ثبت‌نام بسته شده و"),
     ],
 )
 def test_the_page_says_what_can_be_done_now(client, course, fields, words):

@@ -79,7 +79,7 @@ def test_ending_shows_the_results_and_names_the_lists_that_are_not_complete(clie
     shown = client.get(page(course, "act/end"))
     client.post(page(course, "act/end"), {"hours": course.hours})
 
-    text = f"فهرست حضور این جلسه‌ها کامل نیست: {format_day(day(-2))}."
+    text = f"حضور و غیاب این جلسات ناقص است: {format_day(day(-2))}."
     assert early.context["form"].errors["__all__"][0].startswith(text)
     assert [count for _label, count in shown.context["forecast"]["results"]] == [1, 0, 1]
     assert [Enrolment.objects.get(pk=row.pk).state for row in (came, never)] == [Place.COMPLETED, Place.NO_SHOW]

@@ -63,7 +63,7 @@ def test_a_full_course_gives_a_number_on_the_wait_list(client):
     done = shown(client.get(confirm(client, page).headers["Location"]))
 
     assert done.one("h1").text == "در فهرست انتظار هستید"
-    assert "نفر شماره ۲ است" in done.one("main", id="main").text
+    assert "در فهرست انتظار ۲ است" in done.one("main", id="main").text
 
 
 def test_the_same_form_sent_twice_and_the_same_code_twice_make_one_place(client):
@@ -161,7 +161,7 @@ def test_five_wrong_guesses_void_the_code(client):
     answers = [confirm(client, page, wrong) for _guess in range(MOST_TRIES)]
 
     assert [answer.status_code for answer in answers] == [422] * 5
-    assert "کد درست نیست" in error_summary(answers[0])
+    assert "کد اشتباه است" in error_summary(answers[0])
     assert confirm(client, page, code).status_code == 422
     assert Enrolment.objects.count() == 0
 
@@ -231,7 +231,7 @@ def test_who_is_known_under_another_name_is_told_so_once_the_code_is_right(clien
 
     confirm(client, page)
 
-    assert "این نشانی با نام سارا کارونی شناخته شده است" in shown(client.get(page)).text
+    assert "این اطلاعات تماس به نام سارا کارونی ثبت شده است" in shown(client.get(page)).text
 
 
 def test_a_right_code_beyond_the_rate_is_not_called_wrong(client, monkeypatch):
@@ -244,7 +244,7 @@ def test_a_right_code_beyond_the_rate_is_not_called_wrong(client, monkeypatch):
 
     assert response.status_code == 422
     assert error_summary(response).endswith(
-        "کد پیام: تعداد تلاش‌ها بیش از اندازه بود. ۱۰ دقیقه دیگر دوباره امتحان کنید."
+        "کد پیام: تعداد تلاش‌ها بیش از حد مجاز است. ۱۰ دقیقه دیگر دوباره امتحان کنید."
     )
     asked = EnrolmentRequest.objects.get()
     assert (asked.code_tries, asked.confirmed_at) == (1, None)
@@ -313,9 +313,9 @@ def test_the_form_asks_the_same_however_many_are_in_the_course(client, django_as
 @pytest.mark.parametrize(
     ("state", "course_state", "title", "is_live"),
     [
-        (State.OFFERED, "open", "پیشنهاد بی‌پاسخ ماند", False),
+        (State.OFFERED, "open", "پایان مهلت تأیید", False),
         (State.CONFIRMED, "cancelled", "این دوره لغو شده است", False),
-        (State.WITHDRAWN, "open", "پس‌گرفته", False),
+        (State.WITHDRAWN, "open", "پس‌گرفته‌شده", False),
         (State.CONFIRMED, "open", "ثبت‌نام شما قطعی شد", True),
     ],
 )

@@ -35,7 +35,7 @@ HOSTILE = {
     "رضا": "رضا",
 }
 KEPT = list(HOSTILE.values())
-PLACE, ALREADY = "جا می‌گیرد", "قبلاً ثبت‌نام شده است"
+PLACE, ALREADY = "ثبت‌نام می‌شود", "قبلاً ثبت‌نام شده است"
 
 
 def check_file(content, name, course):

@@ -60,7 +60,7 @@ def test_several_people_are_enrolled_at_once_and_the_last_waits(client, firm, fi
         ("سارا کریمی", "", "confirmed", "firm", firm.pk),
         ("رضا", "", "waiting", "firm", firm.pk),
     ]
-    assert shown_messages(response) == ["علی رضایی: جا دارد.", "سارا کریمی: جا دارد.", "رضا: در فهرست انتظار."]
+    assert shown_messages(response) == ["علی رضایی: ثبت‌نام‌شده.", "سارا کریمی: ثبت‌نام‌شده.", "رضا: در فهرست انتظار."]
     assert {row.enrolled_by for row in course.enrolments.all()} == {firm_a}
     assert list(Message.objects.values_list("to", flat=True)) == [firm_a.email] * 3
 
@@ -90,7 +90,7 @@ def test_the_same_page_sent_twice_enrols_nobody_twice(client, firm):
     again = client.post(path(firm, course), data, follow=True)
 
     assert [row[:1] + row[2:3] for row in people(course)] == [("علی", "withdrawn"), ("سارا", "confirmed")]
-    assert shown_messages(again)[-2:] == ["علی: پس‌گرفته.", "سارا: جا دارد."]
+    assert shown_messages(again)[-2:] == ["علی: پس‌گرفته‌شده.", "سارا: ثبت‌نام‌شده."]
 
 
 def test_without_the_page_s_key_each_post_counts(client, firm):
@@ -252,5 +252,5 @@ def test_a_place_in_a_cancelled_course_is_shown_as_cancelled(client, firm):
 
     text = client.get(path(firm, course)).text
 
-    assert "جا دارد" not in text
+    assert "ثبت‌نام‌شده" not in text
     assert text.count("لغو شد") >= 2

@@ -19,7 +19,7 @@ from trainings.models import Enrolment, Learner
 from trainings.services.learners import learner_of
 
 pytestmark = pytest.mark.django_db
-HEADS = ["نام و نام خانوادگی", "ایمیل یا شماره همراه", "کد رهگیری یا شناسه ملی بنگاه"]
+HEADS = ["نام و نام خانوادگی", "رایانامه یا شماره همراه", "کد رهگیری یا شناسه ملی بنگاه"]
 State = Enrolment.State
 
 
@@ -76,7 +76,7 @@ def test_the_preview_says_who_finds_a_place_and_writes_nothing(desk):
 
     assert counts(page) == ["۱", "۱", "۱"]
     assert page.context["checked"].rows == [
-        ["سارا کریمی", "sara@example.org", "", "جا می‌گیرد"],
+        ["سارا کریمی", "sara@example.org", "", "ثبت‌نام می‌شود"],
         ["مینا", "mina@example.org", "", "قبلاً ثبت‌نام شده است"],
         ["رضا", "۰۹۱۶۱۱۱۲۲۳۳", "", "در فهرست انتظار قرار می‌گیرد"],
     ]
@@ -212,7 +212,9 @@ def test_what_is_no_spreadsheet_is_refused_before_it_is_read(desk, content, name
 def test_five_thousand_people_and_no_more(desk):
     page = sent(desk, make.course(), [[f"نفر {at}", f"p{at}@example.org"] for at in range(5001)], name="a.csv")
 
-    assert page.context["form"].errors["file"] == ["فایل باید حداکثر ۵۰۰۰ ردیف داشته باشد. آن را در چند قسمت بارگذاری کنید."]
+    assert page.context["form"].errors["file"] == [
+        "فایل باید حداکثر ۵۰۰۰ ردیف داشته باشد. آن را در چند قسمت بارگذاری کنید."
+    ]
 
 
 def test_a_file_changes_nothing_when_one_person_cannot_be_enrolled_any_more(desk):

@@ -60,7 +60,7 @@ def test_the_firm_gets_one_answer_for_known_and_unknown_and_for_who_is_in_the_co
 
     assert answers[0] == answers[1] == answers[2]
     assert "پنهان" not in answers[0]
-    assert "سارا کریمی: پیامی فرستاده شد" in answers[0]
+    assert "برای سارا کریمی پیام ارسال شد" in answers[0]
     assert Message.objects.filter(key__startswith="enrolment-invitation/").count() == 3
 
 
@@ -98,7 +98,7 @@ def test_who_is_in_the_course_already_reads_it_alone(client, firm):
     refused = Client().post(link_to())
 
     assert (refused.status_code, Enrolment.objects.count()) == (422, 1)
-    assert "از پیش در این دوره هست" in refused.text
+    assert "قبلاً به این دوره اضافه شده" in refused.text
     assert "پنهان" not in client.get(page_of(firm, course)).text
 
 

@@ -76,7 +76,7 @@ def test_the_first_to_come_has_it_and_the_others_stay_on_the_list(clock):
     late = slow.post(page_of(people[1]), {"do": "accept", "enrolment": people[1].pk})
 
     assert (late.status_code, states(course)) == (422, (["withdrawn", "waiting", "waiting", "confirmed"], 1))
-    assert "کسی زودتر گرفت" in late.text
+    assert "فرد دیگری زودتر تأیید کرد" in late.text
     assert 'value="accept"' not in late.text
 
 

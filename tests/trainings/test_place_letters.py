@@ -64,7 +64,7 @@ def test_a_class_without_a_room_says_its_address_to_who_has_a_place_and_to_nobod
     assert "class.example" not in client.get(f"/trainings/{made.slug}/course.ics").text
     withdraw(enrolment=first)
     offered = letters(second)[-1]
-    assert "برخط؛ نشانی آن برای کسانی" in offered.body
+    assert "آنلاین؛ لینک کلاس برای ثبت‌نام‌شدگان" in offered.body
     assert "class.example" not in offered.body + offered.attachment
     accept_offer(enrolment=second)
     assert "https://class.example/room" in letters(second)[-1].body
@@ -95,7 +95,7 @@ def test_each_end_of_a_wait_has_its_own_word(clock):
     withdraw(enrolment=left)
     assert letters(left)[-1].subject == "شما دیگر در فهرست انتظار نیستید: شبکه"
     withdraw(enrolment=first)
-    assert letters(first)[-1].subject.startswith("انصراف از دوره ثبت شد")
+    assert letters(first)[-1].subject.startswith("ثبت‌نام شما لغو شد")
     made.refresh_from_db()
     clock.move_to(dt.datetime.combine(made.starts_on, dt.time(8), dt.UTC))
 
@@ -109,5 +109,5 @@ def test_each_end_of_a_wait_has_its_own_word(clock):
     offered.refresh_from_db()
     never.refresh_from_db()
     assert (str(offered.get_state_display()), str(never.get_state_display())) == (
-        "پیشنهاد بی‌پاسخ ماند", "جایی آزاد نشد",
+        "پایان مهلت تأیید", "ظرفیت خالی نشد",
     )  # fmt: skip

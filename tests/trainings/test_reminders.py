@@ -58,7 +58,7 @@ def test_a_later_session_is_told_too_and_says_when_it_is_held_elsewhere(place, i
 
     letter = reminders().get()
     assert place.split()[0] in letter.body
-    assert ("در جای دیگری" in letter.body) is is_elsewhere
+    assert ("در مکان دیگری" in letter.body) is is_elsewhere
 
 
 def test_two_sessions_of_a_day_are_one_letter_about_the_first():
