@@ -102,7 +102,7 @@ def test_who_left_the_seat_answers_for_nobody(client, meeting, change):
     page = client.post(comes, {"answer": "alternate", "alternate": "مینا رستمی"})
 
     assert (page.status_code, answers()) == (403, [("", "")] * 3)
-    assert all(words in page.text for words in ("دیگر این کرسی را ندارد", "مینا رستمی", "/login/"))
+    assert all(words in page.text for words in ("عضویت گیرنده این دعوت‌نامه پایان یافته", "مینا رستمی", "/login/"))
 
 
 def test_the_link_of_a_closed_account_answers_for_nobody(client, meeting):
@@ -132,7 +132,7 @@ def test_links_end_with_the_beginning_of_the_meeting(client, meeting, council_me
         assert client.post(comes, {"answer": "coming"}).status_code == 302
     with time_machine.travel(begins, tick=False):
         assert client.post(comes, {"answer": "apology"}).status_code == 410
-        assert "گذشته" in client.get(comes).text
+        assert "مهلت پاسخ به دعوت‌نامه این جلسه تمام شده" in client.get(comes).text
     Meeting.objects.update(state="cancelled")
     assert "لغو شده" in client.get(comes).text
     assert answers()[0] == ("coming", "")
@@ -168,15 +168,15 @@ def test_a_second_call_says_what_has_changed_and_keeps_answers_while_the_time_st
     services.call_again(meeting=meeting, by=None)
 
     letter = Message.objects.filter(to="zahra@example.org").latest("pk")
-    assert letter.subject.startswith("تغییر کرد: نشست ۱")
+    assert letter.subject.startswith("تغییر کرد: جلسه ۱")
     assert changes_in(letter) == [
         "مکان (قبلاً: استانداری)",
         "به دستور جلسه اضافه شد: گزارش",
         "بند دستور جلسه تغییر کرد: بودجه",
     ]
-    assert "پاسخ شما تا کنون: شرکت می‌کنم." in letter.body
+    assert "پاسخ فعلی شما: شرکت می‌کنم." in letter.body
     sms = Message.objects.filter(channel="sms").latest("pk")
-    assert sms.body.startswith("تغییر کرد (مکان، دستور نشست): نشست ۱")
+    assert sms.body.startswith("تغییر کرد (مکان، دستور جلسه): جلسه ۱")
     assert answers() == [("coming", ""), ("", ""), ("", "")]
 
 
@@ -186,13 +186,13 @@ def test_another_day_asks_anew_and_a_repeated_letter_says_that_nothing_changed(c
 
     services.call_again(meeting=meeting, by=None)
     same = Message.objects.filter(to="zahra@example.org").latest("pk")
-    assert "چیزی تغییر نکرده است" in same.body
+    assert "تغییری در آن داده نشده است" in same.body
     assert same.subject.startswith("دعوت به")
     Meeting.objects.filter(pk=meeting.pk).update(held_on=today() + dt.timedelta(days=9), starts_at=dt.time(11))
     services.call_again(meeting=meeting, by=None)
 
     moved = Message.objects.filter(to="zahra@example.org").latest("pk")
-    assert [line.partition("؛")[0] for line in changes_in(moved)] == ["روز", "ساعت"]
+    assert [line.partition(" (")[0] for line in changes_in(moved)] == ["تاریخ", "ساعت"]
     assert answers() == [("", "")] * 3
 
 

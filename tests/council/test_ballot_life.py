@@ -110,7 +110,7 @@ def test_no_candidate_is_added_or_removed_during_the_ballot(desk, decision):
     desk.post(reverse("admin:council_seatelection_changelist"), chosen)
 
     assert (added.status_code, list(SeatElection.objects.all())) == (200, [election])
-    assert "همان‌گونه که فرستاده شد می‌ماند" in added.text
+    assert "در حال رأی‌گیری مکاتبه‌ای است و قابل تغییر نیست" in added.text
 
 
 def test_a_subject_that_was_changed_behind_the_lock_is_not_adopted(desk, voter, decision):
@@ -159,7 +159,7 @@ def test_a_vote_from_a_page_that_was_left_open_is_told_that_the_ballot_is_over(v
 
     late = voter.post(reverse("council:desk_vote", args=[BallotPaper.objects.first().pk]), {"choice": "for"})
 
-    assert "مهلت پاسخ به پایان رسیده است." in late.text
+    assert "مهلت رأی‌گیری به پایان رسیده است." in late.text
     assert choices() == ["", "", ""]
 
 
@@ -292,7 +292,7 @@ def test_a_withdrawal_is_told_to_the_voters_and_leads_to_a_new_ballot(desk, vote
     assert sorted((sent.to[0], "نام نادرست بود" in sent.body) for sent in mail.outbox) == [
         (to, True) for to in ADDRESSES
     ]
-    assert "پس گرفته شد" in voter.post(first_link, {"choice": "against"}).text
+    assert "این رأی‌گیری لغو شد" in voter.post(first_link, {"choice": "against"}).text
 
     assert 'value="again"' in desk.get(page(decision)).text
     [target] = {desk.post(page(decision), {"step": "again"}).url for _twice in range(2)}

@@ -64,7 +64,13 @@ def test_council_readers_see_everything_and_that_others_do_not(client, council_m
 
     decision = page(client, "/council/decisions/1403-02-02/")
 
-    for words in [SECRET, "به اجماع", "زهرا کریمی", "برنامه پنهان‌شده", "عموم تنها شماره و روز آن را می‌بینند"]:
+    for words in [
+        SECRET,
+        "به اجماع",
+        "زهرا کریمی",
+        "برنامه پنهان‌شده",
+        "فقط شماره و تاریخ آن برای عموم قابل مشاهده است",
+    ]:
         assert words in decision
     assert SECRET in page(client, "/progress/1403/plans/1/")
     assert SECRET in page(client, "/progress/1403/")

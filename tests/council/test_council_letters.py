@@ -72,7 +72,7 @@ def test_a_meeting_is_remembered_the_day_before_by_all_who_may_come(called):
     letter = reminded()[0]
     for words in ("فردا", "۱۰:۳۰", "سالن یک", "بودجه"):
         assert words in letter.subject + letter.body
-    assert "نادر را جانشین خود معرفی کرده‌اید" in reminded()[1].body
+    assert "نادر را به‌عنوان جانشین معرفی کرده‌اید" in reminded()[1].body
 
 
 def test_nobody_is_reminded_of_a_meeting_that_is_off_or_to_which_they_were_invited_today(called, facilitator):

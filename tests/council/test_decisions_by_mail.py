@@ -206,7 +206,7 @@ def test_a_vote_may_be_changed_until_the_last_day_is_over(client, noon):
     late = client.post(link, {"choice": "for"})
 
     assert (late.status_code, BallotPaper.objects.first().choice) == (422, "against")
-    assert "مهلت پاسخ به پایان رسیده است." in late.text
+    assert "مهلت رأی‌گیری به پایان رسیده است." in late.text
 
 
 def test_a_last_day_in_the_next_year_or_in_the_past_is_refused():

@@ -69,7 +69,7 @@ def test_a_refused_adoption_is_named_above_and_its_item_stands_open(desk):
     response = send(desk, meeting, act=f"adopt-{decision.pk}", **{"c-item": first.pk, "c-text": "صمت: نیمه‌کاره"})
 
     page = response.content.decode()
-    assert f'<li><a href="#dec-{decision.pk}">نشست به حد نصاب نرسیده است' in page
+    assert f'<li><a href="#dec-{decision.pk}">جلسه به حد نصاب نرسیده است' in page
     assert re.search(rf'shown"\s+id="item-{decision.agenda_item_id}"', page)
     assert response.context["quick"] == "صمت: نیمه‌کاره"
 
@@ -156,7 +156,7 @@ def test_what_is_typed_on_an_item_that_somebody_removed_stays_until_it_is_emptie
         ("نظر", "تأکید شد"),
         ("اقدام لازم", "کار"),
     ]
-    assert "نوشته‌های شما اینجاست" in text_of(response)
+    assert "متن شما در اینجا آمده است" in text_of(response)
     assert Attendance.objects.get().person == "مهمان"  # the rest is saved
 
     text = next(iter(typed))
@@ -331,7 +331,7 @@ def test_what_came_too_late_stands_on_the_closed_page_until_it_is_thrown_away(de
 
     response = send(desk, table, base=base, **{f"item-{item.pk}-text": "دیر رسید", "sent": "abc"})
     assert [one.text for one in response.context["board"].leftovers] == ["دیر رسید"]
-    assert "پیش از ذخیره بسته شد" in text_of(response)
+    assert "قبل از ذخیره این متن، صورت‌جلسه بسته شد" in text_of(response)
     kept = keep(desk, table, base, **{f"item-{item.pk}-text": "دیرتر رسید"})
     assert kept.json() == {"kept": True, "closed": True}
     assert [one.text for one in desk.get(board(table)).context["board"].leftovers] == ["دیرتر رسید"]

@@ -106,7 +106,11 @@ def test_presence_alternate_and_times_are_saved_in_any_digits(desk):
     ("typed", "box", "message"),
     [
         ({"": "alternate"}, "-alt", "نام جانشین این عضو را وارد کنید."),
-        ({"": "absent", "-alt": "نادر"}, "-alt", "نام جانشین وارد شده است. گزینه «جانشین» را انتخاب کنید یا نام را پاک کنید."),
+        (
+            {"": "absent", "-alt": "نادر"},
+            "-alt",
+            "نام جانشین وارد شده است. گزینه «جانشین» را انتخاب کنید یا نام را پاک کنید.",
+        ),
         ({"": "present", "-in": "۲۵:۰۰"}, "-in", "ساعت را به شکل ۹:۴۰ وارد کنید."),
         ({"": "nonsense"}, "", "یکی از گزینه‌های موجود را انتخاب کنید."),
     ],
@@ -154,7 +158,7 @@ def test_a_guest_who_took_part_online_stands_in_a_box_of_their_own_and_keeps_the
     assert list(rows) == [("سومی", False, None), ("مهمان", True, moves.institution_id)]
     boxes, page = shown(desk, meeting)[0], desk.get(board(meeting))
     assert (boxes["guests"], boxes["guests-online"]) == ("سومی، دانشگاه", "مهمان")
-    assert page.context["board"].presence_groups == [("مهمانان", "سومی، دانشگاه؛ مهمان، برخط")]
+    assert page.context["board"].presence_groups == [("مهمانان", "سومی، دانشگاه؛ مهمان، آنلاین")]
 
 
 def test_the_quorum_is_that_of_the_electorate(desk):

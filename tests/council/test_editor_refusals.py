@@ -24,7 +24,7 @@ def test_minutes_are_not_confirmed_before_every_seat_of_the_day_is_said(desk):
 
     response = send(desk, meeting, act="move-confirmed", **{"c-text": "صمت: نیمه"})
 
-    assert response.context["refusals"] == ["حضور این افراد ثبت نشده است: نامعلوم (فعال خوشه)، نیامده (ناظر شورا)."]
+    assert response.context["refusals"] == ["حضور این افراد ثبت نشده است: نامعلوم (فعال خوشه)، نیامده (عضو مستمع)."]
     assert (response.context["quick"], Meeting.objects.get().state) == ("صمت: نیمه", "held")
     post(desk, meeting, act="rest")
     post(desk, meeting, act="move-confirmed")
@@ -131,7 +131,9 @@ def test_nobody_sits_in_for_somebody_who_is_no_member(client, staff, desk):
     seat = Seat(person="جانشین", role="actor", alternate_for=former, valid_from=dt.date(2024, 1, 1))
     with pytest.raises(ValidationError) as refused:
         seat.full_clean()
-    assert refused.value.message_dict == {"alternate_for": ["این سمت در این دوره متصدی ندارد و نمی‌توان برای آن جانشین تعیین کرد."]}
+    assert refused.value.message_dict == {
+        "alternate_for": ["این سمت در این دوره متصدی ندارد و نمی‌توان برای آن جانشین تعیین کرد."]
+    }
 
 
 # What it costs ----------------------------------------------------------------

@@ -135,7 +135,7 @@ def test_a_meeting_goes_its_way_from_the_editor(desk, facilitator):
     build.agenda_item(meeting)
     Meeting.objects.update(state="called")
 
-    for state, word in [("held", "برگزارشده"), ("confirmed", "صورت‌جلسه تأییدشده"), ("published", "منتشرشده")]:
+    for state, word in [("held", "برگزارشده"), ("confirmed", "صورت‌جلسه نهایی‌شده"), ("published", "منتشرشده")]:
         assert shown_messages(send(desk, meeting, act=f"move-{state}")) == [f"وضعیت جلسه به «{word}» تغییر کرد."]
 
     assert set(StateChange.objects.values_list("by", flat=True)) == {facilitator.pk}
@@ -175,8 +175,6 @@ def test_what_is_typed_while_the_minutes_close_is_kept_and_changes_nothing(desk,
 
     response = send(desk, table, base=base, **{f"item-{item.pk}-text": "دیر رسید"})
 
-    assert shown_messages(response) == [
-        "صورت‌جلسه بسته شده و قابل ویرایش نیست. برای تغییر، اصلاحیه ثبت کنید."
-    ]
+    assert shown_messages(response) == ["صورت‌جلسه بسته شده و قابل ویرایش نیست. برای تغییر، اصلاحیه ثبت کنید."]
     item.refresh_from_db()
     assert (item.text, EditorDraft.objects.get().fields[f"item-{item.pk}-text"]) == ("", "دیر رسید")

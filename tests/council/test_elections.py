@@ -64,14 +64,18 @@ def refusal(decision, **fields):
 
 
 def test_a_second_chair_is_refused_at_the_field(decision):
-    assert refusal(decision) == {"replaces": ["در این تاریخ شخص دیگری رئیس است. مشخص کنید عضو جدید جایگزین چه کسی می‌شود."]}
+    assert refusal(decision) == {
+        "replaces": ["در این تاریخ شخص دیگری رئیس است. مشخص کنید عضو جدید جایگزین چه کسی می‌شود."]
+    }
 
 
 def test_nobody_comes_into_a_second_role(decision):
     actor = Seat.objects.filter(role="actor").first()
 
     assert refusal(decision, person=actor.person.replace("ی", "ي"), role=Seat.Role.SUPPORT) == {
-        "role": [f"{actor.person} در این دوره با سمت «فعال خوشه» عضو است. هر شخص در یک زمان فقط می‌تواند یک سمت داشته باشد."]
+        "role": [
+            f"{actor.person} در این دوره با سمت «فعال خوشه» عضو است. هر شخص در یک زمان فقط می‌تواند یک سمت داشته باشد."
+        ]
     }
 
 
@@ -138,7 +142,7 @@ def test_the_page_of_the_decision_names_who_was_elected(client, decision):
 
     page = client.get(reverse("council:decision_detail", args=["1403-01-01"])).content.decode()
 
-    assert "برگزیده برای شورا" in page
+    assert "اعضای منتخب شورا" in page
     assert "رئیس تازه" in page
 
 

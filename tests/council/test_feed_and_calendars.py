@@ -90,7 +90,7 @@ def test_the_feed_is_the_same_for_everybody_and_can_be_not_modified(client, coun
 
 def test_every_page_names_the_feed_of_its_language(client):
     page = " ".join(client.get("/").text.split())
-    assert 'type="application/atom+xml" title="مصوبه‌های شورا" href="/feed.atom"' in page
+    assert 'type="application/atom+xml" title="مصوبات شورا" href="/feed.atom"' in page
     assert 'href="/en/feed.atom"' in client.get("/en/").text
 
 
@@ -111,7 +111,7 @@ def test_a_meeting_can_be_put_into_a_calendar(client):
     (event,) = events(client, "/council/meetings/1403-01/meeting.ics")
 
     assert [str(event[name]) for name in ("UID", "SUMMARY", "LOCATION", "STATUS", "URL")] == [
-        "meeting-1403-01@portal.example", "نشست ۱ سال ۱۴۰۳، خوشه", "استانداری", "CONFIRMED",
+        "meeting-1403-01@portal.example", "جلسه ۱ سال ۱۴۰۳، خوشه", "استانداری", "CONFIRMED",
         "https://portal.example/council/meetings/1403-01/",
     ]  # fmt: skip
     assert event["DTSTART"].dt.isoformat() == "2024-05-15T10:00:00+03:30"

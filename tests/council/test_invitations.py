@@ -81,23 +81,26 @@ def test_the_letter_says_weekday_time_and_place_asks_for_an_answer_and_holds_wha
 
     letter = Message.objects.get()
 
-    assert letter.subject == "دعوت به نشست ۱ سال ۱۴۰۳، خوشه فناوری"
+    assert letter.subject == "دعوت به جلسه ۱ سال ۱۴۰۳، خوشه فناوری"
     assert re.sub(r"(/answer/)\S+/", r"\1…/", letter.body).split("\n") == [
         "زهرا کریمی گرامی،",
         "",
         "از شما دعوت می‌شود در جلسه شورای راهبری با مشخصات زیر شرکت کنید.",
         "",
-        "نشست ۱ سال ۱۴۰۳، خوشه فناوری",
-        f"روز: {weekday_name(meeting.held_on.weekday(), 'fa')} {format_day(meeting.held_on)}",
+        "جلسه ۱ سال ۱۴۰۳، خوشه فناوری",
+        f"تاریخ: {weekday_name(meeting.held_on.weekday(), 'fa')} {format_day(meeting.held_on)}",
         "ساعت: ۱۰:۰۰",
         "مکان: استانداری",
         "",
-        "برای اعلام پاسخ، یکی از لینک‌های زیر را باز کنید و دکمه را بزنید. تا شروع جلسه می‌توانید پاسخ خود را تغییر دهید.",
+        (
+            "برای اعلام پاسخ، یکی از لینک‌های زیر را باز کنید و دکمه را بزنید. "
+            "تا شروع جلسه می‌توانید پاسخ خود را تغییر دهید."
+        ),
         "شرکت می‌کنم: https://portal.example/council/answer/…/",
         "جانشین می‌فرستم: https://portal.example/council/answer/…/",
         "نمی‌توانم شرکت کنم: https://portal.example/council/answer/…/",
         "",
-        "دستور نشست",
+        "دستور جلسه",
         "۱. گزارش پیشرفت",
         "۲. بودجه",
         "پیشنهاد: بودجه تصویب شود.",
@@ -147,7 +150,7 @@ def test_the_calendar_entry_asks_to_come_at_ten_in_tehran(settings):
         "Asia/Tehran", dt.datetime.combine(meeting.held_on, dt.time(10)),
     )  # fmt: skip
     assert [str(entry[name]) for name in ("UID", "SUMMARY", "LOCATION", "STATUS", "DESCRIPTION", "URL")] == [
-        "meeting-1403-01@portal.example", "نشست ۱ سال ۱۴۰۳، خوشه", "استانداری", "CONFIRMED",
+        "meeting-1403-01@portal.example", "جلسه ۱ سال ۱۴۰۳، خوشه", "استانداری", "CONFIRMED",
         "۱. گزارش پیشرفت\n۲. بودجه", "https://portal.example/council/meetings/1403-01/",
     ]  # fmt: skip
     assert (entry["SEQUENCE"], entry["ATTENDEE"], entry["ATTENDEE"].params["CN"]) == (
@@ -232,7 +235,7 @@ def test_calling_again_sends_the_new_day_to_the_seats_of_that_day_and_replaces_t
 
     assert list(Invitation.objects.values_list("person", "round")) == [("زهرا", 1), ("علی", 2)]
     letter = Message.objects.get(to="ali@example.org")
-    assert letter.subject.startswith("دعوت به نشست ۱ سال ۱۴۰۳")  # nobody told him of the other day
+    assert letter.subject.startswith("دعوت به جلسه ۱ سال ۱۴۰۳")  # nobody told him of the other day
     _calendar, entry = entry_in(letter)
     assert (entry["UID"], entry["SEQUENCE"]) == ("meeting-1403-01@portal.example", 1)
     line = StateChange.objects.order_by("-pk").values("object_key", "old", "new", "why", "by").first()
@@ -273,12 +276,12 @@ def test_cancelling_tells_those_who_were_invited_last_and_takes_the_entry_back()
 
     mail_, sms = Message.objects.filter(state="waiting").order_by("channel")
     calendar, entry = entry_in(mail_)
-    assert mail_.subject.startswith("لغو شد: نشست ۱ سال ۱۴۰۳")
+    assert mail_.subject.startswith("لغو شد: جلسه ۱ سال ۱۴۰۳")
     assert "دلیل: نبود حد نصاب" in mail_.body
     assert (calendar["METHOD"], entry["STATUS"], entry["UID"], entry["SEQUENCE"]) == (
         "CANCEL", "CANCELLED", "meeting-1403-01@portal.example", 2,
     )  # fmt: skip
-    assert (sms.to, sms.body.startswith("لغو شد: نشست ۱")) == ("+989121234567", True)
+    assert (sms.to, sms.body.startswith("لغو شد: جلسه ۱")) == ("+989121234567", True)
 
 
 def test_a_draft_is_cancelled_in_silence():

@@ -109,9 +109,9 @@ def test_what_waits_for_the_secretary_and_for_a_member(desk, council_member):
     build.decision(build.agenda_item(build.meeting(state="published")), state="rejected")
 
     assert queues(desk) == {
-        "نشست آینده": 1,
+        "جلسه بعدی": 1,
         "کارهای باقی‌مانده برای جلسه بعدی": 0,
-        "مصوبه‌های پیشنهادی": 1,
+        "مصوبات پیشنهادی": 1,
         "صورت‌جلسه‌های در انتظار نهایی شدن": 0,
         "صورت‌جلسه‌های در انتظار انتشار": 1,
         "پیگیری‌های معوق": 0,
@@ -119,7 +119,7 @@ def test_what_waits_for_the_secretary_and_for_a_member(desk, council_member):
         "پیگیری‌های دارای گزارش انجام": 0,
     }
     desk.force_login(council_member)
-    assert queues(desk) == {"نشست آینده": 1, "پیگیری‌های شما و نهادتان": 0}
+    assert queues(desk) == {"جلسه بعدی": 1, "پیگیری‌های شما و نهادتان": 0}
 
 
 def test_each_queue_leads_to_a_page(desk):

@@ -115,7 +115,7 @@ def test_a_date_on_which_a_decision_had_no_quorum_needs_its_revocation_first(des
         build.seat(name, valid_from=RIGHT)
 
     refused = correct(desk, meeting)
-    assert (refused.status_code, "حد نصاب نداشته‌اند" in refused.text, days()) == (422, True, (WRONG,) * 4)
+    assert (refused.status_code, "حد نصاب ندارند" in refused.text, days()) == (422, True, (WRONG,) * 4)
 
     meeting.attendances.filter(status="absent").delete()
     services.revoke_decision(decision=Decision.objects.get(), by=None, why="حد نصاب نبود")

@@ -164,7 +164,7 @@ def test_who_left_the_seat_does_not_answer_for_it(meeting, seat, council_member)
 def test_a_cancelled_meeting_takes_no_answer(meeting, council_member):
     services.move_meeting(meeting=meeting, state="cancelled", by=None, why="نبود حد نصاب")
 
-    with pytest.raises(ValidationError, match="زمان پاسخ"):
+    with pytest.raises(ValidationError, match="مهلت پاسخ"):
         services.answer_invitation(invitation=Invitation.objects.get(), answer="coming", by=council_member)
 
 

@@ -30,11 +30,11 @@ def test_the_page_says_who_was_there_when_and_as_what(client):
     assert rows_of(page, 'id="h-attendance"') == [
         ["زهرا کریمی", "رئیس", "شرکت شهرک‌ها", "حاضر"],
         ["علی رضایی", "نهاد پشتیبان", "آموزش فنی", "حاضر به نمایندگی مریم صالحی"],
-        ["سارا امینی", "فعال خوشه", "—", "حاضر آمد: ۱۰:۴۵ رفت: ۱۲:۰۰"],
-        ["حسین نوری", "دبیر (عامل توسعه خوشه)", "—", "عذر موجه"],
+        ["سارا امینی", "فعال خوشه", "—", "حاضر ورود: ۱۰:۴۵ خروج: ۱۲:۰۰"],
+        ["حسین نوری", "دبیر (عامل توسعه خوشه)", "—", "غیبت موجه"],
         ["مهدی چنانی", "مهمان · استاد دانشگاه", "شرکت شهرک‌ها", "حاضر"],
     ]
-    assert "۳ نفر از ۴ عضو دارای رأی حاضر بودند؛ حد نصاب ۳ نفر بود." in page
+    assert "۳ نفر از ۴ عضو دارای حق رأی حاضر بودند؛ حد نصاب ۳ نفر بود." in page
     assert "به ریاست <bdi>زهرا کریمی</bdi>" in page
 
 
@@ -77,9 +77,9 @@ def test_the_draft_says_so_and_leads_to_the_papers(client, council_member):
 
     page = compact_html(client.get(PATH))
 
-    assert "پیش‌نویس: آنچه در زیر آمده است تنها برای خوانندگان پیش‌نویس دیده می‌شود" in page
+    assert "پیش‌نویس: مطالب زیر فقط برای افراد دارای دسترسی به پیش‌نویس‌ها قابل مشاهده است" in page
     assert f'href="/admin/council/meeting/{meeting.pk}/papers/"' in page
-    assert "راستی‌آزمایی" not in page
+    assert "بررسی اصالت" not in page
 
 
 def test_a_reported_meeting_offers_its_source_and_no_pdf(client):

@@ -33,7 +33,7 @@ def test_a_reported_meeting_shows_what_the_source_says_and_that_votes_were_not_r
     page = text_of(client.get("/council/meetings/1403-01/"))
 
     for words in [
-        "نشست ۱ سال ۱۴۰۳", "۲۶ اردیبهشت ۱۴۰۳", "شرکت شهرک‌ها", "حضور و رأی‌ها در منبع نیامده است",
+        "جلسه ۱ سال ۱۴۰۳", "۲۶ اردیبهشت ۱۴۰۳", "شرکت شهرک‌ها", "آرا را ذکر نکرده است",
         "دیدگاه خود را اعلام کرد؛ متن آن در منبع نیامده است", "محمود نایل", "رئیس اتحادیه", "ایده‌های نو",
         "مهدی چنانی", "سطر یک", "منبع: خبر ۳۲۰۷۵", "نُه برنامه عمل تصویب شد.",
     ]:  # fmt: skip
@@ -46,7 +46,7 @@ def test_the_decision_page_leads_to_the_minutes_and_says_what_it_rests_on(client
 
     assert '<bdi dir="ltr">۱۴۰۳/۰۱-۰۱</bdi>' in page
     assert 'href="/council/meetings/1403-01/#item-2"' in page
-    assert "این مصوبه بر منبع استوار است" in page
+    assert "این مصوبه به نقل از منبعی ثبت شده" in page
 
 
 def test_the_english_pages_are_english_and_mark_persian_text(client, reported):
@@ -110,7 +110,7 @@ def test_a_draft_or_cancelled_meeting_is_not_public(client, council_member, firm
     assert client.get("/council/meetings/1403-01/").status_code == 404
     client.force_login(firm_a)
     assert client.get("/council/meetings/1403-01/").status_code == 404
-    assert "نشست ۱ سال" not in text_of(client.get("/council/meetings/"))
+    assert "جلسه ۱ سال" not in text_of(client.get("/council/meetings/"))
     client.force_login(council_member)
     assert client.get("/council/meetings/1403-01/").status_code == 200
 
@@ -158,12 +158,12 @@ def test_the_composition_lists_seats_of_today_in_the_order_of_roles_and_former_o
 
     page = text_of(client.get("/council/"))
 
-    current, former = page.split("اعضای پیشین")
+    current, former = page.split("اعضای سابق")
     assert current.index("<bdi>ب</bdi>") < current.index("<bdi>الف</bdi>")
     assert "<bdi>پ</bdi>" not in current
     assert "<bdi>پ</bdi>" in former
-    assert "۲ عضو دارای رأی" in page
-    assert "جلسه با حضور دست‌کم دوسوم اعضای دارای حق رأی رسمیت می‌یابد." in page
+    assert "۲ عضو حق رأی دارند" in page
+    assert "جلسه با حضور حداقل دوسوم اعضای دارای حق رأی رسمیت می‌یابد." in page
     assert "پیشنهاد با موافقت بیش از نیمی از رأی‌دهندگان تصویب می‌شود." in page
     assert "نرم‌افزار" in page
 

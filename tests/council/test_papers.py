@@ -34,9 +34,15 @@ def at(meeting, name="papers"):
 def test_the_page_says_who_was_invited_and_how(desk, called):
     page = compact_html(desk.get(at(called)))
 
-    for words in ["زهرا کریمی", "شرکت میزبان", "دعوت ۱،", "رایانامه: در انتظار", "بدون اطلاعات تماس؛ دعوت‌نامه چاپی ارسال کنید"]:
+    for words in [
+        "زهرا کریمی",
+        "شرکت میزبان",
+        "دعوت ۱،",
+        "ایمیل: در انتظار",
+        "بدون اطلاعات تماس؛ دعوت‌نامه چاپی ارسال کنید",
+    ]:
         assert words in page, words
-    assert "تغییر کرده پس از واپسین دعوت" not in page
+    assert "تغییرات پس از آخرین دعوت‌نامه" not in page
 
 
 def test_a_changed_place_is_pointed_out_and_sent_again_once(desk, called):
@@ -53,7 +59,7 @@ def test_a_changed_place_is_pointed_out_and_sent_again_once(desk, called):
     assert shown_messages(twice) == ["ارسال مجدد دعوت‌نامه قبلاً انجام شده است."]
     assert list(Invitation.objects.values_list("round", flat=True)) == [1, 1, 2, 2]
     assert "فرمانداری" in Message.objects.order_by("-pk").first().body
-    assert "تغییر کرده پس از واپسین دعوت" not in compact_html(first)
+    assert "تغییرات پس از آخرین دعوت‌نامه" not in compact_html(first)
 
 
 @pytest.mark.parametrize("change", [{"starts_at": None}, {"place": ""}, {"held_on": dt.date(2024, 9, 21)}])
@@ -86,7 +92,7 @@ def test_a_correction_stands_dated_on_the_page_the_desk_and_in_the_list(desk, fa
     assert list(Correction.objects.values_list("text", "by")) == [("به جای ۴۵٫۳ باید ۴۵٫۶ باشد.", facilitator.pk)]
     desk.logout()
     page = compact_html(desk.get("/council/meetings/1403-02/"))
-    assert "اصلاحیه‌های پس از تأیید" in page
+    assert "اصلاحیه‌های پس از نهایی شدن" in page
     assert "به جای ۴۵٫۳ باید ۴۵٫۶ باشد." in page
     assert "میانگین پیشرفت ۴۵٫۳ درصد است." in page
     assert meeting.minutes.sha256 in page.replace("<wbr>", "")

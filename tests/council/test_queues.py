@@ -33,7 +33,7 @@ def queue(user, title):
     return item
 
 
-NEXT, PAPERS, PROPOSALS = "نشست آینده", "کارهای باقی‌مانده برای جلسه بعدی", "مصوبه‌های پیشنهادی"
+NEXT, PAPERS, PROPOSALS = "جلسه بعدی", "کارهای باقی‌مانده برای جلسه بعدی", "مصوبات پیشنهادی"
 
 
 def test_the_next_meeting_is_the_nearest_one_from_today_on(facilitator):
@@ -91,7 +91,7 @@ def test_a_called_meeting_lacks_what_changed_who_is_new_and_whom_no_letter_reach
     assert missing_papers(meeting) == [
         "تغییرات پس از آخرین دعوت‌نامه: مکان.",
         "۱ عضو دعوت نشده است.",
-        "۱ دعوت‌نامه نرسید.",
+        "۱ دعوت‌نامه تحویل نشد.",
     ]
     services.call_again(meeting=meeting, by=facilitator)
     assert missing_papers(meeting) == []

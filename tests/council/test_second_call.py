@@ -99,7 +99,7 @@ def test_a_day_that_cannot_be_is_refused_at_its_box_and_stays_there(client, faci
         assert list(refused.context["form"].errors) == ["held_on"]
         assertContains(refused, f'value="{day}"')
 
-    assertContains(refused, "روزی پس از نشست نخست")
+    assertContains(refused, "باید بعد از نوبت اول باشد")
     assert Meeting.objects.count() == 1
 
 

@@ -32,7 +32,7 @@ def refused(decision):
     assert stays_proposed(decision)
     assert HandoverClosing.objects.get().state == "proposed"
     first, *missing = refusal.value.messages
-    assert first.startswith("واگذاری را هنوز نمی‌توان بست")
+    assert first.startswith("تأیید نهایی واگذاری هنوز ممکن نیست")
     return missing
 
 
@@ -208,6 +208,6 @@ def test_of_two_proposed_closings_the_second_is_refused(facilitator):
     build_here.closing(decision)
     build_here.closing(build.adopted_decision(), state="closed", closed_on=today())
 
-    with pytest.raises(ValidationError, match="بسته"):
+    with pytest.raises(ValidationError, match="قبلاً نهایی شده"):
         adopt_decision(decision=decision, by=facilitator)
     assert stays_proposed(decision)

@@ -118,7 +118,7 @@ def test_the_board_takes_a_duty_to_the_network_step_by_step(client, facilitator)
     duty.refresh_from_db()
     assert (answer.status_code, duty.state, duty.transferred_by) == (302, "transferred", facilitator)
     again = step(client, duty, "transfer")
-    assert "نمی‌تواند" in queued_messages(again)[-1]
+    assert "قابل تغییر به" in queued_messages(again)[-1]
     assert step(client, duty, "accept").status_code == 404
 
 
@@ -180,9 +180,9 @@ def test_accepting_as_the_giver_is_told_in_words_and_nothing_changes(client, fac
     answer = accept(client, duty)
 
     assert (answer.status_code, answer.url) == (302, reverse("admin:handover_board"))
-    assert queued_messages(answer)[-1].startswith("شما در سوی واگذارنده‌اید")
+    assert queued_messages(answer)[-1].startswith("شما طرف تحویل‌دهنده هستید")
     build_here.officer(duty.receiver, facilitator)
-    assert "شما در سوی واگذارنده‌اید" in queued_messages(accept(client, duty))[-1]
+    assert "شما طرف تحویل‌دهنده هستید" in queued_messages(accept(client, duty))[-1]
     duty.refresh_from_db()
     assert duty.state == "transferred"
 

@@ -146,7 +146,7 @@ def test_after_the_closing_an_accepted_duty_stays_with_the_network():
     officer = build_here.officer(duty.receiver).user
     build_here.closing(build.adopted_decision(), state="closed", closed_on=today())
 
-    with pytest.raises(ValidationError, match="بسته"):
+    with pytest.raises(ValidationError, match="واگذاری نهایی شده"):
         services.give_back_duty(duty=duty, by=officer, why="دیر شد")
 
 

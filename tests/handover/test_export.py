@@ -81,7 +81,7 @@ def test_the_page_in_it_is_in_both_languages(administrator):
     _job, pack = exported(administrator)
 
     text = pack.read("README.txt").decode()
-    assert [words in text for words in ("نسخه کامل درگاه", "Export of the portal")] == [True, True]
+    assert [words in text for words in ("خروجی سامانه", "Export of the portal")] == [True, True]
     assert text.count("sha256sum -c SHA256SUMS") == 2
 
 
@@ -222,4 +222,4 @@ def test_a_fault_is_told_on_the_page_and_stops_no_other_work(administrator, monk
     assert jobs.run_waiting() == 1
     job.refresh_from_db()
     assert (job.state, job.file, Institution.objects.count()) == ("failed", None, 0)
-    assert job.problem.startswith("درگاه به دلیلی از سوی خود باز ایستاد")
+    assert job.problem.startswith("عملیات به دلیل خطای داخلی سامانه متوقف شد")

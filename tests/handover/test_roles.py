@@ -100,12 +100,12 @@ def test_without_a_second_factor_nobody_takes_a_role(administrator, facilitator)
 
 def test_who_cannot_sign_in_takes_no_role(administrator, facilitator):
     closed = secretary(is_active=False)
-    assert "نمی‌تواند وارد شود" in refused(facilitator, closed, administrator)
+    assert "امکان ورود ندارد" in refused(facilitator, closed, administrator)
 
     gone = secretary()
     pseudonymise_user(user=gone, by=administrator)
     gone.refresh_from_db()
-    assert "نمی‌تواند وارد شود" in refused(facilitator, gone, administrator)
+    assert "امکان ورود ندارد" in refused(facilitator, gone, administrator)
 
 
 def test_the_last_administrator_keeps_the_role(administrator, groups):
@@ -121,11 +121,11 @@ def test_the_last_administrator_keeps_the_role(administrator, groups):
     only = build.user(is_staff=True)
     only.groups.add(groups[roles.ADMINISTRATOR])
     type(only).objects.exclude(pk=only.pk).filter(groups__name=roles.ADMINISTRATOR).update(is_active=False)
-    assert "آخرین مدیر" in refused(only, secretary(), last, [roles.ADMINISTRATOR])
+    assert "سامانه مدیری به‌جز" in refused(only, secretary(), last, [roles.ADMINISTRATOR])
 
 
 def test_nobody_passes_on_their_own_roles(administrator):
-    assert "هیچ‌کس نقش‌های خود" in refused(administrator, secretary(), administrator, [roles.ADMINISTRATOR])
+    assert "نمی‌توانید نقش‌های خودتان" in refused(administrator, secretary(), administrator, [roles.ADMINISTRATOR])
 
 
 def test_giver_and_taker_are_two_people(administrator, facilitator):
@@ -140,8 +140,8 @@ def test_the_supervisor_never_reports_and_who_reports_never_supervises(administr
     for person in (supervisor, facilitator):
         Authenticator.objects.create(user=person, type="webauthn", data={})
 
-    assert "هیچ‌کس کار خود" in refused(facilitator, supervisor, administrator)
-    assert "هیچ‌کس کار خود" in refused(supervisor, facilitator, administrator, [roles.SUPERVISOR])
+    assert "هیچ‌کس مجاز به تأیید کار خود نیست" in refused(facilitator, supervisor, administrator)
+    assert "هیچ‌کس مجاز به تأیید کار خود نیست" in refused(supervisor, facilitator, administrator, [roles.SUPERVISOR])
 
 
 @pytest.mark.parametrize("chosen", [[], ["facilitator", "industrial-towns staff"], ["no such role"]])

@@ -70,7 +70,7 @@ def test_without_a_row_it_says_what_will_appear(client):
     text = page(client).content.decode()
 
     assert "هنوز معیاری تعیین نشده است" in text
-    assert "هنوز وظیفه‌ای فهرست نشده است" in text
+    assert "هنوز وظیفه‌ای ثبت نشده است" in text
     assert "نواقص باقی‌مانده" not in text
 
 
@@ -109,12 +109,12 @@ def test_a_second_look_costs_nothing_and_no_cookie_is_set(client):
 def test_once_closed_it_says_when_by_which_decision_and_with_which_exception(client):
     build_here.criterion(score=1)
     decision = build.adopted_decision()
-    build_here.closing(decision, state="closed", closed_on=build.APPROVAL_DAY, exception="تا پایان سال")
+    build_here.closing(decision, state="closed", closed_on=build.APPROVAL_DAY, exception="تا پایان سال تکمیل می‌شود")
 
     text = page(client).content.decode()
 
     assert "در ۲۶ اردیبهشت ۱۴۰۳ واگذار شد" in text
-    assert "تا پایان سال" in text
+    assert "تا پایان سال تکمیل می‌شود" in text
     assert 'id="missing"' not in text
 
 

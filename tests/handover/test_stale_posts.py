@@ -37,7 +37,7 @@ def test_a_stale_take_it_off_ties_nothing(page):
     again = page("withdraw", "استثنا", seen)
 
     assert (again.status_code, words()) == (422, [])
-    assert "پیش‌تر کسی آن را برداشته است" in again.content.decode()
+    assert "به این مصوبه قبلاً حذف شده است" in again.content.decode()
 
 
 def test_of_two_who_write_the_exception_the_second_sees_the_firsts_words_and_keeps_the_own(page):

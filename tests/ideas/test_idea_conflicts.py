@@ -123,7 +123,7 @@ def test_the_desk_tells_an_author_neither_grades_nor_scorers_and_offers_no_act(
     assert seen == {"author": ([False] * 5, False), "other": ([True] * 5, True)}
     assert refused.status_code == 422
     assert "نظر پنهان" not in refused.text
-    assert "این ایده از خود شماست" in refused.text
+    assert "این ایده متعلق به شماست" in refused.text
 
 
 def test_grades_are_for_who_may_judge_the_idea(facilitator, staff, council_member):

@@ -60,7 +60,7 @@ def test_the_whole_way_over_the_desks(client, facilitator, council_member, super
     idea.refresh_from_db()
     assert (idea.state, idea.plan.title, idea.plan.state) == ("converted", "بازار مشترک", "draft")
     assert done.headers["Location"] == f"/admin/actionplans/actionplan/{idea.plan_id}/change/"
-    assert "این برنامه شد" in client.get(desk(idea)).text
+    assert "ایده به این برنامه تبدیل شد" in client.get(desk(idea)).text
 
 
 def test_a_refusal_comes_back_with_what_was_typed(client, facilitator, council_member):
@@ -71,7 +71,7 @@ def test_a_refusal_comes_back_with_what_was_typed(client, facilitator, council_m
     late = act(client, build_ideas.idea(state="adopted"), "pass")
 
     assert (few.status_code, empty.status_code, late.status_code) == (422, 422, 422)
-    assert "دست‌کم دو نفر برگزینید" in shown(few).one("div", id="errors").text
+    assert "حداقل دو نفر را انتخاب کنید" in shown(few).one("div", id="errors").text
     assert "checked" in few.text
     assert client.post(desk(idea), {"act": "nothing"}).status_code == 404
     assert act(client, idea, "assign", scorers=["9" * 30]).status_code == 422
@@ -113,7 +113,7 @@ def test_a_scorer_in_conflict_meets_a_message_and_no_form(client, council_member
     page = client.get(f"/ideas/scoring/{idea.pk}/")
     sent = client.post(f"/ideas/scoring/{idea.pk}/", GRADES | {"act": "score"})
 
-    assert "این ایده از خود شماست" in page.text
+    assert "این ایده متعلق به شماست" in page.text
     assert 'name="effect"' not in page.text
     assert sent.status_code == 422
     assert IdeaScore.objects.get().given_at is None
@@ -126,7 +126,7 @@ def test_a_missing_grade_is_refused_and_the_others_stay(client, council_member):
     refused = client.post(f"/ideas/scoring/{idea.pk}/", GRADES | {"act": "score", "effect": "", "comment": "نظر من"})
 
     assert refused.status_code == 422
-    assert "اثرگذاری: امتیازی از ۱ تا ۵ برگزینید." in shown(refused).one("div", id="errors").text
+    assert "اثرگذاری: امتیازی از ۱ تا ۵ انتخاب کنید." in shown(refused).one("div", id="errors").text
     assert refused.text.count(" checked") == 3
     assert "نظر من" in refused.text
     for grade in ("6", "0", "x", "9" * 100):

@@ -46,7 +46,7 @@ def test_an_empty_room_says_what_will_appear(client):
     page = shown(client.get("/ideas/")).text
 
     assert "هنوز ایده‌ای تصویب نشده است" in page
-    assert "اکنون فراخوانی باز نیست" in page
+    assert "در حال حاضر فراخوان فعالی وجود ندارد" in page
     assert client.get("/ideas/calls/").status_code == 200
 
 

@@ -37,9 +37,9 @@ def test_what_a_signed_in_person_sends_after_the_end_of_the_session_stands_in_th
     assert between == ["بازار مشترک"]
     assert (again.status_code, title_on(again)) == (200, TITLE)
     assert shown(again).one("input", name="seen").attributes["value"] == "1"
-    assert "نتوانستیم آن را نگه داریم" in again.text
+    assert "به دلیل نیاز به تأیید مجدد هویت ذخیره نشده است" in again.text
     assert (kept.status_code, IdeaDraft.objects.get().payload["title"]) == (302, [TITLE])
-    assert "نتوانستیم آن را نگه داریم" not in after.text
+    assert "به دلیل نیاز به تأیید مجدد هویت ذخیره نشده است" not in after.text
 
 
 def test_who_proved_an_address_finds_the_text_behind_the_mailed_link(client):

@@ -127,15 +127,15 @@ def test_calls_and_ideas_stand_as_the_file_says_and_everything_goes_again(path, 
 
 WRONG = [
     ("weights = [40,", "weights = [41,", "idea_call[0].weight_fit: مجموع چهار وزن باید ۱۰۰ باشد."),
-    ('call = "now"', 'call = "then"', "idea[0].call: چیزی با کلید «then»"),
-    ('plan = "1403/2"', 'plan = "1403/x"', "idea[1].plan: چیزی با کلید «1403/x»"),
+    ('call = "now"', 'call = "then"', "idea[0].call: موردی با کلید «then»"),
+    ('plan = "1403/2"', 'plan = "1403/x"', "idea[1].plan: موردی با کلید «1403/x»"),
     (
         ', {by = "staff", grades = [1, 2, 3, 4], comment = "نظر"}',
         "",
-        "idea[1].scores: ایده امتیازگرفته امتیاز دست‌کم دو نفر را دارد.",
+        "idea[1].scores: ایده امتیازدهی‌شده باید از حداقل دو نفر امتیاز داشته باشد.",
     ),
-    ("grades = [1, 2, 3, 4]", "grades = [1, 2, 3, 6]", "idea[1].scores[1].grades[3]: اینجا نمره‌ای از ۱ تا ۵ لازم است."),
-    ('title = "تازه"', 'title = "تازه"\nlikes = 3', "idea[0].likes: این کلید شناخته نیست"),
+    ("grades = [1, 2, 3, 4]", "grades = [1, 2, 3, 6]", "idea[1].scores[1].grades[3]: امتیازی از ۱ تا ۵ وارد کنید."),
+    ('title = "تازه"', 'title = "تازه"\nlikes = 3', "idea[0].likes: کلید نامعتبر است"),
 ]
 
 

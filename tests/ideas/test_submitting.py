@@ -133,7 +133,7 @@ def test_the_right_code_after_too_many_guesses_is_void(client):
     refused = send(client, page, code)
 
     assert refused.status_code == 422
-    assert "یک کد تازه" in error_summary(refused) or "کد" in error_summary(refused)
+    assert "کد جدید" in error_summary(refused) or "کد" in error_summary(refused)
     assert Idea.objects.count() == 0
 
 
