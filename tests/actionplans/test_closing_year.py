@@ -124,9 +124,7 @@ def test_a_year_is_not_closed_while_the_council_has_something_of_it_to_decide(fa
 
     [message] = refusal_messages(services.close_year, year=plan.year, by=facilitator)
 
-    assert (
-        message == "یکی از پیشنهادهای این سال هنوز در دست بررسی شورا است. تصمیم را ثبت کنید یا پیشنهاد را پس بگیرید."
-    )
+    assert message == "یکی از پیشنهادهای این سال هنوز در دست بررسی شورا است. تصمیم را ثبت کنید یا پیشنهاد را پس بگیرید."
     services.withdraw_proposal(proposal=decision.plan_proposals.get(), by=facilitator)
     assert services.close_year(year=plan.year, by=facilitator).state == "closed"
 
@@ -213,7 +211,7 @@ def test_a_year_with_reports_is_not_put_back_before_its_start(facilitator, plan)
 
     plan.year.refresh_from_db()
     assert plan.year.state == "running"
-    assert message.startswith("پیشرفت سال ۱۴۰۳")
+    assert message.startswith("برای سال ۱۴۰۳ پیشرفت")
 
 
 def test_a_room_above_says_what_rests_on_the_closing(monkeypatch, facilitator, plan):
@@ -255,8 +253,8 @@ def test_two_running_years_stand_side_by_side_on_the_first_page_and_on_both_desk
     sheet = client.get("/admin/actionplans/progress/")
 
     assert verdicts == [
-        (1, "ثبت پیشرفت در انتظار تأیید ناظر، سال ۱۴۰۳", "/admin/actionplans/verify/?year=1403"),
-        (1, "ثبت پیشرفت در انتظار تأیید ناظر، سال ۱۴۰۴", "/admin/actionplans/verify/?year=1404"),
+        (1, "گزارش‌های پیشرفت در انتظار تأیید، سال ۱۴۰۳", "/admin/actionplans/verify/?year=1403"),
+        (1, "گزارش‌های پیشرفت در انتظار تأیید، سال ۱۴۰۴", "/admin/actionplans/verify/?year=1404"),
     ]
     assert [(item.count, item.url.partition("?")[2]) for item in late] == [(0, "year=1404&waits=overdue")]
     assert desk.context["year"].year == 1403  # what has waited longest

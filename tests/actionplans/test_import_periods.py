@@ -44,7 +44,7 @@ def test_a_time_has_its_first_and_its_last_day(said, first, last):
 
 
 def test_months_with_a_gap_are_no_period():
-    with pytest.raises(ValueError, match="پشت سر هم"):
+    with pytest.raises(ValueError, match="متوالی نیستند"):
         period_of("مهر و دی", 1402)
 
 

@@ -91,7 +91,7 @@ def test_word_of_the_lead_reaches_the_report_with_its_file_and_counts_only_then(
     assert entries(second) == [Decimal(45)]
     assert not LeadReport.objects.waiting().exists()
     client.force_login(agent)
-    assert "در گزارش" in client.get(OWN).content.decode()
+    assert "پذیرفته‌شده" in client.get(OWN).content.decode()
 
 
 def test_what_was_sent_is_for_nobody_but_its_institution_and_who_types_the_progress(client, plan, agent, cast):
@@ -123,7 +123,9 @@ def test_who_is_passed_over_reads_why_in_one_letter_and_typed_rows_stay(client, 
     report = sent(first, agent)
     client.force_login(facilitator)
     empty = save(client, row(second, "45"), act="", **{"pass": report.pk})
-    assert [form.errors.get("answer") for form in empty.context["unsent"]] == [["دلیل را در پاسخ به فرستنده توضیح دهید."]]
+    assert [form.errors.get("answer") for form in empty.context["unsent"]] == [
+        ["دلیل را در پاسخ به فرستنده توضیح دهید."]
+    ]
 
     word = {f"s{report.pk}-answer": "فهرست حضور پیوست نیست."}
     shown = save(client, row(second, "45"), act="", **{"pass": report.pk}, **word)

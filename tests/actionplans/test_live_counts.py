@@ -50,7 +50,7 @@ def test_the_desk_shows_counts_and_readings_side_by_side(client, facilitator, co
 
 def test_of_a_long_breakdown_the_desk_shows_the_first_rows_and_says_so(client, facilitator, counted, monkeypatch):
     client.force_login(facilitator)
-    said = "این‌ها سطرهای نخست‌اند."
+    said = "فقط ردیف‌های اول نمایش داده شده است."
     assert said not in client.get(URL, {"year": "1403"}).text
     monkeypatch.setattr(live, "SHOWN", 1)
 
@@ -73,7 +73,7 @@ def test_a_count_becomes_a_reading_with_its_breakdown_as_public_evidence(client,
     assert (evidence.is_public, evidence.file.name) == (True, "people-trained-1403-12-30.csv")
     text = (Path(settings.MEDIA_ROOT) / evidence.file.path).read_text(encoding="utf-8-sig")
     assert list(csv.reader(StringIO(text))) == [
-        ["دوره", "عنوان", "روز پایان", "آموزش‌دیدگان"],
+        ["دوره", "عنوان", "تاریخ پایان", "آموزش‌دیدگان"],
         ["one", "دوره یکم", "۱۴۰۳/۰۴/۲۰", "2"],
         ["two", "دوره دوم", "۱۴۰۳/۰۷/۲۰", "2"],
         ["مقدار شاخص (بدون افراد و بنگاه‌های تکراری)", "3.00"],
@@ -110,7 +110,7 @@ def test_a_locked_month_refuses_with_the_way_out(client, facilitator, counted):
     response = post(client, counted["trained"])
 
     assert (response.status_code, IndicatorReading.objects.count()) == (422, 0)
-    assert "بخواهید با ذکر دلیل باز شود" in response.context["lines"][0].refusal
+    assert "با ذکر دلیل، درخواست بازگشایی بدهید" in response.context["lines"][0].refusal
 
 
 def test_a_day_that_is_none_is_said_at_the_day(client, facilitator, counted):

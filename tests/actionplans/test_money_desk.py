@@ -101,7 +101,7 @@ def test_an_approved_commitment_is_only_read(desk, funding):
     page = desk.get(address(CHANGE, funding))
     response = desk.post(address(CHANGE, funding), pledge(funding.plan, funding.institution, "9", row_version="0"))
 
-    assert "شورا این تعهد را تصویب کرده است و تنها خوانده می‌شود." in text_of(page)
+    assert "شورا این تعهد را تصویب کرده است و امکان ویرایش آن وجود ندارد." in text_of(page)
     assert 'name="pledged"' not in page.content.decode()
     assert response.status_code == 409
     funding.refresh_from_db()
@@ -171,7 +171,7 @@ def test_a_decision_is_offered_the_pledges_of_all_open_years_that_wait_for_none(
 def test_withdrawing_what_is_approved_says_why_not(desk, funding):
     response = desk.post(address("admin:actionplans_funding_withdraw", funding), follow=True)
 
-    assert "مصوبه تصویب شده است" in text_of(response)
+    assert "پیشنهاد تصویب شده است" in text_of(response)
     funding.refresh_from_db()
     assert funding.decision is not None
 

@@ -51,7 +51,7 @@ def test_a_number_of_years_that_is_reached_says_where_to_change_it(desk, running
     row = cluster(years=running.year.ordinal)
 
     assert desk.get(reverse(PLANNING)).context["is_reached"]
-    assert "صفحه خوشه" in told(desk.post(reverse(PLANNING), follow=True))[0]
+    assert "مشخصات خوشه" in told(desk.post(reverse(PLANNING), follow=True))[0]
     client.force_login(staff)
     assert reverse("admin:council_cluster_change", args=[row.pk]) in client.get(reverse(PLANNING)).content.decode()
     assert ProgramYear.objects.count() == 1
@@ -308,7 +308,7 @@ def test_a_year_whose_plans_are_approved_asks_for_its_next_step(client, facilita
         client.force_login(facilitator)
         client.post(f"{page}{'start' if len(asked) == 2 else 'approve'}/")
 
-    assert asked == [[("تصویب سال ۱۴۰۳", page)], [("آغاز سال ۱۴۰۳", page)], []]
+    assert asked == [[("تصویب سال ۱۴۰۳", page)], [("شروع سال ۱۴۰۳", page)], []]
     assert queues.next_steps(supervisor) == []
     plan.refresh_from_db()
     assert plan.state == "running"

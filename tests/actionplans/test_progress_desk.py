@@ -121,7 +121,7 @@ def test_nothing_entered_records_nothing_and_says_so(client, facilitator):
     response = save(client, row(activity))
 
     assert entries(activity) == []
-    assert "چیزی وارد نشده بود" in client.get(response.url).content.decode()
+    assert "اطلاعاتی برای ثبت وارد نشده است" in client.get(response.url).content.decode()
 
 
 def test_last_months_obstacle_stands_in_the_row_and_alone_is_no_entry(client, facilitator):
@@ -190,7 +190,7 @@ def test_a_stopped_plan_takes_no_more_entries(client, facilitator):
     save(client, row(activity, "60"))
 
     assert entries(activity) == []
-    assert "ثبت بسته است" in client.get(reverse(PROGRESS)).content.decode()
+    assert "دیگر امکان ثبت پیشرفت وجود ندارد" in client.get(reverse(PROGRESS)).content.decode()
 
 
 @pytest.mark.parametrize(
@@ -209,13 +209,13 @@ def test_a_year_in_planning_says_what_will_stand_here(client, facilitator):
     build.year(state="planning")
     client.force_login(facilitator)
 
-    assert "هنوز در برنامه‌ریزی است" in client.get(reverse(PROGRESS)).content.decode()
+    assert "هنوز در مرحله برنامه‌ریزی است" in client.get(reverse(PROGRESS)).content.decode()
 
 
 def test_without_any_year_the_page_says_who_adds_it(client, facilitator):
     client.force_login(facilitator)
 
-    assert "هنوز سالی" in client.get(reverse(PROGRESS)).content.decode()
+    assert "هنوز سال برنامه‌ای" in client.get(reverse(PROGRESS)).content.decode()
 
 
 @pytest.mark.parametrize("year", ["abc", "²", "1402", "9" * 30, "-1", "\0", "۱۴۰۲"])

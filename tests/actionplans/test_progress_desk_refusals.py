@@ -111,7 +111,7 @@ def test_a_fall_asks_why_in_its_row(client, facilitator):
 def test_a_day_that_cannot_be_keeps_all_that_was_typed(client, facilitator, case):
     _plan, (activity,) = approved_plan()
     client.force_login(facilitator)
-    outside = "این روز بیرون از سال برنامه"
+    outside = "این تاریخ خارج از سال برنامه"
     refusals = dict.fromkeys(["1403/13/01", "1402/12/30", "nonsense", "", "9" * 20], "")
     refusals |= dict.fromkeys(["1402/12/29", "1404/01/01"], outside)
 
@@ -179,8 +179,8 @@ def test_a_newer_entry_since_the_page_was_opened_shows_both_and_asks(client, fac
     line = line_of(response, clash)
     assert (line.conflict, line.typed, line.form["seen"].value()) == (theirs, "65", str(theirs.pk))
     text = response.content.decode()
-    assert "مقدار ۶۲ درصد را ثبت کرده است" in text
-    assert "نوشته شما: ۶۵" in text
+    assert "مقدار ۶۲٪ را ثبت کرده است" in text
+    assert "شما ۶۵ را وارد کرده‌اید" in text
     save(client, row(clash, "65", theirs.pk), key="two")
     assert entries(clash) == [Decimal("50"), Decimal("62"), Decimal("65")]
 
@@ -253,7 +253,7 @@ def test_a_chosen_file_waits_for_its_row_to_be_completed(client, facilitator):
     client.force_login(facilitator)
     response = save(client, row(activity, "101", evidence=SimpleUploadedFile("برگه.pdf", PDF)))
     ((token, file),) = line_of(response, activity).kept
-    assert "نگه‌داشته‌شده: <bdi>برگه.pdf</bdi>" in response.content.decode()
+    assert "ذخیره‌شده: <bdi>برگه.pdf</bdi>" in response.content.decode()
 
     save(client, row(activity, "60", kept=token), key="two")
 

@@ -103,7 +103,7 @@ def test_verify_another_value_and_return_are_reviewed_and_then_written_together(
     review = decide(client, *decisions)
 
     text = review.content.decode()
-    assert "با ثبت، ۳ مقدار تأیید می‌شود" in text
+    assert "۳ مقدار تأیید و بلافاصله در صفحه عمومی" in text
     assert "از ۲۸ به <strong>۴۵</strong>" in text
     assert "اولین مقدار: <strong>۵۵٫۵</strong>" in text
     assert [item.prefix for item in review.context["returned"]] == [f"e{three.pk}"]
@@ -251,7 +251,7 @@ def test_an_empty_desk_says_what_will_stand_there(client, supervisor):
     approved_plan()
     client.force_login(supervisor)
 
-    assert "تا آن را تأیید کنید یا بازگردانید" in client.get(address(VERIFY)).content.decode()
+    assert "تا زمانی که آن‌ها را تأیید کنید یا برگشت دهید" in client.get(address(VERIFY)).content.decode()
 
 
 def test_english_shows_latin_digits_and_gregorian_days(client, supervisor):
@@ -275,7 +275,7 @@ def test_the_history_shows_every_entry_and_every_word_on_it(client, supervisor, 
 
     text = client.get(path).content.decode()
 
-    for part in ["۶۰ درصد برای ۳۱ خرداد ۱۴۰۳", "کار شد", "برگه نیست", "تأییدشده: ۵۵ درصد", "برگه رسید", "برگه.pdf"]:
+    for part in ["۶۰٪ تا ۳۱ خرداد ۱۴۰۳", "کار شد", "برگه نیست", "تأییدشده: ۵۵٪", "برگه رسید", "برگه.pdf"]:
         assert part in text
     with django_assert_num_queries(10):
         client.get(path)

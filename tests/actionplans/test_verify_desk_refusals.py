@@ -24,7 +24,7 @@ def test_an_own_entry_has_no_controls(client, supervisor):
 
     text = client.get(address(VERIFY)).content.decode()
 
-    assert "این ثبت را خود شما کرده‌اید" in text
+    assert "این مورد را خودتان ثبت کرده‌اید" in text
     assert f'name="e{entry.pk}-decision"' not in text
     assert 'name="pick"' not in text
 
@@ -74,7 +74,7 @@ def test_an_incomplete_decision_holds_all_back_and_stays_typed(client, superviso
 
         assert {prefix: list(errors) for prefix, errors in refusals(response).items()} == {f"e{one.pk}": fields}
         assert response.context["items"][0].form["figure"].value() == decision[1]
-        assert "چیزی ثبت نشد" in response.content.decode()
+        assert "هیچ نظری ثبت نشد" in response.content.decode()
     assert Verification.objects.count() == 0
 
 
@@ -97,7 +97,7 @@ def test_what_another_supervisor_decided_first_holds_all_back(client, supervisor
     response = confirm(client, (f"e{one.pk}", "r", "", "دیر"), (f"e{two.pk}", "v"))
 
     assert [verdict.by.full_name for verdict in response.context["gone"]] == ["رضایی"]
-    assert "رضایی</bdi> پیش از شما نظر داده است" in response.content.decode()
+    assert "رضایی</bdi> بررسی شده است" in response.content.decode()
     assert Verification.objects.count() == 1
 
 

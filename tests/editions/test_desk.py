@@ -1,5 +1,7 @@
 """The desk: what is missing, a word in its place, freezing by the worker, putting an edition to the council."""
 
+import re
+
 import pytest
 from django.db import IntegrityError, transaction
 from django.urls import reverse
@@ -57,7 +59,7 @@ def test_a_word_without_its_reason_keeps_what_was_typed_and_says_what_to_do(clie
 
     assert page.status_code == 422
     [form] = page.context["wrong_forms"]
-    assert form.errors == {"reason": ["«دلیل» را بنویسید."]}
+    assert form.errors == {"reason": ["«دلیل» را وارد کنید."]}
     assert form["corrective_action"].value() == "نشست هفتگی"
     assert not EditionNote.objects.exists()
 
@@ -102,7 +104,7 @@ def test_a_fault_in_one_word_loses_nothing_of_the_others(client, begun, act):
         "1403/1": REASON["reason"], "1403/2": "دیر", build_here.UNSEEN: "",
     }  # fmt: skip
     assert {subject: dict(form.errors) for subject, form in forms.items() if form.errors} == {
-        "1403/2": {"corrective_action": ["«اقدام اصلاحی» را بنویسید."]}
+        "1403/2": {"corrective_action": ["«اقدام اصلاحی» را وارد کنید."]}
     }
     assert notes() == {}
 
@@ -321,7 +323,7 @@ def test_the_years_and_their_editions_stand_in_one_list(client, facilitator, dja
 
     assert [[edition.number for edition in year.editions.all()] for year in page.context["years"]] == [[1]]
     waits = client.get("/admin/").context["waiting"]
-    assert [(item.count, item.title) for item in waits if "نسخه" in str(item.title)] == [
+    assert [(item.count, item.title) for item in waits if re.search("گزارش(‌های)? سالانه", str(item.title))] == [
         (0, "سال‌های بسته‌شده بدون گزارش سالانه"),
         (1, "گزارش‌های سالانه نهایی در انتظار انتشار"),
     ]

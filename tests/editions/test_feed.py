@@ -88,7 +88,8 @@ def test_the_persian_feed_has_the_same_names_in_persian_words(client, years):
 
     assert [row["id"] for row in persian] == [row["id"] for row in english]
     assert [row["title"] for row in persian] == [
-        "گزارش سالانه نهایی ۱۴۰۳، نسخه ۲", "نمونه: سال ۱۴۰۲، نسخه قطعی ۱", "گزارش سالانه نهایی ۱۴۰۳، نسخه ۱ (جایگزین‌شده)",
+        "گزارش سالانه نهایی ۱۴۰۳، نسخه ۲", "نمونه: گزارش سالانه نهایی ۱۴۰۲، نسخه ۱",
+        "گزارش سالانه نهایی ۱۴۰۳، نسخه ۱ (جایگزین‌شده)",
     ]  # fmt: skip
     assert persian[0]["summary"].startswith("گزارش تیر تأیید شد. · ")
     assert persian[0]["link"] == "https://portal.example/progress/1403/editions/2/"
@@ -108,7 +109,7 @@ def test_the_feed_asks_two_questions_and_is_not_sent_twice(client, django_assert
 
 
 def test_the_pages_of_editions_name_the_feed(client, years):
-    assert f'type="application/atom+xml" title="نسخه‌های قطعی" href="{FEED}"' in " ".join(
+    assert f'type="application/atom+xml" title="گزارش‌های سالانه نهایی" href="{FEED}"' in " ".join(
         client.get("/progress/1403/editions/").text.split()
     )
     assert f'type="application/atom+xml" title="Final annual reports" href="/en{FEED}"' in " ".join(

@@ -34,7 +34,10 @@ def test_freezing_is_refused_with_everything_that_is_missing():
     assert refused.value.messages == [
         "هنوز نمی‌توان گزارش سالانه را نهایی کرد. ابتدا این کارها را انجام دهید:",
         "صورت‌جلسه شماره ۷ مورخ ۱ تیر ۱۴۰۳ را منتشر کنید (وضعیت فعلی: «برگزارشده»).",
-        "گزارش مورخ ۳۱ تیر ۱۴۰۳ فعالیت ۱ برنامه ۱ باید تأیید یا برگشت داده شود؛ در غیر این صورت دلیل تأیید نشدن را وارد کنید.",
+        (
+            "گزارش مورخ ۳۱ تیر ۱۴۰۳ فعالیت ۱ برنامه ۱ باید تأیید یا برگشت داده شود؛ "
+            "در غیر این صورت دلیل تأیید نشدن را وارد کنید."
+        ),
         "برنامه ۱ به میزان ۸۵٫۰ واحد درصد عقب است. دلیل و اقدام اصلاحی را وارد کنید.",
         "برنامه ۲ به میزان ۱۰۰٫۰ واحد درصد عقب است. دلیل و اقدام اصلاحی را وارد کنید.",
     ]
@@ -131,7 +134,7 @@ def test_nothing_is_corrected_that_the_council_may_still_publish():
     first = build_here.frozen(made)
     proposal = build.decision(build.agenda_item(made.meeting))
     said = {"year": made.year, "by": made.facilitator, "erratum": "اصلاح شمارش"}
-    waits = "قطعی است و منتشر نشده است: پس از آن که شورا درباره آن تصمیم گرفت، می‌توان آن را اصلاح کرد."
+    waits = "نهایی شده، اما هنوز منتشر نشده است. اصلاح آن پس از تصمیم شورا ممکن است."
 
     with pytest.raises(ValidationError) as untied:
         begin_edition(**said)
@@ -165,7 +168,10 @@ def test_what_came_to_be_missing_since_the_beginning_refuses_the_freezing():
         freeze_edition(edition=edition, by=made.facilitator)
 
     assert refused.value.messages[1:] == [
-        "گزارش مورخ ۳۱ تیر ۱۴۰۳ فعالیت ۱ برنامه ۱ باید تأیید یا برگشت داده شود؛ در غیر این صورت دلیل تأیید نشدن را وارد کنید."
+        (
+            "گزارش مورخ ۳۱ تیر ۱۴۰۳ فعالیت ۱ برنامه ۱ باید تأیید یا برگشت داده شود؛ "
+            "در غیر این صورت دلیل تأیید نشدن را وارد کنید."
+        )
     ]
 
 
@@ -247,10 +253,10 @@ def test_only_a_frozen_edition_and_a_proposed_decision_go_together():
     edition = build_here.draft(made)
 
     proposal = build.decision(build.agenda_item(made.meeting))
-    with pytest.raises(ValidationError, match="تنها نسخه قطعی"):
+    with pytest.raises(ValidationError, match="فقط گزارش سالانه نهایی"):
         propose_edition(edition=edition, decision=proposal, by=made.facilitator)
     frozen = freeze_edition(edition=edition, by=made.facilitator)
-    with pytest.raises(ValidationError, match="تنها مصوبه پیشنهادی"):
+    with pytest.raises(ValidationError, match="فقط می‌توان به مصوبه پیشنهادی"):
         propose_edition(edition=frozen, decision=made.decision, by=made.facilitator)
 
 

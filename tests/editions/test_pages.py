@@ -246,7 +246,7 @@ def test_the_difference_page_names_every_change_and_no_other(client):
 def test_the_pages_name_the_feed_of_new_editions(client):
     for path in (TWO, CHANGES, "/progress/1403/editions/"):
         text = " ".join(client.get(path).text.split())
-        assert 'rel="alternate" type="application/atom+xml" title="نسخه‌های قطعی"' in text, path
+        assert 'rel="alternate" type="application/atom+xml" title="گزارش‌های سالانه نهایی"' in text, path
 
 
 def test_the_chain_names_published_editions_only(client, staff_client):
@@ -335,7 +335,7 @@ def test_while_the_storage_is_away_nobody_is_told_that_a_file_was_changed(client
 
     response = client.get(f"{TWO}snapshot.json")
 
-    assert (response.status_code, "این فایل اکنون در دسترس نیست" in response.text) == (503, True)
+    assert (response.status_code, "فایل در دسترس نیست" in response.text) == (503, True)
     with pytest.raises(CommandError, match="is not responding"):
         call_command("verify_editions")
 

@@ -84,7 +84,7 @@ def test_without_a_return_the_yearly_page_says_nothing(client):
     small_year()
 
     assert client.get(YEAR).context["facts"] == []
-    assert "گردآوری نشده" in client.get(FIRMS).content.decode()
+    assert "پرسشنامه این سال هنوز فعال نشده" in client.get(FIRMS).content.decode()
     build_firms.return_round()
     assert "هنوز" in client.get(FIRMS).content.decode()
     assert client.get("/progress/1399/firms/").status_code == 404

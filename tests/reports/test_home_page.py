@@ -93,7 +93,7 @@ def test_reported_facts_alone_are_shown_with_their_source_and_no_figure(client):
         "نُه برنامه عمل تصویب شده است؛ عنوان آن‌ها در منبع نیامده است. منبع: خبر ۳۲۰۷۵"
     )
     assert section(response, "sections").one("p").text == (
-        "خوشه در ۳ بخش مرتبط با یکدیگر فعالیت می‌کند که هر کدام می‌تواند بازار تازه‌ای بگشاید. منبع: خبر ۳۲۰۷۵ هنوز "
+        "خوشه در ۳ بخش مرتبط با یکدیگر فعالیت می‌کند که هر کدام می‌تواند بازار جدیدی ایجاد کند. منبع: خبر ۳۲۰۷۵ هنوز "
         "نامی برای آن‌ها وارد نشده است."
     )
     assert page.all(class_="sample") == []
@@ -120,7 +120,7 @@ def test_the_next_meeting_is_the_first_that_the_council_is_called_to(client):
 
     part = section(client.get("/"), "next-meeting")
 
-    assert part.text == f"نشست آینده: {format_day(today + dt.timedelta(days=9))}، سالن"
+    assert part.text == f"جلسه بعدی: {format_day(today + dt.timedelta(days=9))}، سالن"
     assert part.links()[0][1] == "/council/meetings/1403-05/"
 
 

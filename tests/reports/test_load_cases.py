@@ -77,13 +77,13 @@ def test_the_sample_goes_with_its_figures_and_a_real_case_waits_again(path):
 
 
 WRONG = [
-    ('code = "K7Q2-M9XT"', 'code = "0"', "case[0].code: اینجا کدی مانند K7Q2-M9XT لازم است."),
+    ('code = "K7Q2-M9XT"', 'code = "0"', "case[0].code: کدی مانند K7Q2-M9XT وارد کنید."),
     ("amount = 1_500_000_000", "amount = 0", "case[0].amount"),
     ("amount = 1_500_000_000", "amount = 1.5", "case[0].amount"),
-    ('institution = "tvto"', 'institution = "nobody"', "case[0].institution: نهادی با کلید «nobody» نیست."),
-    ('category = "web"', 'category = "nothing"', "case[0].category: چیزی با کلید «nothing» نیست."),
-    ('reasons = ["price"]', 'reasons = ["luck"]', "case[0].reasons[0]: چیزی با کلید «luck» نیست."),
-    ('decided_on = "1403/05/16"', 'decided_on = "1499/05/16"', "case[0].decided_on: روز تصمیم در آینده است."),
+    ('institution = "tvto"', 'institution = "nobody"', "case[0].institution: نهادی با کلید «nobody» یافت نشد."),
+    ('category = "web"', 'category = "nothing"', "case[0].category: موردی با کلید «nothing» یافت نشد."),
+    ('reasons = ["price"]', 'reasons = ["luck"]', "case[0].reasons[0]: موردی با کلید «luck» یافت نشد."),
+    ('decided_on = "1403/05/16"', 'decided_on = "1499/05/16"', "case[0].decided_on: تاریخ تصمیم نباید در آینده باشد."),
     ('supply = "yes"\n', "", "case[0].supply"),
     ('account = "council"', 'account = "ghost"', "case[0].account"),
     ('rejected_because = "سند ندارد."', "", "case[0]"),

@@ -151,7 +151,7 @@ def test_a_second_run_changes_nothing_and_says_so():
     run(str(REPORTED))
     before = rows()
 
-    assert run(str(REPORTED)) == "گزارش‌های منبع پیش‌تر بارگذاری شده است و چیزی تغییر نکرد.\n"
+    assert run(str(REPORTED)) == "اطلاعات منابع قبلاً بارگذاری شده است. تغییری اعمال نشد.\n"
     assert rows() == before
 
 

@@ -79,7 +79,7 @@ def test_outside_a_demonstration_nothing_at_all_is_loaded(path, settings):
     with pytest.raises(CommandError) as caught:
         run(path)
 
-    assert str(caught.value).startswith("چیزی بارگذاری نشد.\nنمونه و حساب‌های آن تنها برای نمایش است")
+    assert str(caught.value).startswith("چیزی بارگذاری نشد.\nداده‌ها و حساب‌های نمونه فقط برای نسخه نمایشی است")
     assert (Cluster.objects.count(), User.objects.count()) == (0, 0)
 
 
@@ -89,7 +89,7 @@ def test_a_password_that_was_made_up_is_told_even_quietly(path, monkeypatch):
     told = run(path, "--verbosity=0")
 
     word, _colon, password = told.strip().rpartition(": ")
-    assert word == "گذرواژه حساب‌های نمونه"
+    assert word == "رمز عبور حساب‌های نمونه"
     assert User.objects.get(email="staff@sample.example").check_password(password)
 
 

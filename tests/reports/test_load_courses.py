@@ -144,15 +144,15 @@ def test_the_sample_goes_with_whoever_enrolled_in_it(loaded):
 
 
 WRONG = [
-    ('came = "1110"', 'came = "11102"', "course[0].people[0].came: اینجا تنها نشانه‌های 0 و 1 می‌آید"),
-    ('came = "1110"', 'came = "11101"', "course[0].people[0].came: شمار نشانه‌ها از جلسه‌ها بیشتر است."),
+    ('came = "1110"', 'came = "11102"', "course[0].people[0].came: فقط 0 و 1 مجاز است"),
+    ('came = "1110"', 'came = "11101"', "course[0].people[0].came: تعداد ارقام از تعداد جلسات بیشتر است."),
     (
         "grades = [5, 4, 4, 4, 5]",
         "grades = [5, 4, 4, 4, 6]",
-        "course[0].people[0].grades[4]: اینجا نمره‌ای از ۱ تا ۵ لازم است.",
+        "course[0].people[0].grades[4]: امتیازی از ۱ تا ۵ وارد کنید.",
     ),
-    ('plan = "1403/2"', 'plan = "1403/7"', "course[0].plan: چیزی با کلید «1403/7» نیست."),
-    ("opens_in = -5", "opens_in = -500", "course[1].opens_in: اینجا شمار روزها از روز بارگذاری"),
+    ('plan = "1403/2"', 'plan = "1403/7"', "course[0].plan: موردی با کلید «1403/7» یافت نشد."),
+    ("opens_in = -5", "opens_in = -500", "course[1].opens_in: مقدار باید عدد صحیح باشد (تعداد روز از تاریخ بارگذاری)"),
     ('provider = "tvto"', 'provider = "nobody"', "course[0].provider"),
     ("seats = 3", "seats = 0", "course[0].seats"),
 ]

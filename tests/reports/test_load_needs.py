@@ -124,7 +124,7 @@ WRONG = [
     ('outcome = "local"', 'outcome = "gift"', "need[0].outcome"),
     ("amount = 3_200_000_000", "amount = -1", "need[0].amount"),
     ('deadline_on = "1403/02/31"', 'deadline_on = "1403/02/32"', "need[0].deadline_on"),
-    ('deadline_on = "1403/02/31"\n', "", "need[0].deadline_on: این کلید نیامده است"),
+    ('deadline_on = "1403/02/31"\n', "", "need[0].deadline_on: این کلید وارد نشده است"),
     ('why = "تجربه"\n', "", "need[0]"),
     ('state = "open"', 'state = "draft"', "need[1].state"),
     ("deadline_in = 12", "deadline_in = 1200", "need[1].deadline_in"),

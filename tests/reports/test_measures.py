@@ -96,7 +96,7 @@ def test_what_a_count_is_made_of_names_courses_and_no_person():
     row = build.indicator(year.one, measure="people-trained")
 
     assert breakdown_of(row, LAST) == (
-        ["دوره", "عنوان", "روز پایان", "آموزش‌دیدگان"],
+        ["دوره", "عنوان", "تاریخ پایان", "آموزش‌دیدگان"],
         [["one", "دوره یکم", "۱۴۰۳/۰۴/۲۰", 2], ["two", "دوره دوم", "۱۴۰۳/۰۷/۲۰", 2]],
     )
 

@@ -303,7 +303,9 @@ def test_visits_stand_in_the_story_the_reports_and_a_list_of_their_own(client, s
     page = shown(client.get(PLAN))
 
     listed = page.one(id="visits")
-    assert listed.text == "بازدیدهای نظارتی ۵ مرداد ۱۴۰۳ یک گزارش این برنامه در آن بررسی شد. کارگاه برپا بود."
+    assert (
+        listed.text == "بازدیدهای نظارتی ۵ مرداد ۱۴۰۳ در این بازدید یک گزارش از این برنامه بررسی شد. کارگاه برپا بود."
+    )
     link = ("در بازدید ۵ مرداد ۱۴۰۳", f"#visit-{visit.pk}")
     story = page.one(id="story")
     assert link in story.links()

@@ -58,7 +58,7 @@ def test_the_template_loads_and_brings_nothing_of_another_cluster(tmp_path, lang
 def test_a_template_never_overwrites_what_somebody_filled_in(tmp_path):
     path = written(tmp_path, PLAIN)
 
-    with pytest.raises(CommandError, match="قبلاً اضافه شده"):
+    with pytest.raises(CommandError, match="از قبل وجود دارد"):
         call_command("load_cluster", template=str(path))
 
     assert path.read_text(encoding="utf-8") == PLAIN

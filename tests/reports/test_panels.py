@@ -61,7 +61,7 @@ def test_an_institution_shows_what_it_leads_and_joins(client):
 
     part = section(client.get("/council/institutions/host/"), "plans")
 
-    assert [node.text for node in part.all("h3")] == ["مسئول آن‌هاست", "به‌عنوان نهاد همکار"]
+    assert [node.text for node in part.all("h3")] == ["به‌عنوان نهاد مسئول", "به‌عنوان نهاد همکار"]
     assert listed(part) == [("برنامه یکم", "/progress/1403/plans/1/"), ("برنامه دوم", "/progress/1403/plans/2/")]
 
 

@@ -26,12 +26,12 @@ def test_the_plan_lists_its_findings_with_where_they_stand(client, supervisor):
 
     assert [item.text for item in part.all("li")] == [
         (
-            "۱. کمبود نیرو بسته‌شده با مستند کمبود همه خوشه شناسایی در ۱۲ خرداد ۱۴۰۳ بسته‌شده در ۱۰ مهر ۱۴۰۳ "
-            "گزارشی که آن را بست با دوره‌ها"
+            "۱. کمبود نیرو بسته‌شده با مستندات کمبود کل خوشه شناسایی در ۱۲ خرداد ۱۴۰۳ بسته‌شده در ۱۰ مهر ۱۴۰۳ "
+            "گزارش رفع با دوره‌ها"
         ),
-        "۲. کمبود بازار دارای برنامه کمبود همه خوشه شناسایی در ۱۲ خرداد ۱۴۰۳",
+        "۲. کمبود بازار دارای برنامه کمبود کل خوشه شناسایی در ۱۲ خرداد ۱۴۰۳",
     ]
-    assert ("گزارشی که آن را بست", f"#reading-{proof.pk}") in part.links()
+    assert ("گزارش رفع", f"#reading-{proof.pk}") in part.links()
     client.force_login(supervisor)
     read = section(client.get(PAGE), "findings").text
     assert ("نپذیرفته" in read, "ناروا" in read) == (True, False)
@@ -45,14 +45,14 @@ def test_the_story_goes_from_the_finding_to_its_closing(client):
 
     events = shown(client.get(PAGE)).one("ol", class_="story").all("li")
     told = [(event.one("b").text, event.one("h3").text) for event in events]
-    assert (told[0], told[-1]) == (("کمبود", "کمبود نیرو"), ("بسته‌شده با مستند", "کمبود نیرو"))
+    assert (told[0], told[-1]) == (("کمبود", "کمبود نیرو"), ("بسته‌شده با ارائه مستندات", "کمبود نیرو"))
     assert "رفع شد" in events[-1].text
 
     last = [
         event.one("b").text
         for event in shown(client.get("/progress/1403/plans/2/")).one("ol", class_="story").all("li")
     ]
-    assert "بسته‌شده با مستند" not in last
+    assert "بسته‌شده با ارائه مستندات" not in last
     make.give_back(proof)
     again = shown(client.get(PAGE)).one("ol", class_="story").all("li")[-1]
     assert again.one("b").text == "بسته شده، اما گزارش آن بعداً برگشت خورده است"

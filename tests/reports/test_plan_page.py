@@ -46,7 +46,7 @@ def test_what_is_late_comes_with_its_newest_reason_what_weighs_most_first(client
     late = section(client.get(PAGE), "slipped")
 
     assert [row.text for row in late.all("li")] == [
-        "۲. نقطه پایان هیچ گزارشی دلیلی نیاورده است.",
+        "۲. نقطه پایان دلیلی گزارش نشده است.",
         "۱. کار پیوسته موعد: ۱۰ خرداد نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر گزارش ۳۱ تیر",
     ]
     assert late.links()[-1] == ("گزارش ۳۱ تیر", f"#entry-{made.waiting.pk}")
@@ -63,9 +63,9 @@ def test_the_plans_figure_is_the_sum_of_its_activities(client):
         ["۱. کار پیوسته", "", "۳۰٫۰\u200f٪", "۱۵٫۰ از ۵۰", "عقب‌تر از برنامه"],
         ["۲. نقطه پایان", "", "—", "— از ۵۰", "عقب‌تر از برنامه"],
     ]
-    assert part.one(id="made").text == "جمع سهم‌ها ۱۵٫۰ از ۱۰۰"
+    assert part.one(id="made").text == "همه فعالیت‌ها ۱۵٫۰ از ۱۰۰"
     works = activities(part)[0]
-    assert works.one("caption").text == "وزن ۵۰ · از ۱ خرداد تا ۱۰ خرداد گذشته از سررسید"
+    assert works.one("caption").text == "وزن ۵۰ · از ۱ خرداد تا ۱۰ خرداد دارای تأخیر"
     assert works.rows()[1:] == [
         ["برنامه‌ای", "۱۰۰٫۰", "۵۰٫۰ ۵۰ × ۱۰۰٫۰"],
         ["گزارش‌شده", "۸۰٫۰", "۴۰٫۰ ۵۰ × ۸۰٫۰"],
@@ -94,7 +94,7 @@ def test_every_report_says_who_verified_or_returned_it_when_and_why(client, faci
     )
     assert reports[made.waiting.pk].text == (
         "۳۱ تیر گزارش‌شده ۸۰٫۰ تأییدشده — مانع: نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر "
-        "در انتظار ناظر ثبت: عامل توسعه خوشه، ۱ مرداد ۱۴۰۳"
+        "در انتظار بررسی ناظر ثبت: عامل توسعه خوشه، ۱ مرداد ۱۴۰۳"
     )
     assert reports[made.verified.pk].text == (
         "۵ خرداد گزارش‌شده ۴۰٫۰ تأییدشده ۳۰٫۰ دو جلسه برگزار شد. تأییدشده با ۳۰٫۰ مینا ناظری، مشاور-ناظر فنی · "
@@ -148,8 +148,8 @@ def test_evidence_shows_caption_and_hash_to_all_and_the_file_to_whom_it_is_relea
     mine = section(client.get(PAGE), f"evidence-{closed.pk}")
 
     assert [report.one(id=f"evidence-{row.pk}").text for row in (closed, released)] == [
-        f"مستند: فهرست حضور (PDF · ۲۲۰ کیلوبایت · غیرعمومی) SHA-256 {'c' * 64}",
-        f"مستند: صورت‌جلسه (PDF · ۲۲۰ کیلوبایت) SHA-256 {'d' * 64}",
+        f"مستندات: فهرست حضور (PDF · ۲۲۰ کیلوبایت · غیرعمومی) SHA-256 {'c' * 64}",
+        f"مستندات: صورت‌جلسه (PDF · ۲۲۰ کیلوبایت) SHA-256 {'d' * 64}",
     ]
     assert report.links() == [("صورت‌جلسه", f"/files/{released.file_id}/")]
     assert mine.links() == [("فهرست حضور", f"/files/{closed.file_id}/")]
@@ -180,12 +180,12 @@ def test_indicators_show_start_target_and_readings(client, facilitator, supervis
 
     row, *readings = part.one(class_="indicators").all("li")
     assert texts(row, "p")[:3] == [
-        "تاکنون ۲۸ از ۶۰ بنگاه", "برونداد، بیشتر بهتر است، در آغاز ۰ (۲۹ اسفند ۱۴۰۲)", "گزارش‌شده ۴۷ (۳۰ شهریور)",
+        "تاکنون ۲۸ از ۶۰ بنگاه", "برونداد، هرچه بیشتر، بهتر، مقدار پایه ۰ (۲۹ اسفند ۱۴۰۲)", "گزارش‌شده ۴۷ (۳۰ شهریور)",
     ]  # fmt: skip
     assert bar_of(row.one(class_="meter")) == {"track": "100%", "pending": "78.3%", "fill": "46.7%", "target": "100%"}
     assert [reading.text for reading in readings] == [
-        "۵۲ · ۱ آبان ۱۴۰۳ در انتظار ناظر ثبت: عامل توسعه خوشه، ۱ آبان ۱۴۰۳",
-        "۴۷ · ۳۰ شهریور ۱۴۰۳ در انتظار ناظر ثبت: عامل توسعه خوشه، ۳۰ شهریور ۱۴۰۳",
+        "۵۲ · ۱ آبان ۱۴۰۳ در انتظار بررسی ناظر ثبت: عامل توسعه خوشه، ۱ آبان ۱۴۰۳",
+        "۴۷ · ۳۰ شهریور ۱۴۰۳ در انتظار بررسی ناظر ثبت: عامل توسعه خوشه، ۳۰ شهریور ۱۴۰۳",
         "۳۰ · ۳۱ مرداد ۱۴۰۳ تأییدشده با ۲۸ مشاور-ناظر فنی · ۲ آبان ۱۴۰۳ دلیل: نه ثبت: عامل توسعه خوشه، ۱ آبان ۱۴۰۳",
     ]
 
@@ -210,8 +210,8 @@ def test_the_facts_lead_to_institutions_decision_and_minutes(client):
     facts = shown(client.get(PAGE)).one("dl", class_="kv")
 
     assert facts.text == (
-        "مسئول شرکت میزبان همکاران فنی و حرفه‌ای تصویب مصوبه ۱۴۰۳/۰۱-۰۱، صورت‌جلسه شماره ۱ "
-        "خط مبنا نسخه ۱، لازم‌الاجرا از ۲۶ اردیبهشت ۱۴۰۳ محور نهادهای پشتیبان"
+        "مسئول شرکت میزبان همکاران فنی و حرفه‌ای مرجع تصویب مصوبه ۱۴۰۳/۰۱-۰۱، صورت‌جلسه شماره ۱ "
+        "برنامه مبنا نسخه ۱، لازم‌الاجرا از ۲۶ اردیبهشت ۱۴۰۳ محور نهادهای پشتیبان"
     )
     assert [address for _words, address in facts.links()] == [
         "/council/institutions/host/", "/council/institutions/tvto/", "/council/decisions/1403-01-01/",

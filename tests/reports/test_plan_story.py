@@ -37,11 +37,11 @@ def test_the_story_goes_from_the_source_to_the_result(client):
     events = story(client.get(PAGE))
 
     assert events == [
-        ("گفته", "۲۶ اردیبهشت ۱۴۰۳", "ایده‌های نو ارزیابی می‌شود.", ["مهدی چنانی"]),
+        ("نقل‌قول", "۲۶ اردیبهشت ۱۴۰۳", "ایده‌های نو ارزیابی می‌شود.", ["مهدی چنانی"]),
         ("مصوبه", "۲۶ اردیبهشت ۱۴۰۳", "مصوبه ۱۴۰۳/۰۱-۰۱: نُه برنامه عمل تصویب شد.",
          ["صورت‌جلسه شماره ۱", "حاضران و تعداد آرا گزارش نشده است."]),
         ("نسخه مصوب ۱", "۲۶ اردیبهشت ۱۴۰۳", "دو فعالیت با جمع وزن ۱۰۰ ثبت و قطعی شد.",
-         ["بنا بر مصوبه ۱۴۰۳/۰۱-۰۱"]),
+         ["طبق مصوبه ۱۴۰۳/۰۱-۰۱"]),
         ("سررسید گذشته", "۱۰ خرداد ۱۴۰۳", "پایان کار پیوسته تا سررسید تأیید نشد.", []),
         ("تأیید ناظر", "۲۰ خرداد ۱۴۰۳", "یک گزارش تأیید شد.", ["یک عدد با گزارش تفاوت دارد."]),
         ("گزارش برگشت‌خورده", "۲ مهر ۱۴۰۳", "نقطه پایان: ۹۰٫۰ درصد گزارش شد و پذیرفته نشد.",
@@ -57,10 +57,10 @@ def test_the_story_goes_from_the_source_to_the_result(client):
 @pytest.mark.parametrize(
     ("noted", "event"),
     [
-        ("meeting.agenda[0]", ("دستور جلسه", "تصویب برنامه‌ها")),
+        ("meeting.agenda[0]", ("بند دستور جلسه", "تصویب برنامه‌ها")),
         ("meeting.agenda[7]", None),
         ("statement none", None),
-        ("یادداشت دبیر", ("خاستگاه", "یادداشت دبیر")),
+        ("یادداشت دبیر", ("منشأ", "یادداشت دبیر")),
     ],
 )
 def test_the_origin_is_what_was_noted_if_it_is_there(client, noted, event):
@@ -73,7 +73,7 @@ def test_the_origin_is_what_was_noted_if_it_is_there(client, noted, event):
     found = [
         (kind, title)
         for kind, _day, title, _lines in story(client.get(PAGE))
-        if kind in {"دستور جلسه", "خاستگاه", "گفته"}
+        if kind in {"بند دستور جلسه", "منشأ", "نقل‌قول"}
     ]
 
     assert found == ([event] if event else [])
@@ -101,7 +101,7 @@ def test_a_new_baseline_tells_what_it_changed_and_by_which_decision(client):
             "نقطه پایان: وزن از ۵۰ به ۲۰ تغییر کرد",
             "کار تازه: با وزن ۱۰ اضافه شد",
             "هدف بنگاه‌ها: ۵۰",
-            "بنا بر مصوبه ۱۴۰۳/۰۲-۰۱",
+            "طبق مصوبه ۱۴۰۳/۰۲-۰۱",
         ]),
     ]  # fmt: skip
     assert goal.target == 50
@@ -124,7 +124,7 @@ def test_a_dropped_activity_and_target_are_told(client):
 
     lines = {kind: lines for kind, _day, _title, lines in story(client.get("/progress/1403/plans/2/"))}
 
-    by = "بنا بر مصوبه ۱۴۰۳/۰۱-۰۱"
+    by = "طبق مصوبه ۱۴۰۳/۰۱-۰۱"
     assert [lines[f"نسخه مصوب {version}"] for version in "۲۳۴"] == [
         ["هدف بنگاه‌ها: ۵۰", by],
         ["هدف بنگاه‌ها: از ۵۰ به ۶۰", by],

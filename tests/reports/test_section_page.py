@@ -86,7 +86,7 @@ def test_what_stands_in_two_sections_counts_once_in_each(client):
 def test_an_empty_section_says_what_will_stand_there_and_one_that_is_not_there_is_not_found(client, world):
     build_firms.section(3, "محتوا")
 
-    assert "هنوز چیزی" in client.get("/sections/3/").content.decode()
+    assert "هنوز موردی در این بخش" in client.get("/sections/3/").content.decode()
     for page in ("/sections/4/", "/sections/99999999999999999999/"):
         assert client.get(page).status_code == 404
     for page in ("/trainings/", "/market/needs/", "/progress/1403/plans/"):

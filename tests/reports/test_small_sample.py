@@ -73,7 +73,8 @@ def test_a_second_run_changes_nothing(path):
     told = run(path)
 
     assert told == (
-        "گزارش‌های منبع پیش‌تر بارگذاری شده است و چیزی تغییر نکرد.\nنمونه پیش‌تر بارگذاری شده است و چیزی تغییر نکرد.\n"
+        "اطلاعات منابع قبلاً بارگذاری شده است. تغییری اعمال نشد.\n"
+        "داده‌های نمونه قبلاً بارگذاری شده است. تغییری اعمال نشد.\n"
     )
     assert StateChange.objects.count() == before
     assert ActionPlan.objects.get(number=1).contact == "دبیرخانه"
@@ -85,7 +86,7 @@ def test_another_edition_of_the_sample_never_meets_the_loaded_one(path):
 
     told = run(path)
 
-    assert "ویرایش دیگری از نمونه بارگذاری شده است و همان می‌ماند." in told
+    assert "نسخه دیگری از داده‌های نمونه قبلاً بارگذاری شده است و تغییر نکرد." in told
     assert ActionPlan.objects.get(number=2).title == "برنامه دو"
 
 

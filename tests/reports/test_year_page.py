@@ -160,7 +160,7 @@ def test_the_page_says_how_much_of_it_was_not_known_on_its_day(client):
     known = {address: shown(client.get(address)).one("p", id="known").text for address in (KHORDAD, SHAHRIVAR)}
 
     assert known == {
-        KHORDAD: "ارقام ۵ خرداد ۱۴۰۳، بر پایه دانسته‌های امروز. یک گزارش که در این ارقام به شمار آمده، پس از این "
+        KHORDAD: "ارقام تا ۵ خرداد ۱۴۰۳، بر اساس اطلاعات فعلی. یک گزارش منظورشده در این ارقام، بعد از این "
         "تاریخ ثبت یا تأیید شده است.",
         SHAHRIVAR: "ارقام تا ۳۱ شهریور ۱۴۰۳، بر اساس اطلاعات فعلی.",
     }
@@ -322,4 +322,4 @@ def test_a_report_that_was_recorded_later_is_counted_in_the_note(client):
     made = small_year()
     build.entry(made.later, 10, day(6, 30), recorded_at=at(day(8, 1)))
 
-    assert "یک گزارش که در این ارقام به شمار آمده" in shown(client.get(SHAHRIVAR)).one("p", id="known").text
+    assert "یک گزارش منظورشده در این ارقام" in shown(client.get(SHAHRIVAR)).one("p", id="known").text

@@ -95,7 +95,7 @@ def test_a_card_says_status_lead_bar_and_what_is_due(client):
         "سررسید بعدی: فعالیت آزمایشی 1، ۱۰ مهر",
     ]
     assert part.one("p", class_="sec__note").text == (
-        "از دو برنامه عمل، یک برنامه عقب‌تر از برنامه زمانی و یک برنامه شروع‌نشده است."
+        "از دو برنامه عمل، یک برنامه عقب‌تر از زمان‌بندی و یک برنامه شروع‌نشده است."
     )
 
 
@@ -167,7 +167,7 @@ def test_a_stopped_plan_says_by_which_decision_and_keeps_its_values(client):
     card = page.one("section", id="plans").all("li", class_="plan")[0]
     assert card.one("span", class_="st").text == "متوقف"
     assert card.one("p", class_="plan-why").text == (
-        "شرکت میزبان متوقف در ۱۰ تیر بنا بر مصوبه ۱۴۰۳/۰۲-۰۱؛ ارقام در همان روز مانده است"
+        "شرکت میزبان در ۱۰ تیر طبق مصوبه ۱۴۰۳/۰۲-۰۱ متوقف شد؛ ارقام از آن تاریخ ثابت است"
     )
     assert page.one("section", id="made").rows()[1][2:] == ["۶۰٫۰ ۶۰ × ۱۰۰٫۰", "۱۲٫۰ ۶۰ × ۲۰٫۰", "۹٫۰ ۶۰ × ۱۵٫۰"]
-    assert page.one("section", id="slipped").rows()[1][3] == "دو نشست دیگر توقف بنا بر مصوبه ۱۴۰۳/۰۲-۰۱"
+    assert page.one("section", id="slipped").rows()[1][3] == "دو نشست دیگر متوقف‌شده طبق مصوبه ۱۴۰۳/۰۲-۰۱"

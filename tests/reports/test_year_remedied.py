@@ -69,7 +69,7 @@ def test_readiness_is_the_weighted_share_of_the_scores_on_the_last_day(client):
     build_handover.assessment(late, 4, as_of=day(1, 1, 1404))
 
     assert figures(client) == ["۵۶٫۳\u200f٪"]
-    assert facts(client)[0]["note"] == "۱ معیار الزامی از ۲ معیار برآورده است"
+    assert facts(client)[0]["note"] == "۱ معیار از ۲ معیار الزامی محقق شده است"
 
 
 def test_without_a_gap_and_an_assessment_nothing_is_said(client):

@@ -43,9 +43,9 @@ def test_reading_and_count_stand_side_by_side(client):
     block = section(client.get(TRAININGS), "sums")
 
     assert block.rows() == [
-        ["شاخص", "تازه‌ترین قرائت", "محاسبه خودکار امروز"],
+        ["شاخص", "آخرین مقدار", "محاسبه خودکار امروز"],
         ["آموزش‌دیدگان نفر · برنامه ۱ · ۳۰ آذر · هنوز تأیید نشده", "۴", "۳"],
-        ["رضایت درصد · برنامه ۱", "—", "پاسخ‌های کم‌شمار"],
+        ["رضایت درصد · برنامه ۱", "—", "تعداد پاسخ‌ها کافی نیست"],
     ]
 
 
@@ -81,7 +81,7 @@ def test_the_page_of_the_years_courses_shows_each_and_the_sums(client, django_as
         page = shown(client.get(TRAININGS))
 
     assert page.one("section", id="courses").rows() == [
-        ["دوره", "روز پایان", "آموزش‌دیدگان", "پایان‌برندگان", "گواهی‌نامه‌ها", "بنگاه‌ها"],
+        ["دوره", "تاریخ پایان", "آموزش‌دیدگان", "تکمیل‌کنندگان دوره", "گواهی‌نامه‌ها", "بنگاه‌ها"],
         ["دوره یکم مرکز آموزش آزمایشی · برنامه ۱", "۲۰ تیر ۱۴۰۳", "۲", "۱", "۱", "۱"],
         [page.one("section", id="courses").rows()[2][0], "۲۰ مرداد ۱۴۰۳", "۱", "۱", "۰", "۰"],
         ["دوره دوم مرکز آموزش آزمایشی · برنامه ۱", "۲۰ مهر ۱۴۰۳", "۲", "۲", "۱", "۲"],
@@ -113,7 +113,7 @@ def test_a_page_lists_so_many_courses_and_sums_all(client, monkeypatch):
 
     assert [len(page.one("section", id="courses").rows()) - 1 for page in pages] == [2, 1]
     assert pages[0].one("p", class_="lead").text == pages[1].one("p", class_="lead").text
-    assert pages[1].one("nav", class_="pager").links() == [("صفحه پیش", "?page=1")]
+    assert pages[1].one("nav", class_="pager").links() == [("صفحه قبل", "?page=1")]
 
 
 @pytest.mark.parametrize(("path", "asks"), [(YEAR, True), (TRAININGS, True), ("/progress/1403/plans/1/", False)])
