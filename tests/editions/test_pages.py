@@ -335,7 +335,7 @@ def test_while_the_storage_is_away_nobody_is_told_that_a_file_was_changed(client
 
     response = client.get(f"{TWO}snapshot.json")
 
-    assert (response.status_code, "فایل در دسترس نیست" in response.text) == (503, True)
+    assert (response.status_code, "این فایل موقتاً در دسترس نیست" in response.text) == (503, True)
     with pytest.raises(CommandError, match="is not responding"):
         call_command("verify_editions")
 
