@@ -45,14 +45,14 @@ def test_the_story_goes_from_the_finding_to_its_closing(client):
 
     events = shown(client.get(PAGE)).one("ol", class_="story").all("li")
     told = [(event.one("b").text, event.one("h3").text) for event in events]
-    assert (told[0], told[-1]) == (("کمبود", "کمبود نیرو"), ("بسته‌شده با ارائه مستندات", "کمبود نیرو"))
+    assert (told[0], told[-1]) == (("کمبود", "کمبود نیرو"), ("بسته‌شده با مستندات", "کمبود نیرو"))
     assert "رفع شد" in events[-1].text
 
     last = [
         event.one("b").text
         for event in shown(client.get("/progress/1403/plans/2/")).one("ol", class_="story").all("li")
     ]
-    assert "بسته‌شده با ارائه مستندات" not in last
+    assert "بسته‌شده با مستندات" not in last
     make.give_back(proof)
     again = shown(client.get(PAGE)).one("ol", class_="story").all("li")[-1]
     assert again.one("b").text == "بسته شده، اما گزارش آن بعداً برگشت خورده است"
