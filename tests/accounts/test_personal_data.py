@@ -156,7 +156,9 @@ def test_the_page_says_why_it_refuses(client, administrator):
 
     refused = client.post(page, {"name": administrator.full_name})
 
-    assert refused.context["form"].non_field_errors() == ["نمی‌توانید اطلاعات خودتان را حذف کنید. از مدیر دیگری بخواهید این کار را انجام دهد."]
+    assert refused.context["form"].non_field_errors() == [
+        "نمی‌توانید اطلاعات خودتان را حذف کنید. از مدیر دیگری بخواهید این کار را انجام دهد."
+    ]
 
 
 def test_staff_do_not_remove_people(client, leaver, staff):
