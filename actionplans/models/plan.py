@@ -218,7 +218,7 @@ class ActivityQuerySet(models.QuerySet):
         """Activities that the newest baseline of their plan holds: neither drafts nor dropped ones."""
         rows = self.model._meta.get_field("baseline_rows").related_model.objects
         baselines = ActionPlan._meta.get_field("baselines").related_model.objects
-        newest = baselines.filter(plan=OuterRef("activity__plan")).order_by("-version").values("pk")[:1]
+        newest = baselines.filter(plan=OuterRef(OuterRef("plan"))).order_by("-version").values("pk")[:1]
         return self.filter(Exists(rows.filter(activity=OuterRef("pk"), baseline=Subquery(newest))))
 
     def unfinished(self, *, as_of):

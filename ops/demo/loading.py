@@ -9,6 +9,7 @@ from django.utils import translation
 from simple_history.signals import pre_create_historical_record
 
 from accounts.demo_sign_in import DEMO_CREATED, DEMO_REMOVED, demo_record
+from core.db.statistics import count_rows_anew
 from council.loading import Context, DataFile
 from council.models import Cluster, ProgramYear
 from filing.services import record_change
@@ -52,6 +53,7 @@ def run_steps(demo: Demo) -> None:
     pre_create_historical_record.connect(backdate_history)
     try:
         with translation.override(settings.LANGUAGE_CODE), demo.content:  # a refusal names that file
+            count_rows_anew()
             for number in demo.years[:-1]:
                 year = open_sample_year(demo, number)
                 for yearly_step in steps.EACH_YEAR:

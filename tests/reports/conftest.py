@@ -7,6 +7,7 @@ import pytest
 from django.conf import settings
 
 from accounts.loading import load_accounts
+from core.db.statistics import count_rows_anew
 from reports.loading import load_cluster
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, folder
@@ -34,6 +35,7 @@ def with_sample(path):
     load_cluster(path)
     before = rows()
     load_cluster(path, with_sample=True)
+    count_rows_anew()
     return SimpleNamespace(path=path, media=settings.MEDIA_ROOT, facts=before)
 
 
