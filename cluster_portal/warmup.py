@@ -7,6 +7,7 @@ garbage collector from touching, and so copying, that memory.
 import gc
 import io
 import logging
+from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
@@ -67,7 +68,8 @@ def heaviest_pages() -> list[str]:
 
 def draw(path: str) -> None:
     """Render a page as an anonymous user."""
-    request = WSGIRequest({"REQUEST_METHOD": "GET", "PATH_INFO": path, "wsgi.input": io.BytesIO()})
+    host = urlsplit(settings.SITE_URL).netloc
+    request = WSGIRequest({"REQUEST_METHOD": "GET", "HTTP_HOST": host, "PATH_INFO": path, "wsgi.input": io.BytesIO()})
     request.user = AnonymousUser()
     try:
         view, arguments, named = resolve(path)

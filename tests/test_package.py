@@ -205,7 +205,7 @@ def test_the_installed_demo_opens_its_pages_and_makes_pdfs_after_an_interrupted_
         assert [path for path in papers if not opened[path].startswith(b"%PDF-")] == []
         assert b"Vazirmatn" in get(port, style)
 
-    assert "Traceback" not in log.read_text()
+    assert re.findall(r".*(?:Traceback| ERROR ).*", log.read_text()) == []
     assert "already has data" not in log.read_text()
     assert {"staticfiles", ".env"} <= {path.name for path in folder.iterdir()}
     assert files_of(program) == before
@@ -220,7 +220,7 @@ def test_the_installed_demo_opens_the_database_of_an_earlier_release(program, tm
         until(lambda: is_ready(port), process, log)
         assert [path for path in PAGES if "خوشه فناوری اطلاعات خوزستان" not in get(port, path).decode()] == []
 
-    assert "Traceback" not in log.read_text()
+    assert re.findall(r".*(?:Traceback| ERROR ).*", log.read_text()) == []
     assert "already has data" in log.read_text()
 
 
