@@ -58,7 +58,7 @@ def url_name(path):
 
 def submit_forms(client, path, page, sent, *, is_next_step=False):
     """Press each button, and go on where it leads to another page. ``sent`` collects the problems by button."""
-    forms = filled_forms(page, as_prefilled=True)
+    forms = [form for form in filled_forms(page, as_prefilled=True) if form.buttons]
     for action, button, data in (one for form in forms for one in form.submissions()):
         target = urljoin(path, action)
         key = url_name(target), button, is_next_step
