@@ -91,7 +91,7 @@ def test_word_of_the_lead_reaches_the_report_with_its_file_and_counts_only_then(
     assert entries(second) == [Decimal(45)]
     assert not LeadReport.objects.waiting().exists()
     client.force_login(agent)
-    assert "پذیرفته‌شده" in client.get(OWN).content.decode()
+    assert "in the report of" in client.get(f"/en{OWN}").text
 
 
 def test_what_was_sent_is_for_nobody_but_its_institution_and_who_types_the_progress(client, plan, agent, cast):

@@ -126,7 +126,7 @@ def test_who_speaks_for_an_institution_finds_its_plans_cases_and_what_is_owed(cl
     found = lands(client, person)
 
     assert found[:4] == ["حساب من", ASKED, "قبول مسئولیت واگذارشده", "سامانه نوبت‌دهی"]
-    assert found[4].startswith("فعالیت‌های نهاد شما")
+    assert found[4].startswith("گزارش پیشرفت فعالیت‌های نهاد شما")
     ways = client.get(HOME).text.partition('class="lines ways"')[2].partition("</ul>")[0]
     pages = ["درخواست‌های خرید نهاد شما", "خریدهای خارج از استان", "برنامه‌های نهاد شما", "وظایف واگذاری شبکه من"]
     assert [name for name in re.findall(r"<b>(.*?)</b>", ways) if name in pages] == pages

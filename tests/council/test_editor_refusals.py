@@ -24,7 +24,7 @@ def test_minutes_are_not_confirmed_before_every_seat_of_the_day_is_said(desk):
 
     response = send(desk, meeting, act="move-confirmed", **{"c-text": "صمت: نیمه"})
 
-    assert response.context["refusals"] == ["حضور این افراد ثبت نشده است: نامعلوم (فعال خوشه)، نیامده (عضو مستمع)."]
+    assert response.context["refusals"] == ["حضور این افراد ثبت نشده است: نامعلوم (فعال خوشه)، نیامده (ناظر شورا)."]
     assert (response.context["quick"], Meeting.objects.get().state) == ("صمت: نیمه", "held")
     post(desk, meeting, act="rest")
     post(desk, meeting, act="move-confirmed")

@@ -59,7 +59,7 @@ def test_a_photo_that_must_be_held_whole_is_refused_where_memory_ends(monkeypatc
     monkeypatch.setattr(pictures, "MAX_PIXELS", 700)
     content = encoded(Image.open(io.BytesIO(photo())), progressive=True, subsampling=0)
 
-    with pytest.raises(ValidationError, match="progressive") as caught:
+    with pytest.raises(ValidationError, match="Progressive JPEG") as caught:
         store_file(SimpleUploadedFile("photo.jpg", content), by=None)
     assert caught.value.code == "too_many_pixels"
 

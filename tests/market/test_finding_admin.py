@@ -207,7 +207,7 @@ def test_no_text_is_a_fault_of_a_form():
 def test_the_same_act_twice_says_that_it_was_done(desk):
     row = make.finding()
     desk(row, "accept", seen=0)
-    assert "نمی‌تواند «پذیرفته‌شده» شود" in problem(desk(row, "accept", seen=0))
+    assert "قابل تغییر به «پذیرفته‌شده» نیست" in problem(desk(row, "accept", seen=0))
 
 
 @pytest.mark.parametrize("seen", [0, "", "x"])

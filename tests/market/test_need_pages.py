@@ -171,8 +171,8 @@ def test_a_deadline_on_a_holiday_is_kept_and_warned_of(client, agent, monkeypatc
         ({"deadline_1": ""}, "deadline", "تاریخ و ساعت را کامل وارد کنید"),
         ({"title": ""}, "title", "«عنوان» را وارد کنید"),
         ({"capabilities": []}, "capabilities", "حداقل یک گزینه انتخاب کنید"),
-        ({"institution": "other"}, "institution", "معتبر انتخاب کنید"),
-        ({"band": "cheap"}, "band", "معتبر انتخاب کنید"),
+        ({"institution": "other"}, "institution", "موجود را انتخاب کنید"),
+        ({"band": "cheap"}, "band", "موجود را انتخاب کنید"),
     ],
 )
 def test_bad_input_is_refused_in_words_and_everything_typed_stays(client, agent, fields, where, words):

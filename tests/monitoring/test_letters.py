@@ -44,7 +44,7 @@ def test_nobody_is_written_to_while_all_is_well(healthy, minutes):
 def test_a_dead_worker_is_told_once_and_its_return_once(healthy, minutes, clock):
     minutes(5, is_worker_alive=False)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: سرویس پس‌زمینه"]
+    assert subjects() == ["هشدار سامانه: سرویس پس‌زمینه"]
     assert mail.outbox[0].to == [healthy.email]
     assert "اقدام لازم: " in mail.outbox[0].body
     assert "https://portal.example/admin/watch/" in mail.outbox[0].body
@@ -68,7 +68,7 @@ def test_codes_and_letters_that_a_dead_worker_leaves_behind_are_no_news_of_their
 
     minutes(8, is_worker_alive=False)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: سرویس پس‌زمینه"]
+    assert subjects() == ["هشدار سامانه: سرویس پس‌زمینه"]
 
 
 def test_what_breaks_again_and_again_fills_no_mailbox():
@@ -92,7 +92,7 @@ def test_each_reads_it_in_their_language(healthy, minutes):
 
     assert sorted(subjects()) == [
         "The portal needs attention: Background worker",
-        "سامانه نیاز به بررسی دارد: سرویس پس‌زمینه",
+        "هشدار سامانه: سرویس پس‌زمینه",
     ]
     body = next(letter.body for letter in mail.outbox if letter.to == ["english@example.org"])
     assert "What to do: Codes, messages and reminders are not being sent. Restart the background worker;" in body
@@ -110,9 +110,7 @@ def test_a_dead_mail_server_is_told_by_the_second_one(healthy, minutes, settings
         minutes(5)
 
         assert [to for to, _text in second.letters] == [healthy.email]
-    assert [(path, text.splitlines()[0]) for path, text in web.calls] == [
-        ("/ntfy", "سامانه نیاز به بررسی دارد: سرور ایمیل")
-    ]
+    assert [(path, text.splitlines()[0]) for path, text in web.calls] == [("/ntfy", "هشدار سامانه: سرور ایمیل")]
     assert Message.objects.values_list("state", flat=True).get() == "sent"
 
 
@@ -144,7 +142,7 @@ def test_a_dead_database_is_told_without_it(healthy, minutes, settings, monkeypa
         patch.setattr(heartbeat, "show_life", lambda: None)
         minutes(5)
 
-        assert subjects() == ["سامانه نیاز به بررسی دارد: پایگاه داده"] * 2
+        assert subjects() == ["هشدار سامانه: پایگاه داده"] * 2
         assert {letter.to[0] for letter in mail.outbox} == {healthy.email, "outside@example.org"}
     minutes(12)
     assert subjects()[2:] == ["مشکل سامانه رفع شد: پایگاه داده"] * 2
@@ -160,7 +158,7 @@ def test_new_files_before_their_tables_are_no_news_unless_nobody_goes_on(healthy
     hours(0.5)
     minutes(1)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: پایگاه داده"]
+    assert subjects() == ["هشدار سامانه: پایگاه داده"]
     assert "/deploy/setup.sh" in mail.outbox[0].body
 
 
@@ -180,7 +178,7 @@ def test_a_full_disk_is_told_and_no_new_byte_is_needed_for_that(healthy, minutes
 
     minutes(3)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: دیسک فایل‌ها"]
+    assert subjects() == ["هشدار سامانه: دیسک فایل‌ها"]
 
 
 def in_place(pwrite):
@@ -202,7 +200,7 @@ def test_a_disk_that_takes_nothing_at_all_is_no_reason_to_repeat(healthy, minute
     minutes(4, is_worker_alive=False)
     minutes(3, is_worker_alive=False)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: سرویس پس‌زمینه"]
+    assert subjects() == ["هشدار سامانه: سرویس پس‌زمینه"]
 
 
 @pytest.fixture
@@ -221,7 +219,7 @@ def test_a_backup_that_was_not_made_last_night_is_told(backups, minutes, hours):
     hours(26)
     minutes(2)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین نسخه پشتیبان"]
+    assert subjects() == ["هشدار سامانه: آخرین نسخه پشتیبان"]
 
 
 def test_a_portal_without_any_backup_has_a_day_for_the_first(backups, minutes, hours):
@@ -231,7 +229,7 @@ def test_a_portal_without_any_backup_has_a_day_for_the_first(backups, minutes, h
     hours(26)
     minutes(2)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین نسخه پشتیبان"]
+    assert subjects() == ["هشدار سامانه: آخرین نسخه پشتیبان"]
 
 
 @pytest.mark.parametrize("has_one", [True, False])
@@ -246,7 +244,7 @@ def test_a_machine_that_was_off_over_the_weekend_has_an_hour_for_its_backup(back
     hours(1)
     minutes(1)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: آخرین نسخه پشتیبان"]
+    assert subjects() == ["هشدار سامانه: آخرین نسخه پشتیبان"]
 
 
 def test_a_web_server_that_answered_before_and_does_not_now_is_told(healthy, minutes, web_server):
@@ -259,7 +257,7 @@ def test_a_web_server_that_answered_before_and_does_not_now_is_told(healthy, min
     del web_server["ends"]
     minutes(3)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: وب‌سرور"]
+    assert subjects() == ["هشدار سامانه: وب‌سرور"]
     assert "systemctl restart nginx" in mail.outbox[0].body
 
 
@@ -270,7 +268,7 @@ def test_a_certificate_that_was_not_renewed_is_told_two_weeks_before_its_end(hea
 
     minutes(2)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: گواهی وب‌سایت"]
+    assert subjects() == ["هشدار سامانه: گواهی وب‌سایت"]
     assert "/deploy/certificate.sh" in mail.outbox[0].body
 
 
@@ -294,7 +292,7 @@ def test_an_upgrade_is_no_news_unless_it_never_ends(healthy, minutes, django_ass
     with django_assert_num_queries(0):  # a restore gives up when anybody writes
         minutes(11, is_worker_alive=False)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: تعمیر و نگهداری"]
+    assert subjects() == ["هشدار سامانه: تعمیر و نگهداری"]
 
 
 def test_work_that_failed_twice_is_told(healthy, minutes):
@@ -305,13 +303,13 @@ def test_work_that_failed_twice_is_told(healthy, minutes):
     set_aside("seal the book of changes", "", ValueError())
     minutes(1)
 
-    assert subjects() == ["سامانه نیاز به بررسی دارد: کارها"]
+    assert subjects() == ["هشدار سامانه: کارها"]
 
 
 @pytest.mark.parametrize(
     ("answer", "told"),
     [
-        ("SMTPAuthenticationError", ["سامانه نیاز به بررسی دارد: کدهای یک‌بارمصرف"]),
+        ("SMTPAuthenticationError", ["هشدار سامانه: کدهای یک‌بارمصرف"]),
         ("SMTPRecipientsRefused", []),  # a visitor mistyped the address
     ],
 )

@@ -48,7 +48,7 @@ def test_the_worker_tells_that_the_watcher_is_silent(healthy, minutes, clock):
         with time_machine.travel(dead_since + dt.timedelta(minutes=minute), tick=False):
             watch_the_watcher()
 
-    assert [letter.subject for letter in mail.outbox] == ["سامانه نیاز به بررسی دارد: سرویس پایش"]
+    assert [letter.subject for letter in mail.outbox] == ["هشدار سامانه: سرویس پایش"]
 
 
 def test_two_looks_at_once_tell_once(healthy, minutes):

@@ -74,7 +74,8 @@ def test_every_page_and_the_file_show_the_same(client):
     assert lines[1][:8] == ["مجموع", "", "15", "151", "12", "18", "6", "60"]
     shown = [[cell.replace("٬", "") for cell in row["cells"]] for row in [*block["sizes"], *block["sections"]]]
     latin = str.maketrans("۰۱۲۳۴۵۶۷۸۹", "0123456789")
-    assert [[cell.translate(latin) for cell in row] for row in shown] == [line[2:6] for line in lines[2:]]
+    exported = [[cell.replace("پنهان", "محرمانه") for cell in line[2:6]] for line in lines[2:]]  # the released word
+    assert [[cell.translate(latin) for cell in row] for row in shown] == exported
 
 
 def test_the_page_moves_with_a_snapshot_and_so_does_its_tag(client):

@@ -73,7 +73,7 @@ def test_the_address_of_the_online_class_is_in_no_public_page(client, course):
 @pytest.mark.parametrize(
     ("fields", "words"),
     [
-        ({}, "ظرفیت باقی‌مانده: ۲ از ۲ نفر"),
+        ({}, "۲ جای خالی از ظرفیت ۲ نفر"),
         ({"taken": 2}, "ثبت‌نام در فهرست انتظار"),
         ({"opens_on": dt.date(2026, 9, 25)}, "مهلت ثبت‌نام از ۳ مهر ۱۴۰۵ تا ۷ مهر ۱۴۰۵ و ظرفیت دوره ۲ نفر است."),
         ({"closes_on": dt.date(2026, 9, 22)}, "ثبت‌نام در ۳۱ شهریور ۱۴۰۵ پایان یافت."),
@@ -95,7 +95,7 @@ def test_a_lapsed_offer_is_free_before_the_clock_meets_it(client, course):
     build_trainings.enrolment(course, state=Enrolment.State.OFFERED, offered_until=NOW - dt.timedelta(minutes=1))
     build_trainings.enrolment(course)
 
-    assert "ظرفیت باقی‌مانده: ۱ از ۲ نفر" in page_of(client, course).one("section", id="places").text
+    assert "۱ جای خالی از ظرفیت ۲ نفر" in page_of(client, course).one("section", id="places").text
 
 
 def test_a_cancelled_course_says_why(client, course):

@@ -161,7 +161,7 @@ def test_five_wrong_guesses_void_the_code(client):
     answers = [confirm(client, page, wrong) for _guess in range(MOST_TRIES)]
 
     assert [answer.status_code for answer in answers] == [422] * 5
-    assert "کد اشتباه است" in error_summary(answers[0])
+    assert "کد درست نیست" in error_summary(answers[0])
     assert confirm(client, page, code).status_code == 422
     assert Enrolment.objects.count() == 0
 
@@ -244,7 +244,7 @@ def test_a_right_code_beyond_the_rate_is_not_called_wrong(client, monkeypatch):
 
     assert response.status_code == 422
     assert error_summary(response).endswith(
-        "کد پیام: تعداد تلاش‌ها بیش از حد مجاز است. ۱۰ دقیقه دیگر دوباره امتحان کنید."
+        "کد دریافتی: تعداد تلاش‌ها بیش از حد مجاز است. ۱۰ دقیقه دیگر دوباره امتحان کنید."
     )
     asked = EnrolmentRequest.objects.get()
     assert (asked.code_tries, asked.confirmed_at) == (1, None)
