@@ -5,14 +5,17 @@ import datetime as dt
 import pytest
 import time_machine
 from django.core.management import CommandError, call_command
+from django.db import connection
 from django.utils import timezone
 
 from accounts.demo_sign_in import demo_record
 from actionplans.models import ActionPlan, Payment, ProgressEntry, Verification
+from core.db.statistics import count_rows_anew
 from core.db.validation import trusted_data
 from council.models import Cluster, Meeting, ProgramYear
 from editions.models import YearEdition
 from filing.models import StateChange
+from ops.demo import steps
 from persian.jalali import to_gregorian, to_jalali
 from reports.loading import remove_sample
 from tests import build
@@ -152,3 +155,21 @@ def test_a_database_with_data_is_never_continued(path, enter):
 def test_the_flag_needs_the_sample(path):
     with pytest.raises(CommandError, match="together with --sample"):
         call_command("load_cluster", path, "--live", "--language", "en")
+
+
+@pytest.mark.postgresql
+def test_the_query_planner_knows_the_uncommitted_sample_before_it_is_continued(path, monkeypatch):
+    def count_entries(demo):
+        with connection.cursor() as cursor:
+            cursor.execute("SELECT reltuples FROM pg_class WHERE relname = 'actionplans_progressentry'")
+            estimates.append(cursor.fetchone()[0])
+
+    estimates = []
+    monkeypatch.setattr(steps, "EACH_YEAR", [])
+    monkeypatch.setattr(steps, "TODAY", [count_entries])
+    count_rows_anew()
+
+    with on(1404, 3, 1):
+        run(path, "--live")
+
+    assert estimates == [ProgressEntry.objects.count()] != [0]
