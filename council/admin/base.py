@@ -10,7 +10,7 @@ from django.shortcuts import redirect
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from simple_history.admin import SimpleHistoryAdmin
-from simple_history.models import ModelChange
+from simple_history.models import DeletedObject, ModelChange
 from simple_history.template_utils import HistoricalRecordContextHelper, ObjDiffDisplay
 
 from core.admin.admin import JalaliModelAdmin, ListedAdmin
@@ -56,6 +56,8 @@ class ReadableValues(HistoricalRecordContextHelper):
         value = super().prepare_delta_change_value(change, value)
         if isinstance(value, list):  # the rows that a field ties to this one
             return _(", ").join(map(str, value)) or "—"
+        if isinstance(value, DeletedObject):  # the library also uses it for an empty link
+            return "—" if value.pk is None else _("a deleted record")
         if isinstance(value, models.Model):
             return str(value)
         return readable(self.model._meta.get_field(change.field).formfield(), value)

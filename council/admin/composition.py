@@ -136,7 +136,7 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
 
     @admin.display(description=Seat._meta.get_field("user").verbose_name)
     def account(self, seat):
-        return seat.user
+        return seat.user or "—"
 
     def get_form(self, request, obj=None, **kwargs):
         """The holder's account stays on offer after it was closed, or saving the seat would unlink it."""
