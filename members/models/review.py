@@ -1,6 +1,6 @@
 """What reviewers did with a firm, and what a firm asks to change. Reviews are append-only."""
 
-from django.db import models
+from django.db import models, transaction
 from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
@@ -11,6 +11,20 @@ from council.models.cluster import in_language
 from filing.append_only import AppendOnlyQuerySet
 from members.models.firm import Firm
 from persian.fields import NormalisedCharField, NormalisedTextField, user_link
+
+ERASED = "[…]"
+
+
+class FirmReviewQuerySet(AppendOnlyQuerySet):
+    @transaction.atomic
+    def erase_texts(self) -> None:
+        """Erase what people typed. Rows cannot be updated, so each is replaced by a copy with the same primary key."""
+        typed = self.exclude(act__in=FirmReview.GENERATED)
+        rows = list(typed.all())
+        for row in rows:
+            row.message, row.note = row.message and ERASED, row.note and ERASED
+        models.QuerySet.delete(typed)
+        self.bulk_create(rows)
 
 
 class FirmReview(models.Model):
@@ -41,6 +55,7 @@ class FirmReview(models.Model):
         MERGED = "merged", _("duplicate record merged")
 
     CLERICAL = (Act.EDITED, Act.CONSENT)  # staff typed something: these decide nothing about an application
+    GENERATED = (*CLERICAL, Act.IMPORTED, Act.ADDED, Act.SURVEY, Act.MERGED)  # their texts hold no personal data
 
     firm = models.ForeignKey(Firm, on_delete=models.PROTECT, related_name="reviews", verbose_name=_("firm"))
     round = models.PositiveSmallIntegerField(_("application number"))
@@ -52,7 +67,7 @@ class FirmReview(models.Model):
     by = user_link(_("by"), null=True)
     at = models.DateTimeField(_("at"), default=timezone.now, editable=False)
 
-    objects = AppendOnlyQuerySet.as_manager()
+    objects = FirmReviewQuerySet.as_manager()
 
     class Meta:
         verbose_name = _("firm review")

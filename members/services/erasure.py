@@ -101,6 +101,7 @@ def erase_record(firm: Firm, *, by: User | None = None) -> None:
         eraser(records)
     firm.representatives.current().update(left_at=timezone.now())
     firm.changes.update(before={}, after={}, reason="", message="")
+    FirmReview.objects.filter(firm__in=records).erase_texts()
     delete_papers(FirmDocument.objects.filter(firm=firm))
     for model in (Enquiry, RegistrationDraft, RepresentativeInvitation):
         model.objects.filter(firm=firm).delete()

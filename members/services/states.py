@@ -27,7 +27,8 @@ def move_firm(firm, *, state, act, by, message="", note="", reasons=(), checklis
     firm.row_version += 1
     days = ["applied_at", "active_since", "rejoined_on", "confirmed_until"]
     firm.save(update_fields=["state", "row_version", "round", *days])
-    record_change(firm, by=by, old=old, new=state, why=note or ", ".join(reasons))
+    logged_note = "" if firm.is_producer else note  # a producer can be erased, but the audit log cannot
+    record_change(firm, by=by, old=old, new=state, why=logged_note or ", ".join(reasons))
     return FirmReview.objects.create(
         firm=firm,
         round=firm.round,

@@ -16,6 +16,7 @@ from members.services.duplicates import possible_duplicates
 from members.services.erasure import erase_record
 from members.services.leaving import leave_cluster
 from members.services.staff_entry import invite_contact
+from members.services.states import move_firm
 from persian.jalali import today
 from tests import build
 from tests.ideas import build_ideas
@@ -220,6 +221,22 @@ def test_staff_erase_a_former_producer_who_has_no_account(staff):
     office.open(address).form("name").submit({"name": "زهرا بافنده"}).accepted()
 
     assert traces("زهرا", "Zahra", "zahra", "9131112233", "نرگس") == []
+
+
+def test_erasure_removes_reviewers_texts_and_keeps_the_steps(staff):
+    firm, other = (build_firms.producer(name, state="applied") for name in ("Zahra", "Maryam"))
+    merged = build_firms.producer("Z. Weaver", state="merged", merged_into=firm)
+    merged.reviews.create(round=1, act="checked", note="Zahra again")
+    firm.reviews.create(round=1, act="imported", note="7")
+    for one in (firm, other):
+        move_firm(one, state="rejected", act="rejected", by=staff, message=f"Dear {one.name}", note=f"Met {one.name}")
+    steps = FirmReview.objects.values_list("pk", "firm", "act", "by", "at")
+    before = list(steps.all())
+
+    erase_record(firm)
+
+    assert (traces("Zahra"), list(steps)) == ([], before)
+    assert [step.note for step in FirmReview.objects.all()] == ["[…]", "7", "[…]", "Met Maryam"]
 
 
 def test_an_erased_producer_is_not_named_in_a_networks_history(staff):
