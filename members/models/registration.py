@@ -16,6 +16,7 @@ class RegistrationDraft(ContactDraft):
     """``payload`` maps a step's name to what was typed in it. ``firm``: what it became, or mends."""
 
     LINK_SALT = "members.registration"
+    SAMPLE = "sample"  # the key in ``payload`` of the names and numbers that the demo made up
 
     firm = models.ForeignKey(
         Firm, null=True, blank=True, on_delete=models.CASCADE, related_name="drafts", verbose_name=_("firm")
@@ -24,6 +25,12 @@ class RegistrationDraft(ContactDraft):
     class Meta(ContactDraft.Meta):
         verbose_name = _("registration draft")
         verbose_name_plural = _("registration drafts")
+
+    def has_sample_details(self, values) -> bool:
+        """Whether the firm of these ``values`` is still identified by something that the demo made up."""
+        kinds = {Firm.LegalKind.COMPANY: "national_id", Firm.LegalKind.PRODUCER: "contact_phone"}
+        made_up = self.payload.get(self.SAMPLE, {}).get("values", [])
+        return any(values.get(name) in made_up for name in ("name", kinds.get(values["legal_kind"], "licence_number")))
 
 
 class FirmDocumentQuerySet(models.QuerySet):

@@ -8,6 +8,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from accounts.demo_sign_in import is_demo_request
+from accounts.loading import DOMAIN
 from council.models import Section
 from members.models import Capability, Firm, RegistrationDraft
 from members.registration.steps import TYPED, typed_for, typed_of
@@ -27,7 +28,7 @@ def is_asked(request: HttpRequest) -> bool:
 
 
 def unused_email() -> str:
-    return f"applicant-{secrets.token_hex(4)}@sample.example"
+    return f"applicant-{secrets.token_hex(4)}@{DOMAIN}"
 
 
 def unused_firm() -> Firm:
@@ -47,6 +48,9 @@ def fill_draft(draft: RegistrationDraft) -> None:
     """Fill the empty fields of every step. What the visitor entered stays."""
     firm = unused_firm()
     values = {name: getattr(firm, name) for name in ("name", "national_id", "licence_number", "contact_phone")}
+    earlier = draft.payload.get(draft.SAMPLE, {})
+    made_up = {"values": [*earlier.get("values", []), *values.values()]}
+    save_step(draft=draft, step=draft.SAMPLE, typed=made_up, seen=mark_of(earlier))
     values |= {
         "name_en": "" if "name" in draft.payload.get("who", {}) else firm.name_en,
         "legal_kind": Firm.LegalKind.COMPANY,

@@ -8,6 +8,7 @@ from django.utils.text import slugify
 from django.utils.translation import gettext as _
 
 from accounts.drafts import AlreadySent
+from accounts.loading import DOMAIN
 from accounts.proof import give_up_claim, take_over
 from accounts.roles import FIRM_REPRESENTATIVE
 from accounts.services import open_account
@@ -44,9 +45,13 @@ def send_draft(*, draft, values, message=""):
 @transaction.atomic
 def submit_registration(*, draft, values):
     """The first application. The contact's account, there or new, represents the firm. Raises as ``send_draft()``."""
+    is_sample = draft.has_sample_details(values)
     claim_draft(draft)
     user = account_of(draft.contact, full_name=values["contact_person"], language=draft.language)
-    firm = new_firm(values, language=draft.language)
+    if is_sample and draft.contact.endswith(f"@{DOMAIN}"):
+        user.is_sample = True
+        user.save(update_fields=["is_sample"])
+    firm = new_firm(values, language=draft.language, is_sample=is_sample)
     draft.firm = firm
     draft.save(update_fields=["firm"])
     take_documents(draft, firm, by=user)
@@ -152,10 +157,10 @@ def claim_draft(draft):
     draft.refresh_from_db()
 
 
-def new_firm(values, *, language):
+def new_firm(values, *, language, is_sample=False):
     code = new_code()
     slug = slug_for("" if values["legal_kind"] == Firm.LegalKind.PRODUCER else values["name_en"], code)
-    return write_firm(Firm(tracking_code=code, slug=slug, language=language), values)
+    return write_firm(Firm(tracking_code=code, slug=slug, language=language, is_sample=is_sample), values)
 
 
 def slug_for(name_en, code):

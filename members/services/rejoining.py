@@ -83,6 +83,7 @@ def readmit_with(
     _lock_former_member(former)
     if application.state != State.APPLIED:
         raise review.AlreadyDecided(application)
+    application.is_sample = application.is_sample or former.is_sample  # it is removed with the record that it joins
     merge_records(former, application, by=by, choices=choices or {}, prefers_duplicate=True)
     former.round += 1
     refuse_registered_again(former)

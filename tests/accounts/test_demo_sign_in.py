@@ -11,11 +11,14 @@ from accounts.loading import load_accounts
 from accounts.models import User
 from council.models import Cluster
 from filing.services import record_change
+from members.loading import remove_firms
+from members.models import Firm
 from members.registration import sample
 from post import printed
 from post.channels import PrintedSms
 from post.delivery import deliver_due
-from tests.members import build_firms
+from tests import build
+from tests.members import build_firms, registering
 
 pytestmark = pytest.mark.django_db
 PAGE = "/en/accounts/login/"
@@ -167,6 +170,30 @@ def test_sample_details_are_valid_and_unused_and_leave_what_was_typed(client, de
 
     assert (filled["name"], filled["licence_number"]) == ("Mine", "9910002")
     assert client.get(step.replace("/who/", "/check/")).context["problems"] == []
+
+
+@pytest.mark.parametrize(
+    ("contact", "own", "marks"),
+    [
+        ("", {"national_id": "10380284790"}, (True, True)),
+        ("own@example.org", {"name": "Mine"}, (True, False)),
+        ("own@example.org", {"name": "Mine", "legal_kind": "guild"}, (True, False)),
+        ("own@example.org", {"name": "Mine", "legal_kind": "producer"}, (True, False)),
+        ("own@example.org", {"name": "Mine", "national_id": "10380284790"}, (False, False)),
+    ],
+)
+def test_a_firm_with_a_made_up_name_or_number_is_sample_data(client, demo, contact, own, marks):
+    build.cluster()
+    Cluster.objects.update(allows_producers=True)
+    registering.prepare()
+    token = client.post(REGISTER, {"go": "sample", "contact": contact}).url.split("/")[-3]
+    registering.fill(client, token, "who", **registering.draft_of(token).payload["who"] | own)
+
+    registering.send(client, token, code=registering.code_in(registering.last_message()))
+
+    assert Firm.objects.values_list("is_sample", "representatives__user__is_sample").get() == marks
+    remove_firms()
+    assert Firm.objects.exists() != marks[0]
 
 
 def test_a_draft_is_not_filled_in_outside_the_demo(client):

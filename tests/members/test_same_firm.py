@@ -186,8 +186,9 @@ def test_whoever_readmits_a_firm_reads_of_its_suspension(staff):
     assert "Forged licence" in review_page(staff, apply()).text
 
 
-def test_an_application_that_joined_a_sample_firm_goes_with_the_sample(client, staff):
-    firm = build_firms.firm(national_id="10380284790", is_sample=True)
+@pytest.mark.parametrize("state", ["active", "left"])
+def test_an_application_that_joined_a_sample_firm_goes_with_the_sample(client, staff, state):
+    firm = build_firms.firm(national_id="10380284790", state=state, is_sample=True)
     join(staff, registering.applied(client), firm).accepted()
 
     remove_sample()
