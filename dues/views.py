@@ -84,4 +84,6 @@ def withdraw_receipt(request: HttpRequest, firm: Firm, pk: int) -> HttpResponse:
 def payment_receipt(request: HttpRequest, pk: int) -> HttpResponse:
     """The printable receipt. A reversed payment keeps its page, which says so."""
     payments: Any = Payment.objects.visible_to(request.user).filter(is_waiver=False)
-    return render(request, "dues/receipt.html", {"room": "members", "payment": get_object_or_404(payments, pk=pk)})
+    payment = get_object_or_404(payments, pk=pk)
+    contact = "" if payment.subject.firm else payment.subject.learner.address
+    return render(request, "dues/receipt.html", {"room": "members", "payment": payment, "payer_contact": contact})

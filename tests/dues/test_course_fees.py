@@ -190,6 +190,16 @@ def test_only_the_enrolling_firm_opens_the_receipt(firm, paid, treasurer):
     assert [open_page(user, "dues:receipt", Payment.objects.get().pk).status for user in users] == [200, 404, 404]
 
 
+def test_a_receipt_identifies_a_payer_who_has_no_company_id(paid, staff):
+    producer, course = build_firms.producer(), build_trainings.course(fee=500)
+    own, sent = build_trainings.enrolment(course), build_trainings.enrolment(course, firm=producer)
+
+    first, second = (open_page(staff, "dues:receipt", pay(one, 500).pk).text for one in (own, sent))
+
+    assert own.learner.email in first
+    assert (producer.tracking_code in second, sent.learner.email in second) == (True, False)
+
+
 def test_the_demo_shows_one_refund_made_and_one_due(paid, staff):
     course = build_trainings.course(fee=500, is_sample=True)
     people = [pay(enrol(course), 500).subject for _learner in range(2)]

@@ -18,3 +18,12 @@ def test_every_row_that_is_offered_gets_a_place(db, seats, quota, rows):
     assert "8,000,000" in page.text
     assert [row.state for row in course.enrolments.all()] == ["confirmed"] * rows
     assert ("used all its places" if quota else "waiting list only") in after.text
+
+
+@pytest.mark.parametrize("seats", [50, 51])
+def test_the_page_says_when_there_are_more_places_than_rows(db, seats):
+    own, course = build_firms.representative(), build_trainings.course(seats=seats, firm_quota=None)
+
+    page = browser_of(own.user).open(url("trainings:firm_course", own.firm.tracking_code, course.slug))
+
+    assert ("50 people at a time" in page.text) == (seats > 50)

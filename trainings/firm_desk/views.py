@@ -154,6 +154,7 @@ def firm_course(request, firm, slug):
         course=course,
         is_open=course.is_open_on(today()),
         rows=rows,
+        has_more_places=places > len(rows),
         key=uuid.uuid4().hex,
         people=people_in(firm, course),
         invited=list(invited(course, firm)),
