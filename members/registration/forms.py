@@ -268,7 +268,7 @@ class PublicForm(StepForm):
         label=_("List your firm in the public directory?"),
         help_text=_("Buyers search the directory. Your own contact details, address and documents are never public."),
         choices=[
-            ("all", _("Yes, with the details ticked below")),
+            ("all", _("Yes, with the selected details")),
             ("none", _("No, keep the firm hidden")),
         ],
         initial="all",

@@ -108,7 +108,8 @@ with_draft = door.with_draft(
 
 def stepper(draft, token, current):
     """(step, address, whether something stands in it, whether it is this one) in their order."""
-    return [(step, step_address(token, step), step.key in draft.payload, step == page_of(current)) for step in PAGES]
+    done = {*draft.payload, *(["documents"] if "public" in draft.payload else [])}  # optional, so done once passed
+    return [(step, step_address(token, step), step.key in done, step == page_of(current)) for step in PAGES]
 
 
 def page(request, token, step, template, *, status=200, stored=None, **context):

@@ -79,3 +79,12 @@ def test_the_steps_cost_the_same_however_much_stands_in_them(client, django_asse
         client.get(address(token, "who"))
     with django_assert_num_queries(5):
         client.get(address(token, "what"))
+
+
+def test_the_documents_step_is_ticked_once_it_is_passed(client):
+    token, _draft = begin(client)
+    assert client.get(address(token, "check")).text.count('class="past"') == 0
+
+    fill_all(token)
+
+    assert client.get(address(token, "check")).text.count('class="past"') == 4

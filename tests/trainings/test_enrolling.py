@@ -315,7 +315,7 @@ def test_the_form_asks_the_same_however_many_are_in_the_course(client, django_as
     [
         (State.OFFERED, "open", "پایان مهلت تأیید", False),
         (State.CONFIRMED, "cancelled", "این دوره لغو شده است", False),
-        (State.WITHDRAWN, "open", "پس‌گرفته‌شده", False),
+        (State.WITHDRAWN, "open", "انصراف‌داده", False),
         (State.CONFIRMED, "open", "ثبت‌نام شما قطعی شد", True),
     ],
 )

@@ -90,7 +90,7 @@ def test_the_same_page_sent_twice_enrols_nobody_twice(client, firm):
     again = client.post(path(firm, course), data, follow=True)
 
     assert [row[:1] + row[2:3] for row in people(course)] == [("علی", "withdrawn"), ("سارا", "confirmed")]
-    assert shown_messages(again)[-2:] == ["علی: پس‌گرفته‌شده.", "سارا: ثبت‌نام‌شده."]
+    assert shown_messages(again)[-2:] == ["علی: انصراف‌داده.", "سارا: ثبت‌نام‌شده."]
 
 
 def test_without_the_page_s_key_each_post_counts(client, firm):

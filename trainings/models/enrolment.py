@@ -64,7 +64,7 @@ class Enrolment(models.Model):
         CONFIRMED = "confirmed", _("enrolled")
         WAITING = "waiting", _("on the waiting list")
         OFFERED = "offered", _("place offered")
-        WITHDRAWN = "withdrawn", _("withdrawn")
+        WITHDRAWN = "withdrawn", pgettext_lazy("of a person in a course", "withdrawn")
         LAPSED = "lapsed", _("offer expired")
         NO_PLACE = "no_place", _("no place became available")
         COMPLETED = "completed", pgettext_lazy("of a person in a course", "completed")
