@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 from council import services
 from council.editor import capture
 from council.editor.cells import BASE, is_outdated, read_base
+from council.editor.rows import with_line
 from council.models import AgendaItem, Decision, Meeting, Remark
 from council.services.agendas import next_order
 from council.services.decisions import as_shown, changed_meanwhile
@@ -160,11 +161,12 @@ def decide(verb, line, posted, by):
         raise ValidationError(_("This proposal no longer exists."))
     require(by, "council.adopt_decision")
     decision = line.decision
+    field = "adoption-why" if verb == "adopt" else "why"
+    why = normalise(posted.get(f"dec-{decision.pk}-{field}", ""), one_line=True)
     try:
         if verb == "adopt":
-            services.adopt_decision(decision=decision, by=by, shown=shown_at_vote(line, posted))
+            services.adopt_decision(decision=decision, by=by, why=why, shown=shown_at_vote(line, posted))
         else:
-            why = normalise(posted.get(f"dec-{decision.pk}-why", ""), one_line=True)
             services.settle_decision(decision=decision, state=SETTLE[verb], by=by, why=why)
     except ValidationError as refusal:
         line.errors += refusal.messages
@@ -219,7 +221,7 @@ def write_remark(board, line, found, by):
         return
     remark = Remark.objects.filter(agenda_item=line.item, institution=found.institution).first()
     remark = remark or Remark(agenda_item=line.item, institution=found.institution)
-    remark.text = f"{remark.text}\n{found.text}".strip()
+    remark.text = with_line(remark.text, found.text)
     remark.full_clean()
     remark.save()
 

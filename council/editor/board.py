@@ -73,6 +73,7 @@ class DecisionLine:
     ties: list = field(default_factory=list)  # (words, address) of the pages that tie an object to it
     is_current: bool = False
     why: str = ""  # the reason that was typed and not used yet
+    adoption_why: str = ""
     quorum: Quorum | None = None
     sent: dict | None = None  # what the latest invitation said of the meeting's proposals
 
@@ -201,7 +202,11 @@ class ItemLine:
     @property
     def is_shown(self):
         """Whether the item stands open: the one in work, and each that holds something unsaved or refused."""
-        return self.is_current or is_typed(self.own_cells) or any(one.errors or one.why for one in self.decisions)
+        return (
+            self.is_current
+            or is_typed(self.own_cells)
+            or any(one.errors or one.why or one.adoption_why for one in self.decisions)
+        )
 
     @property
     def has_details(self):
@@ -286,6 +291,7 @@ class Board:
         for item in self.items:
             for line in item.decisions:
                 line.why = fields.get(f"dec-{line.decision.pk}-why", "")
+                line.adoption_why = fields.get(f"dec-{line.decision.pk}-adoption-why", "")
 
     @property
     def lacks_presider(self):

@@ -16,7 +16,7 @@ LONGEST = 300_000  # signs of one kept form
 STASH = "meeting-editor"
 PENDING = "pending"  # the page offers an earlier draft that is not put back yet
 BOXES = ("meeting-", "seat-", "item-", "rem-", "dec-", "act-", "carry-", "new-item-", "guests", "c-", BASE)
-LOOSE = re.compile(r"c-text|why|dec-\d+-why")  # typed beside a button; saved by that button only
+LOOSE = re.compile(r"c-text|why|dec-\d+-(?:adoption-)?why")  # typed beside a button; saved by that button only
 
 
 def fields_of(posted):

@@ -302,7 +302,7 @@ class Reader:
             remark = said.get(institution.pk)
             row = rows.RemarkRow(item, institution, remark)
             name = f"rem-{item.pk}-{institution.pk}"
-            cells.append((institution, self.cell(name, row, "text", TEXT, remark.text if remark else "")))
+            cells.append((institution, self.cell(name, row, "text", TEXT, row.text)))
         return cells
 
     def read_decisions(self):

@@ -13,6 +13,11 @@ from persian.digits import to_latin
 
 Status = Attendance.Status
 ALTERNATE = "alternate"
+DASHES = ("-", "–", "—")  # typed for a remark without text
+
+
+def with_line(text, line):
+    return text if line in DASHES else f"{text}\n{line}".strip()
 
 
 class Row:
@@ -175,7 +180,7 @@ class StatementsRow(Row):
         speaker = {"agenda_item": self.item, "institution": institution}
         remark = Remark.objects.filter(**speaker).last() or Remark(**speaker)
         if text not in remark.text.split("\n"):
-            remark.text = f"{remark.text}\n{text}".strip()
+            remark.text = with_line(remark.text, text)
             remark.save()
         return True
 
@@ -212,14 +217,20 @@ class InterestRow(Row):
 
 
 class RemarkRow(Row):
-    """What an institution said on an item; emptied, it is taken away."""
+    """What an institution said on an item; emptied, it is taken away. A dash alone means that it spoke."""
 
     def __init__(self, item, institution, instance):
         self.is_new = instance is None
         super().__init__(instance or Remark(agenda_item=item, institution=institution))
 
+    @property
+    def text(self):
+        return "" if self.is_new else self.instance.text or "-"
+
     def save(self, by):
         if self.instance.text:
+            if self.instance.text in DASHES:
+                self.instance.text = ""
             super().save(by)
         elif not self.is_new:
             self.instance.delete()

@@ -133,7 +133,7 @@ def taken_by(act):
     """The boxes beside buttons that an act took."""
     verb, _dash, key = act.partition("-")
     if verb in SETTLE or verb == "adopt":
-        return {f"dec-{key}-why"}
+        return {f"dec-{key}-why", f"dec-{key}-adoption-why"}
     return {"capture": {"c-text"}, "move-cancelled": {"why"}}.get(act, set())
 
 

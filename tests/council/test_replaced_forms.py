@@ -3,12 +3,13 @@
 import pytest
 from django.urls import reverse
 
-from council.models import Decision
+from council.models import Decision, Remark
 from council.proposal_links import item_url, proposal_url
+from filing.models import StateChange
 from tests.actionplans.build_ballots import by_mail, send
 from tests.council.build_council import ready
 from tests.council.build_minutes import FAR
-from tests.council.editing import board, clerk
+from tests.council.editing import board, clerk, decide, post, shown, table_meeting, type_line
 from tests.page_forms import form_with
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
@@ -79,3 +80,24 @@ def test_editing_needs_the_permission_to_change(desk):
     desk.force_login(clerk("view_decision", "adopt_decision"))
 
     assert (desk.get(url).context["wording"], desk.post(url, form).status_code) == (None, 403)
+
+
+def test_the_reason_for_an_adoption_goes_to_the_audit_log(desk):
+    decision, reason = ready(), {"adoption-why": "The offer ends tomorrow"}
+    assert "The offer ends tomorrow" in decide(desk, decision, at="noon", **reason).text
+
+    decide(desk, decision, **reason)
+
+    assert StateChange.objects.get(model="council.decision", new="adopted").why == "The offer ends tomorrow"
+
+
+def test_a_remark_without_text_is_added_shown_and_removed(desk):
+    meeting = table_meeting()
+    name = next(name for name in shown(desk, meeting)[0] if name.startswith("rem-"))
+
+    post(desk, meeting, **{name: "-"})
+    assert (Remark.objects.get().text, shown(desk, meeting)[0][name]) == ("", "-")
+    post(desk, meeting, **{name: ""})
+    assert not Remark.objects.exists()
+    type_line(desk, meeting, "استانداری: -", follow=False)
+    assert Remark.objects.get().text == ""
