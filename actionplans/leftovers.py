@@ -55,7 +55,7 @@ def open_in(year: ProgramYear) -> OpenInYear:
     reports = ProgressEntry.objects.waiting().filter(activity__plan__year=year)
     readings = IndicatorReading.objects.waiting().filter(indicator__plan__year=year)
     returned = Activity.objects.filter(plan__year=year).returned().select_related("plan__year")
-    sent = LeadReport.objects.waiting().filter(activity__plan__year=year)
+    sent = LeadReport.objects.waiting().of_year(year)
     money = Funding.objects.filter(plan__year=year).select_related("plan__year", "institution", "decision")
     meetings = year.meetings.filter(state__in=[Meeting.State.HELD, Meeting.State.CONFIRMED]).select_related("year")
     return OpenInYear(
@@ -63,7 +63,7 @@ def open_in(year: ProgramYear) -> OpenInYear:
         entries=list(reports.select_related("activity__plan__year").order_by("as_of", "pk")),
         readings=list(readings.select_related("indicator__plan__year").order_by("as_of", "pk")),
         returned=list(returned.order_by("plan__number", "number")),
-        sent=list(sent.select_related("activity__plan__year", "institution", "sent_by").order_by("pk")),
+        sent=list(sent.order_by("pk")),
         unfinished=list(unfinished_activities(year)),
         unpaid=list(money.unpaid().order_by("plan__number", "pk")),
         pledged=list(money.pledged_only().order_by("plan__number", "pk")),

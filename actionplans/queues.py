@@ -4,6 +4,7 @@ from collections import Counter
 from functools import partial
 
 from django.db.models import Count, Exists, OuterRef, Q
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.http import urlencode
 
@@ -126,7 +127,8 @@ def recording_items(years):
 
 def sent_items(years):
     """What lead institutions sent; nothing stands here where none did. One query."""
-    counts = by_year(LeadReport.objects.waiting(), "activity__plan__year")
+    year = Coalesce("activity__plan__year", "indicator__plan__year")
+    counts = by_year(LeadReport.objects.waiting().annotate(year=year), "year")
     if not counts:
         return []
     return items_by_year(

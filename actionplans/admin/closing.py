@@ -156,7 +156,7 @@ def proposals_and_reports(found: OpenInYear) -> list[Kind]:
                 "“Record progress” page first."
             ),
             [
-                (f"{row.institution}: {row.activity.plan} › {row.activity}", progress_url(row.activity, show="sent"))
+                (f"{row.institution}: {row.subject.plan} › {row.subject}", progress_url(row.subject, show="sent"))
                 for row in found.sent
             ],
         ),

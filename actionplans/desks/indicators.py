@@ -1,7 +1,8 @@
 """The indicator rows of a plan's progress page."""
 
 import datetime as dt
-from dataclasses import dataclass
+from collections.abc import Iterable
+from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any
 
@@ -12,9 +13,10 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
 from actionplans.desks.forms import FigureField, ManyFiles, Refusable, figure_box, row_text
+from actionplans.desks.sent import refuse_answered
 from actionplans.detail.selectors import share_of_target
-from actionplans.models import ActionPlan, Indicator, IndicatorReading, Verification
-from actionplans.services import record_reading
+from actionplans.models import ActionPlan, Indicator, IndicatorReading, LeadReport, Verification
+from actionplans.services import record_reading, take_over
 from filing.file_types import ACCEPTED
 from filing.idempotency import claim
 from filing.models import StoredFile
@@ -28,6 +30,7 @@ class IndicatorLine:
     indicator: Indicator
     last: dict[str, Any] | None = None
     returned: dict[str, Any] | None = None
+    sent: list[LeadReport] = field(default_factory=list)
 
     @property
     def title(self) -> str:
@@ -48,13 +51,17 @@ class IndicatorLine:
         return share_of_target(row)
 
 
-def indicator_lines(plan: ActionPlan, day: dt.date) -> list[IndicatorLine]:
-    """All of the plan's indicators, removed ones too. Two queries."""
-    lines = {row.pk: IndicatorLine(row) for row in plan.indicators.order_by("number")}
+def indicator_lines(plans: list[ActionPlan], day: dt.date, sent: Iterable[LeadReport] = ()) -> list[IndicatorLine]:
+    """All of the plans' indicators, removed ones too, each with its reports among ``sent``. Two queries."""
+    rows = Indicator.objects.filter(plan__in=plans).select_related("plan").order_by("number")
+    lines = {row.pk: IndicatorLine(row) for row in rows}
+    for report in sent:
+        if report.indicator_id in lines:
+            lines[report.indicator_id].sent.append(report)
     newest = Verification.objects.filter(reading=OuterRef("pk")).order_by("-pk")
     columns = {"verdict": "verdict", "verified": "value", "why": "reason", "seen_at": "at"}
     review = {name: Subquery(newest.values(column)[:1]) for name, column in columns.items()}
-    readings = IndicatorReading.objects.filter(indicator__plan=plan).order_by("pk")
+    readings = IndicatorReading.objects.filter(indicator__plan__in=plans).order_by("pk")
     for found in readings.values("indicator", "as_of", "value", **review):
         row: dict[str, Any] = dict(found)
         line = lines[row["indicator"]]
@@ -90,8 +97,17 @@ class ReadingRowForm(Refusable):
 
     def is_filled(self, uploads: list[Any]) -> bool:
         return bool(uploads) or any(
-            self.data.get(self.add_prefix(name), "").strip() for name in ("value", "note", "kept")
+            self.data.get(self.add_prefix(name), "").strip() for name in ("value", "note", "kept", "taken")
         )
+
+    @property
+    def asked_to_take(self) -> list[str]:
+        return list(self.data.getlist(self.add_prefix("taken"))) if self.is_bound else []
+
+    @property
+    def taken(self) -> list[LeadReport]:
+        """The lead institution's unanswered reports that this row accepts."""
+        return [report for report in self.line.sent if str(report.pk) in self.asked_to_take]
 
     def clean(self) -> dict[str, Any] | None:
         for problem in self.refused_files:
@@ -113,4 +129,8 @@ class ReadingRowForm(Refusable):
         value, note = self.cleaned_data["value"], self.cleaned_data["note"]
         files = sorted(file.sha256 for file in self.kept)
         if claim("record reading", key, self.prefix, as_of, value, note, *files, user=by).is_first:
-            record_reading(indicator=self.line.indicator, as_of=as_of, value=value, note=note, by=by, files=self.kept)
+            refuse_answered(self.taken, self.asked_to_take)
+            reading = record_reading(
+                indicator=self.line.indicator, as_of=as_of, value=value, note=note, by=by, files=self.kept
+            )
+            take_over(reports=self.taken, entry=reading, by=by)

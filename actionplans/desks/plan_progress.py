@@ -128,7 +128,7 @@ def has_rows_outside(request: HttpRequest, sheet: Sheet) -> bool:
 def read_submission(request: HttpRequest, plan: ActionPlan, sheet: Sheet) -> Submission:
     data = with_taken(request, sheet.sent)
     sent = Submission(activities=filled_forms(request, data, sheet), answers=answer_forms(data, sheet.sent))
-    for line in indicator_lines(plan, sheet.as_of) if request.user.has_perm(MAY_READ) else ():
+    for line in indicator_lines([plan], sheet.as_of, sheet.sent) if request.user.has_perm(MAY_READ) else ():
         form = ReadingRowForm(data, line=line)
         uploads = request.FILES.getlist(form.add_prefix("evidence"))
         if form.is_filled(uploads):
@@ -175,11 +175,13 @@ def status_of(lines: list[Line]) -> str:
 def reading_forms(plan: ActionPlan, sheet: Sheet, sent: Submission) -> list[ReadingRowForm]:
     """A removed indicator, or one of a closed year, is listed only to correct a returned reading."""
     typed = {form.line.indicator: form for form in sent.readings}
-    return [
-        typed.get(line.indicator) or ReadingRowForm(line=line)
-        for line in indicator_lines(plan, sheet.as_of)
-        if line.indicator in typed or line.returned or not (line.indicator.is_removed or sheet.is_closed)
-    ]
+    forms = []
+    for line in indicator_lines([plan], sheet.as_of, sheet.sent):
+        if line.indicator in typed or line.returned or not (line.indicator.is_removed or sheet.is_closed):
+            form = typed.get(line.indicator) or ReadingRowForm(line=line)
+            form.line = line
+            forms.append(form)
+    return forms
 
 
 def show(request: HttpRequest, dates: PlanDayForm, sheet: Sheet, sent: Submission) -> HttpResponse:
@@ -189,8 +191,8 @@ def show(request: HttpRequest, dates: PlanDayForm, sheet: Sheet, sent: Submissio
     answers = {form.report.pk: form for form in sent.answers}
     for line in lines:
         line.form = line.form or RowForm(line=line)
-        for report in line.sent:
-            report.form = answers.get(report.pk) or AnswerForm(report=report)
+    for report in sheet.sent:
+        report.form = answers.get(report.pk) or AnswerForm(report=report)
     rows: list[Any] = [*(line.form for line in lines), *readings]
     for form in rows:
         form.is_checked, form.attached = sent.is_checked, [(kept_token(file), file) for file in form.kept]

@@ -31,8 +31,7 @@ class AnswerForm(Refusable):
 
 def sent_in(year: ProgramYear) -> list[LeadReport]:
     """Unanswered reports, newest first. One query."""
-    rows = LeadReport.objects.waiting().filter(activity__plan__year=year)
-    return list(rows.select_related("activity__plan", "institution", "sent_by", "file").order_by("-pk"))
+    return list(LeadReport.objects.waiting().of_year(year).select_related("file").order_by("-pk"))
 
 
 def with_taken(request: HttpRequest, reports: list[LeadReport]) -> QueryDict:
@@ -44,11 +43,12 @@ def with_taken(request: HttpRequest, reports: list[LeadReport]) -> QueryDict:
     if report is None:
         messages.info(request, _("This has since been answered or withdrawn."))
         return data
-    data, row = data.copy(), f"a{report.activity_id}"
-    typed = data.get(f"{row}-narrative", "").strip()
-    data[f"{row}-narrative"] = "\n".join(filter(None, [typed, report.text]))
-    if not data.get(f"{row}-percent", "").strip():
-        data[f"{row}-percent"] = number(report.percent)
+    data, row = data.copy(), report.row_prefix
+    text, figure = ("narrative", "percent") if report.activity_id else ("note", "value")
+    typed = data.get(f"{row}-{text}", "").strip()
+    data[f"{row}-{text}"] = "\n".join(filter(None, [typed, report.text]))
+    if not (data.get(f"{row}-{figure}", "").strip() or report.is_redefined):
+        data[f"{row}-{figure}"] = number(getattr(report, figure))
         data.pop(f"{row}-same", None)
     data.appendlist(f"{row}-taken", str(report.pk))
     if report.file_id:
@@ -58,7 +58,7 @@ def with_taken(request: HttpRequest, reports: list[LeadReport]) -> QueryDict:
 
 def answer_forms(data: QueryDict, reports: list[LeadReport]) -> list[AnswerForm]:
     """The forms that have a reply or whose button was clicked."""
-    free = [one for one in reports if str(one.pk) not in data.getlist(f"a{one.activity_id}-taken")]
+    free = [one for one in reports if str(one.pk) not in data.getlist(f"{one.row_prefix}-taken")]
     found = [AnswerForm(data, report=report) for report in free]
     return [one for one in found if one["answer"].value() or str(one.report.pk) == data.get("pass")]
 

@@ -165,7 +165,7 @@ class Block:
 class Sheet:
     """A year on one day. ``lines()`` gives every open row, ``shown()`` the plans after the filter. Seven queries.
 
-    ``sent``: what lead institutions sent, each also in its row; ``stray``: that of activities without an open row.
+    ``sent``: what lead institutions sent, each also in its row; ``stray``: those without an open row here.
 
     Of a year with more than ``MOST_ROWS`` activities only one plan is shown, ``part``: a browser may send 4,000 boxes.
     """

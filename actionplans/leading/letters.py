@@ -40,7 +40,7 @@ def tell_passed_over(report: LeadReport) -> None:
                 person.get_username(),
                 "actionplans/email/passed_over",
                 greeting(person) | {"report": report},
-                subject=_("Not included in the progress report: %(activity)s") % {"activity": report.activity},
+                subject=_("Not included in the progress report: %(activity)s") % {"activity": report.subject},
                 key=f"lead-report/{report.pk}",
                 kind=PASSED_OVER,
                 about=report,

@@ -4,13 +4,16 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import Any
 
+from django.db.models import Q
 from django.urls import reverse
 from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
 from accounts.models import User
 from accounts.waiting import Desk
+from actionplans.desks.indicators import IndicatorLine, indicator_lines
 from actionplans.desks.sheet import Block, Line, Sheet
+from actionplans.leading.forms import prefix_of
 from actionplans.models import ActionPlan, LeadReport, institutions_of
 from actionplans.working_years import running_years
 from council.models import Institution, ProgramYear
@@ -30,6 +33,7 @@ class LedPlan:
     later: list[Line] = field(default_factory=list)
     done: int = 0
     finished: list[Line] = field(default_factory=list)
+    indicators: list[IndicatorLine] = field(default_factory=list)
 
     @property
     def plan(self) -> ActionPlan:
@@ -37,6 +41,14 @@ class LedPlan:
 
     def lines(self) -> list[Line]:
         return [*self.due, *self.later]
+
+    def open_rows(self) -> list[Any]:
+        """The activities and indicators that take an update."""
+        return [*self.lines(), *(line for line in self.indicators if not line.indicator.measure)]
+
+    @property
+    def has_typed_later(self) -> bool:
+        return any(line.form and line.form.is_bound for line in self.later)
 
 
 def own_pages(user: User) -> list[Desk]:
@@ -47,14 +59,18 @@ def own_pages(user: User) -> list[Desk]:
 
 
 def led_plans(institutions: list[Institution], user: User) -> list[LedPlan]:
-    """Running plans of these institutions, the oldest year first. Seven queries for each running year."""
+    """Running plans of these institutions, the oldest year first. Fixed queries for each running year."""
     keys = {institution.pk for institution in institutions}
     found = []
     for year in reversed(running_years()):
         sheet = Sheet(year, max(year.start, min(today(), year.end)), user=user)
         blocks = [block for block in sheet.blocks if block.plan.lead_id in keys and not block.is_stopped]
         found += [led_plan(block) for block in blocks]
-    add_sent([line for plan in found for line in plan.lines()], keys)
+    by_plan = {led.plan: led for led in found}
+    for line in indicator_lines(list(by_plan), today()):
+        if not line.indicator.is_removed:
+            by_plan[line.indicator.plan].indicators.append(line)
+    add_sent(found, keys)
     return found
 
 
@@ -70,18 +86,22 @@ def led_plan(block: Block) -> LedPlan:
     return led
 
 
-def add_sent(lines: list[Any], institutions: set[int]) -> None:
+def add_sent(plans: list[LedPlan], institutions: set[int]) -> None:
     """Each line gets ``sent``: what these institutions sent on it, the newest first; ``is_said``: whether they did so
     this month; ``is_late``. One query.
     """
-    reports = LeadReport.objects.filter(activity__in=[line.pk for line in lines], institution__in=institutions)
-    reports = reports.exclude(state=LeadReport.State.WITHDRAWN).select_related("sent_by", "file", "entry")
-    by_activity = defaultdict(list)
-    for report in reports.order_by("-pk"):
-        by_activity[report.activity_id].append(report)
+    lines: list[Any] = [line for plan in plans for line in plan.lines()]
+    indicators = [row for plan in plans for row in plan.indicators]
+    listed = Q(activity__in=[line.pk for line in lines]) | Q(indicator__in=[row.indicator for row in indicators])
+    reports = LeadReport.objects.filter(listed, institution__in=institutions).exclude(state=LeadReport.State.WITHDRAWN)
+    by_row = defaultdict(list)
+    for report in reports.select_related("sent_by", "file", "entry", "indicator", "reading").order_by("-pk"):
+        by_row[report.row_prefix].append(report)
+    for row in indicators:
+        row.sent = by_row[prefix_of(row)][:SENT_SHOWN]
     day = today()
     since, _last = month_bounds(*to_jalali(day)[:2])
     for line in lines:
-        line.sent = by_activity[line.pk][:SENT_SHOWN]
+        line.sent = by_row[prefix_of(line)][:SENT_SHOWN]
         line.is_said = any(localdate(report.sent_at) >= since for report in line.sent)
         line.is_late = line.facts.finish < day

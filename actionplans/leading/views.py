@@ -1,5 +1,6 @@
 """The page on which a lead institution reports to the facilitator. Works without JavaScript."""
 
+import re
 import uuid
 from typing import Any
 
@@ -18,13 +19,15 @@ from accounts.closed_forms import closed_form
 from accounts.current_user import signed_in_user
 from actionplans import services
 from actionplans.desks.attachments import keep_files, kept_token
-from actionplans.leading.forms import LeadForm
+from actionplans.leading.forms import AnyLeadForm, form_for, prefix_of
 from actionplans.leading.reading import led_plans
-from actionplans.models import Activity, LeadReport, institutions_of
+from actionplans.models import LeadReport, institutions_of
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_told
 from filing.idempotency import claim
 from persian.numbers import number
+
+TYPED_FIELD = re.compile(r"([ai]\d+)-(?:text|percent|value)")
 
 
 @read_or_write
@@ -39,13 +42,13 @@ def own_plans(request: HttpRequest) -> HttpResponse:
         )
         raise PermissionDenied(text)
     plans = led_plans(institutions, signed_in_user(request))
-    lines = [line for plan in plans for line in plan.lines()]
+    lines = [line for plan in plans for line in plan.open_rows()]
     forms = filled_forms(request, lines) if request.method == "POST" else []
     if has_text_for_closed_rows(request, lines):
         failed = send(request, forms)
         reason = _(
-            "One of the activities no longer accepts reports: it is complete, its plan was stopped or its year was "
-            "closed. Your update on that activity was not sent."
+            "An activity or indicator no longer accepts reports: it is complete or was removed, its plan was stopped "
+            "or its year was closed. Your update on it was not sent."
         )
         if failed:
             reason = f"{reason} {_('Some of the other rows were incomplete and were not sent either.')}"
@@ -69,18 +72,17 @@ def own_plans(request: HttpRequest) -> HttpResponse:
 
 
 def has_text_for_closed_rows(request: HttpRequest, lines: list[Any]) -> bool:
-    """Whether something was typed for an activity that the page no longer lists."""
-    listed = {LeadForm(line=line).add_prefix("text") for line in lines} if request.POST else set()
-    return any(
-        name.endswith("-text") and name not in listed and str(text).strip() for name, text in request.POST.items()
-    )
+    """Whether something was typed in a row that the page no longer lists."""
+    names = [name for name, text in request.POST.items() if str(text).strip()]
+    filled = {found[1] for name in names if (found := TYPED_FIELD.fullmatch(name))}
+    return bool(filled - {prefix_of(line) for line in lines})
 
 
-def filled_forms(request: HttpRequest, lines: list[Any]) -> list[LeadForm]:
+def filled_forms(request: HttpRequest, lines: list[Any]) -> list[AnyLeadForm]:
     """The forms of non-empty rows, with their uploads stored."""
     forms = []
     for line in lines:
-        form = LeadForm(request.POST, line=line)
+        form = form_for(line, request.POST)
         uploads = request.FILES.getlist(form.add_prefix("file"))
         if form.is_filled(uploads):
             keep_files(form, uploads, by=request.user)
@@ -88,28 +90,26 @@ def filled_forms(request: HttpRequest, lines: list[Any]) -> list[LeadForm]:
     return forms
 
 
-def send(request: HttpRequest, forms: list[LeadForm]) -> list[LeadForm]:
+def send(request: HttpRequest, forms: list[AnyLeadForm]) -> list[AnyLeadForm]:
     """Submit each valid row idempotently and return the rejected forms."""
     failed = [form for form in forms if not (form.is_valid() and send_row(request, form))]
     if count := len(forms) - len(failed):
         text = ngettext(
-            "Your update on %(count)s activity was sent to the facilitator.",
-            "Your updates on %(count)s activities were sent to the facilitator.",
+            "%(count)s update was sent to the facilitator.",
+            "%(count)s updates were sent to the facilitator.",
             count,
         )
         messages.success(request, text % {"count": number(count)})
     return failed
 
 
-def send_row(request: HttpRequest, form: LeadForm) -> bool:
+def send_row(request: HttpRequest, form: AnyLeadForm) -> bool:
     key = form.fingerprint(key=request.POST.get("key", ""), by=signed_in_user(request))
-    facts = {name: form.cleaned_data[name] for name in ("text", "percent")}
     try:
         with transaction.atomic():
             is_first = claim("lead_report", key, user=request.user).is_first
             if is_first:
-                activity = Activity.objects.select_related("plan").get(pk=form.line.pk)
-                services.send_lead_report(activity=activity, by=signed_in_user(request), file=form.kept_file, **facts)
+                form.send(signed_in_user(request))
     except ValidationError as refusal:
         form.take(refusal)
         return False
@@ -129,12 +129,12 @@ def withdraw(request: HttpRequest) -> None:
         messages.success(request, _("Your report was withdrawn. The facilitator can no longer see it."))
 
 
-def show(request: HttpRequest, institutions: list[Any], plans: list[Any], refused: list[LeadForm]) -> HttpResponse:
-    """``refused``: bound forms to show again at their activities."""
-    typed = {form.line.pk: form for form in refused}
+def show(request: HttpRequest, institutions: list[Any], plans: list[Any], refused: list[AnyLeadForm]) -> HttpResponse:
+    """``refused``: bound forms to show again in their rows."""
+    typed = {form.prefix: form for form in refused}
     for plan in plans:
-        for line in plan.lines():
-            line.form = typed.get(line.pk) or LeadForm(line=line)
+        for line in plan.open_rows():
+            line.form = typed.get(prefix_of(line)) or form_for(line)
             line.kept = [(kept_token(file), file) for file in line.form.kept]
     chosen = [plan for plan in plans if str(plan.plan.pk) == request.GET.get("plan")]
     context = {

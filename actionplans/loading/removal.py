@@ -59,7 +59,7 @@ def remove_progress(plans):
     evidence = Evidence.objects.filter(of_these)
     file_ids = set(evidence.values_list("file_id", flat=True))
     file_ids |= set(evidence.exclude(thumbnail=None).values_list("thumbnail_id", flat=True))
-    sent = LeadReport.objects.filter(activity__plan__in=plans)
+    sent = LeadReport.objects.filter(Q(activity__plan__in=plans) | Q(indicator__plan__in=plans))
     file_ids |= set(sent.filter(file__isnull=False).values_list("file_id", flat=True))
     sent.delete()
     evidence.delete()

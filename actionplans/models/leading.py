@@ -1,5 +1,8 @@
-"""What a plan's lead institution sends to the facilitator: a sentence, a percent and a file on one activity."""
+"""What a plan's lead institution sends to the facilitator: an activity's progress or an indicator's value."""
 
+from typing import Any
+
+from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import Q
@@ -8,10 +11,11 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from accounts.current_user import AnyUser
+from actionplans.models.indicator import Indicator
 from actionplans.models.plan import Activity
-from actionplans.models.progress import ProgressEntry
+from actionplans.models.progress import IndicatorReading, ProgressEntry
 from core.db.constraints import always
-from council.models import Institution, InstitutionAgent, Seat
+from council.models import Institution, InstitutionAgent, ProgramYear, Seat
 from filing.models import StoredFile
 from persian.fields import NormalisedTextField, optional_link, required_link, user_link
 from persian.jalali import today
@@ -26,6 +30,10 @@ def institutions_of(user: AnyUser) -> models.QuerySet[Institution]:
     return Institution.objects.filter(Q(pk__in=agencies) | Q(pk__in=seats))
 
 
+def definition_of(indicator: Indicator) -> str:
+    return f"{indicator.title} ({indicator.unit})"
+
+
 class LeadReportQuerySet(models.QuerySet["LeadReport"]):
     def visible_to(self, user: AnyUser) -> "LeadReportQuerySet":
         """Only for users who record progress, and representatives of the sending institution."""
@@ -33,15 +41,19 @@ class LeadReportQuerySet(models.QuerySet["LeadReport"]):
             return self
         return self.filter(institution__in=institutions_of(user).values("pk"))
 
+    def of_year(self, year: ProgramYear) -> "LeadReportQuerySet":
+        rows = self.filter(Q(activity__plan__year=year) | Q(indicator__plan__year=year))
+        return rows.select_related("activity__plan__year", "indicator__plan__year", "institution", "sent_by")
+
     def waiting(self) -> "LeadReportQuerySet":
         """Reports awaiting acceptance or dismissal."""
         return self.filter(state=LeadReport.State.SENT)
 
 
 class LeadReport(models.Model):
-    """A lead institution's report on an activity. It affects no figure and is never public.
+    """A lead institution's report on an activity or an indicator. It affects no figure and is never public.
 
-    The facilitator accepts it into a progress entry, verified like any other, or dismisses it with an ``answer``.
+    The facilitator accepts it into an entry or reading, verified like any other, or dismisses it with an ``answer``.
     """
 
     class State(models.TextChoices):
@@ -57,17 +69,27 @@ class LeadReport(models.Model):
         State.WITHDRAWN: set(),
     }
 
-    activity = required_link(Activity, _("activity"), related_name="lead_reports")
+    activity = optional_link(Activity, _("activity"), related_name="lead_reports")
+    indicator = optional_link(Indicator, _("indicator"), related_name="lead_reports")
     institution = required_link(Institution, _("lead institution"), related_name="lead_reports")
-    text = NormalisedTextField(_("what was done"))
+    text = NormalisedTextField(_("what was done"), blank=True)
     percent = models.DecimalField(
-        _("percent complete"), max_digits=5, decimal_places=2, validators=[MinValueValidator(0), MaxValueValidator(100)]
+        _("percent complete"),
+        max_digits=5,
+        decimal_places=2,
+        null=True,
+        blank=True,
+        validators=[MinValueValidator(0), MaxValueValidator(100)],
     )
+    value = models.DecimalField(_("value"), max_digits=18, decimal_places=2, null=True, blank=True)
+    # The indicator's title and unit when the value was sent; an amendment may change them.
+    definition = models.TextField(_("indicator"), blank=True, default="", db_default="", editable=False)
     file = optional_link(StoredFile, _("file"), related_name="+")
     sent_by = user_link(_("sent by"), editable=False)
     sent_at = models.DateTimeField(_("sent at"), default=timezone.now, editable=False)
     state = models.CharField(_("status"), max_length=9, choices=State.choices, default=State.SENT, editable=False)
     entry = optional_link(ProgressEntry, _("progress report"), related_name="lead_reports", editable=False)
+    reading = optional_link(IndicatorReading, _("indicator reading"), related_name="lead_reports", editable=False)
     answer = NormalisedTextField(_("answer"), blank=True, editable=False)
     answered_by = user_link(_("answered by"), null=True, blank=True, editable=False)
     answered_at = models.DateTimeField(_("answered at"), null=True, blank=True, editable=False)
@@ -87,7 +109,14 @@ class LeadReport(models.Model):
                 _("Progress must be between 0 and 100 percent."),
             ),
             always(
-                Q(state="taken", entry__isnull=False) | (~Q(state="taken") & Q(entry__isnull=True)),
+                Q(activity__isnull=False, percent__isnull=False, indicator=None, value=None, reading=None)
+                | Q(indicator__isnull=False, value__isnull=False, activity=None, percent=None, entry=None),
+                "leadreport_has_one_subject",
+            ),
+            always(
+                Q(state="taken", entry__isnull=False)
+                | Q(state="taken", reading__isnull=False)
+                | (~Q(state="taken") & Q(entry=None, reading=None)),
                 "leadreport_taken_into_an_entry",
             ),
             always(
@@ -98,10 +127,30 @@ class LeadReport(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.institution}: {self.activity}"
+        return f"{self.institution}: {self.subject}"
+
+    def clean(self) -> None:
+        if self.activity_id:
+            required = models.Field.default_error_messages["blank"]
+            if missing := {name: required for name in ("text", "percent") if getattr(self, name) in ("", None)}:
+                raise ValidationError(missing)
+
+    @property
+    def subject(self) -> Any:
+        """The activity or the indicator."""
+        return self.activity or self.indicator
+
+    @property
+    def row_prefix(self) -> str:
+        """The form prefix of its subject on the progress pages."""
+        return f"a{self.activity_id}" if self.activity_id else f"i{self.indicator_id}"
+
+    @property
+    def is_redefined(self) -> bool:
+        return self.indicator is not None and self.definition != definition_of(self.indicator)
 
     @property
     def key(self) -> str:
-        """The natural key: the activity and the report's sequence number."""
-        ordinal = LeadReport.objects.filter(activity=self.activity_id, pk__lte=self.pk).count()
-        return f"{self.activity.key}/lead#{ordinal}"
+        """The natural key: the subject and the report's sequence number."""
+        ordinal = self.subject.lead_reports.filter(pk__lte=self.pk).count()
+        return f"{self.subject.key}/lead#{ordinal}"

@@ -1,6 +1,7 @@
 """Submit, accept, dismiss and withdraw lead institutions' reports."""
 
 from collections.abc import Iterable
+from decimal import Decimal
 from typing import Any
 
 from django.core.exceptions import PermissionDenied, ValidationError
@@ -10,7 +11,16 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans.leading.letters import tell_passed_over
-from actionplans.models import ActionPlan, Activity, LeadReport, ProgressEntry, institutions_of
+from actionplans.models import (
+    ActionPlan,
+    Activity,
+    Indicator,
+    IndicatorReading,
+    LeadReport,
+    ProgressEntry,
+    institutions_of,
+)
+from actionplans.models.leading import definition_of
 from actionplans.services.year_rows import hold_year
 from filing.models import StoredFile
 from filing.services import move_row, record_change
@@ -27,14 +37,30 @@ def send_lead_report(*, activity: Activity, text: str, percent: Any, by: User, f
     """
     hold_year(activity.plan.year_id)
     activity = Activity.objects.select_related("plan__year", "plan__lead").get(pk=activity.pk)
-    plan = activity.plan
+    return _submit(LeadReport(activity=activity, text=text, percent=percent, file=file), by)
+
+
+@transaction.atomic
+def send_lead_value(
+    *, indicator: Indicator, value: Decimal, by: User, text: str = "", file: StoredFile | None = None
+) -> LeadReport:
+    """Like ``send_lead_report``, for an indicator. No reading exists until the facilitator accepts the value."""
+    hold_year(indicator.plan.year_id)
+    indicator = Indicator.objects.select_related("plan__year", "plan__lead").get(pk=indicator.pk)
+    if indicator.is_removed or indicator.measure:
+        raise ValidationError(_("This indicator was removed or is counted automatically."), code="closed")
+    report = LeadReport(indicator=indicator, definition=definition_of(indicator), text=text, value=value, file=file)
+    return _submit(report, by)
+
+
+def _submit(report: LeadReport, by: User) -> LeadReport:
+    plan = report.subject.plan
     if not institutions_of(by).filter(pk=plan.lead_id).exists():
         raise PermissionDenied(_("Only representatives of a plan’s lead institution can report on it."))
     if plan.current_state != ActionPlan.State.RUNNING:
         text = _("%(plan)s is %(state)s, so the facilitator is no longer collecting reports on it.")
         raise ValidationError(text % {"plan": plan, "state": plan.get_state_display()}, code="not running")
-    facts = {"institution": plan.lead, "text": text, "percent": percent, "file": file}
-    report = LeadReport(activity=activity, sent_by=by, **facts)
+    report.institution, report.sent_by = plan.lead, by
     report.full_clean()
     report.save(force_insert=True)
     record_change(report, by=by, old="", new=State.SENT)
@@ -42,11 +68,12 @@ def send_lead_report(*, activity: Activity, text: str, percent: Any, by: User, f
 
 
 @transaction.atomic
-def take_over(*, reports: Iterable[LeadReport], entry: ProgressEntry, by: User) -> None:
-    """Mark the reports as accepted into the entry. Raises ValidationError if one was answered meanwhile."""
+def take_over(*, reports: Iterable[LeadReport], entry: ProgressEntry | IndicatorReading, by: User) -> None:
+    """Mark the reports as accepted into the entry or reading. Raises ValidationError if one was answered."""
+    link: dict[str, Any] = {"entry" if isinstance(entry, ProgressEntry) else "reading": entry}
     for report in held(reports):
         require_waiting(report)
-        move_row(report, State.TAKEN, by=by, entry=entry, answered_by=by, answered_at=timezone.now())
+        move_row(report, State.TAKEN, by=by, answered_by=by, answered_at=timezone.now(), **link)
 
 
 @transaction.atomic

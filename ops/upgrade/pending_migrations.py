@@ -13,6 +13,7 @@ from django.db.migrations.recorder import MigrationRecorder
 # tests/releases/test_fitting.py finds them. One that gives columns another meaning is named here too.
 NEEDS_REST = {
     "actionplans.0023_replaced_indicators_and_zero_budgets",
+    "actionplans.0024_indicator_values_from_leads",
     "actionplans.0017_copies_and_corrected_dates",
     "council.0013_decisions_take_corrections",
     "council.0014_what_minutes_hold",

@@ -11,13 +11,16 @@ from django.urls import reverse
 
 from actionplans import queues, services
 from actionplans.leading import letters
-from actionplans.models import LeadReport, ProgressEntry
+from actionplans.loading.removal import remove_progress
+from actionplans.models import Indicator, IndicatorReading, LeadReport, ProgressEntry
+from actionplans.services.leading import send_lead_value
 from council.models import InstitutionAgent
 from filing.models import StateChange, StoredFile
 from post.models import Message
 from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.build_desk import PDF, PROGRESS, entries, problems, row, save
+from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 OWN = "/progress/own/"
@@ -222,12 +225,13 @@ def test_the_same_page_sent_twice_sends_once_and_can_be_taken_back(client, plan,
 def test_the_page_asks_the_same_number_of_questions_whatever_it_shows(client, plan, agent, django_assert_num_queries):
     client.force_login(agent)
     client.get(OWN)
-    with django_assert_num_queries(14):
+    with django_assert_num_queries(16):
         client.get(OWN)
     for activity in plan.activities.all():
         for _report in range(3):
             sent(activity, agent)
-    with django_assert_num_queries(14):
+            send_lead_value(indicator=build.indicator(plan), value=Decimal(3), by=agent)
+    with django_assert_num_queries(16):
         client.get(OWN)
 
 
@@ -259,3 +263,84 @@ def test_in_the_last_days_of_a_month_each_person_is_asked_once(plan, agent, faci
         sent(second, agent)
         letters.ask_for_reports()
     assert Message.objects.count() == 1
+
+
+def accept(client, report):
+    """The plan's progress form after “Accept into report”, and its URL."""
+    url = reverse("admin:actionplans_actionplan_progress", args=[report.subject.plan_id])
+    copied = client.post(url, form_with(client.get(url), "shown_on") | {"take": report.pk})
+    return url, form_with(copied, "shown_on") | {"act": "save"}
+
+
+def test_an_indicator_value_becomes_a_reading_only_when_accepted(client, plan, agent, facilitator):
+    prefix = f"i{build.indicator(plan).pk}"
+    client.force_login(agent)
+    for _press in range(2):
+        file = SimpleUploadedFile("list.pdf", PDF)
+        client.post(OWN, {f"{prefix}-value": "1250.25", f"{prefix}-text": "Counted", f"{prefix}-file": file})
+    report = LeadReport.objects.get()
+    [item] = [one for one in queues.waiting_items(facilitator) if "show=sent" in one.url]
+    client.force_login(facilitator)
+    url, form = accept(client, report)
+    assert f"{url}#{prefix}" in client.get(item.url).text
+    assert not IndicatorReading.objects.exists()
+
+    assert [client.post(url, form).status_code for _press in range(2)] == [302, 302]
+
+    reading = IndicatorReading.objects.waiting().get()
+    assert (reading.value, reading.note, reading.recorded_by) == (Decimal("1250.25"), "Counted", facilitator)
+    assert (reading.evidence.get().file, reading.lead_reports.get().state) == (report.file, "taken")
+    client.force_login(agent)
+    assert "in the report of 28 September" in client.get(f"/en{OWN}").text
+
+
+def test_a_value_withdrawn_meanwhile_is_not_recorded(client, plan, agent, facilitator):
+    report = send_lead_value(indicator=build.indicator(plan), value=Decimal(0), by=agent)
+    client.force_login(facilitator)
+    url, form = accept(client, report)
+    services.withdraw_lead_report(report=report, by=agent)
+
+    refused = client.post(url, form)
+
+    assert (refused.status_code, IndicatorReading.objects.count()) == (422, 0)
+    assert client.post(url, form_with(refused, "shown_on")).status_code == 302
+
+
+def test_a_value_is_not_copied_under_another_unit(client, plan, agent, facilitator):
+    report = send_lead_value(indicator=build.indicator(plan, unit="firms"), value=Decimal(25), by=agent)
+    Indicator.objects.update(unit="rials")
+    client.force_login(facilitator)
+
+    url, form = accept(client, report)
+
+    assert (form[f"{report.row_prefix}-value"], "(firms)" in client.get(url).text) == ([""], True)
+
+
+def test_only_the_leads_own_open_indicators_take_a_value(client, plan, agent):
+    client.force_login(agent)
+    for indicator, error in [
+        (build.indicator(plan, is_removed=True), ValidationError),
+        (build.indicator(plan, measure="members"), ValidationError),
+        (build.indicator(build.plan(year=plan.year)), PermissionDenied),
+    ]:
+        assert client.post(OWN, {f"i{indicator.pk}-value": "7"}).status_code == 409
+        with pytest.raises(error):
+            send_lead_value(indicator=indicator, value=Decimal(7), by=agent)
+    assert not LeadReport.objects.exists()
+
+
+def test_an_activity_update_needs_a_text_and_a_percentage(plan, agent):
+    with pytest.raises(ValidationError) as refusal:
+        services.send_lead_report(activity=plan.activities.first(), text="", percent=None, by=agent)
+    assert set(refusal.value.error_dict) == {"text", "percent"}
+
+
+def test_an_unanswered_value_ends_with_its_year_and_goes_with_its_plan(plan, agent, facilitator):
+    report = send_lead_value(indicator=build.indicator(plan, title="Interns"), value=Decimal(3), by=agent)
+    with time_machine.travel("2025-04-10T12:00+03:30", tick=False):
+        services.close_year(year=plan.year, by=facilitator)
+    assert "Interns" in Message.objects.get(key=f"lead-report/{report.pk}").body
+
+    remove_progress([plan])
+
+    assert not LeadReport.objects.exists()

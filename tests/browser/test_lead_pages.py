@@ -5,6 +5,7 @@ from decimal import Decimal
 import pytest
 
 from actionplans.services import pass_over, send_lead_report
+from actionplans.services.leading import send_lead_value
 from council.models import InstitutionAgent
 from tests import build
 from tests.actionplans import build_plans
@@ -26,6 +27,7 @@ def agent(person_in):
     for activity in (first, second):
         report = send_lead_report(activity=activity, text="دو دوره برگزار شد", percent=Decimal(45), by=user)
     pass_over(report=report, answer="این گزارش تکراری است.", by=person_in("supervisor"))
+    send_lead_value(indicator=build.indicator(plan), value=Decimal(16), by=user)
     return user
 
 
