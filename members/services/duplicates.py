@@ -43,6 +43,6 @@ def likeness(firm, other):
         (_("the same national ID"), firm.national_id and firm.national_id == other.national_id),
         (_("the same licence number"), firm.licence_number and firm.licence_number == other.licence_number),
         (_("the same mobile number"), firm.contact_mobile and firm.contact_mobile == other.contact_mobile),
-        (_("the same name, spelt differently"), name_keys(firm) & name_keys(other)),
+        (_("the same or a similar name"), name_keys(firm) & name_keys(other)),
     ]
     return [words for words, is_so in same if is_so]
