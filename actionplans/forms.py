@@ -143,4 +143,4 @@ def open_decisions(year):
 def decision_label(decision):
     """The meeting and the agenda item say which proposal it is: it has no number yet."""
     item = decision.agenda_item
-    return f"{item.meeting} · {item.title} · {decision.text[:80]}"
+    return f"{item.meeting} · {item.shown_title} · {decision.shown_text[:80]}"

@@ -14,10 +14,12 @@ from django.template.response import SimpleTemplateResponse
 from django.utils.text import Truncator
 from django.utils.translation import get_language
 
+from persian.cities import city_name
 from persian.text import search_key
 
 SHORTEST_EXCERPT = 30  # characters that identify a text which a list has cut short
 TEXT_NODE = re.compile(r"<(textarea|script)\b.*?</\1>|(?<=>)(?P<text>[^<>]+)(?=<)", re.DOTALL)
+PERSIAN_RUN = re.compile(r"[\u0600-\u06ff](?:[\u0600-\u06ff\u200c .]*[\u0600-\u06ff.])?")
 
 
 def sample_english(text: object) -> str:
@@ -44,7 +46,23 @@ def _translated_node(found: re.Match[str]) -> str:
     if text.endswith("…") and len(start := search_key(text[:-1])) >= SHORTEST_EXCERPT:
         whole = next((english for key, english in translations().items() if key.startswith(start)), "")
         english = Truncator(whole).chars(len(text))
-    return found[0].replace(text, html.escape(english)) if english else found[0]
+    if english:
+        return found[0].replace(text, html.escape(english))
+    return found[0] if text.isascii() else PERSIAN_RUN.sub(_translated_run, found[0])
+
+
+def _translated_run(found: re.Match[str]) -> str:
+    """A sample text, person or city, which may be part of a longer line."""
+    text = found[0]
+    parts = [_names().get(word, "") for word in text.split()]
+    name = " ".join(parts) if len(parts) > 1 and all(parts) else ""
+    return html.escape(sample_english(text) or name or city_name(text))
+
+
+@cache
+def _names() -> dict[str, str]:
+    lines = (settings.BASE_DIR / "samples/names.tsv").read_text(encoding="utf-8").splitlines()
+    return dict(line.split("\t") for line in lines)
 
 
 @cache

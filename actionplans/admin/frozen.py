@@ -20,9 +20,10 @@ class FrozenInline(ReadOnlyInline):
 
 class BaselineActivityInline(FrozenInline):
     model = BaselineActivity
-    fields = ["title", "weight", "shown_start", "shown_finish", "profile", "shown_done_when"]
-    readonly_fields = ["shown_start", "shown_finish", "shown_done_when"]
+    fields = ["shown_title", "weight", "shown_start", "shown_finish", "profile", "shown_done_when"]
+    readonly_fields = ["shown_title", "shown_start", "shown_finish", "shown_done_when"]
 
+    shown_title = column(_("title"), "", lambda row: in_language(row.title, row.title_en), order=None)
     shown_start = column(_("start"), "start", format_day, order=None)
     shown_finish = column(_("finish"), "finish", format_day, order=None)
 
