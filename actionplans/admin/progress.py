@@ -29,6 +29,8 @@ class RecordedAdmin(ReplacedFormAdmin):
     def adding_url(self, request):
         subjects = self.opts.get_field(self.subject_field).related_model.objects.all()
         subject = asked_row(request, self.subject_field, subjects)
+        if subject is None and self.subject_field == "indicator":
+            return reverse("admin:actionplans_actionplan_changelist")  # the sheet of all plans has no indicators
         if subject is None:
             return reverse("admin:actionplans_progress_desk")
         return reverse("admin:actionplans_actionplan_progress", args=[subject.plan_id])

@@ -5,11 +5,12 @@ from django.contrib import admin, messages
 from django.contrib.auth.decorators import permission_required
 from django.db import models
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import path
+from django.urls import path, reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_POST
 
+from accounts.replaced_forms import lead_to
 from actionplans import measures
 from actionplans.admin.base import FigureAdminMixin
 from core.admin.admin import column
@@ -77,11 +78,12 @@ def stale_criteria(day):
     return Criterion.objects.with_newest(day).filter(newest)
 
 
-@permission_required("handover.assess_criterion", raise_exception=True)
-@require_safe
+@for_who_may("handover.assess_criterion")
 def assess_one(request, pk):
     """One criterion's scores so far. New ones are given on the page of all criteria."""
     criterion = get_object_or_404(Criterion.objects.with_newest(today()).with_counts(today()), pk=pk)
+    if request.method == "POST":
+        return lead_to(request, reverse("admin:handover_assess_list"))
     history = list(read_assessments(today()).filter(criterion=criterion).select_related("by"))
     mark_visible(history, request.user)
     context = frame(request, title=_("Assess the handover"), criterion=criterion, history=history)

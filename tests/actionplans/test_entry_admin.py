@@ -19,10 +19,11 @@ SHAHRIVAR = dt.date(2024, 9, 21)
 def test_adding_leads_to_the_progress_page_of_the_named_plan(desk, plan, activity):
     page = reverse("admin:actionplans_actionplan_progress", args=[plan.pk])
     sheet = reverse("admin:actionplans_progress_desk")
+    plans = reverse("admin:actionplans_actionplan_changelist")
 
-    for model, row in (("progressentry", activity), ("indicatorreading", build.indicator(plan))):
+    for model, row, other in (("progressentry", activity, sheet), ("indicatorreading", build.indicator(plan), plans)):
         url, name = reverse(f"admin:actionplans_{model}_add"), row._meta.model_name
-        assert [desk.get(url, {name: key}).url for key in (row.pk, "", "²", "9" * 30)] == [page, sheet, sheet, sheet]
+        assert [desk.get(url, {name: key}).url for key in (row.pk, "", "²", "9" * 30)] == [page, other, other, other]
         assert desk.post(url, {name: row.pk, "as_of": "1403/06/31", "percent": "4", "value": "4"}).status_code == 409
     assert (ProgressEntry.objects.count(), IndicatorReading.objects.count()) == (0, 0)
 

@@ -10,6 +10,7 @@ from tests.actionplans.build_ballots import by_mail, send
 from tests.council.build_council import ready
 from tests.council.build_minutes import FAR
 from tests.council.editing import board, clerk, decide, post, shown, table_meeting, type_line
+from tests.handover.build_handover import criterion
 from tests.page_forms import form_with
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
@@ -101,3 +102,18 @@ def test_a_remark_without_text_is_added_shown_and_removed(desk):
     assert not Remark.objects.exists()
     type_line(desk, meeting, "استانداری: -", follow=False)
     assert Remark.objects.get().text == ""
+
+
+def test_an_adopted_decision_opens_as_its_record(desk):
+    decision = ready()
+    decide(desk, decision)
+
+    assert "Recorded by" in desk.get(at("decision_change", decision)).text
+
+
+def test_a_score_sent_from_the_old_form_gets_its_text_back(client, supervisor):
+    client.force_login(supervisor)
+
+    refused = client.post(reverse("admin:handover_assess", args=[criterion().pk]), {"note": "Two active networks"})
+
+    assert (refused.status_code, "Two active networks" in refused.text) == (409, True)
