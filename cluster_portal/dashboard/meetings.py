@@ -31,6 +31,7 @@ class MeetingCard:
     state: str
     url: str
     button: str
+    is_held: bool = False
 
 
 def meeting_card(user: User, waiting: Sequence[WaitingItem] = ()) -> MeetingCard | None:
@@ -47,7 +48,9 @@ def no_meeting_card(*, calls: bool) -> MeetingCard:
         name = _("Meeting %(number)s") % {"number": localised(last.number)}
         url = reverse("admin:council_meeting_board", args=[last.pk])
         state = _("The minutes are not finalised yet.")
-        return MeetingCard(" ".join(day_and_month(last.held_on)), when(last), name, state, url, _("Run the meeting"))
+        return MeetingCard(
+            " ".join(day_and_month(last.held_on)), when(last), name, state, url, _("Run the meeting"), is_held=True
+        )
     return MeetingCard(
         day="",
         when=_("No meeting scheduled."),

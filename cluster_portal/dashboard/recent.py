@@ -12,6 +12,7 @@ from accounts.models import User
 from filing.audit.labels import kind_in_words, objects_in_words, state_in_words
 from filing.hidden_rows import exclude_sealed
 from filing.models import StateChange
+from trainings.models import Enrolment
 
 SHOWN = 5
 LOADING_TAKES = dt.timedelta(hours=1)  # at most
@@ -50,7 +51,7 @@ def recent_actions(user: User) -> list[Action]:
         entries = entries.exclude(pk__lt=created.pk, at__gte=created.at - LOADING_TAKES)
     latest = list(exclude_sealed(entries).select_related("by").order_by("-at", "-pk")[:SHOWN])
     objects_in_words(latest)
-    names = _names(latest, user)
+    names = _names(latest, user) | _enrolment_names(latest, user)
     return [
         Action(
             kind=kind_in_words(entry.model),
@@ -78,3 +79,15 @@ def _names(entries: list[StateChange], user: User) -> dict[tuple[str, str], str]
         for row in rows.select_related(*related) if related else rows:
             names[label, str(getattr(row, column))] = str(row)
     return names
+
+
+def _enrolment_names(entries: list[StateChange], user: User) -> dict[tuple[str, str], str]:
+    """The key ends in a number, which would read as a count: “15 withdrawn”. At most one query."""
+    label = Enrolment._meta.label_lower
+    keys = [entry.object_key.partition("#") for entry in entries if entry.model == label]
+    if not keys or not user.has_perm("trainings.view_enrolment"):
+        return {}
+    rows = Enrolment.objects.visible_to(user).filter(
+        course__slug__in=[key[0] for key in keys], number__in=[int(key[2]) for key in keys if key[2].isdecimal()]
+    )
+    return {(label, row.key): str(row) for row in rows.select_related("learner", "course")}

@@ -19,6 +19,7 @@ from post.channels import PrintedSms
 from post.delivery import deliver_due
 from tests import build
 from tests.members import build_firms, registering
+from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 PAGE = "/en/accounts/login/"
@@ -201,3 +202,11 @@ def test_a_draft_is_not_filled_in_outside_the_demo(client):
 
     assert "Fill in sample details" not in client.get(step).text
     assert client.post(step, {"go": "sample", "seen": "-"}).status_code == 403
+
+
+def test_switching_role_signs_out_and_offers_the_sample_accounts(client, demo):
+    client.post(PAGE, {"sample_account": "facilitator"})
+
+    page = client.post("/en/admin/logout/", form_with(client.get("/en/admin/"), "next"), follow=True)
+
+    assert ('value="supervisor"' in page.text, get_user(client).is_authenticated) == (True, False)

@@ -16,6 +16,7 @@ from persian.sample_english import translate_sample_page
 from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms
+from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.django_db
 NOTE = "کار آغاز شد و زمان‌بندی آن با نهاد مسئول هماهنگ شد."
@@ -39,6 +40,7 @@ def test_the_last_meeting_is_the_last_one_that_took_place(english):
 
     under_way = build.meeting(held_on=today(), state="held")
     assert no_meeting_card(calls=True).url.endswith(f"/{under_way.pk}/board/")
+    assert no_meeting_card(calls=True).is_held
 
 
 def test_a_recent_action_names_its_record_to_those_who_may_view_it(facilitator):
@@ -100,3 +102,25 @@ def test_a_sample_note_that_a_list_cut_short_is_translated(english, settings):
     translate_sample_page(response)
 
     assert response.text.startswith("<td>Work has begun")
+
+
+def test_names_cities_and_notes_are_translated_inside_a_line(english, settings):
+    settings.DEMO, response = True, HttpResponse(f"<p>الهام عامری &amp; اهواز · الهام ناشناس: {NOTE}</p>")
+
+    translate_sample_page(response)
+
+    assert response.text.startswith("<p>Elham Ameri &amp; Ahvaz · الهام ناشناس: Work has begun")
+
+
+def test_past_reviews_say_who_verifies(client, facilitator, supervisor):
+    for user in (facilitator, supervisor):
+        client.force_login(user)
+        page = client.get("/en/admin/actionplans/verification/").text
+        assert ("Only the supervisor can verify" in page, "Switch demo role" in page) == (user == facilitator, False)
+
+
+def test_a_recent_enrolment_names_its_learner_to_those_who_may_view_it(facilitator):
+    enrolment = build_trainings.enrolment(build_trainings.course())
+    for user in (facilitator, build.user(is_staff=True)):
+        record_change(enrolment, by=user, old="confirmed", new="withdrawn")
+        assert (str(enrolment.learner) in recent_actions(user)[0].record) == (user == facilitator)
