@@ -33,6 +33,7 @@ KEYS = {
 }
 APART = {"schema", "chain"}  # of the envelope: these differ between any two editions
 NEW_IN_5 = {"earlier_years", "governance"}  # a version that could not hold them does not differ in them
+NULLABLE_IN_5 = {("money", "total"), ("trainings", "sums"), ("trainings", "grades")}
 ENVELOPE = ("as_of", "is_sample")  # what is a figure of the edition itself
 WHOLE = ({"fa", "en"}, {"key", "name"}, {"seat", "institution"}, {"role"}, {"for", "against", "abstain", "chair"})
 
@@ -72,7 +73,9 @@ def differences(old, new):
 
 
 def without_withheld(change):
-    """None for what only the schema changed. Older reports stored money by row, and 0 for a withheld amount."""
+    """None for what only the schema changed. Older reports stored money by row, and 0 for withheld or unknown."""
+    if change.path[:2] in NULLABLE_IN_5 and (change.old, change.new) == (0, None):
+        return None
     if change.section == "firms" and change.field in ("exports", "local_sales"):
         change = replace(change, old=change.old or None, new=change.new or None)
         return change if change.path[1] == "total" and change.old != change.new else None

@@ -100,16 +100,18 @@ def natural_line(line):
 
 def sums_of(lines):
     sums = Sums.of(lines)
-    return {name: getattr(sums, name) for name in ("pledged", "approved", "paid", "paid_cash", "paid_in_kind")}
+    names = ("pledged", "approved", "paid", "paid_cash", "paid_in_kind")
+    return {name: getattr(sums, name) if lines else None for name in names}
 
 
 def training_facts(year):
     """Courses that ended in the year and whom they reached; ``year`` was read with its counts. One query."""
     rows = sorted(read_trainings(ended_courses(year)), key=lambda row: (row.ends_on, row.slug))
     names = {entry.key: texts(entry.name, entry.name_en) for entry in Course.KINDS.entries() if entry.name}
+    grades = {str(grade): int(getattr(year, f"grade_{grade}")) for grade in GRADES}
     return {
-        "sums": {name: int(getattr(year, name)) for name in SUMS},
-        "grades": {str(grade): int(getattr(year, f"grade_{grade}")) for grade in GRADES},
+        "sums": {name: int(getattr(year, name)) if rows else None for name in SUMS},
+        "grades": grades if any(grades.values()) else dict.fromkeys(grades),
         "courses": [
             {
                 "slug": row.slug,

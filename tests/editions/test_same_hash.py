@@ -22,7 +22,7 @@ from tests.reports.build_year import at, day, evidence, small_year
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: it is done on purpose, and SCHEMA says so.
-PINNED = "4523a9bc41bdad4e577b97c257524a095f2b6fa612e3eb69065622303d197d79"
+PINNED = "c6f9c8d08878f8686cbcc9ef7d2c6c9b18baedcfda04229c785b9947e7395e95"
 
 
 def full_year(*, backwards=False):

@@ -79,7 +79,8 @@ def training_lines(reader):
     for name, word in training_words():
         yield part, word, counted(found["sums"][name], found["courses"])
     for grade, count in sorted(found["grades"].items()):
-        yield part, _("Answers with grade %(grade)s of 5") % {"grade": reader.words.digits(grade)}, (WHOLE, count)
+        title = _("Answers with grade %(grade)s of 5") % {"grade": reader.words.digits(grade)}
+        yield part, title, counted(count, count is not None)
 
 
 def training_words():
