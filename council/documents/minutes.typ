@@ -125,7 +125,7 @@
 // The end of the text goes onto the signatures' page. Only a short block can, so a long last part is set in two.
 #let last-part = if has-letterhead { ("corrections", "attachments", "action_items", "agenda").find(key => data.at(key).len() > 0) }
 #let with-next(applies, body) = if applies { block(sticky: true, width: 100%, body) } else { body }
-#let is-short(body) = measure(body, width: 16.6cm).height < 6cm
+#let is-short(body) = measure(body, width: 16.6cm).height < if data.signatures.any(part => part.boxes.len() > 40) { 4cm } else { 6cm }
 #let last-sentence(typed) = {
   let found = typed.trim().match(regex("(?s)^(.*(?:\n|[.!?؟؛] ))(.+)$"))
   if found != none and (typed.len() > 500 or typed.split("\n").len() > 4) { found.captures.map(str.trim) }
@@ -210,13 +210,13 @@
 #let action-table(rows, has-header: true) = {
   show table.cell.where(y: 0): set text(weight: "regular", size: 10.5pt, fill: ink) if not has-header
   table(
-    columns: if has-letterhead { (0.9cm, 2.6fr, 1.4fr, 3.7cm, 2.2cm) } else { (auto, 2.6fr, 1.4fr, auto, auto) },
+    columns: if has-letterhead { (0.9cm, 2.4fr, 1.6fr, if is-persian { 3.2cm } else { 3.7cm }, 2.2cm) } else { (auto, 2.6fr, 1.4fr, auto, auto) },
     ..if has-header { (table.header([\#], labels.what, labels.who, labels.until, labels.state),) },
     ..rows
       .map(row => (
         [#row.shown_number],
         if row.is_persian { persian(lines(row.text)) } else { lines(row.text) },
-        [#name(row.owner)#if row.role != "" [ #text(size: 9pt, fill: muted)[(#row.role)]]],
+        [#name(row.owner)#if row.role != "" and has-letterhead [\ #text(size: 9pt, fill: muted, row.role)] else if row.role != "" [ #text(size: 9pt, fill: muted)[(#row.role)]]],
         [#if row.due != "" { row.due } else { [—] }],
         [#row.state],
       ))
@@ -248,22 +248,20 @@
 
 #let present = data.attendances.filter(row => row.is_present and row.role != "")
 #let address = text(size: 8.5pt, fill: muted, code(link(data.address)))
-#let signer(row) = block(inset: (bottom: 1cm), {
+#let signer(height, (person, ..more)) = {
   set text(size: 8.5pt)
   set par(leading: 0.6em)
-  if row.by_alternate != "" [#strong(name(row.by_alternate)) (#name(row.person))] else { strong(name(row.person)) }
-  let place = if row.firm != "" { row.firm } else if row.institution != none { row.institution.name }
-  text(fill: muted)[\ #row.role#if place != none and present.len() <= 16 [\ #name(place)]]
-})
-#if has-letterhead and present.len() > 0 {
-  // The signatures stay together, under a sentence that says what is signed. A large body signs without its
-  // institutions, which the attendance list has, and a very large one fills several pages evenly.
-  let groups = present.chunks(calc.ceil(present.len() / calc.ceil(present.len() / 28)))
-  for group in groups {
+  let body = [#strong(name(person))#for line in more { linebreak(); text(fill: muted, name(line)) }]
+  grid(columns: (0pt, 1fr), block(height: height * 1pt - 12pt), body)
+}
+#if has-letterhead {
+  for part in data.signatures {
     block(breakable: false, above: 1.6em)[
       == #labels.signatures
       #text(size: 9.5pt, data.signed)
-      #grid(columns: (1fr,) * 4, stroke: hairline, inset: 6pt, ..group.map(signer))
+
+      #if part.agenda != "" { text(size: 9.5pt, part.agenda) }
+      #grid(columns: (1fr,) * part.columns, stroke: hairline, inset: 6pt, ..part.boxes.map(signer.with(part.height)))
       #address
     ]
   }

@@ -5,6 +5,7 @@ from typing import Any
 
 from council.documents.pdf import minutes_brand, pdf_data
 from council.documents.reading import Reading
+from council.documents.signatures import affiliation, signers
 from documents.cells import Cell, beside, code, quiet, stacked, strong
 from documents.word.file import WordFile
 from persian.wording import gettext as _
@@ -68,7 +69,7 @@ def write_attendance(file: WordFile, data: Words) -> None:
         return
     file.table(
         [labels["person"], labels["role"], labels["institution"], labels["status"]],
-        [1.3, 1.2, 1.5, 1.2],
+        [1.2, 1.3, 2.4, 0.6],
         [
             [
                 row["person"],
@@ -79,10 +80,6 @@ def write_attendance(file: WordFile, data: Words) -> None:
             for row in data["attendances"]
         ],
     )
-
-
-def affiliation(row: Words) -> str:
-    return str(row["firm"] or (row["institution"] or {}).get("name", ""))
 
 
 def write_agenda(file: WordFile, data: Words) -> None:
@@ -172,13 +169,18 @@ def write_action_items(file: WordFile, data: Words) -> None:
 def write_signatures(file: WordFile, data: Words) -> None:
     """The attendees' signature table, on the same page as the end of the text."""
     labels = data["labels"]
-    present = [row for row in data["attendances"] if row["is_present"] and row["role"]]
+    present = signers(data["attendances"])
     file.keep_with_next()
     file.words(quiet(data["address"]), with_next=True)
-    if not present:
+    for grid in data["signatures"]:
+        file.heading(labels["signatures"], 1)
+        file.words(data["signed"], with_next=True)
+        file.words(grid["agenda"], with_next=True)
+        boxes = [stacked(name, *map(quiet, more)) for name, *more in grid["boxes"]]
+        file.boxes(boxes, columns=grid["columns"], height=grid["height"])
+    if data["signatures"] or not present:
         return
-    file.heading(labels["signatures"], 1)
-    file.words(data["signed"], with_next=True)
+    file.heading(labels["signatures"], 1)  # minutes before format 3 have a row for each signer
     file.table(
         [labels["person"], labels["role"], labels["signature"]],
         [1.4, 1.6, 2],

@@ -8,6 +8,7 @@ from core import cluster_settings, governance
 from council.documents.addresses import absolute
 from council.documents.calendar import titles
 from council.documents.shown import minutes_words
+from council.documents.signatures import signature_grids
 from council.services.brand import brand_at
 from documents.typesetting import set_pdf
 from persian.digits import localised
@@ -56,6 +57,7 @@ def pdf_data(reading):
         "files": [] if reading.has_letterhead else words["files"],
         "labels": labels() | ({} if reading.has_letterhead else {"action_items": _("Action required")}),
         "signed": signed_words(meeting, words) if reading.has_letterhead else "",
+        "signatures": signature_grids(words["attendances"], words["agenda"]) if reading.has_letterhead else [],
         "foot": foot(reading),
         "hash": reading.frozen.sha256 if reading.frozen else "",
         "address": absolute("council:meeting_detail", meeting.key),

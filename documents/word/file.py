@@ -26,6 +26,7 @@ from persian.wording import gettext as _
 
 PAGE, MARGIN = (Cm(21), Cm(29.7)), Cm(2)
 TEXT_WIDTH = Emu(PAGE[0] - 2 * MARGIN)
+BOTTOM_MARGIN = Cm(2.3)  # room for a footer of three lines
 LOGO_SIDE = Cm(2)
 CURRENT_WORD = "15"  # Word opens a file for any earlier version in compatibility mode
 TWENTIETH = 635  # EMUs per twentieth of a point
@@ -57,7 +58,8 @@ class WordFile:
         facts.created = facts.modified = self.moment
         section = self.document.sections[0]
         section.page_width, section.page_height = PAGE
-        section.left_margin = section.right_margin = section.top_margin = section.bottom_margin = MARGIN
+        section.left_margin = section.right_margin = section.top_margin = MARGIN
+        section.bottom_margin, section.footer_distance = BOTTOM_MARGIN, Cm(0.8)
         self.last = self.document.element.body[-1]  # the section properties must stay last
         if self.is_rtl:
             self.last.find(qn("w:cols")).addnext(markup.made("w:bidi"))
@@ -107,6 +109,8 @@ class WordFile:
     def keep_with_next(self) -> None:
         """Keep the last paragraph or table row on the same page as what is written next."""
         last = self.last.getprevious()
+        for tie in last.xpath("self::*[not(w:r)]/preceding-sibling::*[1]/w:tr[position() > 1]//w:keepNext"):
+            tie.getparent().remove(tie)  # more rows might not fit on that page
         for paragraph in (last, *last.xpath("self::*[not(w:r)]/preceding-sibling::*[1]/w:tr[last()]//w:p")):
             paragraph.get_or_add_pPr().keepNext_val = True
 
@@ -129,6 +133,11 @@ class WordFile:
         if foot:
             read.append(self.read([["b", cell] for cell in foot]))
         self.write_table(self.read(head), read, shares, height)
+
+    def boxes(self, cells: Sequence[Cell], *, columns: int, height: int) -> None:
+        """A grid of boxes to sign in, on one page. ``height``: of a box, at least, in points."""
+        read = self.read([*cells, *[""] * (-len(cells) % columns)])
+        self.write_table([], [read[at : at + columns] for at in range(0, len(read), columns)], [1] * columns, height)
 
     def read(self, cells: Sequence[Cell]) -> Cells:
         return [lines_of(cell, is_rtl=self.is_rtl) for cell in cells]

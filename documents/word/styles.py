@@ -24,6 +24,7 @@ SIZES = {  # points of Latin letters and of Persian ones, which are smaller in t
     "Footer": (8, 9),
 }
 INK, MUTED, KARUN, SUN = (RGBColor.from_string(colour) for colour in ("16262B", "4D5F66", "0B5A66", "8A5300"))
+HAIRLINE = "B5C2C6"
 COLOURS = {"Title": KARUN, "Heading 1": KARUN, "Heading 2": INK, "Heading 3": INK, "Header": MUTED, "Footer": MUTED}
 
 
@@ -47,13 +48,15 @@ def set_styles(document: Document, accent: str = "") -> None:
     for spread in document.styles["Title"].element.rPr.findall(qn("w:spacing")):
         spread.getparent().remove(spread)  # it would tear Persian letters apart
     document.styles["Normal"].paragraph_format.space_after = Pt(6)
-    for name, sizes, space in (("Table Text", (9, 11), 1), ("Table Head", (9, 11), 2), ("Decision", (11, 13), 4)):
+    for name, sizes, space in (("Table Text", (9, 10), 2), ("Table Head", (8, 9), 3), ("Decision", (11, 13), 4)):
         style = document.styles.add_style(name, WD_STYLE_TYPE.PARAGRAPH)
         style.base_style = document.styles["Normal"]
         set_size(style, *sizes)
         style.paragraph_format.space_before = style.paragraph_format.space_after = Pt(space)
     for name in ("Table Text", "Table Head"):
         document.styles[name].paragraph_format.line_spacing = 1
+    for border in document.styles["Table Grid"].element.xpath("w:tblPr/w:tblBorders/*"):
+        border.set(qn("w:color"), HAIRLINE)
     opening = document.styles.add_style("Opening", WD_STYLE_TYPE.PARAGRAPH)
     opening.base_style, opening.paragraph_format.alignment = document.styles["Normal"], WD_ALIGN_PARAGRAPH.CENTER
     document.styles["Decision"].paragraph_format.left_indent = Pt(14)  # of the side where lines begin

@@ -8,19 +8,20 @@ from documents.word.widths import Cells, column_widths
 
 PLAIN, RULED = "TableNormal", "TableGrid"  # styles
 MOST_ON_ONE_PAGE = 15  # rows with room to sign
+SHORT_TABLE = 6  # rows
 
 
 def table(
     head: Cells, rows: Sequence[Cells], shares: Sequence[float], total: int, *, is_rtl: bool, height: int = 0
 ) -> Element:
-    """``shares`` and ``total``: see ``widths.py``. A table without a header has no borders.
+    """``shares`` and ``total``: see ``widths.py``. A table without a header or a height has no borders.
 
-    ``height``: the minimum row height, in points. Such rows are for signatures, and stay together. Numeric columns and
-    their headers are end-aligned.
+    ``height``: the minimum row height, in points, for signatures. A short table stays on one page, and the last row of
+    a long one is never alone. Numeric columns and their headers are right-aligned in both languages.
     """
-    widths = column_widths(shares, head, rows, total)
-    ends = [any(is_figure(line) for row in rows for line in row[place]) for place in range(len(widths))]
-    tied = range(0 if len(rows) <= MOST_ON_ONE_PAGE else len(rows) - 3, len(rows) - 1) if height else range(0)
+    widths = column_widths(shares, head, rows if head or not height else [], total)
+    ends = [not is_rtl and any(is_figure(line) for row in rows for line in row[at]) for at in range(len(widths))]
+    tied = range(0 if len(rows) <= (MOST_ON_ONE_PAGE if height else SHORT_TABLE) else len(rows) - 3, len(rows) - 1)
 
     def written(cells: Cells, style: str, *row_facts: Element, with_next: bool) -> Element:
         """A row stays on one page."""
@@ -35,7 +36,7 @@ def table(
 
     return made(
         "w:tbl",
-        *frame(widths, RULED if head else PLAIN, is_rtl=is_rtl),
+        *frame(widths, RULED if head or height else PLAIN, is_rtl=is_rtl),
         *([written(head, "TableHead", made("w:tblHeader"), with_next=True)] if head else []),
         *(
             written(row, "TableText", made("w:trHeight", val=height * 20), with_next=at in tied)

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from documents.word.texts import Line
 
-LETTER, SIGN, PADDING = 112, 50, 230  # twentieths of a point: of a letter or digit, a dot or dash, both sides of a cell
+LETTER, SIGN, PADDING = 112, 66, 230  # twentieths of a point: of a letter or digit, a dot or dash, both sides of a cell
 WIDEST_WORD, WIDEST_LINE = 12 * LETTER, 18 * LETTER  # for which a column gets room before the rest is shared
 
 Cells = Sequence[list[Line]]

@@ -12,6 +12,7 @@ from council.documents.check import faults
 from council.documents.minutes_word import minutes_word
 from council.documents.pdf import TEMPLATE, minutes_pdf, pdf_data
 from council.documents.reading import read_minutes
+from council.documents.signatures import signature_grids
 from council.models import Cluster, Seat
 from council.subjects import Item, text
 from documents.typesetting import set_pdf
@@ -90,11 +91,13 @@ def endings(data, typed):
     yield {"corrections": [{"day": "1 May", "text": typed}]}
 
 
-def test_the_end_of_the_text_is_on_the_page_of_the_signatures():
+@pytest.mark.parametrize("count", [24, 50])
+def test_the_end_of_the_text_is_on_the_page_of_the_signatures(count):
     with translation.override("en"):
         data = pdf_data(read_minutes(rich_meeting(), AnonymousUser()))
     signer = next(row for row in data["attendances"] if row["is_present"] and row["role"])
-    bare = data | {"attendances": [signer] * 24, "action_items": [], "attachments": [], "corrections": []}
+    bare = data | {"attendances": [signer] * count, "action_items": [], "attachments": [], "corrections": []}
+    bare["signatures"] = signature_grids(bare["attendances"], [])
 
     for lines in (0, 16, 60):
         for ending in endings(data, "line\n" * lines + "FINIS"):
@@ -109,3 +112,18 @@ def test_word_keeps_the_last_row_with_the_signatures():
     assert action_items.rows[-1].cells[0].paragraphs[0].paragraph_format.keep_with_next
     gap, address = word.document.paragraphs[-5:-3]
     assert [one.paragraph_format.keep_with_next for one in (gap, address)] == [True, True]
+
+
+def test_signatures_that_need_a_second_page_repeat_the_agenda_there():
+    reading = read_minutes(rich_meeting(), AnonymousUser())
+    reading.document["attendance"] *= 20  # three of them sign
+
+    with translation.override("en"):
+        last = PdfReader(BytesIO(minutes_pdf(reading))).pages[-1].extract_text()
+        word = Word(minutes_word(reading))
+
+    for page in (last, word.text().rpartition("Signatures of those present")[2]):
+        assert in_order(page, ["The undersigned", "1. Report; 2. Budget", "Zahra Karimi"]) is None
+        assert page.count("Zahra Karimi") == 10
+    for grid in word.document.tables[-2:]:
+        assert [row.cells[0].paragraphs[0].paragraph_format.keep_with_next for row in grid.rows] == [True] * 5 + [None]

@@ -50,7 +50,12 @@ def test_the_english_file_says_what_the_minutes_say(client):
         ["Sara Amini", "cluster stakeholder", "—", "present\narrived at 10:45\nleft at 12:00"],
     ]
     assert to_do[1:] == [["1", "فهرست شرکت‌ها", "Sara Amini\ncluster stakeholder", "20 June 2024", "open"]]
-    assert [row[0] for row in signatures[1:]] == ["Zahra Karimi", "مریم صالحی\n(Ali Rezaei)", "Sara Amini"]
+    assert [box.split("\n")[:2] for box in signatures[0]] == [
+        ["Zahra Karimi", "chair"],
+        ["مریم صالحی", "(Ali Rezaei)"],
+        ["Sara Amini", "cluster stakeholder"],
+        [""],
+    ]
     text = word.text()
     for words in [
         "3 of 4 voting members were present; the quorum was 3.", "Decision 1403/02-01", "1,200,000 rials.",
