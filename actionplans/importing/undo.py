@@ -5,7 +5,6 @@ from typing import Any
 
 from django.core import serializers
 from django.core.exceptions import ValidationError
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
@@ -21,6 +20,7 @@ from actionplans.models import (
 )
 from actionplans.services.payments import reverse_payments
 from actionplans.services.progress import RECORDED, hold_year
+from core.governance import gettext as _
 from council.loading.removal import delete_with_history
 from council.models import ProgramYear
 from filing.models import ImportBatch

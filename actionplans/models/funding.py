@@ -13,6 +13,7 @@ from simple_history.models import HistoricalRecords
 from actionplans.models.plan import ActionPlan
 from actionplans.models.undecided import undecided
 from core.db.constraints import always
+from core.governance import gettext_lazy as _
 from council import subjects
 from council.models import Decision, Institution
 from filing.append_only import AppendOnlyQuerySet
@@ -21,7 +22,6 @@ from persian import jalali
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
 from persian.numbers import rial
 from persian.pairs import shown
-from persian.wording import gettext_lazy as _
 
 MOST_RIALS = 10**17  # far above any budget, far below what a big integer holds when a year is summed
 

@@ -13,13 +13,13 @@ from actionplans.models.indicator import Indicator
 from actionplans.models.plan_state import PlanStateMixin, not_stopped, running
 from actionplans.models.undecided import undecided
 from core.db.constraints import always, once
+from core.governance import gettext_lazy as _
 from council import subjects
 from council.models import Decision, Institution, ProgramYear, Section
 from council.models.cluster import in_language
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link
 from persian.jalali import today
-from persian.wording import gettext_lazy as _
 from persian.wording import pgettext_lazy
 
 __all__ = ["WEIGHT", "ActionPlan", "Activity", "Indicator", "PlanProposal", "right_word"]

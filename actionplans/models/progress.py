@@ -13,13 +13,13 @@ from actionplans.models.plan import Activity
 from actionplans.models.visit import SupervisionVisit
 from core.db.constraints import always
 from core.db.validation import is_trusted
+from core.governance import gettext_lazy as _
 from council.models import ProgramYear
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
 from persian import jalali
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
-from persian.wording import gettext_lazy as _
 
 PERCENT = {"max_digits": 5, "decimal_places": 2}
 

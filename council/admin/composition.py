@@ -1,5 +1,7 @@
 """Institutions, the seats of the council with their history, and appointments to them."""
 
+from copy import copy
+
 from django import forms
 from django.contrib import admin
 from django.contrib.auth import get_user_model
@@ -75,6 +77,15 @@ HELD = {
 }
 
 
+class RoleFilter(admin.ChoicesFieldListFilter):
+    """Lists the roles under today's names."""
+
+    def __init__(self, field, *args, **kwargs):
+        renamed = copy(field)
+        renamed.choices = [(role, Seat.role_label(role)) for role in Seat.Role.values]
+        super().__init__(renamed, *args, **kwargs)
+
+
 @admin.register(Seat)
 class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdmin):
     import_permission = "council.add_seat"
@@ -87,7 +98,7 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
     list_display = ["person", "shown_role", "affiliation", "is_voting", "valid_from", "valid_to", "is_sample"]
     list_filter = [
         choice_filter(pgettext_lazy("of a seat", "held"), "held", HELD),
-        "role",
+        ("role", RoleFilter),
         "is_voting",
         jalali_year_filter("valid_from"),
     ]

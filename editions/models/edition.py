@@ -6,12 +6,12 @@ from django.db.models import Q
 from django.utils import timezone
 
 from core.db.constraints import always, once
+from core.governance import gettext_lazy as _
 from council.models import Decision, ProgramYear
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, user_link
-from persian.wording import gettext_lazy as _
 from persian.wording import pgettext_lazy
 
 SHA256 = {"max_length": 64, "editable": False, "blank": True}

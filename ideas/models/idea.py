@@ -3,13 +3,13 @@
 from django.db import models
 from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
-from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from accounts.services import confirmed_addresses
 from actionplans.models import ActionPlan, Activity
 from actionplans.models.undecided import undecided
 from core.db.constraints import always
+from core.governance import gettext_lazy as _
 from council.models import AgendaItem, Decision, Section
 from council.models.decision import is_open_on
 from ideas.models.call import EQUAL, IdeaCall

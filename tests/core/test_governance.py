@@ -9,13 +9,17 @@ from django.core.management import call_command
 from django.template import Context, Template
 from django.utils import translation
 
+from actionplans.models import Verification
 from core import governance
 from council.models import Seat
+from ideas.models import Idea
 from tests import build
 
 BOARD = governance.Names("هیئت‌مدیره", "board", "بازرس", "inspector", is_network=True)
 APPS = ("accounts", "actionplans", "cluster_portal", "council", "ideas", "market", "reports")
-FIXED_TEXTS = re.compile(r"/(migrations|models|importing|documents)/|verdict|subjects\.py|council/elections")
+FIXED_TEXTS = re.compile(
+    r"/(migrations|documents)/|verdict|subjects\.py|council/(elections|importing|models/institution)"
+)
 FILTERED = re.compile(r"{% filter renamed %}.*?{% endfilter %}")
 VARIABLE = re.compile(r"{{ (.*?) }}")
 FUNCTIONS = {"gettext", "gettext_lazy", "pgettext", "pgettext_lazy", "ngettext"}
@@ -66,6 +70,20 @@ def test_scheduled_jobs_use_todays_names(monkeypatch, english):
     assert said == ["Board"]
 
 
+@pytest.mark.django_db
+def test_admin_headings_and_filters_use_todays_names(client, staff):
+    names = {name: getattr(BOARD, name) for name in governance.NAME_FIELDS}
+    build.cluster(governance_names={"2024-01-01": names})
+    client.force_login(staff)
+
+    seats = client.get("/en/admin/council/seat/?role__exact=supervisor").text.lower()
+    assert ("inspector" in seats, "technical supervisor" in seats) == (True, False)
+    with translation.override("fa"), governance.using(BOARD):
+        assert BOARD.verifier in Verification._meta.verbose_name
+        assert BOARD.body in Idea.State.SHORTLISTED.label
+
+
+@translation.override("fa")
 def texts_with_fixed_names(source):
     tree = ast.parse(source)
     imports = [
@@ -73,8 +91,12 @@ def texts_with_fixed_names(source):
     ]
     plain = {name.asname or name.name for node in imports for name in node.names if name.name in FUNCTIONS}
     calls = [node for node in ast.walk(tree) if isinstance(node, ast.Call) and getattr(node.func, "id", "") in plain]
-    texts = [getattr(call.args["pgettext" in call.func.id], "value", "") for call in calls]
-    return [text for text in texts if isinstance(text, str) and governance.has_term(text)]
+    found = []
+    for call in calls:
+        *context, text = (str(getattr(arg, "value", "")) for arg in call.args[: 1 + ("pgettext" in call.func.id)])
+        persian = translation.pgettext(*context, text) if context else translation.gettext(text)
+        found += [text] if governance.has_term(f"{text} {persian}") else []
+    return found
 
 
 def test_code_that_names_them_uses_the_gettext_of_core_governance():
