@@ -65,7 +65,7 @@ def closing_data(version: ClosingVersion, text: Any = str, *, is_draft: bool) ->
         "language": content.reader.language,
         "date": [day.year, day.month, day.day],
         "title": _("Closing report"),
-        "subtitle": " | ".join([content.period(), *issue]),
+        "subtitle": _("; ").join([content.period(), *issue]),
         "author": content.reader.text(cluster["name"]) if cluster else "",
         "marks": marks,
         "blocks": list(content.blocks()),

@@ -75,14 +75,18 @@
 #let is-figure(it) = type(it) == array and it.first() == "n"
 
 #let data-table(block) = {
+  // Digits run from left to right in Persian too, so numbers line up on the right in both languages.
   let number-column(place) = block.rows.len() > 0 and block.rows.any(row => is-figure(row.at(place)))
   set text(size: 8.5pt)
   set par(leading: 0.6em)
   table(
     columns: block.widths.map(width => if width == 0 { auto } else { width * 1fr }),
-    align: block.widths.enumerate().map(((place, _)) => if number-column(place) { end + top } else { start + top }),
+    align: block.widths.enumerate().map(((place, _)) => if number-column(place) { right + top } else { start + top }),
     stroke: (x, y) => (bottom: hairline),
-    inset: (x: 4pt, y: 4.5pt),
+    inset: (x, y) => {
+      let follows-number = not is-persian and x > 0 and number-column(x - 1) and not number-column(x)
+      (left: if follows-number { 9pt } else { 4pt }, right: 4pt, y: 4.5pt)
+    },
     table.header(..block.head.map(word => text(weight: "bold", size: 8pt, fill: muted, lines(word)))),
     ..block.rows.join(default: ()).map(table-cell),
     ..if block.foot != none { block.foot.map(it => table.cell(breakable: false, strong(cell(it)))) },
@@ -202,7 +206,7 @@
       if number == 0 or height != other.at(at) {
         let is-below = other.at(at) != none and height < other.at(at) and height > 0.2
         let value = if number == 0 { text(size: 8pt, weight: "bold", fill: ink, one.labels.at(at)) } else { one.labels.at(at) }
-        label(at, y(height) + if is-below { 5pt } else { -11pt }, value)
+        label(at, y(calc.max(height, it.wholes.at(at, default: 0))) + if is-below { 5pt } else { -11pt }, value)
       }
     }
   }
@@ -240,16 +244,18 @@
   ) { block(breakable: false, set-block(it)) } else { set-block(it) }
 }
 
-// Headline figures: what, how much, and what belongs to it.
-#let tiles(rows) = grid(
-  columns: (1fr,) * 3,
-  gutter: 9pt,
-  ..rows.map(((name, value, note)) => block(fill: wash, radius: 4pt, inset: 10pt, width: 100%, height: 2.75cm)[
+// Headline figures: what, how much, and what belongs to it. A tile that would be alone joins the row before it.
+#let tiles(rows) = {
+  let groups = if rows.len() > 4 and calc.rem(rows.len(), 3) == 1 {
+    (..rows.slice(0, -4).chunks(3), rows.slice(-4))
+  } else { rows.chunks(3) }
+  let tile((name, value, note)) = block(fill: wash, radius: 4pt, inset: 10pt, width: 100%, height: 2.75cm)[
     #text(size: 8.5pt, fill: muted, name) \
     #text(size: if value.len() > 14 { 12.5pt } else { 19pt }, weight: "bold", fill: deep, value) \
     #text(size: 8pt, fill: muted, note)
-  ]),
-)
+  ]
+  for group in groups { grid(columns: (1fr,) * group.len(), gutter: 9pt, ..group.map(tile)) }
+}
 
 #let in-our-letters(body) = {
   set text(

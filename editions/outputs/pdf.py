@@ -68,6 +68,6 @@ def blocks(reader):
         ),
     }
     for title, sections in chapters.items():
-        yield parts.chapter(title)
+        yield parts.chapter(title, new_page=parts.money not in sections)  # the plans may end with a line or two
         for section in sections:
             yield from section(reader)

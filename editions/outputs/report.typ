@@ -24,7 +24,7 @@
     #show heading: set text(fill: white, size: if is-persian { 30pt } else { 20pt })
     #heading(level: 1, outlined: false, cover.heading)
     #v(0.2cm)
-    #text(size: 13pt)[#cover.edition | #cover.ordinal]
+    #text(size: 13pt)[#cover.edition – #cover.ordinal]
     #linebreak()
     #text(size: 13pt, cover.day)
   ]
@@ -37,8 +37,7 @@
   ]
   #block(text(size: 12.5pt, cover.summary))
   #v(0.3cm)
-  // An erratum takes the room of the third row.
-  #tiles(if cover.erratum == none { cover.tiles } else { cover.tiles.chunks(6).first() })
+  #tiles(cover.tiles)
   #v(1fr)
   #block(text(weight: "bold", fill: karun, data.labels.contents))
   #show outline.entry: it => link(

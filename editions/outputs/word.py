@@ -47,7 +47,7 @@ def write_report(document: dict[str, Any], sha256: str, language: str, brand: Br
     file.title(cover["heading"])
     file.words(beside(cover["cluster"], quiet(cover["place"])))
     file.words(quiet(cover["host"]))
-    file.words(f"{cover['edition']} | {cover['ordinal']}")
+    file.words(f"{cover['edition']} {'|' if layout else '–'} {cover['ordinal']}")
     file.words(cover["day"])
     file.words(beside(["k", cover["sample"]], cover["sample_note"]) if cover["sample"] else "")
     if cover["erratum"]:

@@ -24,7 +24,7 @@ def facts(document, words):
         "trainings": trainings(document["trainings"], words),
         "firms": firms(document["firms"], words),
         "results": results(document, words),
-        "gaps": gaps(document["findings"], words),
+        "gaps": gaps(document["findings"], document["year"]["year"], words),
         "handover": handover(document["handover"], words),
         "notes": [note_row(row, words) for row in document["notes"] if row["about"] == "unverified"],
         "corrections": [correction_row(row, words) for row in document.get("corrections", [])],
@@ -150,7 +150,8 @@ def table_row(title, row, words):
     }
 
 
-def gaps(found, words):
+def gaps(found, year, words):
+    """A gap links only to this year's plans, since the others are not on the page."""
     if not found["gaps"]:
         return None
     return {
@@ -166,6 +167,7 @@ def gaps(found, words):
                 "plans": [
                     {"number": words.digits(plan_number(key)), "anchor": f"plan-{plan_number(key)}"}
                     for key in row["plans"]
+                    if key.startswith(f"{year}/")
                 ],
             }
             for row in found["gaps"]

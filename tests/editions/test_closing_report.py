@@ -165,7 +165,7 @@ def test_the_total_says_that_it_leaves_out_a_year_without_a_budget(edition):
 def test_nothing_moves_a_published_version_and_a_change_is_a_new_one(client, staff, edition):
     publish()
     first = word_text(client.get(WORD))
-    assert f"Version 1 | {format_day(today(), language='en')}" in first
+    assert f"Version 1; {format_day(today(), language='en')}" in first
     assert open_findings("closing-report") == []
     client.force_login(staff)
 
@@ -182,7 +182,7 @@ def test_nothing_moves_a_published_version_and_a_change_is_a_new_one(client, sta
     client.logout()
 
     second = word_text(client.get(WORD))
-    assert all(text in second for text in ("2023/24 to 2025/26 | Version 2", "Second thoughts"))
+    assert all(text in second for text in ("2023/24 to 2025/26; Version 2", "Second thoughts"))
     assert word_text(client.get(WORD, {"version": "1"})) == first
     assert {client.get(WORD, {"version": asked}).status_code for asked in ("draft", "3", "x", "9" * 30)} == {404}
     ClosingReport.objects.update(is_published=False)

@@ -17,11 +17,15 @@ from editions.interim.reading import state_document
 from editions.outputs.pdf import report_data, report_pdf
 from editions.outputs.reader import Reader
 from editions.outputs.report.findings import findings
+from editions.outputs.tables.summary import summary
 from editions.outputs.word import report_word
+from editions.public.facts import facts
+from reports.pages.words import Words
 from tests import build
 from tests.editions import build_document
 from tests.editions.read_outputs import in_order
 from tests.editions.rows import published
+from tests.editions.test_schema import FIFTH
 from tests.reports.build_results import index
 from tests.reports.build_year import small_year
 from tests.word_text import Word
@@ -149,3 +153,37 @@ def test_a_chart_needs_two_years_with_data(earlier, kind):
     rows = [{"year": year, "total": None, "trained": count} for year, count in ((1402, earlier), (1403, 30))]
 
     assert [block["kind"] for block in findings(stored_results(rows))] == [kind]
+
+
+@pytest.mark.django_db
+def test_sums_without_records_are_stored_as_null_and_never_shown_as_zero():
+    year = build.year()
+    document = state_document(year, year.end)
+    older = json.loads(json.dumps(document))
+
+    for part, name in (("money", "total"), ("trainings", "sums"), ("trainings", "grades")):
+        assert set(document[part][name].values()) == {None}
+        FIFTH.evolve(schema=FIFTH.schema["properties"][part]).validate(document[part])
+        older[part][name] = dict.fromkeys(older[part][name], 0)
+    rows = summary(Reader(document, "en")).rows
+    assert {cell[1] for part, _name, cell in rows if part in ("Money, in rials", "Trainings")} == {"not recorded here"}
+    assert {value for _name, value, _note in cover(document)["tiles"]} == {"—"}
+    assert differences(older, document) == []
+
+
+def test_a_gap_names_only_the_plans_of_the_reports_year():
+    document = build_document.document(schema=SCHEMA_5)
+    document["findings"]["gaps"][0]["plans"] = ["1402/7", "1403/1", "1404/7"]
+
+    assert [plan["anchor"] for plan in facts(document, Words())["gaps"]["rows"][0]["plans"]] == ["plan-1"]
+    assert "1402/7" not in str(report_data(Reader(document, "en"), HASH, "")["blocks"])
+
+
+def test_the_cover_writes_percentages_as_the_pages_do_and_older_reports_keep_theirs():
+    old, new = (cover(build_document.document(schema=schema))["tiles"] for schema in (SCHEMA_4, SCHEMA_5))
+
+    assert [old[0][0], old[-1][0]] == ["Verified percent", "Readiness (percent)"]
+    assert [new[0][:2], new[-1][:2]] == [
+        ["Verified progress", f"{old[0][1]}%"],
+        ["Handover readiness", f"{old[-1][1]}%"],
+    ]

@@ -54,7 +54,7 @@ def test_both_files_say_the_same_and_that_it_is_not_final(client, year):
         for words in [
             "Cluster status report as of 21 September 2024", "Provisional",
             "Only the final annual report is definitive",
-            "had verified 9.0% of the year’s work", f"planned {page['planned']}, reported {page['reported']}",
+            "had verified 9.0% of the year’s work", f"planned {page['planned']}%, reported {page['reported']}%",
             "Of the 3 million rials approved by the council, 1 million rials has been paid.",
             "The council adopted two decisions during the year.", "Plan one", "Host Company",
             "دو نشست دیگر", "نماینده معرفی نشد",

@@ -32,7 +32,7 @@ def test_the_figures_are_those_of_the_document(change):
     lines += ["".join(in_billions(row)) for row in money["lines"]]
     lines += ["".join(shown(row[kind]) for kind in SHARES) for row in document["progress"]["series"]]
     lines += ["Total" + "".join(in_billions(money["total"]))]
-    lines += [f"Verifiedpercent{shown(document['progress']['verified'])}planned"]
+    lines += [f"Verifiedprogress{shown(document['progress']['verified'])}%planned"]
     lines += [f"{document['findings']['closed']}of{document['findings']['addressed']}gapsareclosed."]
     assert [line for line in lines if line not in printed] == []
 

@@ -4,7 +4,7 @@ from decimal import Decimal
 
 from actionplans.arithmetic import Status
 from core.governance import gettext as _
-from editions.labels import covers_whole_year
+from editions.labels import covers_whole_year, is_before_schema_5
 from editions.outputs.checking import check_address, check_lines
 from editions.outputs.report import drawing
 from editions.outputs.report.cells import code, figure
@@ -24,9 +24,10 @@ def cover(reader):
     edition, cluster, year = document["edition"], document["cluster"], document["year"]
     digits = reader.words.digits
     place = {"ordinal": reader.words.figure(year["ordinal"]), "province": reader.text(cluster and cluster["province"])}
+    repeats_name = not is_before_schema_5(document) and place["province"] in reader.text(cluster and cluster["name"])
     return {
         "cluster": reader.said(cluster and cluster["name"]),
-        "place": reader.text(cluster and cluster["province"]),
+        "place": "" if repeats_name else place["province"],
         "host": hosted_by(reader, cluster),
         "heading": pgettext("editions", "Annual report %(year)s")
         % {"year": titled_year(edition["year"], reader.words.language)},
@@ -85,15 +86,26 @@ def work_tiles(reader):
     document, shown = reader.document, reader.words
     progress, money = document["progress"] | year_shares(document), document["money"]["total"]
     if progress["planned"] is not None:
-        rest = {"planned": shown.percent(progress["planned"]), "reported": shown.percent(progress["reported"])}
+        rest = {name: tile_percent(progress[name], reader) for name in ("planned", "reported")}
         text = _("planned %(planned)s, reported %(reported)s") % rest
-        yield [_("Verified percent"), shown.percent(progress["verified"]), text]
+        title = _("Verified percent") if is_before_schema_5(document) else _("Verified progress")
+        yield [title, tile_percent(progress["verified"], reader), text]
     good = sum(progress["plans_by_status"].get(status.value, 0) for status in (Status.DONE, Status.ON_TRACK))
     of = _("of %(count)s plans") % {"count": shown.figure(len(document["plans"]))}
     title = _("Plans completed or almost complete") if covers_whole_year(document) else _("Plans completed or on track")
     yield [title, *told(document["plans"], shown.figure(good), of)]
-    paid = _("of %(amount)s approved") % {"amount": rial_in_words(money["approved"])}
-    yield [_("Amount paid"), *told(document["money"]["lines"], rial_in_words(money["paid"]), paid)]
+    if document["money"]["lines"]:
+        approved = _("of %(amount)s approved") % {"amount": rial_in_words(money["approved"])}
+        yield [_("Amount paid"), rial_in_words(money["paid"]), approved]
+    else:
+        yield [_("Amount paid"), "—", not_recorded()]
+
+
+def tile_percent(value, reader):
+    """With its sign, as on the pages. Reports before schema 5 have the unit in the tile's title."""
+    if value is None or is_before_schema_5(reader.document):
+        return reader.words.percent(value)
+    return reader.words.share(Decimal(value))
 
 
 def people_tiles(reader):
@@ -122,7 +134,8 @@ def result_tiles(reader):
     if handover:
         met = {"met": shown.figure(handover["met"]), "all": shown.figure(handover["must_haves"])}
         text = _("%(met)s of %(all)s required criteria met") % met
-        yield [_("Readiness (percent)"), shown.percent(handover["share"]), text]
+        title = _("Readiness (percent)") if is_before_schema_5(document) else _("Handover readiness")
+        yield [title, tile_percent(handover["share"], reader), text]
 
 
 def figures_part(reader):
@@ -170,6 +183,11 @@ def method(reader):
         _(
             "Figures are exact in the data file and rounded only for display. “—” means nothing was recorded and "
             "counts as zero."
+        )
+        if is_before_schema_5(reader.document)
+        else _(
+            "Figures are exact in the data file and rounded only for display. “—” means nothing was recorded. Work "
+            "with no verified report adds nothing to verified progress."
         )
     )
 

@@ -1,6 +1,7 @@
 """Parts of the report that stand after the plans: what is behind, decisions, money, courses, firms, gaps, hand-over."""
 
 from core.governance import gettext as _
+from editions.labels import is_before_schema_5
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.tables.reach import firm_lines, firm_sum_titles
 from editions.outputs.tables.summary import training_words
@@ -175,8 +176,9 @@ def trainings(reader):
             [2] + [1] * len(found["grades"]),
             [[_("Responses"), *(figure(reader.words.figure(found["grades"][key])) for key in sorted(found["grades"]))]],
         )
+    completed = _("Completed") if is_before_schema_5(reader.document) else pgettext("course participants", "Completed")
     yield table(
-        [_("Course"), _("Ended on"), _("Plan"), _("Trained"), _("Completed"), _("Certificates"), _("Firms")],
+        [_("Course"), _("Ended on"), _("Plan"), _("Trained"), completed, _("Certificates"), _("Firms")],
         [3, 1.5, 2.4, 0, 0, 0, 0],
         [course_row(row, reader) for row in found["courses"]],
     )
@@ -246,11 +248,12 @@ def gaps(reader):
 
 
 def gap_row(row, reader):
+    plans = [key for key in row["plans"] if key in reader.plans or is_before_schema_5(reader.document)]
     return [
         figure(reader.words.digits(row["number"])),
         beside(reader.said(row["title"]), reader.sample(row)),
         reader.label("gap", row["state"]),
-        stacked(*(plan_by_key(key, reader) for key in row["plans"])),
+        stacked(*(plan_by_key(key, reader) for key in plans)),
         reader.day(row["closed_on"]) or "—",
         reader.report(row["closed_by"]) or "—",
     ]
