@@ -75,7 +75,7 @@ def report_plan(demo: Demo, plan: ActionPlan, day: dt.date, reported: dict[int, 
     for activity, percent in advanced.items():
         stage = "finished" if percent == 100 else "continued" if activity.pk in reported else "begun"
         trouble = {}
-        if pace == BEHIND and percent < 100:
+        if (pace == BEHIND and percent < 100) or (day == plan.year.end and percent < 90):
             row = content_of(demo, plan)
             trouble = {name: row[name] for name in ("obstacle", "obstacle_en")}
             trouble |= demo.pair("corrective_action", "corrective action")
