@@ -16,6 +16,7 @@ from council import subjects
 from council.models import Decision, ProgramYear
 from persian.digits import localised
 from persian.numbers import rial
+from persian.pairs import in_language
 
 
 class FigureInput(forms.TextInput):
@@ -143,4 +144,4 @@ def open_decisions(year):
 def decision_label(decision):
     """The meeting and the agenda item say which proposal it is: it has no number yet."""
     item = decision.agenda_item
-    return f"{item.meeting} · {item.shown_title} · {decision.shown_text[:80]}"
+    return f"{item.meeting} · {item.shown_title} · {in_language(decision.text, decision.text_en)[:80]}"

@@ -22,7 +22,7 @@ WaitsFilter = choice_filter(_("pending"), "waits", WAITS)
 
 @admin.register(Decision)
 class DecisionAdmin(ReplacedFormAdmin):
-    list_display = ["shown_name", "meeting", "wording", "state", "adopted_on", "is_sample"]
+    list_display = ["shown_name", "meeting", "text", "state", "adopted_on", "is_sample"]
     list_filter = [
         choice_filter(_("pending"), "waits", WAITS),
         jalali_year_filter("agenda_item__meeting__held_on"),
@@ -88,7 +88,6 @@ class DecisionAdmin(ReplacedFormAdmin):
             return _("proposal")
         return format_html('{} <bdi dir="ltr">{}</bdi>', _("decision"), localised(decision.number))
 
-    wording = column(_("text"), "shown_text", order="text")
     shown_recorder = column(_("recorded by"), "recorded_by", order=None)
 
     meeting = column(_("meeting"), "agenda_item__meeting", meeting_name, order=None)

@@ -3,6 +3,7 @@
 import pytest
 from django.urls import reverse
 
+from actionplans.forms import decision_label
 from council.models import Decision, Remark
 from council.proposal_links import item_url, proposal_url
 from filing.models import StateChange
@@ -117,3 +118,10 @@ def test_a_score_sent_from_the_old_form_gets_its_text_back(client, supervisor):
     refused = client.post(reverse("admin:handover_assess", args=[criterion().pk]), {"note": "Two active networks"})
 
     assert (refused.status_code, "Two active networks" in refused.text) == (409, True)
+
+
+def test_staff_choose_a_confidential_proposal_by_its_english_text(desk):
+    Decision.objects.filter(pk=ready().pk).update(text_en="Buy a lathe", confidential_until=FAR)
+
+    assert decision_label(Decision.objects.get()).endswith("Buy a lathe")
+    assert "Buy a lathe" in desk.get(at("decision_changelist")).text
