@@ -9,6 +9,7 @@ from typing import Any
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
+from actionplans.arithmetic import Status
 from core.charts.plot import Plot, Point
 from persian.jalali import month_ends
 from persian.numbers import points_between, with_percent_sign
@@ -87,6 +88,8 @@ class ProgressChart:
         return self._behind(since, values, final)
 
     def _behind(self, since: Any, values: dict[str, str], final: bool) -> str:
+        if self.of_plan and not final and self.figures.status == Status.ON_TRACK:
+            return _("Work is on track, within %(points)s points of the plan") % values
         if since is self.known[-1]:
             short = _("Work ended the year %(points)s points short")
             return (short if final else _("Work is %(points)s points behind schedule")) % values

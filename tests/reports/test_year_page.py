@@ -96,6 +96,14 @@ def test_the_charts_heading_states_its_finding(client, percent, query, heading):
     assert section(client.get(f"/en/progress/1403/{query}"), "scurve").one("h2").text == heading
 
 
+def test_the_chart_of_a_plan_that_is_on_track_does_not_call_it_late(client):
+    even_year(["100"], [49])
+
+    page = client.get("/en/progress/1403/plans/1/?as_of=1403-06-31").text
+
+    assert "Work is on track, within 1.8 points of the plan" in page
+
+
 @pytest.mark.parametrize(
     "path", ["/", "/progress/", "/progress/compare/", "/progress/1403/plans/", "/progress/1403/plans/1/"]
 )
