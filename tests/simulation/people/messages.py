@@ -94,6 +94,8 @@ class MessageChecks:
         return firm.is_active and "market" not in firm.unsubscribed
 
     def notice_concerns(self, notice, person, firm):
+        if firm is notice.firm and notice.state == "cancelled":
+            return False  # an invited firm was merged into the one that cancels
         if "notices" in firm.unsubscribed and not (notice.answers.get(firm) and (person, firm) in notice.told):
             return False
         is_invited = self.is_invited(notice, firm) and (notice.firm is None or notice.firm.is_active)
