@@ -192,7 +192,9 @@ def test_plans_of_two_years_are_not_proposed_together(desk):
         follow=True,
     )
 
-    assert [str(message) for message in response.context["messages"]] == ["برنامه‌های یک سال را انتخاب کنید."]
+    assert [str(message) for message in response.context["messages"]] == [
+        "برنامه‌های انتخاب‌شده باید مربوط به یک سال باشند."
+    ]
 
 
 def test_new_weights_are_proposed_and_in_force_once_adopted(desk, facilitator):

@@ -65,7 +65,7 @@ def test_staff_appoint_and_dismiss_at_the_desk(client, staff):
     assert client.post(add, data).status_code == 302
     again = client.post(add, data)
     assert again.status_code == 200
-    assert again.context["adminform"].form.non_field_errors() == ["این شخص هم‌اکنون نماینده این نهاد است."]
+    assert again.context["adminform"].form.non_field_errors() == ["این شخص در حال حاضر نماینده این نهاد است."]
     agent = InstitutionAgent.objects.get()
     assert (agent.user, agent.position) == (get_user_model().objects.find("buyer@example.org"), "خرید")
 

@@ -168,7 +168,7 @@ def test_a_second_call_says_what_has_changed_and_keeps_answers_while_the_time_st
     services.call_again(meeting=meeting, by=None)
 
     letter = Message.objects.filter(to="zahra@example.org").latest("pk")
-    assert letter.subject.startswith("تغییر کرد: جلسه ۱")
+    assert letter.subject.startswith("تغییر در جلسه ۱")
     assert changes_in(letter) == [
         "مکان (قبلاً: استانداری)",
         "به دستور جلسه اضافه شد: گزارش",
@@ -176,7 +176,7 @@ def test_a_second_call_says_what_has_changed_and_keeps_answers_while_the_time_st
     ]
     assert "پاسخ فعلی شما: شرکت می‌کنم." in letter.body
     sms = Message.objects.filter(channel="sms").latest("pk")
-    assert sms.body.startswith("تغییر کرد (مکان، دستور جلسه): جلسه ۱")
+    assert sms.body.startswith("تغییر مکان، دستور جلسه: جلسه ۱")
     assert answers() == [("coming", ""), ("", ""), ("", "")]
 
 

@@ -305,7 +305,7 @@ def test_the_secretary_takes_a_comment_over_once_and_it_becomes_a_remark(client,
     again = send(client, meeting, act=f"take-{written.pk}")
 
     assert Remark.objects.get().text == "نخست\nآماده‌ایم"
-    assert again.context["refusals"] == ["این یادداشت قبلاً در صورت‌جلسه درج شده است."]
+    assert again.context["refusals"] == ["این نظر قبلاً در صورت‌جلسه درج شده است."]
 
 
 def test_what_was_taken_over_is_not_taken_back(meeting, seat, facilitator, council_member):
@@ -313,7 +313,7 @@ def test_what_was_taken_over_is_not_taken_back(meeting, seat, facilitator, counc
     services.take_over_comment(comment=written, by=facilitator)
     written.refresh_from_db()
 
-    with pytest.raises(ValidationError, match="دبیر این یادداشت"):
+    with pytest.raises(ValidationError, match="دبیر این نظر"):
         services.drop_comment(comment=written, by=council_member)
 
 

@@ -55,7 +55,7 @@ def test_each_member_gets_the_minutes_and_their_own_tasks_in_one_letter(meeting,
         assert words in zahra, words
     assert "خرید زمین" not in zahra
     assert ("گزارش اداره" in zahra, "گزارش اداره" in ali, "فهرست شرکت‌ها" in ali) == (False, True, False)
-    assert sara.endswith("https://portal.example/council/meetings/1403-01/ ۱ کار با شماست: پیگیری وام")
+    assert sara.endswith("https://portal.example/council/meetings/1403-01/ ۱ پیگیری دارید: پیگیری وام")
 
 
 def test_a_correction_tells_nobody_again(meeting, staff):

@@ -164,7 +164,7 @@ def test_each_offered_report_says_what_it_lacks(client, facilitator):
     make.reading(plan, verified=False)
     page = shown(client.get(f"{LIST}{row.pk}/desk/"))
     assert [option.text for option in page.one("select", name="close-report").all("option")] == [
-        "گزارشی انتخاب کنید",
+        "یک گزارش انتخاب کنید",
         "برنامه ۴ سال ۱۴۰۳: شاخص آزمایشی، ۱۰۰ نفر، ۳۱ شهریور ۱۴۰۳: در انتظار بررسی ناظر",
     ]
     assert "هنوز هیچ گزارشی شرایط لازم برای بستن این یافته را ندارد" in page.text

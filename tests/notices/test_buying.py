@@ -67,7 +67,7 @@ def test_the_members_of_the_network_are_asked_once_and_nobody_else_hears_of_it(c
     services.write_letters()
     letters = Message.objects.filter(key__startswith="notice-new/")
     assert {letter.to for letter in letters} == {firm.person.email for firm in firms[1:3]}
-    assert "چه مقدار نیاز دارد" in letters[0].body
+    assert "مقدار مورد نیاز بنگاه خود" in letters[0].body
 
     shown = []
     for firm in firms:

@@ -109,7 +109,7 @@ def test_the_refusal_is_persian_and_the_command_fails(tmp_path):
         call_command("load_cluster", str(path))
 
     place = "سطر ۳۴ از reported.toml، institution[2].key"
-    assert str(caught.value) == f'چیزی بارگذاری نشد.\n{place}: این کلید وارد نشده است. از key = "…" استفاده کنید.'
+    assert str(caught.value) == f'موردی بارگذاری نشد.\n{place}: این کلید وارد نشده است. از key = "…" استفاده کنید.'
 
 
 def test_everything_that_is_wrong_is_told_at_once_also_what_only_the_tables_know(tmp_path):

@@ -79,7 +79,7 @@ def test_outside_a_demonstration_nothing_at_all_is_loaded(path, settings):
     with pytest.raises(CommandError) as caught:
         run(path)
 
-    assert str(caught.value).startswith("چیزی بارگذاری نشد.\nداده‌ها و حساب‌های نمونه فقط برای نسخه نمایشی است")
+    assert str(caught.value).startswith("موردی بارگذاری نشد.\nداده‌ها و حساب‌های نمونه فقط برای نسخه نمایشی است")
     assert (Cluster.objects.count(), User.objects.count()) == (0, 0)
 
 

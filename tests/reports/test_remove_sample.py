@@ -222,7 +222,7 @@ def test_the_command_asks_for_the_word(small, monkeypatch):
     with pytest.raises(CommandError) as caught:
         run()
 
-    assert str(caught.value) == "چیزی حذف نشد."
+    assert str(caught.value) == "موردی حذف نشد."
     assert "«remove»" in asked[0]
     assert ActionPlan.objects.count() == 2
 
@@ -247,4 +247,4 @@ def test_the_command_says_why_it_refuses(small):
     with pytest.raises(CommandError) as caught:
         run("--yes")
 
-    assert str(caught.value).startswith("چیزی حذف نشد.\n")
+    assert str(caught.value).startswith("موردی حذف نشد.\n")

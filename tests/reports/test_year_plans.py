@@ -106,7 +106,7 @@ def test_the_calendar_shows_span_share_and_milestones(client):
 
     assert [row.all("svg")[0].attributes["aria-label"] for row in rows] == [
         "از ۱ خرداد تا ۱۰ خرداد؛ ۱۵٫۰ درصد تأییدشده",
-        "از ۱ مهر تا ۱۰ مهر؛ هنوز چیزی تأیید نشده است",
+        "از ۱ مهر تا ۱۰ مهر؛ هنوز پیشرفتی تأیید نشده است",
     ]
     assert [node.attributes["class"] for node in rows[0].all("path")] == ["g-mile g-mile--late"]
     assert rows[0].one("rect", class_="g-span").attributes["width"] == "2.7%"  # 10 of 366 days

@@ -77,7 +77,7 @@ def test_the_address_of_the_online_class_is_in_no_public_page(client, course):
         ({"taken": 2}, "ثبت‌نام در فهرست انتظار"),
         ({"opens_on": dt.date(2026, 9, 25)}, "مهلت ثبت‌نام از ۳ مهر ۱۴۰۵ تا ۷ مهر ۱۴۰۵ و ظرفیت دوره ۲ نفر است."),
         ({"closes_on": dt.date(2026, 9, 22)}, "ثبت‌نام در ۳۱ شهریور ۱۴۰۵ پایان یافت."),
-        ({"state": "running"}, "دوره شروع شده و ثبت‌نام بسته است."),
+        ({"state": "running"}, "دوره شروع شده و ثبت‌نام به پایان رسیده است."),
         ({"state": "closed"}, "دوره در ۸ مهر ۱۴۰۵ پایان یافت."),
         ({"state": "cancelled", "cancelled_because": "مدرس نیامد"}, "ثبت‌نام بسته شده و"),
     ],

@@ -24,7 +24,7 @@ def test_a_course_is_announced_once(client, facilitator):
     answers = [client.post(page(course, "act/announce"), follow=True) for _time in range(2)]
 
     assert [[str(message) for message in answer.context["messages"]] for answer in answers] == [
-        ["دوره در سایت منتشر شد."],
+        ["دوره در وب‌سایت منتشر شد."],
         ["این کار قبلاً انجام شده است."],
     ]
     assert StateChange.objects.filter(model="trainings.course", new="open").count() == 1

@@ -170,7 +170,7 @@ def test_a_lapsed_offer_is_shown_as_it_is_and_refused_in_words(client, firm):
     assert (shown.state, shown.may_accept, shown.may_withdraw) == ("lapsed", False, False)
     refused = client.post(path(firm, course, "accept", mine.number), follow=True)
 
-    assert shown_messages(refused) == ["مهلت این پیشنهاد گذشته است. می‌توانید دوباره ثبت‌نام کنید."]
+    assert shown_messages(refused) == ["مهلت تأیید ثبت‌نام به پایان رسیده است. می‌توانید دوباره ثبت‌نام کنید."]
 
 
 @pytest.mark.parametrize("state", [Firm.State.APPLIED, Firm.State.SUSPENDED, Firm.State.LEFT])
