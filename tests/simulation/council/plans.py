@@ -261,7 +261,9 @@ class PlanActions:
         funding = self.pick(Funding.objects.filter(approved=None).exclude(plan__year__state="closed"))
         browser, url = self.browser(self.facilitator), admin_url("actionplans_edit", funding.plan_id)
         field = f"budget-{funding.plan.fundings.filter(pk__lt=funding.pk).count()}-pledged"
-        form = browser.open(url).form(field)
+        form = browser.get(url).find_form(field)
+        assert bool(form) != (funding.is_under_ballot or funding.plan.is_under_ballot), "Only a ballot locks a pledge"
+        self.require(form)
         self.note(f"pledge of {funding.pledged}")
         page = browser.post(url, changed(form.values, {field: funding.pledged + 10_000_000})).accepted()
         if review := page.find_form("reviewed"):
