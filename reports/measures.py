@@ -11,8 +11,6 @@ to it. Staff record it as a reading, which the supervisor verifies; the yearly p
 from django.db.models import Count, DecimalField, Exists, FloatField, IntegerField, OuterRef, Q, Subquery, Sum, Value
 from django.db.models.fields.json import KT
 from django.db.models.functions import Cast, Coalesce, Round
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, pgettext
 
 from actionplans.measures import Measure
 from core.db.pagination import how_many
@@ -21,6 +19,8 @@ from members.aggregates import MEASURES as SURVEY_MEASURES
 from members.models import Firm, PublishedReturn, ReturnRound
 from members.snapshots import snapshot_of
 from persian.jalali import format_day
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy, pgettext
 from reports import joint_acts
 from trainings.distributions import LEAST
 from trainings.hires import hires_breakdown, hires_sum

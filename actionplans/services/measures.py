@@ -11,6 +11,7 @@ from actionplans.measures import breakdown_of, find, with_live
 from actionplans.models import Indicator
 from actionplans.services.progress import Attachment, record_reading
 from persian.jalali import format_day
+from persian.wording import released
 from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, csv_text
 
 __all__ = ["BYTE_ORDER_MARK", "csv_text", "take_reading"]  # the first two for callers of an earlier release
@@ -30,7 +31,8 @@ def take_reading(*, indicator, as_of, by):
     if value is None:
         raise ValidationError(_("There are too few responses to count, so nothing was recorded."), code="too_few")
     value = value.quantize(CENT)
-    head, rows = breakdown_of(indicator, as_of)
+    with released():
+        head, rows = breakdown_of(indicator, as_of)
     content = csv_text(head, [*rows, [_("Reading (each person and firm counted once)"), value]])
     file = ContentFile(content.encode(), name=f"{measure.key}-{format_day(as_of, 'iso')}.csv")
     caption = _("Breakdown: %(measure)s") % {"measure": measure.label}
