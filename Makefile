@@ -94,7 +94,8 @@ bench: .venv/.installed-dev ## run the benchmarks
 	$(PYTHON) -m benchmarks.exports
 	$(PYTHON) -m benchmarks.letters
 	$(PYTHON) -m benchmarks.photos
-	$(PYTHON) -m benchmarks.growth; s=$$?; $(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.growth && exit $$s
+	$(PYTHON) -m benchmarks.growth
+	$(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.growth
 
 deploy-check: .venv/.installed ## test the production configuration on this machine, in a temporary folder
 	$(PYTHON) deploy/check_kit.py

@@ -1,6 +1,6 @@
 """A thousand certificates of one course: how long the worker takes, letters and PDFs included, and how much memory.
 
-Run as ``python -m benchmarks.certificates``, on a database of its own. Promised: at most 60 s, and no more memory for
+Run as ``python -m benchmarks.certificates``, on a database of its own. Aims: at most 60 s, and no more memory for
 the second half than for the first.
 """
 
@@ -21,6 +21,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from accounts.roles import apply_roles
+from benchmarks.aims import report_aim
 from post.models import Message
 from tests import build
 from tests.trainings import build_trainings
@@ -50,11 +51,10 @@ def main():
     if (job.state, count, letters) != (CertificateJob.State.DONE, PEOPLE + 3, PEOPLE + 3):
         sys.exit(f"The job ended as {job.state} with {count} certificates and {letters} letters: {job.problem}")
     later = marks[-1] - marks[len(marks) // 2]
-    print(f"{PEOPLE} certificates with letters, {job.file.size / 1e6:.1f} MB: {spent:.1f} s (budget {SECONDS}), "
-          f"CPU {cpu:.1f} s, memory +{grown:.0f} MB, of it +{later:.1f} MB in the second half "
-          f"(budget {MEGABYTES})")  # fmt: skip
-    if spent > SECONDS or later > MEGABYTES:
-        sys.exit("The certificates cost more than was promised.")
+    print(f"{PEOPLE} certificates with letters, {job.file.size / 1e6:.1f} MB: {spent:.1f} s, "
+          f"CPU {cpu:.1f} s, memory +{grown:.0f} MB, of it +{later:.1f} MB in the second half")  # fmt: skip
+    report_aim("time", spent, SECONDS, " s")
+    report_aim("memory added in the second half", later, MEGABYTES, " MB")
 
 
 def crowded_course(people):

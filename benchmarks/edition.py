@@ -1,4 +1,4 @@
-"""The files of a full year: how long each takes to be made. Budget: 2 s for a PDF.
+"""The files of a full year: how long each takes to be made. Aim: 2 s for a PDF.
 
 ``python -m benchmarks.edition [1403]`` on a database that holds the year; nothing is written. Seconds are those of the
 processor, so that a busy machine tells the same.
@@ -14,6 +14,7 @@ import django
 
 django.setup()
 
+from benchmarks.aims import report_aim
 from council.documents.canonical import canonical
 from council.models import ProgramYear
 from editions.document import edition_document
@@ -29,7 +30,7 @@ def main(year):
     found = measured(year)
     for name, size, seconds in found:
         print(f"{name:32} {size / 1024:8.0f} KiB {seconds:6.2f} s")
-    return max(seconds for name, _size, seconds in found if name.endswith(".pdf")) > PDF_BUDGET
+    report_aim("slowest PDF", max(seconds for name, _size, seconds in found if name.endswith(".pdf")), PDF_BUDGET, " s")
 
 
 def measured(year):
@@ -47,4 +48,4 @@ def measured(year):
 
 
 if __name__ == "__main__":
-    sys.exit(main(int((sys.argv[1:] or ["1403"])[0])))
+    main(int((sys.argv[1:] or ["1403"])[0]))

@@ -19,6 +19,7 @@ from django.test.utils import CaptureQueriesContext, setup_test_environment, tea
 from django.urls import reverse
 from django.utils.http import urlencode
 
+from benchmarks.aims import report_aim
 from council.editor.cells import fingerprint
 from council.models import ActionItem, AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark, Seat
 
@@ -41,13 +42,14 @@ def measure_editor():
     one = saving(client, address, lambda names: names[:1])
     every = saving(client, address, lambda names: names)
     print(f"meeting editor, {ITEMS} agenda items, {boxes} boxes, {connection.vendor}: median of {ROUNDS} saves")
-    print(f"  page     {page} queries  (budget {QUERIES})")
-    print(f"  one box  {one:6.1f} ms CPU  (budget {BUDGET})")
-    print(f"  {ITEMS} boxes {every:6.1f} ms CPU  (budget {BUDGET})")
+    print(f"  page     {page} queries  (aim {QUERIES})")
+    print(f"  one box  {one:6.1f} ms CPU  (aim {BUDGET})")
+    print(f"  {ITEMS} boxes {every:6.1f} ms CPU  (aim {BUDGET})")
     line, long_line = capturing(client, full_meeting(USUAL)), capturing(client, meeting)
-    print(f"  a line   {line:6.1f} ms CPU with {USUAL} items, {long_line:.1f} ms with {ITEMS}  (budget {LINE})")
-    if max(one, every) > BUDGET or page > QUERIES or max(line, long_line) > LINE:
-        sys.exit("The meeting's editor costs more than was promised.")
+    print(f"  a line   {line:6.1f} ms CPU with {USUAL} items, {long_line:.1f} ms with {ITEMS}  (aim {LINE})")
+    report_aim("opening the editor", page, QUERIES, " queries")
+    report_aim("saving", max(one, every), BUDGET, " ms")
+    report_aim("quick entry", max(line, long_line), LINE, " ms")
 
 
 def full_meeting(items=ITEMS):

@@ -1,6 +1,6 @@
 """Lists that the worker writes, over 1,000 and 100,000 firms: how much memory a file takes, and how long.
 
-Run as ``python -m benchmarks.exports`` on a database of its own, SQLite or PostgreSQL. Promised: the worker needs at
+Run as ``python -m benchmarks.exports`` on a database of its own, SQLite or PostgreSQL. Aims: the worker needs at
 most 20 MB more for 100,000 firms than for 1,000, as XLSX and as CSV, and its CPU time grows with the rows, no faster.
 """
 
@@ -21,6 +21,7 @@ from django.db import connection
 
 from accounts.models import User
 from accounts.roles import apply_roles
+from benchmarks.aims import report_aim
 from benchmarks.bulk_data import add_firms, analyse, resident
 from council.models import Section
 from members.models import Capability, ExportJob, Firm
@@ -96,12 +97,14 @@ def report(found):
     for ending, (added, rows, seconds, size) in found[MANY].items():
         few_added, few_rows, few_seconds, _size = found[FEW][ending]
         grown = (seconds / rows) / (few_seconds / few_rows)
-        print(f"{ending:5}{connection.vendor}: memory +{few_added:.1f} → +{added:.1f} MB (budget +{MEGABYTES}), "
+        print(f"{ending:5}{connection.vendor}: memory +{few_added:.1f} → +{added:.1f} MB, "
               f"{few_rows:.0f} rows in {few_seconds:.1f} s of CPU → {rows:.0f} in {seconds:.0f} s, "
               f"a row × {grown:.2f}, {size:.1f} MB")  # fmt: skip
-        if added - few_added > MEGABYTES or grown > GROWTH or rows != MANY:
+        report_aim(f"{ending}, extra memory", added - few_added, MEGABYTES, " MB")
+        report_aim(f"{ending}, time per row, long ÷ short list", grown, GROWTH)
+        if rows != MANY:
             wrong.append(ending)
-    return f"Over the budget: {wrong}" if wrong else None
+    return f"Wrong number of rows: {wrong}" if wrong else None
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
-"""``python -m benchmarks.good``: the table of ``benchmarks/RESULTS.md``, measured on both databases, side by side.
+"""``python -m benchmarks.good``: page cache, throughput, memory and page size, with real servers on both databases.
 
-Each figure is a size, or a ratio to something else that runs in the same minutes. ``--write`` puts the table there.
+Each figure is a size, or a ratio to a baseline from the same run. ``--write`` updates ``benchmarks/RESULTS.md``.
 """
 
 import gzip
@@ -17,11 +17,11 @@ os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"
 
 YEAR = "/progress/1403/"
 ROUNDS, REQUESTS = 5, 200
-RUSHES = 11  # of two seconds each, in turn, so that whatever else the machine does meets all sides
-STARTS = 3  # of nginx, each with so many rushes: the figure differs from one start to the next
+RUSHES = 11  # two-second load tests, alternating so that background load affects all targets alike
+STARTS = 3  # nginx restarts, because throughput varies between them
 RESULTS = Path(__file__).with_name("RESULTS.md")
 PUBLIC = ["/", YEAR, f"{YEAR}plans/", f"{YEAR}plans/1/", "/council/decisions/", "/members/", "/trainings/", "/en/"]
-ROWS = {  # name -> (what, against what, unit)
+ROWS = {  # name -> (label, baseline, unit)
     "warm": ("the year's page from the page cache, processor time", "bare Django's “hello”, same server", ""),
     "unchanged": ("the same as a 304 response", "bare Django's “hello”, same server", ""),
     "rush": ("cached responses a second, 64 connections, behind nginx", "nginx, the same bytes as a file", ""),
@@ -68,7 +68,7 @@ def shown(value, unit):
 
 
 def measure():
-    """All rows on the database of the environment."""
+    """Measure every row on the database in DATABASE_URL."""
     import django
 
     django.setup()
@@ -81,7 +81,7 @@ def measure():
         with served.hello(1) as hello, kit.web(1) as web:
             found |= costs(hello, web)
         with kit.web(3) as web:
-            for path in PUBLIC * 30:  # so often that each process has drawn each page
+            for path in PUBLIC * 30:  # enough for every worker to render every page
                 web.ask(path)
             found["memory"] = web.memory()
             found |= rushes(kit, web)
@@ -90,7 +90,7 @@ def measure():
 
 
 def costs(hello, web):
-    """Both sides in turn, because times drift with the machine."""
+    """Processor time of a cache hit and a 304, relative to bare Django, in alternating rounds."""
     tag = web.ask(YEAR)[1]["ETag"]
     warm, unchanged = [], []
     for _round in range(ROUNDS):
@@ -101,7 +101,7 @@ def costs(hello, web):
 
 
 def rushes(kit, web):
-    """nginx gives a file of the very bytes that a browser gets, then the kit's copy of the page."""
+    """Throughput of the cached page, relative to nginx serving the same bytes as a static file."""
     from benchmarks import served
 
     packed = web.ask(YEAR, Accept_Encoding="gzip")[2]
@@ -123,7 +123,7 @@ def rushes(kit, web):
 
 
 def looked_at(url):
-    """What a browser is sent, and how tall the page is; nothing where there is no browser."""
+    """Transferred kilobytes and page heights; empty if CHROMIUM is not set."""
     from playwright.sync_api import sync_playwright
 
     program = os.environ.get("CHROMIUM")
@@ -146,7 +146,7 @@ def looked_at(url):
 
 
 def write(table):
-    """The table between its two marks, with the machine."""
+    """Replace the table between the markers in RESULTS.md, and describe the machine."""
     begin, end = "<!-- table -->\n", "<!-- end -->"
     before, _mark, rest = RESULTS.read_text(encoding="utf-8").partition(begin)
     machine = f"{os.cpu_count()} cores, {platform.system()} {platform.machine()}, Python {platform.python_version()}"

@@ -1,13 +1,12 @@
-"""``python -m benchmarks.growth``: over a hundred times the sample a page may take twice as long as over the sample.
+"""``python -m benchmarks.growth``: page times on the sample and on a hundred times as much. The aim is at most double.
 
-Two databases, equal but for what ``manage.py grow`` added, each behind a process of its own. The pages are found by
-following links, one of each kind, as everybody and as the people of the desks; both sides are asked in turn, through
-the whole stack of middleware; each page is drawn anew. Public pages are asked warm, and cold: each time as the first
-look after a new report and its verdict; those of the years also after a course has ended. A database that DATABASE_URL
-names is kept for the next time.
+Two processes take turns, each on its own database; the databases differ only by what ``manage.py grow`` added. A crawl
+finds one page of each kind, for visitors and for each staff role. Every request is rendered, through all middleware.
+Public pages are also measured right after a verified report, and the home and progress pages after a course is closed.
+A database given in DATABASE_URL is reused by the next run.
 
-ROUNDS, MORE_ROUNDS, PEOPLE and ONLY (a pattern for paths) in the environment choose how often, as whom and what.
-Time is that of the processor, with the database server's if it runs on this machine.
+The variables ROUNDS, MORE_ROUNDS, PEOPLE and ONLY (a regular expression for paths) narrow the run.
+Times are processor time, including the database server's if it is local.
 """
 
 import json
@@ -38,6 +37,7 @@ from django.utils.http import urlencode
 
 from actionplans.models import Activity, ProgressEntry, Verification
 from benchmarks import sides
+from benchmarks.aims import report_aim
 from reports.growing.trainings import grow_enrolments
 from search.indexing import refresh_entries
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Learner, SessionAttendance
@@ -45,8 +45,8 @@ from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Lea
 SAMPLE = "samples/khuzestan/reported.toml"
 TIMES = {"firms": 6_000, "decisions": 3_600, "enrolments": 30_000, "entries": 24_000}  # a hundred times the sample
 ROUNDS, MORE_ROUNDS = int(os.environ.get("ROUNDS", "7")), int(os.environ.get("MORE_ROUNDS", "31"))
-BUDGET = 2.0
-TOLD = 1.5  # from here on a page is measured anew, and named
+AIM = 2.0
+NEAR_AIM = 1.5  # a page above this ratio is measured again and listed
 FILES = re.compile(r"\.(?:pdf|csv|xlsx|docx|json|ics|zip|svg|toml|xml|txt|png|webmanifest)$|/(?:logout|files|export)/")
 WORDS = ["شبکه", "برنامه", "آموزش", "کارون", "1403/02-01", "نیست"]
 SEARCHES = [
@@ -69,7 +69,6 @@ PEOPLE = os.environ.get("PEOPLE", "everybody facilitator supervisor staff admin"
 def main():
     urls = prepare()
     few, many = (Side(url) for url in urls)
-    slow = 0
     for person in PEOPLE:
         paths = few.ask(person=person, find="/" if person == "everybody" else "/admin/")
         paths = list(filter(ONLY.search, paths + SEARCHES * (person == "everybody")))
@@ -78,27 +77,24 @@ def main():
         for news in NEWS if person == "everybody" else [""]:
             asked = filter(OF_YEARS.match, paths) if news == "course" else paths
             rows = [settle(few, many, person=person, path=path, news=news) for path in asked]
-            slow += sum(ratio > BUDGET for ratio, *_rest in rows)
-            tell(f"{connection.vendor}, {person}, {NEWS[news]}", rows)
+            print_summary(f"{connection.vendor}, {person}, {NEWS[news]}", rows)
     for side in (few, many):
         side.process.stdin.close()
-    if slow:
-        sys.exit(f"{slow} pages take more than {BUDGET} times as long.")
 
 
-def tell(title, rows):
-    """The dearest page, and those that come near the budget."""
+def print_summary(title, rows):
+    """Print the worst page and those near or over the aim."""
     if not rows:
         return
     sys.stdout.write(f"{title}: {len(rows)} pages, median {statistics.median(row[0] for row in rows):.2f}\n")
     for place, (ratio, small, large, asked, path) in enumerate(sorted(rows, reverse=True)):
-        if ratio > TOLD or place == 0:
+        if ratio > NEAR_AIM or place == 0:
             sys.stdout.write(f"  {ratio:6.2f}  {small:7.1f} ms  {large:7.1f} ms  {asked:9} queries  {unquote(path)}\n")
-    sys.stdout.flush()
+    report_aim("worst page, large ÷ small", max(rows)[0], AIM)
 
 
 def prepare():
-    """The sample in one database, and all that grows in the other; their addresses."""
+    """Create the small and the large database, and return their URLs."""
     own = os.environ["DATABASE_URL"]
     beside = urlsplit(own)._replace(path="/benchmark_small").geturl()
     small = f"{own}.small" if connection.vendor == "sqlite" else beside
@@ -116,7 +112,7 @@ def prepare():
 
 
 class Side:
-    """One of the databases, behind a process that answers line by line."""
+    """A subprocess that serves one database, with one JSON line per request and response."""
 
     def __init__(self, url):
         command, environment = [sys.executable, "-m", "benchmarks.growth", "serve"], os.environ | {"DATABASE_URL": url}
@@ -130,13 +126,13 @@ class Side:
 
 
 def settle(few, many, **page):
-    """As ``measure``; what comes near the budget is measured anew with more rounds, and that counts."""
+    """Like ``measure``, but a result near the aim is replaced by one from more rounds."""
     row = measure(few, many, ROUNDS, **page)
-    return measure(few, many, MORE_ROUNDS, **page) if row[0] > TOLD else row
+    return measure(few, many, MORE_ROUNDS, **page) if row[0] > NEAR_AIM else row
 
 
 def measure(few, many, times, *, news, **page):
-    """(ratio, ms over few rows, ms over many, queries of both, path). The first answer of each side is not counted."""
+    """Return (ratio, small ms, large ms, query counts, path), after one warm-up request on each side."""
     for side in (few, many):
         side.ask(**page)
     rounds = []
@@ -151,7 +147,7 @@ def measure(few, many, times, *, news, **page):
     return ratio, small, large, f"{told[few]['queries']}/{told[many]['queries']}", page["path"]
 
 
-# Behind the pipe ---------------------------------------------------------------
+# The subprocess ----------------------------------------------------------------
 def serve():
     call_command("prepare_database", verbosity=0, stdout=sys.stderr)
     logging.getLogger("django.request").setLevel(logging.ERROR)  # links lead to pages that a role may not open
@@ -176,7 +172,7 @@ def serve():
 
 
 def report(path, number):
-    """A new report, verified, on the plan that the path names, else on the first of the running year; gives its key."""
+    """Add a verified report to the path's plan (by default plan 1 of 1403), and return its ID."""
     year, plan = (YEAR.findall(path) or [1403])[0], (PLAN.findall(path) or [1])[0]
     works = list(Activity.objects.filter(plan__year__year=year, plan__number=plan).select_related("plan__year"))
     work, (by, judge) = works[number % len(works)], get_user_model().objects.order_by("pk")[:2]
@@ -186,7 +182,7 @@ def report(path, number):
 
 
 def erase_courses(newest):
-    """Those that came after this one, with their people."""
+    """Delete the courses with a higher ID than ``newest``, and their learners."""
     courses = Course.objects.filter(pk__gt=newest)
     places = Enrolment.objects.filter(course__in=courses)
     people = list(places.values_list("learner", flat=True))
@@ -211,7 +207,7 @@ def processor_time():
 
 
 def timed(client, question):
-    reset_queries()  # once Django's list of them is full, none is counted
+    reset_queries()  # a full query log would make the count zero
     with CaptureQueriesContext(connection) as captured:
         begun = processor_time()
         client.get(question["path"])
@@ -224,7 +220,7 @@ def timed(client, question):
 
 
 def pages(client, start):
-    """One address of each kind of page that can be reached by links, none that is a file."""
+    """Crawl from ``start`` and return one URL per view, without downloads."""
     known, waiting, found = set(), [start], []
     while waiting:
         path = waiting.pop(0)

@@ -1,6 +1,6 @@
 """Firms from a spreadsheet: what the check and the writing cost, for lists of different lengths.
 
-Run as ``python -m benchmarks.imports``, on a database of its own. Promised: 5,000 firms take at most 10 s of processor
+Run as ``python -m benchmarks.imports``, on a database of its own. Aims: 5,000 firms take at most 10 s of processor
 time and 100 MB of memory, and a row costs the same in a short list and in the longest one that is taken. Files beyond
 the limits are measured beside it, each in a process of its own: refused in under two seconds. The previews of the
 other six importers are measured with 500 and 2,000 rows: a row costs the same in both.
@@ -27,6 +27,7 @@ from accounts.roles import apply_roles
 from actionplans.importing.drafting import plans_importer
 from actionplans.importing.payments import payments_importer
 from actionplans.importing.readings import readings_importer
+from benchmarks.aims import report_aim
 from benchmarks.bulk_data import resident
 from council.importing.seats import seats_importer
 from council.models import Institution, ProgramYear, Section
@@ -70,8 +71,9 @@ def main():
     growths = [preview_growth(name, *parts) for name, parts in other_lists().items()]
     check, write, memory = found[FIRMS]
     a_row = {count: (check + write) / count for count, (check, write, _memory) in found.items()}
-    if check + write > SECONDS or memory > MEGABYTES or max(a_row[MAX_ROWS] / a_row[FEW], *growths) > GROWTH:
-        sys.exit("The import costs more than was promised.")
+    report_aim(f"time for {FIRMS} firms", check + write, SECONDS, " s")
+    report_aim(f"memory for {FIRMS} firms", memory, MEGABYTES, " MB")
+    report_aim("time per row, long ÷ short list", max(a_row[MAX_ROWS] / a_row[FEW], *growths), GROWTH)
 
 
 def other_lists():

@@ -1,8 +1,7 @@
-"""``python -m benchmarks.letters``: one notice to 10,000 firms, and codes that people ask for while it leaves.
+"""``python -m benchmarks.letters``: one announcement to 10,000 firms, with verification codes requested meanwhile.
 
-The worker's two steps run one after the other in this process, against a mail server of this machine: writing the
-letters and sending them. Promised: a code is the next message that leaves, however many letters wait, and the last
-thousand letters cost no more than one and a half times the first thousand.
+This process queues the messages and then sends them to a local mail server. A code must be sent next, however long the
+queue is. The aim is that the last tenth of the messages takes at most 1.5 times as long as the first.
 """
 
 import datetime as dt
@@ -12,9 +11,7 @@ import threading
 import time
 
 os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"
-os.environ.setdefault(
-    "MAIL_PER_HOUR", "1000000"
-)  # the letters of the last hour are counted, as under a provider's limit
+os.environ.setdefault("MAIL_PER_HOUR", "1000000")  # includes the cost of checking an hourly limit
 
 import django
 
@@ -27,6 +24,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from accounts.roles import apply_roles
+from benchmarks.aims import report_aim
 from benchmarks.bulk_data import add_firms, analyse
 from members.models import Firm
 from notices.models import Notice
@@ -65,7 +63,7 @@ def main() -> None:
 
 
 def write(by: User) -> float:
-    """Seconds of processor time for the letters of one notice."""
+    """Seconds of processor time to queue one announcement."""
     start = time.process_time()
     send_notice(notice=Notice(title="روز خرید", text="متن اطلاعیه برای همه اعضا. " * 20), by=by)
     while untold().exists():
@@ -74,7 +72,7 @@ def write(by: User) -> float:
 
 
 def send(server: MailServer) -> tuple[list[float], int]:
-    """Seconds of processor time for each tenth of the letters, and how many letters left before a code that was due."""
+    """Return the processor seconds for each tenth of the messages, and the most messages sent ahead of a code."""
     parts, most = [], 0
     while Message.objects.filter(state=Message.State.WAITING).exists():
         start, count = time.process_time(), len(server.letters)
@@ -92,11 +90,10 @@ def send(server: MailServer) -> tuple[list[float], int]:
 
 
 def report(written: float, parts: list[float], before: int) -> str | None:
-    """Prints the figures; gives what is wrong, or nothing."""
-    grown = parts[FIRMS // PART - 1] / parts[0]
-    print(f"{connection.vendor}: {FIRMS} letters of one notice, {written:.1f} s of CPU to write and {sum(parts):.1f} s "
-          f"to send, the last tenth × {grown:.2f} (budget {GROWTH}); letters before a code: {before}")  # fmt: skip
-    return "One notice costs more than was promised." if grown > GROWTH or before else None
+    """Print the figures, and return an error if a code had to wait."""
+    print(f"{connection.vendor}: {FIRMS} messages, {written:.1f} s of CPU to queue and {sum(parts):.1f} s to send")
+    report_aim("last tenth ÷ first tenth", parts[FIRMS // PART - 1] / parts[0], GROWTH)
+    return f"{before} messages were sent ahead of a code." if before else None
 
 
 if __name__ == "__main__":

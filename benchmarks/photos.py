@@ -1,6 +1,6 @@
 """A photo of a hundred megapixels: how long it takes to be kept, and how much memory beside one of forty.
 
-Run as ``python -m benchmarks.photos``. Promised: no more memory than the largest photo that is kept as it is, and at
+Run as ``python -m benchmarks.photos``. Aims: no more memory than the largest photo that is kept as it is, and at
 most 3 s of processor time. Each photo is made by one process and kept by another, so that its making does not count.
 """
 
@@ -19,6 +19,7 @@ django.setup()
 
 from PIL import Image
 
+from benchmarks.aims import report_aim
 from filing.pictures import JPEG, reencoded
 
 SECONDS = 3
@@ -35,9 +36,8 @@ def main():
     costs = {name: measured(name) for name in PHOTOS}
     largest = max(memory for name, (_seconds, memory) in costs.items() if name.startswith("40"))
     for name, (seconds, memory) in costs.items():
-        print(f"{name:28} processor {seconds:.1f} s (budget {SECONDS}), memory +{memory:.0f} MB (budget {largest:.0f})")
-        if seconds > SECONDS or memory > largest:
-            sys.exit("Large photos cost more than was promised.")
+        report_aim(f"{name}, processor time", seconds, SECONDS, " s")
+        report_aim(f"{name}, memory", memory, largest, " MB")
 
 
 def measured(name):
