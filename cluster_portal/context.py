@@ -30,8 +30,7 @@ class Portal:
 
     ``demo``, ``keeps_messages``, ``prints_mail``, ``staff_second_factor``, ``has_sms``, ``version``, ``language``,
     ``other_language`` and ``today`` cost nothing.
-    ``cluster`` and ``sample`` share one query: the cluster's row with its host institution, whether any sample content
-    is loaded, and the current year, which ``menu`` links to.
+    ``cluster`` takes one query: its row with the host institution and the current year, which ``menu`` links to.
     None at all where the view has put a ``frozen_cluster`` on the request: an edition's page reads no live table.
     Nothing here depends on who is asking, so that public pages can be cached.
     """
@@ -132,7 +131,9 @@ class Portal:
 
     @property
     def sample(self):
-        return self.cluster is not None and self.cluster.has_sample
+        """Whether any sample content is loaded. One query."""
+        samples = [Exists(model.objects.filter(is_sample=True)) for model in (Section, Seat, Meeting, ActionPlan)]
+        return Cluster.objects.filter(reduce(or_, samples)).exists()
 
 
 def cluster_of(request):
@@ -148,10 +149,9 @@ def cluster_of(request):
 @cache
 def clusters():
     """The one query of the frame. Built once, because it never varies; callers evaluate a copy."""
-    samples = [Exists(model.objects.filter(is_sample=True)) for model in (Section, Seat, Meeting, ActionPlan)]
     current = ProgramYear.objects.in_turn().values("year")[:1]
     rows = Cluster.objects.select_related("host_institution")
-    rows = rows.annotate(has_sample=reduce(or_, samples), current_year=Subquery(current))
+    rows = rows.annotate(current_year=Subquery(current))
     return rows.order_by()
 
 

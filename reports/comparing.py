@@ -60,7 +60,7 @@ def register_frozen(reader):
 
 def read_comparison(user):
     """The figures of all years, oldest first. Six queries, and one for each who keeps editions."""
-    years = read_years(user, counted=True)
+    years = read_years(user, counted=True, indicators=False)
     if not years:
         return []
     decisions, money = count_decisions(user), read_money(user)

@@ -27,13 +27,19 @@ def add_people(years: list[Any]) -> list[Any]:
     indicators = [row for year in years for row in year.counted or []]
     others = frozenset((row["pk"], row["measure"]) for row in indicators if row["measure"] not in {*OF_COURSES, JOBS})
     counted = dict(counted_now(others).all()) if others else {}
-    for year, reach in zip(years, KEPT.of(years), strict=True):
-        vars(year).update(counts_of(reach))
+    for year in add_course_counts(years):
         for row in year.counted or []:
             if row["measure"] in OF_COURSES:
-                row["live"] = OF_COURSES[row["measure"]](reach.of_plan(row["plan_key"]))
+                row["live"] = OF_COURSES[row["measure"]](year.reach.of_plan(row["plan_key"]))
             else:
                 row["live"] = jobs(year) if row["measure"] == JOBS else counted.get(row["pk"])
+    return years
+
+
+def add_course_counts(years: list[Any]) -> list[Any]:
+    """Give each year its ``reach`` and the totals of its courses. One query while nothing changed."""
+    for year, reach in zip(years, KEPT.of(years), strict=True):
+        vars(year).update(counts_of(reach))
     return years
 
 

@@ -98,15 +98,15 @@ def read_plan(year, number, *, user, day=None, everything=False):
     targets = list(BaselineTarget.objects.filter(baseline__plan=plan).select_related("indicator"))
     related = [*(entry.activity for entry in entries), *(target.indicator for target in targets)]
     rewind([plan, *siblings, *indicators, *related], year, progress.day)
+    files = [row.pk for rows in evidence.values() for row in rows]
+    visit_files = [row.pk for row in visits if row.file_id]
     return PlanRows(
         progress=progress,
         siblings=[(row.number, row.title, row.title_en) for row in siblings],
         sections=list(plan.sections.all()),
         partners=list(plan.partners.all()),
         corrections=corrections_of(plan, plan.activities.all(), plan.indicators.all()),
-        baselines=list(
-            plan.baselines.select_related("decision__source", "decision__agenda_item__meeting").order_by("version")
-        ),
+        baselines=list(plan.baselines.select_related("decision").order_by("version")),
         targets=targets,
         entries=entries,
         entry_count=entry_count,
@@ -114,7 +114,7 @@ def read_plan(year, number, *, user, day=None, everything=False):
         readings=readings,
         verdicts=verdicts,
         evidence=evidence,
-        open_files=among(Evidence.objects.visible_to(user), [row.pk for rows in evidence.values() for row in rows]),
+        open_files=among(Evidence.objects.visible_to(user), files) if files else set(),
         seats=seats,
         past_names=names.of_seats([seat.pk for rows in seats.values() for seat in rows]),
         other_years=read_other_years(plan, day_of_money(year, progress.day)) if is_continued else OtherYears(),
@@ -122,7 +122,7 @@ def read_plan(year, number, *, user, day=None, everything=False):
         agenda=agenda,
         statements=statements,
         visits=list(visits),
-        open_visit_files=among(SupervisionVisit.objects.with_file_for(user), [row.pk for row in visits if row.file_id]),
+        open_visit_files=among(SupervisionVisit.objects.with_file_for(user), visit_files) if visit_files else set(),
         findings=read_findings(plan, user),
         money=plan_money(plan, user=user, day=progress.day),
         ideas=list(plan.ideas.public().only("pk", "title", "plan").order_by("pk")),

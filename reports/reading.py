@@ -16,8 +16,8 @@ from core.db.pagination import how_many
 from council.models import Decision, ProgramYear
 from members.models import Firm
 from reports.measures import TRAINED
-from reports.people_counts import add_people
-from reports.year_counts import counted_years, with_registered_counts
+from reports.people_counts import add_course_counts, add_people
+from reports.year_counts import counted_years, summarised_years, with_registered_counts
 from trainings.models import Certificate, Course, Enrolment
 
 DECISIONS_SHOWN = 3
@@ -60,17 +60,25 @@ class FirmRows:
     asked: int | None
 
 
-def read_years(user, *, counted=False):
+def read_years(user, *, counted=False, indicators=True):
     """The programme's years with the sums of their returns, oldest first. One query.
 
     ``counted``: also their courses and what the portal counts, for the pages that show them.
+    Without ``indicators``, those counts leave out the list of indicators, which is costly.
     """
+    if counted and not indicators:
+        return add_course_counts(years_with_summaries(user))
     return add_people(years_with_counts(user)) if counted else years_with_returns(user)
 
 
 @shared_between_pages
 def years_with_returns(user):
     return list(ProgramYear.objects.visible_to(user).select_related("return_round", "price_index").order_by("year"))
+
+
+@shared_between_pages
+def years_with_summaries(user):
+    return list(summarised_years().visible_to(user).select_related("return_round", "price_index").order_by("year"))
 
 
 @shared_between_pages
@@ -151,15 +159,11 @@ def newest_decisions(user, year, until=dt.date.max):
 
     The reported one is there however old it is, because the year's reported facts rest on its source.
     """
-    adopted = (
-        Decision.objects.visible_to(user)
-        .adopted()
-        .filter(agenda_item__meeting__year=year)
-        .order_by("-adopted_on", "-number")
-    )
+    adopted = Decision.objects.adopted().filter(agenda_item__meeting__year=year).order_by("-adopted_on", "-number")
     newest = adopted.filter(adopted_on__lte=until).values("pk")[:DECISIONS_SHOWN]
     rows = (
-        adopted.filter(Q(pk__in=newest) | Q(source__isnull=False))
+        adopted.visible_to(user)
+        .filter(Q(pk__in=newest) | Q(source__isnull=False))
         .select_related("agenda_item__meeting", "source")
         .only(
             "number", "text", "text_en", "state", "adopted_on", "confidential_until", "is_sample",
@@ -171,6 +175,8 @@ def newest_decisions(user, year, until=dt.date.max):
 
 def read_obstacles(plans, day):
     """For each of the plan ids the newest counting entry that names an obstacle or a corrective action. One query."""
+    if not plans:
+        return {}
     told = [row | {"as_of": dt.date.fromisoformat(row["as_of"])} for row in newest_obstacles(tuple(plans), day) if row]
     return {row["plan"]: row for row in sorted(told, key=itemgetter("as_of", "pk"))}
 

@@ -56,7 +56,7 @@ def of_a_day(view, *, counted=True):
     @public_page
     @wraps(view)
     def answer(request, year):
-        years, programme_year = find_year(request, year, counted=counted)
+        years, programme_year = find_year(request, year, counted=counted, indicators=False)
         try:
             day = asked_day(programme_year, request.GET.get("as_of"))
         except DayRefusedError as refusal:
@@ -163,9 +163,9 @@ def pending(request, year, day, plan=None):
     return {"pending_money": money.pending_money(year, user=request.user, day=day, plan=plan)}
 
 
-def find_year(request, number, *, counted=False):
+def find_year(request, number, *, counted=False, indicators=True):
     """All years and the asked one, as ``read_years``; Http404 when the programme has no such year. One query."""
-    years = reading.read_years(request.user, counted=counted)
+    years = reading.read_years(request.user, counted=counted, indicators=indicators)
     for year in years:
         if year.year == number:
             return years, year

@@ -33,13 +33,14 @@ def with_registered_counts(years):
 
 
 @cache
-def counted_years():
-    """The years with the ``counted`` indicators, and where gaps and hand-over stand: to be filtered, ordered and read.
+def summarised_years():
+    """The years with their gaps and handover criteria. ``counted_is_sample`` is None without a counted indicator.
 
     Put together once a process: Django takes longer for that than a database for the answer.
     """
+    samples_first = measured_indicators().order_by("-plan__is_sample").values("plan__is_sample")
     return with_registered_counts(ProgramYear.objects.all()).annotate(
-        counted=Subquery(counted_indicators(), output_field=JSONField()),
+        counted_is_sample=Subquery(samples_first[:1]),
         gaps=how_many(gaps_addressed_in(OuterRef(OuterRef("pk"))), different="pk"),
         gaps_closed=how_many(gaps_closed_in(OuterRef("pk")), different="pk"),
         sample_gaps=how_many(gaps_addressed_in(OuterRef(OuterRef("pk"))).filter(is_sample=True), different="pk"),
@@ -47,13 +48,21 @@ def counted_years():
     )
 
 
+@cache
+def counted_years():
+    """The same with the ``counted`` indicators and their readings."""
+    return summarised_years().annotate(counted=Subquery(counted_indicators(), output_field=JSONField()))
+
+
+def measured_indicators():
+    indicators = Indicator.objects.current().filter(plan__year=OuterRef("pk"), plan__approved_by__isnull=False)
+    return indicators.exclude(measure="").order_by()
+
+
 def counted_indicators():
     """The indicators of approved plans that the portal counts: names, newest reading and its verdict."""
     newest = IndicatorReading.objects.counting().filter(indicator=OuterRef("pk")).order_by("-as_of", "-pk")
-    indicators = (
-        Indicator.objects.current().filter(plan__year=OuterRef("pk"), plan__approved_by__isnull=False).order_by()
-    )
-    rows = indicators.exclude(measure="").annotate(
+    rows = measured_indicators().annotate(
         reading=Subquery(newest.values("value")[:1]),
         read_on=Subquery(newest.values("as_of")[:1]),
         verdict=Subquery(newest.values("verdict")[:1]),

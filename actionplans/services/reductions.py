@@ -33,11 +33,13 @@ class Reduction:
 def reductions_of(fundings: Iterable[Funding]) -> dict[int, list[Reduction]]:
     """The reductions in force, oldest first, by budget line. One query, and none unless a line was lowered."""
     plans = {row.plan_id for row in fundings if row.approved is not None and row.approved < row.pledged}
+    if not plans:
+        return {}
     amendments = PlanProposal.objects.filter(
         plan__in=plans, payload__has_key=REDUCTIONS, decision__in=Decision.objects.adopted()
     )
     found = defaultdict(list)
-    for proposal in amendments.select_related("decision").order_by("decision__recorded_at", "pk") if plans else ():
+    for proposal in amendments.select_related("decision").order_by("decision__recorded_at", "pk"):
         for row in proposal.payload[REDUCTIONS]:
             found[row["id"]].append(Reduction(proposal.decision, row["before"], row["after"]))
     return dict(found)

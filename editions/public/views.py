@@ -31,7 +31,6 @@ class FrozenCluster:
 
     name: str
     name_en: str
-    has_sample: bool
     host_institution: str = ""
     modules: dict | None = None
     accent: str = ""
@@ -46,9 +45,8 @@ def freeze_frame(request, document, edition=None):
     cluster = document["cluster"] or {"name": NAMELESS, "host": None}
     name, host = cluster["name"], cluster["host"]
     hosted_by = in_language(host["name"]["fa"], host["name"]["en"]) if host else ""
-    is_sample = document["edition"]["is_sample"]
     look = (edition.site_modules, edition.site_accent, edition.site_logo_id) if edition else ()
-    request.frozen_cluster = FrozenCluster(name["fa"], name["en"], is_sample, hosted_by, *look)
+    request.frozen_cluster = FrozenCluster(name["fa"], name["en"], hosted_by, *look)
 
 
 SCHEMAS = Path(document.__file__).parent

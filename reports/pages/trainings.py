@@ -16,7 +16,7 @@ SUMS = ("courses", "trained", "completed", "certified", "firms_taught")
 
 
 def year_trainings(year, words):
-    """The block of the yearly page; None while no course has ended and nothing is counted."""
+    """The totals and indicators of a year's courses; None while no course has ended and nothing is counted."""
     if not year.courses and not year.counted:
         return None
     addresses = Addresses(year, None)

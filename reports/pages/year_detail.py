@@ -20,7 +20,6 @@ from reports.pages.money import in_unit, institution_url, paid_of_budget, unit_f
 from reports.pages.plan_list import plan_row
 from reports.pages.remedied import year_remedied
 from reports.pages.status import is_final, status_word
-from reports.pages.trainings import year_trainings
 from reports.pages.words import Words, status_key
 from reports.pages.year import counts, decisions, downloads, known_note, plans_title, year_frame
 from reports.pages.year_notices import notices_of
@@ -148,8 +147,8 @@ def money_at_a_glance(rows: YearRows, addresses: Addresses, words: Words) -> Blo
 def year_facts(rows: YearRows, words: Words) -> list[Block]:
     """What else the year brought: a figure, its words, and the page that it comes from."""
     firms = year_firms(rows.year, rows.years, words)
-    trainings, remedied = year_trainings(rows.year, words), year_remedied(rows.year, words)
-    found = [*firm_facts(firms), *training_facts(trainings)]
+    remedied = year_remedied(rows.year, words)
+    found = [*firm_facts(firms), *training_facts(rows.year, words)]
     return found + (remedied_facts(remedied) if remedied else [])
 
 
@@ -167,16 +166,16 @@ def firm_facts(firms: Block | None) -> Iterator[Block]:
         yield fact("firms", "—", _("people employed in member firms"), firms["too_few"], firms["url"], sample=None)
 
 
-def training_facts(trainings: Block | None) -> Iterator[Block]:
-    if trainings is None:
-        return
-    if trainings["has_courses"]:
-        said = _("in %(courses)s courses; %(certified)s valid certificates") % trainings["sums"]
-        title = _("people trained")
-        yield fact("trainings", trainings["sums"]["trained"], title, said, trainings["url"], sample=trainings["sample"])
-    else:
-        title, note = _("people trained"), _("No completed courses are recorded for this year.")
-        yield fact("trainings", "—", title, note, trainings["url"], sample=trainings["sample"] or None)
+def training_facts(year: Any, words: Words) -> Iterator[Block]:
+    title, url = _("people trained"), Addresses(year, None).trainings()
+    sample = bool(year.sample_courses or year.counted_is_sample)
+    if year.courses:
+        totals = {"courses": words.figure(year.courses), "certified": words.figure(year.certified)}
+        note = _("in %(courses)s courses; %(certified)s valid certificates") % totals
+        yield fact("trainings", words.figure(year.trained), title, note, url, sample=sample)
+    elif year.counted_is_sample is not None:
+        note = _("No completed courses are recorded for this year.")
+        yield fact("trainings", "—", title, note, url, sample=sample or None)
 
 
 def remedied_facts(remedied: Block) -> list[Block]:

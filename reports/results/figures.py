@@ -6,20 +6,19 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
-from django.db.models import Q
-from django.db.models.functions import Coalesce
-
 from accounts.current_user import AnyUser
 from council.models import ProgramYear
 from members.aggregates import Sums, shown_growth
-from members.models import Firm, FirmReview, MembershipGap
+from members.models import Firm
 from members.snapshots import snapshot_of
 from members.verdict import Tally, tallies
 from persian.jalali import today
 from reach.counts import days_reached
 from reports.models import PriceIndex
+from reports.people_counts import add_course_counts
 from reports.prices import Prices, index_of
 from reports.reading import read_years, round_of
+from reports.results.memberships import Memberships
 
 AMOUNTS = ("local_sales", "exports")
 
@@ -69,18 +68,23 @@ class Results:
 
 def read_results(user: AnyUser) -> Results:
     """The years that have begun, oldest first. Constant prices are those of the last surveyed year with an index."""
-    years = [year for year in read_years(user, counted=True) if year.start <= today()]
+    years = [year for year in add_course_counts(read_years(user)) if year.start <= today()]
     contacts = days_reached(years[0].start, years[-1].end) if years else []
-    rows = [results_of(year, years, today(), contacts) for year in years]
+    memberships = Memberships()
+    rows = [results_of(year, years, today(), contacts, memberships) for year in years]
     return Results(rows, Prices.of(year for year, row in zip(years, rows, strict=True) if row.survey))
 
 
 def results_of(
-    year: Any, years: list[Any], upto: dt.date, contacts: list[tuple[int, dt.date]] | None = None
+    year: Any,
+    years: list[Any],
+    upto: dt.date,
+    contacts: list[tuple[int, dt.date]] | None = None,
+    memberships: Memberships | None = None,
 ) -> YearResults:
-    """``year`` is one of ``years``, which were read with their counts. Three queries at most.
+    """``year`` is one of ``years``, which were read with their counts. Five queries at most.
 
-    ``contacts`` is the result of ``days_reached``, if it was already read for several years.
+    Several years can share ``contacts``, the result of ``days_reached``, and ``memberships``.
     """
     survey, return_round = survey_of(year, years), round_of(year)
     verdict = tallies(return_round.verdict) if return_round else []
@@ -88,7 +92,7 @@ def results_of(
     last = min(year.end, upto)
     contacts = days_reached(year.start, last) if contacts is None else contacts
     contacted = frozenset(firm for firm, day in contacts if year.start <= day <= last)
-    members = _members(year, last, contacted) if contacted else {}
+    members = (memberships or Memberships()).between(year.start, last, contacted) if contacted else {}
     reached = contacted & members.keys()
     return YearResults(
         year=year.year,
@@ -118,19 +122,6 @@ def survey_of(year: ProgramYear, years: list[ProgramYear]) -> Survey | None:
         jobs_added=same_firms.get("staff"),
         growth={name: Decimal(value) for name, value in (return_round.sales_growth or {}).items()},
     )
-
-
-def _members(year: ProgramYear, day: dt.date, contacted: frozenset[int]) -> dict[int, bool]:
-    """Whether each is sample data, for the firms that were members in the year up to that day, even if they left.
-
-    A member that was ``contacted`` counts even if it was entered later, as when earlier years are recorded afterwards.
-    """
-    endings = FirmReview.objects.filter(act=FirmReview.Act.LEFT, at__date__gte=year.start)
-    left_later = endings.values(record=Coalesce("firm__merged_into", "firm"))
-    away = MembershipGap.objects.filter(left_on__lt=year.start, rejoined_on__gt=day).values("firm")
-    firms = Firm.objects.filter(Q(state__in=Firm.MEMBER_STATES) | Q(pk__in=left_later), active_since__isnull=False)
-    rows = firms.exclude(pk__in=away).order_by().values_list("pk", "active_since", "is_sample")
-    return {pk: is_sample for pk, since, is_sample in rows if since <= day or pk in contacted}
 
 
 def _total_of(year: ProgramYear) -> Sums | None:

@@ -156,3 +156,15 @@ def test_nothing_can_be_sent_to_a_page_that_only_shows(client):
     paths = ["/", "/progress/", "/progress/1403/", PLAN, *FILES]
     answers = {path: (client.post(path).status_code, client.head(path).status_code) for path in paths}
     assert answers == dict.fromkeys(paths, (405, 200))
+
+
+def test_only_the_page_that_lists_counted_indicators_reads_their_readings(client, django_assert_max_num_queries):
+    small_year()
+
+    def reads_them(path):
+        with django_assert_max_num_queries(20) as queries:
+            assert client.get(path).status_code == 200
+        return any('AS "counted"' in query["sql"] for query in queries)
+
+    paths = ["/progress/1403/", "/results/", "/progress/1403/trainings/"]
+    assert [reads_them(path) for path in paths] == [False, False, True]

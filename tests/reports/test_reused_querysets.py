@@ -10,7 +10,7 @@ from cluster_portal.context import clusters
 from market.services.proofs import _ready_to_close
 from reports.courses_kept import marks
 from reports.people_counts import counted_now
-from reports.year_counts import counted_years
+from reports.year_counts import counted_years, summarised_years
 
 
 def every_measure():
@@ -20,7 +20,14 @@ def every_measure():
 @pytest.mark.django_db
 @pytest.mark.parametrize(
     "build",
-    [clusters.__wrapped__, marks.__wrapped__, counted_years.__wrapped__, _ready_to_close.__wrapped__, every_measure],
+    [
+        clusters.__wrapped__,
+        marks.__wrapped__,
+        summarised_years.__wrapped__,
+        counted_years.__wrapped__,
+        _ready_to_close.__wrapped__,
+        every_measure,
+    ],
 )
 def test_the_sql_is_the_same_on_any_day(build):
     def sql_in(year):
