@@ -12,6 +12,7 @@ from persian.text import plain, search_key
 from persian.typed_days import MONTHS
 from spreadsheets.importing.findings import place_of
 from spreadsheets.importing.money import factors_in
+from spreadsheets.importing.parts import ALL, may_be_parts, place_parts, split
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.reading.cells import cell_text, says_nothing, unmerged
 from spreadsheets.reading.columns import FIRST, PASSED, Columns, head_key, question_key
@@ -33,7 +34,8 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
 
     A sheet keeps its name only where the file has several, so that messages about a single one do not repeat it.
     """
-    by_name, taken = {kind.name: kind for kind in kinds}, []
+    by_name = {kind.name: kind for kind in kinds}
+    taken: list[Sheet] = []
     for name, why in (one for sheet in sheets for one in sheet.unread):
         checked.skipped.add(why, name)
     for sheet in sheets:
@@ -43,6 +45,7 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
         if sheet.is_doubtful and not is_included(sheet, answers, checked):
             continue
         copy = Sheet(sheet.kind, sheet.name if len(sheets) > 1 else "", replace(table), title=sheet.name)
+        parts = place_parts(copy.table, answers)
         account_for_columns(copy, checked)
         fill_ditto_marks(copy, checked)
         leave_out_hidden(copy, answers, checked)
@@ -50,7 +53,7 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
             has_twins = sum(other.kind == sheet.kind for other in sheets) > 1
             assign_groups(copy, kind.grouping, first_group(sheet, kind.grouping, has_twins=has_twins))
         account_for_rows(copy, checked)
-        taken.append(copy)
+        taken.extend(split(copy, parts, checked) if parts else [copy])
     if len(taken) > 1:
         counts = [f"{one.name} ({localised(len(one.table.rows))})" for one in taken]
         checked.note(_("Rows read from each sheet: %(sheets)s.") % {"sheets": _(", ").join(counts)})
@@ -69,16 +72,23 @@ def is_included(sheet: Sheet, answers: Answers, checked: Checked) -> bool:
     return answer == INCLUDE
 
 
-def account_for_columns(sheet: Sheet, checked: Checked) -> None:
-    table, placement = sheet.table, sheet.table.placement
-    for head in table.doubled:
-        checked.refuse(sheet.name, table.head_row, head, [_("This column appears twice.")])
-    for key, (field, places) in placement.rivals.items():
+def ask_about_rivals(table: Table, checked: Checked) -> None:
+    for key, (field, places) in table.placement.rivals.items():
         title = _("Several columns could be “%(field)s”. Which is the right one?") % {
             "field": table.columns.title(field)
         }
         labels = [f"{table.heads[at]}: {_(', ').join(table.samples(at))}" for at in places]
-        checked.ask(Missing(key, title, tuple((str(index), label) for index, label in enumerate(labels))))
+        choices = [(str(index), label) for index, label in enumerate(labels)]
+        if may_be_parts(table, field, places):
+            choices.append((ALL, _("All of them: each amount is a separate payment")))
+        checked.ask(Missing(key, title, tuple(choices)))
+
+
+def account_for_columns(sheet: Sheet, checked: Checked) -> None:
+    table, placement = sheet.table, sheet.table.placement
+    for head in table.doubled:
+        checked.refuse(sheet.name, table.head_row, head, [_("This column appears twice.")])
+    ask_about_rivals(table, checked)
     for place, (head, name) in enumerate(zip(table.heads, table.names, strict=True)):
         if place in placement.outranked:
             text = _("Column “%(head)s”: “%(other)s” is used instead.")

@@ -30,6 +30,8 @@ AMOUNT = Column(
     is_required=True,
     is_per_row=True,
     pattern=f"{PAID}|{FEE}|مبلغ(?:تراکنش|سند|فیش|چک|حواله|گردش)?|transactionamount",
+    parts=rf"\A(?!.*(?:جمع|مجموع|total))(?!(?:مبلغ )?حق ?عضویت(?!.*(?:پرداخت|واریز|دریافت|وصول)))"
+    rf".*(?:قسط|نوبت|مرحله|instal|\d|اول|دوم|سوم|امسال|پارسال|\b(?:{words.MONTH})\b)",
 )
 PAID_ON = Column(
     "paid_on",

@@ -21,6 +21,7 @@ from spreadsheets.payments import words
 from spreadsheets.payments.columns import figure_of, unsigned
 from spreadsheets.payments.dates import payment_day
 from spreadsheets.payments.duplicates import IMPORT, SKIP, Transfer, without_duplicates
+from spreadsheets.payments.remarks import is_harmless
 from spreadsheets.payments.statement import Statement, description_of
 from spreadsheets.reading.cells import Fault
 from spreadsheets.reading.sheets import Sheet
@@ -160,8 +161,20 @@ class PaymentRecords(Records):
                 return _("Row %(row)s may take this payment back.") % {"row": localised(row)}
         return ""
 
+    def unclear_remark(self, transfer: Transfer) -> str:
+        """Unfamiliar words count only in a list of members with no status or credit column to confirm the payment."""
+        statement = self.statement(transfer.line)
+        is_confirmed = statement.has_statuses or statement.has_deposits or "debit" in statement.names
+        is_strict = not is_confirmed and (transfer.line.has("member") or transfer.line.has("identifier"))
+        for head, text in statement.remarks[transfer.line.row]:
+            if words.UNCERTAIN.search(search_key(text)) or (is_strict and not is_harmless(text, str(transfer.payer))):
+                return _("The row says: “%(text)s”.") % {"text": ": ".join(filter(None, (head, text[:200])))}
+        if is_strict and transfer.line.row in statement.stray:
+            return _("A cell has no column heading and will not be imported.")
+        return ""
+
     def has_arrived(self, transfer: Transfer) -> bool:
-        doubt = self.doubt_about(transfer)
+        doubt = self.doubt_about(transfer) or self.unclear_remark(transfer)
         return not doubt or transfer.is_wanted(
             "returned",
             doubt,

@@ -16,6 +16,8 @@ from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.payments import words
 from spreadsheets.payments.columns import FEE, PAID, PAYING, figure_of, is_headed, may_hold_payments
 from spreadsheets.payments.dates import payment_day, years_of_cell
+from spreadsheets.payments.remarks import ABOUT_THE_PAYER
+from spreadsheets.reading.cells import says_nothing, unmerged
 from spreadsheets.reading.columns import PASSED, question_key
 from spreadsheets.reading.sheets import Sheet
 
@@ -62,7 +64,7 @@ class Statement:
     def __init__(self, sheet: Sheet, checked: Checked, answers: Answers) -> None:
         self.sheet, self.checked, self.answers = sheet, checked, answers
         self.lines = list(lines_of(sheet, Checked(), answers))
-        self.names = set(sheet.table.names)
+        self.names, self.stray = set(sheet.table.names), set(sheet.table.stray)
         self.figures = {line.row: figure_of(line.cell("amount")) for line in self.lines}
         self.is_signed = any(figure and figure < 0 for figure in self.figures.values())
         self.has_statuses = any(
@@ -79,8 +81,28 @@ class Statement:
     def distinct(self, name: str) -> set[str]:
         return {search_key(text) for line in self.lines for text in values_of(line, name)}
 
+    @cached_property
+    def remarks(self) -> dict[int, list[tuple[str, str]]]:
+        """By row, the heading and text of its description, its reference and its cells in unread columns."""
+        table = self.sheet.table
+        heads = dict(enumerate(table.heads))
+        ignored = {
+            at
+            for at, name in enumerate(table.names)
+            if name not in ("note", "narration", "reference")
+            and (name not in (None, PASSED) or ABOUT_THE_PAYER.search(search_key(heads[at])))
+        }
+        return {
+            row: [
+                (heads.get(at, ""), cell)
+                for at, cell in enumerate(map(unmerged, cells))
+                if at not in ignored and isinstance(cell, str) and not says_nothing(cell)
+            ]
+            for row, cells in table.rows
+        }
+
     def warn_about_other_payments(self) -> None:
-        """Of several columns for years or instalments, one is imported at a time."""
+        """Name the columns for years or instalments that were not chosen."""
         table = self.sheet.table
         text = _("The amounts under “%(head)s” are not imported. If they are payments, import that column separately.")
         for at, name in enumerate(table.names):

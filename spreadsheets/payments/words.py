@@ -20,6 +20,11 @@ RETURNED = re.compile(
     r"|(?:کسری?|فاقد) موجودی|بلا ?محل|insufficient"
     r"|fail|unsuccessful|bounced|returned|revers|refund|cancel|void|declined|rejected|unpaid|not paid|pending)"
 )
+# Negated verbs, and credits that are not yet money. They raise a question, but never skip a row.
+UNCERTAIN = re.compile(
+    r"\b(?:ن(?:شد|کرد|داد|رسید|یامد|یومد|نشست|ریخت|پرداخت|گردید|خورد|بود)ه?(?:اند|ند)?|نیست|هنوز|سفته|تهاتر|کلر|مسدودی?"
+    r"|واگذاری چک|چک (?:مدت ?دار|ضمانت|تضمین|امانی)|not|uncleared)\b"
+)
 FAILED = re.compile(rf"{RETURNED.pattern}|\A(?:رد\Z|خطا|انصراف|منقضی|معلق|در حال|نشده?\Z|error|expired|nok\Z)")
 INCOMING = re.compile(
     r"\b(?:واریزی?|دریافتی?|بستانکار|بس|ورودی?|وارده|وصولی?|درامد|credit|deposit|income|cr|c|in|incoming)\b|\A\+\Z"

@@ -59,6 +59,7 @@ class Column:
     ``is_person``: a last name is added to it. ``is_month``: its heading may name a year.
     ``may_name_a_sum``: a value such as «مجموع فروش» does not make its row a total.
     ``pattern``: a regular expression for further headings, matched against their ``bare_key``.
+    ``parts``: a regular expression for rival headings that can be imported together, such as instalments.
     """
 
     name: str
@@ -71,6 +72,7 @@ class Column:
     is_month: bool = False
     may_name_a_sum: bool = False
     pattern: str = ""
+    parts: str = ""
 
     def titles(self) -> Iterable[str]:
         yield self.name

@@ -124,6 +124,11 @@ def test_what_is_not_certain_is_asked_without_a_default(upload, case):
         ("مبلغ|توضیحات", ["100|معاف از کارمزد", "50|بخشوده شد"], "skip"),
         ("مبلغ|نوع پرداخت", ["100|حق عضویت", "50|شهریه"], "skip"),
         ("مبلغ|علی‌الحساب", ["300000 ریال|100000 ریال"], "1"),
+        ("مبلغ|توضیحات", ["100|قسط اول کارون", "50|مدیرش سفر است"], "skip"),
+        ("مبلغ|شهر|محل چک", ["100|اهواز|", "50|اهواز|نزد صندوق"], "skip"),
+        ("مبلغ|شماره پیگیری", ["100|TRX55", "50|بعداً"], "skip"),
+        ("مبلغ|", ["100|", "50|پس گرفت"], "skip"),
+        ("واریز|برداشت|شرح", ["100||سامانه بام", "50||واگذاری چک"], "skip"),
         ("مبلغ|کد رهگیری", ["100|7", "100|7"], "skip"),
     ]:
         with case(heads=heads, rows=rows):
@@ -147,6 +152,22 @@ def test_several_paid_columns_raise_a_question_and_a_warning(upload, case):
             wizard = upload(f"{LIST}{first}|{second}", ROW + "100|50").choose("0")
             assert f"“{second}” are not imported" in told(wizard, "warnings")
             assert written(wizard) == [(1403, 100)]
+
+
+def test_instalments_and_years_are_imported_together_and_only_once(upload, case):
+    for heads, year in [("پرداختی 1403|پرداختی 1404", 1404), ("قسط اول|قسط دوم", 1403)]:
+        with case(heads=heads):
+            lines = [LIST + heads, ROW + "100|100", ROW + "|7", ROW + "|"]
+            wizard = upload(*lines).choose("all")
+            assert "Row 5: Nothing was paid" in told(wizard)
+            assert "not imported" not in told(wizard, "warnings")
+            assert written(wizard) == [(1403, 100), (year, 100), (year, 7)]
+            assert told(upload(*lines).choose("all")).count("already recorded") == 2
+
+
+def test_fees_and_instalments_with_their_own_dates_are_not_imported_together(upload):
+    for heads in ["حق عضویت 1404|قسط اول|قسط دوم", "قسط اول|قسط دوم|تاریخ قسط دوم"]:
+        assert upload(LIST + heads, ROW + "100|50|20").choose("all").questions
 
 
 def test_a_short_year_is_a_recent_jalali_one(upload):
