@@ -103,7 +103,7 @@ def test_verify_another_value_and_return_are_reviewed_and_then_written_together(
     review = decide(client, *decisions)
 
     text = review.content.decode()
-    assert "۳ مقدار تأیید و بلافاصله در صفحه عمومی" in text
+    assert "۳ مقدار تأیید می‌شود و بلافاصله در صفحه عمومی" in text
     assert "از ۲۸ به <strong>۴۵</strong>" in text
     assert "اولین مقدار: <strong>۵۵٫۵</strong>" in text
     assert [item.prefix for item in review.context["returned"]] == [f"e{three.pk}"]

@@ -179,7 +179,7 @@ def test_the_quorum_is_counted_while_one_marks_who_is_there(visit, stage):
     for _seat in range(6):
         page.keyboard.press("1")
 
-    assert "به حد نصاب رسیده است ۶ از ۸ عضو دارای حق رأی" in " ".join(quorum.inner_text().split())
+    assert "به حد نصاب رسیده است ۶ نفر از ۸ عضو دارای حق رأی" in " ".join(quorum.inner_text().split())
 
 
 def test_what_was_typed_is_offered_again_after_the_tab_was_closed(visit, stage):

@@ -83,7 +83,7 @@ def test_the_card_follows_a_meeting_from_its_preparation_to_its_day(client, faci
     meeting.place = "استانداری"
     meeting.save()
     services.move_meeting(meeting=meeting, state="called", by=facilitator)
-    assert card(client, facilitator)[1] == "۰ از ۱ نفر پاسخ داده‌اند"
+    assert card(client, facilitator)[1] == "۰ نفر از ۱ نفر پاسخ داده‌اند"
 
     seat.invitations.update(answer="coming", meeting=meeting)
     type(meeting).objects.update(held_on=today())

@@ -167,7 +167,7 @@ def test_the_quorum_is_that_of_the_electorate(desk):
 
     page = desk.get(board(meeting))
 
-    assert "۳ از ۶ عضو دارای حق رأی؛ حد نصاب ۴" in text_of(page)
+    assert "۳ نفر از ۶ عضو دارای حق رأی؛ حد نصاب ۴" in text_of(page)
     assert (page.context["board"].quorum.is_met, page.context["board"].quorum.needed) == (False, 4)
 
 

@@ -67,7 +67,7 @@ def test_the_bar_names_the_quorum_of_the_second_call(desk):
     build.rule()
     meeting = held_meeting(council(9)[:5], call=2)
 
-    assert "۵ از ۹ عضو دارای حق رأی؛ حد نصاب ۵" in text_of(desk.get(board(meeting)))
+    assert "۵ نفر از ۹ عضو دارای حق رأی؛ حد نصاب ۵" in text_of(desk.get(board(meeting)))
 
 
 # Bad input --------------------------------------------------------------------

@@ -131,7 +131,7 @@ def test_nobody_passes_on_their_own_roles(administrator):
 def test_giver_and_taker_are_two_people(administrator, facilitator):
     Authenticator.objects.create(user=facilitator, type="totp", data={})
 
-    assert "دو نفر" in refused(facilitator, facilitator, administrator)
+    assert "نباید یک نفر باشند" in refused(facilitator, facilitator, administrator)
     with pytest.raises(IntegrityError), transaction.atomic():
         RoleTransfer.objects.create(leaving=facilitator, arriving=facilitator, group="x", by=administrator)
 

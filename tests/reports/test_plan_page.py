@@ -180,7 +180,7 @@ def test_indicators_show_start_target_and_readings(client, facilitator, supervis
 
     row, *readings = part.one(class_="indicators").all("li")
     assert texts(row, "p")[:3] == [
-        "تاکنون ۲۸ از ۶۰ بنگاه", "برونداد، هرچه بیشتر، بهتر، مقدار پایه ۰ (۲۹ اسفند ۱۴۰۲)", "گزارش‌شده ۴۷ (۳۰ شهریور)",
+        "امسال تاکنون ۲۸ از ۶۰ بنگاه", "برونداد، هرچه بیشتر، بهتر، مقدار پایه ۰ (۲۹ اسفند ۱۴۰۲)", "گزارش‌شده ۴۷ (۳۰ شهریور)",
     ]  # fmt: skip
     assert bar_of(row.one(class_="meter")) == {"track": "100%", "pending": "78.3%", "fill": "46.7%", "target": "100%"}
     assert [reading.text for reading in readings] == [

@@ -57,7 +57,7 @@ def test_the_curve_and_its_table_end_at_the_day(client):
     labels = [text for text in texts(curve, "text", class_="wide-only") if "٪" in text]
     assert labels == ["برنامه‌ای ۶۰٫۰٪", "گزارش‌شده ۲۴٫۰٪", "تأییدشده ۹٫۰٪"]
     assert curve.one("svg", role="img").attributes["aria-label"] == (
-        "برنامه‌ای ۶۰٫۰، گزارش‌شده ۲۴٫۰ و تأییدشده ۹٫۰ درصد است. همه ارقام در جدول زیر نمودار آمده است."
+        "پیشرفت برنامه‌ای ۶۰٫۰ درصد، گزارش‌شده ۲۴٫۰ درصد و تأییدشده ۹٫۰ درصد است. همه ارقام در جدول زیر نمودار آمده است."
     )
 
 

@@ -63,7 +63,7 @@ def test_a_full_course_gives_a_number_on_the_wait_list(client):
     done = shown(client.get(confirm(client, page).headers["Location"]))
 
     assert done.one("h1").text == "در فهرست انتظار هستید"
-    assert "در فهرست انتظار ۲ است" in done.one("main", id="main").text
+    assert "در فهرست انتظار است (نوبت ۲)" in done.one("main", id="main").text
 
 
 def test_the_same_form_sent_twice_and_the_same_code_twice_make_one_place(client):
