@@ -180,8 +180,10 @@ def test_indicators_show_start_target_and_readings(client, facilitator, supervis
 
     row, *readings = part.one(class_="indicators").all("li")
     assert texts(row, "p")[:3] == [
-        "امسال تاکنون ۲۸ از ۶۰ بنگاه", "برونداد، هرچه بیشتر، بهتر، مقدار پایه ۰ (۲۹ اسفند ۱۴۰۲)", "گزارش‌شده ۴۷ (۳۰ شهریور)",
-    ]  # fmt: skip
+        "امسال تاکنون ۲۸ از ۶۰ بنگاه",
+        "برونداد، هرچه بیشتر، بهتر، مقدار پایه ۰ (۲۹ اسفند ۱۴۰۲)",
+        "گزارش‌شده ۴۷ (۳۰ شهریور)",
+    ]
     assert bar_of(row.one(class_="meter")) == {"track": "100%", "pending": "78.3%", "fill": "46.7%", "target": "100%"}
     assert [reading.text for reading in readings] == [
         "۵۲ · ۱ آبان ۱۴۰۳ در انتظار بررسی ناظر ثبت: عامل توسعه خوشه، ۱ آبان ۱۴۰۳",
