@@ -104,7 +104,7 @@ def invite_a_colleague(person, user, colleague):
     person.follows("مشخصات")
     person.page.click(".lines a[href$='/people/']")
     person.page.fill("#id_contact", SARA)
-    person.presses("ارسال دعوت")
+    person.presses("ارسال دعوت‌نامه")
 
     colleague.opens(letters_to(SARA).last())
     colleague.page.fill("#id_full_name", "سارا کریمی")
