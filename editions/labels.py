@@ -44,6 +44,10 @@ def is_before_schema_5(document):
     return int(document["schema"].rpartition("/")[2]) < 5
 
 
+def is_before_schema_6(document):
+    return int(document["schema"].rpartition("/")[2]) < 6
+
+
 def names_of(document):
     """A context in which the governing body and the verifier are called as they were in the report."""
     return governance.using(governance.Names(**document.get("governance", {})))

@@ -49,6 +49,7 @@ WITH_MORE_ROWS = {
     "editions:schema_3",
     "editions:schema_4",
     "editions:schema_5",
+    "editions:schema_6",
     "ideas:call_list",
     "mfa_list_webauthn",
     "reports:year_firms_csv",

@@ -234,6 +234,11 @@ class ProgramYear(models.Model):
         RUNNING = "running", _("in progress")
         CLOSED = "closed", _("closed")
 
+    class Interval(models.IntegerChoices):
+        MONTH = 1, _("every month")
+        TWO_MONTHS = 2, _("every two months")
+        THREE_MONTHS = 3, _("every three months")
+
     TRANSITIONS = {
         State.PLANNING: {State.APPROVED},
         State.APPROVED: {State.RUNNING},
@@ -251,6 +256,13 @@ class ProgramYear(models.Model):
         _("status"), max_length=8, choices=State.choices, default=State.PLANNING, editable=False, db_index=True
     )
     approved_on = models.DateField(_("approved on"), null=True, blank=True, editable=False)
+    verification_interval = models.PositiveSmallIntegerField(
+        _("progress is verified"),
+        choices=Interval.choices,
+        default=Interval.TWO_MONTHS,
+        db_default=2,
+        help_text=_("Shown publicly. A plan with no verified report for this long plus 35 days says “Update overdue”."),
+    )
     reported_plan_count = models.PositiveSmallIntegerField(
         _("plans, as reported"), null=True, blank=True, editable=False
     )

@@ -30,8 +30,8 @@ from editions.models import EditionNote
 from editions.told import year_shares
 from reports.reading import read_year, read_years
 
-SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5 = (
-    f"https://schema.cluster-portal.org/edition/{number}" for number in range(1, 6)
+SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6 = (
+    f"https://schema.cluster-portal.org/edition/{number}" for number in range(1, 7)
 )
 FACTS, SAMPLE = "facts", "sample"
 
@@ -51,7 +51,7 @@ def edition_document(edition, tail_of):
     with cluster_settings.read_from(lambda: cluster):
         names, is_network = governance.names_on(edition.as_of), year.is_network_year
     document = {
-        "schema": SCHEMA_5,
+        "schema": SCHEMA_6,
         "cluster": cluster_facts(cluster),
         "governance": asdict(names),
         "year": year_facts(year) | {"is_network": is_network},

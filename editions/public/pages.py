@@ -5,7 +5,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5
+from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6
 from editions.labels import is_before_schema_5
 from editions.models import YearEdition
 from editions.public.changes import change_rows, first_figures
@@ -30,6 +30,7 @@ SCHEMA_PAGES = {
     SCHEMA_3: "editions:schema_3",
     SCHEMA_4: "editions:schema_4",
     SCHEMA_5: "editions:schema_5",
+    SCHEMA_6: "editions:schema_6",
 }
 
 

@@ -13,7 +13,7 @@ from django.utils import translation
 from council.models import Cluster
 from editions.closing.content import Content
 from editions.closing.document import closing_document
-from editions.document import SCHEMA_5
+from editions.document import SCHEMA_6
 from editions.loading import remove_sample
 from editions.models import ClosingReport, ClosingVersion
 from editions.models.closing import CRITERIA
@@ -30,7 +30,7 @@ from tests import build
 from tests.editions import build_editions
 from tests.editions.read_outputs import in_order
 from tests.editions.rows import published
-from tests.editions.test_schema import FIFTH, FOURTH
+from tests.editions.test_schema import FOURTH, LATEST
 from tests.reports.build_results import BILLION, index, members, survey, visit
 
 pytestmark = pytest.mark.django_db
@@ -89,10 +89,10 @@ def tables(*documents):
     return found
 
 
-def test_an_annual_report_holds_and_shows_the_results_under_schema_5(client, edition):
+def test_an_annual_report_holds_and_shows_the_results(client, edition):
     document = json.loads(edition.document)
 
-    assert (document["schema"], list(FIFTH.iter_errors(document))) == (SCHEMA_5, [])
+    assert (document["schema"], list(LATEST.iter_errors(document))) == (SCHEMA_6, [])
     assert not FOURTH.is_valid(document)
     assert document["results"] == {
         "price_index": {"index": "145.00", "source": {"fa": "مرکز آمار", "en": "SCI"}, "is_sample": False},
@@ -105,8 +105,8 @@ def test_an_annual_report_holds_and_shows_the_results_under_schema_5(client, edi
         "is_sample": False,
     }
     page = client.get("/en/progress/1403/editions/1/").text
-    assert all(text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-5"))
-    assert client.get("/progress/editions/schema-5.json").json() == FIFTH.schema
+    assert all(text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-6"))
+    assert client.get("/progress/editions/schema-6.json").json() == LATEST.schema
     with translation.override("en"):
         assert {"Results for firms", "Members’ verdict"} < {one.name for one in tables_of(Reader(document, "en"), [])}
     assert [fault for fault in faults() if "document" in fault] == []

@@ -25,7 +25,7 @@ from tests import build
 from tests.editions import build_document
 from tests.editions.read_outputs import in_order
 from tests.editions.rows import published
-from tests.editions.test_schema import FIFTH
+from tests.editions.test_schema import LATEST
 from tests.reports.build_results import index
 from tests.reports.build_year import small_year
 from tests.word_text import Word
@@ -99,7 +99,7 @@ def test_a_new_schema_alone_is_no_difference_and_names_no_withheld_row():
 @pytest.mark.django_db
 @pytest.mark.parametrize("schema", [SCHEMA_4, SCHEMA_5])
 def test_only_the_page_of_an_older_report_warns_of_zeros(client, monkeypatch, schema):
-    monkeypatch.setattr("editions.document.building.SCHEMA_5", schema)
+    monkeypatch.setattr("editions.document.building.SCHEMA_6", schema)
     made = small_year()
     published(made.one.year, 2, made.decision)
 
@@ -163,7 +163,7 @@ def test_sums_without_records_are_stored_as_null_and_never_shown_as_zero():
 
     for part, name in (("money", "total"), ("trainings", "sums"), ("trainings", "grades")):
         assert set(document[part][name].values()) == {None}
-        FIFTH.evolve(schema=FIFTH.schema["properties"][part]).validate(document[part])
+        LATEST.evolve(schema=LATEST.schema["properties"][part]).validate(document[part])
         older[part][name] = dict.fromkeys(older[part][name], 0)
     rows = summary(Reader(document, "en")).rows
     assert {cell[1] for part, _name, cell in rows if part in ("Money, in rials", "Trainings")} == {"not recorded here"}

@@ -11,7 +11,7 @@ from jsonschema import Draft202012Validator
 from council.models import Meeting
 from editions import document as document_package
 from editions import told
-from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5
+from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6
 from editions.verifying import faults
 from reports.pages.words import Words
 from tests import build
@@ -24,7 +24,7 @@ def validator(number):
     return Draft202012Validator(json.loads(path.read_text(encoding="utf-8")))
 
 
-VALIDATOR, SECOND, THIRD, FOURTH, FIFTH = map(validator, (1, 2, 3, 4, 5))
+VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, LATEST = map(validator, (1, 2, 3, 4, 5, 6))
 
 
 def objects(part):
@@ -41,7 +41,14 @@ def objects(part):
 
 @pytest.mark.parametrize(
     ("found", "name"),
-    [(VALIDATOR, SCHEMA), (SECOND, SCHEMA_2), (THIRD, SCHEMA_3), (FOURTH, SCHEMA_4), (FIFTH, SCHEMA_5)],
+    [
+        (VALIDATOR, SCHEMA),
+        (SECOND, SCHEMA_2),
+        (THIRD, SCHEMA_3),
+        (FOURTH, SCHEMA_4),
+        (FIFTH, SCHEMA_5),
+        (LATEST, SCHEMA_6),
+    ],
 )
 def test_it_is_a_schema_and_names_itself(found, name):
     Draft202012Validator.check_schema(found.schema)
@@ -50,7 +57,7 @@ def test_it_is_a_schema_and_names_itself(found, name):
 
 
 def test_every_field_is_described_and_asked_for_and_no_other_is_allowed():
-    for part in [part for one in (VALIDATOR, SECOND, THIRD, FOURTH, FIFTH) for part in objects(one.schema)]:
+    for part in [part for one in (VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, LATEST) for part in objects(one.schema)]:
         assert part["additionalProperties"] is False
         assert sorted(part["required"]) == sorted(part["properties"])
         assert [name for name, field in part["properties"].items() if not field.get("description")] == []
@@ -97,9 +104,9 @@ def test_an_edition_with_a_decision_by_mail_names_its_schema_and_verifies(client
 
     page = client.get("/en/progress/1403/editions/1/").text
 
-    assert [error.message for error in FIFTH.iter_errors(json.loads(edition.document))] == []
+    assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "4 for, 1 against, 0 abstained; by correspondence" in page
-    assert "/progress/editions/schema-5.json" in page
+    assert "/progress/editions/schema-6.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 
@@ -111,16 +118,16 @@ def test_an_edition_with_a_tie_says_who_decided_names_its_schema_and_verifies(cl
 
     page = client.get("/en/progress/1403/editions/1/").text
 
-    assert [error.message for error in FIFTH.iter_errors(json.loads(edition.document))] == []
+    assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "the chair’s casting vote was in favour" in page
-    assert "/progress/editions/schema-5.json" in page
+    assert "/progress/editions/schema-6.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 
 @pytest.mark.django_db
 def test_the_document_of_a_year_fits_and_a_mutated_one_does_not():
     document = json.loads(build_here.frozen().document)
-    assert [error.message for error in FIFTH.iter_errors(document)] == []
+    assert [error.message for error in LATEST.iter_errors(document)] == []
 
     for mutate in (
         lambda new: new.update(extra=1),
@@ -136,7 +143,7 @@ def test_the_document_of_a_year_fits_and_a_mutated_one_does_not():
     ):
         new = copy.deepcopy(document)
         mutate(new)
-        assert not FIFTH.is_valid(new)
+        assert not LATEST.is_valid(new)
 
 
 @pytest.mark.parametrize("number", [1, 2])

@@ -40,7 +40,7 @@ from market.models import AnswerPartner, Finding
 from market.services.findings import require_proof
 from persian.jalali import to_gregorian
 from reports.loading import remove_sample
-from tests.editions.test_schema import FIFTH
+from tests.editions.test_schema import LATEST
 from tests.reports.counted import rows
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("whole_sample"), pytest.mark.long]
@@ -378,6 +378,6 @@ def test_the_documents_of_its_editions_fit_their_schema():
     """Every part of a document is filled there: money, courses, firms with hidden cells, gaps, hand-over."""
     for year in ProgramYear.objects.order_by("year"):
         document = edition_document(YearEdition(year=year, number=1, as_of=year.end), lambda _is_sample: ("", 0))
-        assert [error.message for error in FIFTH.iter_errors(document)] == []
+        assert [error.message for error in LATEST.iter_errors(document)] == []
     parts = ("entries", "readings", "decisions", "meetings", "firms", "handover")
     assert [name for name in parts if not document[name]] == []
