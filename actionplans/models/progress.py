@@ -3,7 +3,7 @@
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
-from django.db.models import F, OuterRef, Q, Subquery, Value
+from django.db.models import Exists, F, OuterRef, Q, Subquery, Value
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
@@ -45,6 +45,12 @@ class RecordedQuerySet(AppendOnlyQuerySet):
         # Not «none or verified»: of that PostgreSQL expects next to no row, and walks no index from the newest one.
         said = self.with_verdict().alias(said=Coalesce("verdict", Value("")))
         return said.exclude(said=Verification.Verdict.RETURNED)
+
+    def not_undone(self):
+        """Exclude the rows of undone imports, which ask for no correction and block no revocation."""
+        return self.filter(
+            ~Exists(Verification.objects.filter(is_undo=True, **{self.verification_field: OuterRef("pk")}))
+        )
 
     def waiting(self):
         """Not yet seen by the supervisor."""
@@ -112,7 +118,7 @@ class Recorded(models.Model):
 
     def corrects_returned(self):
         """Whether the newest row before this one, about the same, was returned. One query."""
-        rows = type(self).objects.with_verdict().filter(**self.same_subject).exclude(pk=self.pk)
+        rows = type(self).objects.not_undone().with_verdict().filter(**self.same_subject).exclude(pk=self.pk)
         return rows.order_by("-pk").values_list("verdict", flat=True).first() == Verification.Verdict.RETURNED
 
     def check_plan_is_open(self, year):
@@ -141,6 +147,7 @@ class ProgressEntry(Recorded):
     percent = models.DecimalField(
         _("percent complete"), **PERCENT, validators=[MinValueValidator(0), MaxValueValidator(100)]
     )
+    progress_word = NormalisedCharField(_("progress in words"), max_length=100, blank=True, db_default="")
     narrative = NormalisedTextField(_("what was done"), blank=True)
     fall_reason = NormalisedTextField(_("reason for the decrease"), blank=True)
     obstacle = NormalisedTextField(_("obstacle"), blank=True)
@@ -265,6 +272,7 @@ class Verification(models.Model):
     percent = models.DecimalField(_("verified percent"), **PERCENT, null=True, blank=True)
     value = models.DecimalField(_("verified value"), max_digits=18, decimal_places=2, null=True, blank=True)
     reason = NormalisedTextField(_("reason"), blank=True)
+    is_undo = models.BooleanField(default=False, db_default=False, editable=False)  # a return that undoes an import
     by = user_link(_("by"), editable=False)
     at = models.DateTimeField(_("at"), default=timezone.now, editable=False)
 

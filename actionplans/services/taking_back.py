@@ -46,8 +46,8 @@ def reopen(year: ProgramYear, *, by: User, why: str) -> None:
 
 def has_progress(year: ProgramYear) -> bool:
     """Whether a report, a reading or a supervision visit was recorded, so that the year's start cannot be undone."""
-    reports = ProgressEntry.objects.filter(activity__plan__year=year)
-    readings = IndicatorReading.objects.filter(indicator__plan__year=year)
+    reports = ProgressEntry.objects.not_undone().filter(activity__plan__year=year)
+    readings = IndicatorReading.objects.not_undone().filter(indicator__plan__year=year)
     return bool(reports.exists() or readings.exists() or year.visits.exists())
 
 

@@ -1,6 +1,8 @@
 """The supervisor's word on what was recorded."""
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.utils.translation import gettext as _
 
 from actionplans.models import IndicatorReading, ProgressEntry, Verification
 from actionplans.next_indicators import following_copies, restart
@@ -58,7 +60,9 @@ def hold(model, row):
 def give_verdict(row, by, verification):
     verification.by, verification.at = by, clock.now()
     validate(verification)
-    before = row.verifications.order_by("-pk").values_list("verdict", flat=True).first()
+    before, is_undone = row.verifications.order_by("-pk").values_list("verdict", "is_undo").first() or (None, False)
+    if is_undone:
+        raise ValidationError(_("This import has already been undone."), code="undone")
     copies = following_copies(row.indicator) if isinstance(row, IndicatorReading) else []
     verification.save(force_insert=True)
     if copies:
