@@ -123,6 +123,7 @@ class Course(models.Model):
     )
     hours = models.PositiveSmallIntegerField(_("hours"), validators=[MinValueValidator(1), MaxValueValidator(1000)])
     fee = models.PositiveBigIntegerField(_("fee in rials (0 if free)"), default=0)
+    records_fees = models.BooleanField(_("record this course’s fees in the portal"), default=True, db_default=True)
     payment = NormalisedTextField(
         _("payment instructions"),
         max_length=500,
