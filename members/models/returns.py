@@ -31,7 +31,8 @@ class ReturnRound(models.Model):
     every single return and are never public: public pages read ``published``, a ``members.snapshots.Snapshot``, with
     the year itself. ``sections`` holds by id the names and order of the sections as they were when returns were filed.
 
-    ``verdict``: the counted answers of the members' verdict; show them only through ``members.verdict.tallies()``.
+    ``verdict``: the counted answers of the members' verdict; show them only through ``members.verdict.verdict_of()``.
+    ``is_verdict_whole``: it was counted once, at closing. Releases before 0.5.0 counted batches and hid rare answers.
     ``sales_growth``: the same firms' change in percent, by amount, where it is public; None until both years closed.
     """
 
@@ -48,6 +49,8 @@ class ReturnRound(models.Model):
     growth = models.JSONField(default=list, editable=False)
     published = models.JSONField(default=dict, db_default={}, editable=False)
     verdict = models.JSONField(default=dict, db_default={}, editable=False)
+    is_verdict_whole = models.BooleanField(default=False, db_default=False, editable=False)
+    warned_on = models.DateField(null=True, editable=False)  # when staff were told that it will close by itself
     sales_growth = models.JSONField(null=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
@@ -76,6 +79,10 @@ class ReturnRound(models.Model):
     @property
     def is_open(self):
         return self.closed_on is None
+
+    @property
+    def response_count(self):
+        return sum(firms for firms, *_amounts in self.sums.values())
 
     def clean(self):
         """A round is opened for days to come."""
@@ -196,7 +203,7 @@ class PublishedReturn(models.Model):
 class VerdictBallot(models.Model):
     """A firm's part in the members' verdict while a survey is open. It has no admin, history or audit entries.
 
-    ``pending``: answers that wait for a batch, by question. ``counted``: the questions whose answers are in the totals.
+    ``pending``: its answers by question. ``counted``: the questions that a release before 0.5.0 already counted.
     """
 
     round = models.ForeignKey(ReturnRound, on_delete=models.CASCADE, related_name="ballots")
