@@ -4,6 +4,8 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from ops.backups import BackupError
+
 
 class Copied(NamedTuple):
     """A database snapshot in one file."""
@@ -17,15 +19,17 @@ class Copied(NamedTuple):
 
 
 def read_copy(
-    file: Path, engine_version: str, ask: Callable[[str], Iterable[tuple[Any, ...]]], tables: Iterable[str]
+    file: Path, engine_version: str, ask: Callable[[str], Iterable[tuple[Any, ...]]], rows: dict[str, int]
 ) -> Copied:
     """``ask`` runs a query against the same snapshot as the file."""
+    if not rows:
+        raise BackupError("The database has no tables, so there is nothing to back up. Check DATABASE_URL.")
     return Copied(
         file,
         engine_version,
         [f"{app}.{name}" for app, name in ask("SELECT app, name FROM django_migrations ORDER BY app, name")],
         {sha256 for (sha256,) in ask("SELECT sha256 FROM filing_storedfile")},
-        count_rows(ask, tables),
+        rows,
     )
 
 

@@ -15,12 +15,20 @@ from psycopg import sql
 from psycopg.conninfo import make_conninfo
 
 from ops.backups import BackupError
-from ops.backups.database_copy import Copied, count_rows, read_copy
+from ops.backups.database_copy import Copied, read_copy
 
 PART = "database.dump"
 NEW_SETTING_SINCE = 17
 FOLDERS = ("usr/lib/postgresql/*/bin", "usr/pgsql-*/bin")  # Debian's, Red Hat's; cron knows neither
-TABLES = "SELECT tablename FROM pg_tables WHERE schemaname = 'public'"
+# Tables of extensions, such as pg_cron's, are not the user's. Those in "public" count, as in earlier manifests.
+TABLES = """
+    SELECT nspname, relname FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
+    WHERE relkind IN ('r', 'p') AND nspname !~ '^pg_' AND nspname <> 'information_schema'
+    AND (nspname = 'public' OR NOT EXISTS (
+        SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype = 'e'
+    ))
+"""
+PORTAL_TABLE = "filing_statechange"
 # Paused processes keep their connections, so terminate those. Active ones and other users' are left alone.
 END_RESTING = (
     "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity"
@@ -54,11 +62,30 @@ def major(database: psycopg.Connection[Any]) -> int:
     return database.info.server_version // 10000
 
 
+def user_tables(database: psycopg.Connection[Any]) -> list[tuple[str, str]]:
+    """Return (schema, table) for every schema. A database is empty only if there are none."""
+    return sorted(database.execute(TABLES))
+
+
+def row_counts(database: psycopg.Connection[Any]) -> dict[str, int]:
+    """Count the rows of every table. Names outside "public" carry their schema."""
+    counts = {}
+    for schema, table in user_tables(database):
+        query = sql.SQL("SELECT count(*) FROM {}").format(sql.Identifier(schema, table))
+        counts[table if schema == "public" else f"{schema}.{table}"] = database.execute(query).fetchall()[0][0]
+    return counts
+
+
+def sees_portal(database: psycopg.Connection[Any]) -> bool:
+    """Return whether the portal's tables are on this connection's search path."""
+    return database.execute("SELECT to_regclass(%s)", [PORTAL_TABLE]).fetchall()[0][0] is not None
+
+
 def has_data() -> bool:
     if not database_exists():
         return False
     with connected(living_name()) as living:
-        return bool(living.execute(TABLES).fetchall())
+        return bool(user_tables(living))
 
 
 def database_exists() -> bool:
@@ -76,8 +103,8 @@ def copy(folder: Path) -> Copied:
         options = ["--format=custom", "--no-owner", "--no-privileges", f"--snapshot={moment}", f"--file={file}"]
         client = program("pg_dump", version)
         run(client, *options, database=living_name())
-        tables = [name for (name,) in living.execute(TABLES)]
-        return read_copy(file, str(version), living.execute, tables)._replace(client_version=str(version_of(client)))
+        copied = read_copy(file, str(version), living.execute, row_counts(living))
+        return copied._replace(client_version=str(version_of(client)))
 
 
 def program(name: str, at_least: int) -> str:
@@ -150,7 +177,7 @@ class Loaded:
 
     def rows(self) -> dict[str, int]:
         with connected(self.name) as made:
-            return count_rows(made.execute, [name for (name,) in made.execute(TABLES)])
+            return row_counts(made)
 
     @contextmanager
     def alone(self) -> Iterator[None]:
@@ -204,9 +231,30 @@ def loaded(copied: Path, _folder: Path, _engine_version: str) -> Iterator[Loaded
         create(server, name)
         try:
             run(reader_of(copied, major(server)), "--exit-on-error", "--no-owner", str(copied), database=name)
+            ensure_search_path(name)
             yield Loaded(name)
         finally:
             drop(server, name)
+
+
+def ensure_search_path(name: str) -> None:
+    """Make the restored tables visible, or migrating would create an empty portal beside them.
+
+    A dump does not restore the database's search path, and another user has another default schema.
+    """
+    with connected(name) as database:
+        if sees_portal(database):
+            return
+        schemas = [schema for schema, table in user_tables(database) if table == PORTAL_TABLE]
+        if len(schemas) == 1:
+            statement = sql.SQL("ALTER DATABASE {} SET search_path TO {}, public")
+            database.execute(statement.format(sql.Identifier(name), sql.Identifier(*schemas)))
+    with connected(name) as database:
+        if not sees_portal(database):
+            raise BackupError(
+                f"The backup's tables are in the schema {' or '.join(schemas)}. Add it to the search_path of the "
+                "database user or of DATABASE_URL, and restore again."
+            )
 
 
 def create(server: psycopg.Connection[Any], name: str) -> None:

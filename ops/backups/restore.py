@@ -59,7 +59,7 @@ def restore_backup(
             at_rest or nullcontext(),
             engine().loaded(folder / engine().PART, folder, manifest["engine_version"]) as beside,
         ):
-            if beside.rows() != manifest["rows"]:
+            if not rows_match(beside.rows(), manifest["rows"]):
                 raise BackupError("The restored rows do not match the backup's manifest. Use another backup.")
             with connected_to(beside.name):
                 bring_up_to_date()
@@ -71,6 +71,11 @@ def restore_backup(
                 connect(connection.settings_dict["NAME"])
                 beside.take_place()
         return Restored(manifest, (folder / SETTINGS).read_text(encoding="utf-8"), uploads, former)
+
+
+def rows_match(restored: dict[str, int], listed: dict[str, int]) -> bool:
+    """Manifests before 0.5.0 omit the tables outside PostgreSQL's "public" schema, although the dump has them."""
+    return {table: count for table, count in restored.items() if table in listed or "." not in table} == listed
 
 
 def fitting(file: Path, key: str, folder: Path) -> dict[str, Any]:

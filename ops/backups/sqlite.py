@@ -50,7 +50,7 @@ def copy(folder: Path) -> Copied:
         with opened(living_file()) as source:
             source.execute("VACUUM INTO ?", [str(plain)])
         with opened(plain) as made:
-            copied = read_copy(packed, sqlite3.sqlite_version, made.execute, tables_of(made))
+            copied = read_copy(packed, sqlite3.sqlite_version, made.execute, count_rows(made.execute, tables_of(made)))
         with plain.open("rb") as content, gzip.open(packed, "wb", compresslevel=3) as out:
             shutil.copyfileobj(content, out, CHUNK)
     finally:

@@ -21,6 +21,7 @@ from core.paths import PROGRAM, settings_path
 from core.progress import progress_dots
 from ops.backups import BackupError
 from ops.backups.engine_move import Target, copy_tables
+from ops.backups.postgresql import sees_portal, user_tables
 from ops.backups.settings_file import write_settings
 from ops.management.commands.restore import at_rest
 from ops.upgrade import UpgradeError
@@ -116,9 +117,11 @@ def refuse_if_used(target: Target) -> None:
     """The empty tables of an earlier attempt are no obstacle."""
     if target.info.parameter_status("server_encoding") != "UTF8":
         raise BackupError("The PostgreSQL database must have the encoding UTF8.")
-    tables = {name for (name,) in target.execute("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")}
+    tables = user_tables(target)
     if tables and (
-        not tables >= PORTAL_TABLES
+        len({schema for schema, _name in tables}) > 1
+        or not {name for _schema, name in tables} >= PORTAL_TABLES
+        or not sees_portal(target)
         or target.execute("SELECT FROM accounts_user UNION ALL SELECT FROM filing_statechange LIMIT 1").fetchall()
     ):
         raise BackupError("The PostgreSQL database already contains data. Specify an empty one.")
