@@ -4,6 +4,8 @@ import re
 
 from django.apps import apps
 from django.contrib import admin, messages
+from django.contrib.admin.models import CHANGE, LogEntry
+from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
@@ -57,7 +59,7 @@ class MessageAdmin(ListedAdmin):
     list_filter = [UndeliveredFilter, "state", "channel", KindFilter]
     search_fields = ["to", "subject", "key"]
     search_help_text = _("Private messages are excluded from search.")
-    actions = ["send_again", "close"]
+    actions = ["send_again", "close", "cancel"]
     never = ("add", "delete")
 
     shown_kind = column(_("type"), "label", order=None)
@@ -135,6 +137,20 @@ class MessageAdmin(ListedAdmin):
         count = sum(close(message) for message in queryset)
         done = ngettext("%(count)d message was closed.", "%(count)d messages were closed.", count)
         messages.success(request, done % {"count": count})
+
+    @admin.action(description=_("Cancel selected waiting messages"))
+    @transaction.atomic
+    def cancel(self, request, queryset):
+        """Record who cancelled each message. One-time codes stay, because somebody is waiting for them."""
+        waiting = queryset.filter(state=Message.State.WAITING, secret_until=None)
+        reason = Message.DropReason.CANCELLED
+        LogEntry.objects.log_actions(request.user.pk, waiting, CHANGE, str(reason.label))
+        count = waiting.drop(reason)
+        if not count:
+            messages.warning(request, _("Only waiting messages can be cancelled. One-time codes expire by themselves."))
+            return
+        done = ngettext("%(count)s message was cancelled.", "%(count)s messages were cancelled.", count)
+        messages.success(request, done % {"count": localised(count)})
 
 
 @admin.register(SetAside)

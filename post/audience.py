@@ -69,7 +69,7 @@ def audience(about: Any, kinds: Iterable[Kind], *, legacy: Q | None = None, per:
 
 def is_owed(message: Message) -> bool:
     """Not so if it was dropped because the recipient was no longer entitled to it."""
-    return message.state != State.DROPPED or message.drop_reason == Reason.SUPERSEDED
+    return message.state != State.DROPPED or message.drop_reason in (Reason.SUPERSEDED, Reason.CANCELLED)
 
 
 def accounts_at(addresses: set[str]) -> dict[str, Any]:

@@ -135,9 +135,9 @@ def send_over(line, mail):
     try:
         mail.send()
     except OSError as error:
-        if isinstance(error, smtplib.SMTPRecipientsRefused | smtplib.SMTPDataError) and not is_farewell(error):
+        if isinstance(error, smtplib.SMTPRecipientsRefused) and not is_farewell(error):
             raise  # the connection can carry the next one
-        hang_up(line)
+        hang_up(line)  # also after a refused DATA command, which leaves its transaction open
         if is_new or not is_farewell(error):
             raise
         mail.send()

@@ -11,7 +11,9 @@ from post.gateways.responses import NUMBER, NeedsStaff, own_sentence
 
 PERMANENT = range(500, 600)
 STATUS = re.compile(r"(?<![\d.])[45]\.(\d{1,3}\.\d{1,3})(?!\.?\d)")  # the enhanced status code of RFC 3463
-OF_THE_SENDER = {"1.7", "1.8"}
+TOO_LARGE = 552
+OF_THE_SENDER = {"1.7", "1.8", "2.252", "7.60"}  # the last two are Exchange's "may not send as"
+OF_THE_SERVER = {"3.1", "3.2"}  # its disk is full; it accepts no mail
 DISABLED, OF_THE_MAILBOX, OF_THE_CONTENT = "2.1", {"2.0", "2.1", "2.2"}, {"2.3", "3.4", "6.0", "6.1"}
 ABOUT_US = re.compile(r"\b(sender|relay\w*|authenticat\w+|client host)\b(?! recipient table)", re.IGNORECASE)
 UNKNOWN_USER = re.compile(
@@ -43,8 +45,11 @@ def fault_of(error: Exception) -> Fault:
     if isinstance(error, smtplib.SMTPRecipientsRefused):
         return fault_of_recipient(*reply_in(error))
     if isinstance(error, smtplib.SMTPDataError):
-        code, text = reply_in(error)
-        return Fault.CONTENT if code in PERMANENT and status_in(text) in OF_THE_CONTENT else Fault.CHANNEL
+        return fault_of_content(*reply_in(error))
+    if isinstance(error, smtplib.SMTPSenderRefused) and is_about_content(*reply_in(error)):
+        return fault_of_content(*reply_in(error))  # MAIL FROM announces the message's size
+    if isinstance(error, smtplib.SMTPSenderRefused) and GREYLISTED.search(reply_in(error)[1]):
+        return Fault.TEMPORARY
     if isinstance(error, Refused):
         return Fault.ADDRESS if own_sentence(str(error)) == NUMBER else Fault.CONTENT
     if isinstance(error, CONNECTION_ERRORS):
@@ -52,11 +57,24 @@ def fault_of(error: Exception) -> Fault:
     return Fault.SETUP if isinstance(error, NeedsStaff) else Fault.TEMPORARY
 
 
+def is_about_content(code: int, text: str) -> bool:
+    return status_in(text) in OF_THE_CONTENT or (code == TOO_LARGE and "size" in text.lower())
+
+
+def fault_of_content(code: int, text: str) -> Fault:
+    """Classify a reply to DATA. A filter refuses every copy of a notice, so many refusals prove no outage."""
+    if code in SESSION_CODES or status_in(text) in OF_THE_SENDER | OF_THE_SERVER:
+        return Fault.CHANNEL
+    return Fault.CONTENT if code in PERMANENT and is_about_content(code, text) else Fault.TEMPORARY
+
+
 def fault_of_recipient(code: int, text: str) -> Fault:
     """Of a reply to RCPT TO. Postfix also reports there that it refuses the sender, the client or relaying."""
     status, words = status_in(text), ADDRESS.sub("", text)
     if GREYLISTED.search(words):
         return Fault.TEMPORARY
+    if is_about_content(code, words):
+        return fault_of_content(code, words)
     if code in SESSION_CODES or status in OF_THE_SENDER or ABOUT_US.search(words):
         return Fault.CHANNEL
     is_unknown = status in ("", "0.0", "5.0") and bool(UNKNOWN_USER.search(words))

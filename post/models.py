@@ -73,6 +73,7 @@ class Message(models.Model):
         ACCOUNT_CLOSED = "account_closed", _("The recipient's account was closed.")
         ADDRESS_CHANGED = "address_changed", _("The address no longer belongs to the recipient.")
         ERASED = "erased", _("The personal data in this message was erased.")
+        CANCELLED = "cancelled", _("Staff cancelled this message.")
 
     key = models.CharField(_("message ID"), max_length=120, unique=True)
     channel = models.CharField(_("channel"), max_length=4, choices=Channel.choices)

@@ -22,7 +22,11 @@ class Talk(socketserver.StreamRequestHandler):
         self.say("220 here")
         while line := self.rfile.readline().decode().strip():
             word = line[:4].upper()
-            if word in self.server.answers:
+            if word == "MAIL" and to:
+                self.say("503 5.5.1 nested MAIL command")
+            elif self.server.next_answers.get(word):
+                self.say(self.server.next_answers[word].pop())
+            elif word in self.server.answers:
                 self.say(self.server.answers[word])
             elif word == "RCPT":
                 to = line.partition("<")[2].rstrip(">")
@@ -31,16 +35,23 @@ class Talk(socketserver.StreamRequestHandler):
                 self.say("421 enough for one connection")
                 return
             elif word == "DATA":
-                self.say("354 go on")
-                letter = iter(self.rfile.readline, b".\r\n")
-                self.server.letters.append((to, b"".join(letter).decode()))
-                taken += 1
-                self.say("250 taken")
+                taken, to = taken + self.receive(to), ""
             elif word == "QUIT":
                 self.say("221 bye")
                 return
             else:
+                to = ""
                 self.say("250 ok")
+
+    def receive(self, to):
+        self.say("354 go on")
+        text = b"".join(iter(self.rfile.readline, b".\r\n")).decode()
+        if self.server.next_answers.get("."):
+            self.say(self.server.next_answers["."].pop())
+            return False
+        self.server.letters.append((to, text))
+        self.say("250 taken")
+        return True
 
     def say(self, text):
         self.wfile.write(f"{text}\r\n".encode())
@@ -58,6 +69,7 @@ class MailServer(socketserver.ThreadingTCPServer):
         super().__init__(("127.0.0.1", port), Talk)
         self.unknown, self.a_connection, self.connections, self.letters = unknown, a_connection, 0, []
         self.port, self.refusal, self.answers = self.server_address[1], refusal, dict(answers)
+        self.next_answers = {}  # by command, replies that are each given once; "." is the end of the data
 
     def __enter__(self):
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()

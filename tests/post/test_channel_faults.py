@@ -8,10 +8,12 @@ from django.utils import timezone, translation
 
 from ops.monitoring.channels import channels
 from ops.monitoring.health_checks import of_tables
+from post.audience import is_owed
 from post.delivery import came_back, deliver_due
 from post.gateways import Melipayamak
 from post.models import Message
 from post.queue_stats import waiting
+from tests.forms import submit_form
 from tests.post import test_gateways, test_mail_servers
 from tests.post.mail_server import MailServer
 from tests.post.provider import Provider
@@ -217,3 +219,51 @@ def test_the_headers_reach_the_server_unencoded(mail_to):
     assert f"List-Unsubscribe: <{url}>" in head
     assert "List-Unsubscribe-Post: List-Unsubscribe=One-Click" in head
     assert "Auto-Submitted: auto-generated" in head
+
+
+@pytest.mark.parametrize(
+    ("stage", "reply", "state"),
+    [
+        (".", "554 5.7.1 Spam message rejected", "waiting"),
+        (".", "451 4.7.1 Try again later", "waiting"),
+        (".", "550 Message from this sender looks like spam", "waiting"),
+        ("DATA", "451 4.3.0 Filter failed", "waiting"),
+        ("MAIL", "552 Message size exceeds maximum permitted", "failed"),
+        ("MAIL", "451 4.7.1 Greylisted", "waiting"),
+        ("RCPT", "552 5.3.4 Message too big", "failed"),
+    ],
+)
+def test_refused_notice_delays_only_itself(mail_to, stage, reply, state):
+    letters(5)
+    with MailServer() as server:
+        server.next_answers[stage] = [reply] * 4
+        mail_to(server.port)
+        deliver_due()
+
+    assert list(Message.objects.order_by("pk").values_list("state", flat=True)) == [state] * 4 + ["sent"]
+
+
+@pytest.mark.parametrize("reply", ["554 5.2.252 SendAsDenied", "452 4.3.1 Disk full", "550 Daily quota exceeded"])
+def test_server_fault_after_data_pauses(mail_to, reply):
+    letters(2)
+    with MailServer() as server:
+        server.next_answers["."] = [reply]
+        mail_to(server.port)
+        assert deliver_due() == 0
+
+
+def test_staff_cancel_only_waiting_messages(client, staff):
+    letters(2)
+    Message.objects.filter(to="0@example.org").update(state="failed")
+    letters(1, key="code", secret_until=timezone.now() + dt.timedelta(minutes=10))
+    client.force_login(staff)
+    rows = Message.objects.order_by("pk")
+    selected = {"action": "cancel", "_selected_action": [row.pk for row in rows]}
+
+    assert "1 message was cancelled." in submit_form(client, "/en/admin/post/message/", selected).text
+    assert "Only waiting messages" in submit_form(client, "/en/admin/post/message/", selected).text
+    deliver_due()
+
+    assert list(rows.values_list("state", flat=True)) == ["failed", "dropped", "sent"]
+    assert staff.logentry_set.get().object_id == str(rows[1].pk)
+    assert is_owed(rows.get(state="dropped"))
