@@ -24,6 +24,7 @@ from filing.uploads import checked_content, keep_file, refuse_large, safe_name
 BROWSER_CACHE_SECONDS = 24 * 60 * 60
 PNG, JPEG = "image/png", "image/jpeg"
 JPEG_QUALITY = 82
+LARGE_PNG_BYTES = 100_000
 LOGO_PIXELS = 256
 _sources: dict[str, Callable[[], QuerySet[Any, Any]]] = {}
 
@@ -53,6 +54,8 @@ def store_image(
     if content_type not in {PNG, JPEG}:
         raise refusal
     content = scaled_down(checked_content(content, content_type), longest_side)
+    if content_type == PNG and len(content) > LARGE_PNG_BYTES:
+        content, content_type = compressed(content)
     name = safe_name(true_name(name, content_type))
     stored: StoredFile = keep_file(content, name, content_type, by=by, is_sample=is_sample)
     return stored
@@ -71,6 +74,21 @@ def scaled_down(content: bytes, longest_side: int) -> bytes:
     out = io.BytesIO()
     smaller.save(out, image.format, quality=JPEG_QUALITY, optimize=True)
     return out.getvalue()
+
+
+def compressed(png: bytes) -> tuple[bytes, str]:
+    """Return a photo that was saved as PNG as a JPEG, or with 256 colours if it is partly transparent."""
+    from PIL import Image  # noqa: PLC0415  (slow to import, and only uploads need it)
+
+    from core.images import to_rgba  # noqa: PLC0415  (imports Pillow)
+
+    image, out = to_rgba(Image.open(io.BytesIO(png), formats=["PNG"])), io.BytesIO()
+    is_opaque = image.getchannel("A").getextrema() == (255, 255)
+    if is_opaque:
+        image.convert("RGB").save(out, "JPEG", quality=JPEG_QUALITY, optimize=True)
+    else:
+        image.quantize().save(out, "PNG", optimize=True)
+    return (out.getvalue(), JPEG if is_opaque else PNG) if out.tell() < len(png) else (png, PNG)
 
 
 @require_safe
