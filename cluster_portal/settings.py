@@ -31,11 +31,11 @@ DEMO = env.flag("DEMO", default=False)
 PLAIN_HTTP = env.flag("PLAIN_HTTP", default=False) or DEMO
 TESTING = env.flag("TESTING", default=False)  # set by tests/settings.py only
 THROW_AWAY_KEY = "only-for-tests-and-development-never-for-a-real-site-0123456789abcdef"
-SECRET_KEY = env.str("SECRET_KEY", default=THROW_AWAY_KEY if DEBUG else "")
+SECRET_KEY = env.str("SECRET_KEY", default="") or (THROW_AWAY_KEY if DEBUG else "")
 if not SECRET_KEY or (SECRET_KEY == THROW_AWAY_KEY and not DEBUG and not TESTING):
     raise ImproperlyConfigured(
         'Set SECRET_KEY in the environment or in .env to a long random string, e.g. python -c "import secrets; '
-        'print(secrets.token_urlsafe(50))".'
+        'print(secrets.token_urlsafe(50))". For development, set DEBUG=1 instead. For the demo, use `make run`.'
     )
 SECRET_KEY_FALLBACKS = env.list("SECRET_KEY_FALLBACKS", default=[])  # earlier keys: what they signed stays valid
 # How many proxies stand in front, each of which adds the address that it saw to X-Forwarded-For. BEHIND_PROXY=1 is one.
@@ -215,7 +215,7 @@ AUTH_PASSWORD_VALIDATORS = [
 LOGIN_URL = "accounts:login"
 LOGIN_REDIRECT_URL = "accounts:home"
 LOGOUT_REDIRECT_URL = "reports:home"
-STAFF_SECOND_FACTOR = env.flag("STAFF_SECOND_FACTOR", default=not PLAIN_HTTP)
+STAFF_SECOND_FACTOR = env.flag("STAFF_SECOND_FACTOR", default=not (PLAIN_HTTP or DEBUG))
 
 # Who may enter: django-allauth. ``accounts`` says why each of these.
 ACCOUNT_ADAPTER = "accounts.adapters.AccountAdapter"
@@ -384,6 +384,7 @@ CONTENT_SECURITY_POLICY = {
 LOG_FORMAT = env.str("LOG_FORMAT", default="line")
 if LOG_FORMAT not in {"line", "json"}:
     raise ImproperlyConfigured("Set LOG_FORMAT to line or json, or leave it unset.")
+LOG_LEVEL = env.str("LOG_LEVEL", default="INFO").upper() or "INFO"
 LOGGING = {
     "version": 1,
     "disable_existing_loggers": False,
@@ -391,8 +392,8 @@ LOGGING = {
         "line": {"()": "ops.logs.LineFormatter"},
         "json": {"()": "ops.logs.JsonFormatter"},
     },
-    "handlers": {"console": {"class": "logging.StreamHandler", "formatter": LOG_FORMAT}},
+    "handlers": {"console": {"class": "logging.StreamHandler", "formatter": LOG_FORMAT, "level": LOG_LEVEL}},
     # Django's own handlers would write what was typed.
     "loggers": {"django": {"handlers": []}, "django.server": {"handlers": ["console"], "propagate": False}},
-    "root": {"handlers": ["console"], "level": env.str("LOG_LEVEL", default="INFO")},
+    "root": {"handlers": ["console"], "level": LOG_LEVEL},
 }

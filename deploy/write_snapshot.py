@@ -5,6 +5,7 @@ import sys
 
 import django
 from django.core.management import call_command
+from django.core.management.commands import migrate
 from django.db import connection
 
 from ops.schema.dump import dump_snapshot
@@ -16,7 +17,7 @@ def main() -> None:
     django.setup()
     if connection.introspection.table_names():
         sys.exit("A snapshot is generated in an empty database, and this one has tables. Run `make snapshot`.")
-    call_command("migrate", interactive=False, verbosity=0)
+    call_command(migrate.Command(), interactive=False, verbosity=0)
     snapshot_path().write_text(dump_snapshot(), encoding="utf-8")
     print(f"Wrote {snapshot_path()}")
 

@@ -157,3 +157,21 @@ def test_a_reference_without_a_value_stops_the_start_and_does_not_print_the_secr
         start(f"BACKUP_KEY=$uperLongKey\n{other}")
 
     assert "uperLongKey" not in str(refusal.value)
+
+
+def test_example_file_works_for_development(env_file):
+    env_file.write_bytes((settings.BASE_DIR / ".env.example").read_bytes())
+    path = str(settings.BASE_DIR / "cluster_portal" / "settings.py")
+    with pytest.raises(ImproperlyConfigured, match=r"DEBUG=1.*make run"):
+        runpy.run_path(path)
+
+    os.environ["DEBUG"] = "1"
+    values = runpy.run_path(path)
+
+    assert not values["SECURE_SSL_REDIRECT"]
+    assert not values["STAFF_SECOND_FACTOR"]
+
+
+def test_log_level_applies_to_every_logger(start):
+    handlers = start("LOG_LEVEL=error")["LOGGING"]["handlers"]
+    assert {handler.get("level") for handler in handlers.values()} == {"ERROR"}

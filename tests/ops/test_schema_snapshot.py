@@ -2,16 +2,19 @@
 
 import datetime as dt
 from collections import Counter
+from unittest import mock
 
 import pytest
 import time_machine
+from django.contrib.auth.models import Group
 from django.core.management import call_command
+from django.core.management.commands import migrate
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
+from accounts.roles import ROLES
 from council.models import SitePage
-from ops.management.commands import prepare_database
 from ops.schema import snapshot
 from ops.schema.dump import dump_snapshot
 from tests.prepared_databases import empty_database
@@ -61,13 +64,13 @@ def contents():
 def contents_from_snapshot():
     with empty_database("_snapshot"):
         assert snapshot.load_snapshot()
-        call_command("migrate", verbosity=0)
+        call_command(migrate.Command(), verbosity=0)
         return contents()
 
 
 @pytest.mark.long
 def test_the_snapshot_and_migrate_equal_all_migrations_and_so_would_a_new_snapshot(use_snapshot):
-    call_command("migrate", verbosity=0)
+    call_command(migrate.Command(), verbosity=0)
     migrated = contents()
 
     assert {"index", "trigger", "rows"} <= {kind for kind, _name in migrated}
@@ -96,11 +99,27 @@ def test_a_database_that_has_a_table_is_left_alone():
 
 
 def test_without_trigram_support_nothing_is_left_behind_and_the_migrations_run(use_snapshot, monkeypatch, caplog):
-    text, calls = snapshot.snapshot_path().read_text(encoding="utf-8"), []
+    text = snapshot.snapshot_path().read_text(encoding="utf-8")
     use_snapshot(text.replace("tokenize='trigram'", "tokenize='missing'").replace("gin_trgm_ops", "missing"))
-    monkeypatch.setattr(prepare_database, "call_command", lambda name, **_options: calls.append(name))
+    monkeypatch.setattr(migrate.Command, "handle", mock.Mock(side_effect=InterruptedError))
 
-    call_command("prepare_database")
+    with pytest.raises(InterruptedError):
+        call_command("prepare_database")
 
-    assert (connection.introspection.table_names(), calls) == ([], ["migrate"])
+    assert connection.introspection.table_names() == []
     assert "Migrating instead" in caplog.text
+
+
+def test_migrate_creates_the_roles_once(capsys):
+    call_command("migrate")
+    assert "Loaded the schema snapshot." in capsys.readouterr().out
+    assert set(Group.objects.values_list("name", flat=True)) == set(ROLES)
+
+    Group.permissions.through.objects.all().delete()
+    call_command("migrate")
+    assert not Group.permissions.through.objects.exists()
+
+
+def test_migrate_plan_writes_nothing():
+    call_command("migrate", plan=True)
+    assert connection.introspection.table_names() == []
