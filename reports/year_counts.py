@@ -9,6 +9,7 @@ from django.db.models import JSONField, OuterRef, Subquery, Value
 from django.db.models.functions import JSONObject
 
 from actionplans.models import Indicator, IndicatorReading
+from compat.aliases import moved_names
 from core.db.pagination import how_many
 from council.models import ProgramYear
 from handover.models import Criterion
@@ -90,3 +91,6 @@ def assessed_criteria():
     criteria = Criterion.objects.with_newest(OuterRef(OuterRef("end"))).order_by()
     fields = {name: name for name in ("weight", "threshold", "must_have", "score", "is_sample")}
     return criteria.annotate(all=Value(1)).values("all").annotate(rows=JSONList(JSONObject(**fields))).values("rows")
+
+
+__getattr__ = moved_names(__name__)

@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.sign_in_fields import EITHER, MAIL_ONLY, by_gateway
+from compat.aliases import moved_names
 from core.forms.layouts import Drawn, English, Group, laid_out
 from council.models import Section
 from filing.file_types import ACCEPTED
@@ -221,3 +222,6 @@ class LeaveForm(forms.Form):
         if search_key(typed) not in {search_key(self.firm.name), search_key(self.firm.name_en) or None}:
             raise forms.ValidationError(_("This does not match the firm’s name."))
         return typed
+
+
+__getattr__ = moved_names(__name__)

@@ -8,6 +8,7 @@ from tempfile import TemporaryFile
 
 from django.utils.translation import get_language
 
+from compat.aliases import moved_names
 from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, FORMULA_STARTS, escaped, unescaped
 
 CONTENT_TYPES = {
@@ -98,3 +99,6 @@ def as_string(cell):
     if cell.value.startswith(FORMULA_STARTS):
         cell.quotePrefix = True
     return cell
+
+
+__getattr__ = moved_names(__name__)

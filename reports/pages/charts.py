@@ -1,5 +1,6 @@
 """Geometry of the calendar of plans and activities, in percent, so that one drawing fits every width."""
 
+from compat.aliases import moved_names
 from persian.jalali import month_ends, to_jalali
 from reports.pages.words import geometry
 
@@ -89,3 +90,6 @@ def milestone(axis, row, day):
         kind = "g-mile g-mile--late"
     place = min(max(axis.end_of(row.facts.finish), DIAMOND), 100 - DIAMOND)
     return {"x": geometry(place), "kind": kind}
+
+
+__getattr__ = moved_names(__name__)

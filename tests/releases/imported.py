@@ -1,9 +1,9 @@
-"""The names that one package of a checkout imports from another, or that its docs mention.
+"""The Python names that a checkout's docs mention.
 
-``python -m tests.releases.imported CHECKOUT`` prints a release's ``imported.txt``.
+``python -m tests.releases.imported CHECKOUT`` prints a release's ``imported.txt``. Up to 0.4.0 that file also lists
+the names that one package imported from another.
 """
 
-import ast
 import re
 import sys
 from pathlib import Path
@@ -14,30 +14,11 @@ DOTTED = re.compile(r"`(\w+(?:\.\w+)+)(?:\([^`]*\))?`")
 
 def imported_names(root):
     packages = {path.parent.name for path in root.glob("*/__init__.py")} - NOT_SHIPPED
-    names = {
-        name
-        for package in packages
-        for path in (root / package).rglob("*.py")
-        for name in names_used_in(path, root)
-        if name.partition(".")[0] in packages - {package}
-    }
+    names = set()
     for path in [*root.glob("*.md"), *root.glob("docs/**/*.md")]:
         mentioned = DOTTED.findall(path.read_text(encoding="utf-8"))
         names |= {name for name in mentioned if name.partition(".")[0] in packages and is_defined(name, root)}
     return sorted(names)
-
-
-def names_used_in(path, root):
-    nodes = list(ast.walk(ast.parse(path.read_text(encoding="utf-8"))))
-    imports = [node for node in nodes if isinstance(node, ast.ImportFrom) and not node.level]
-    bound = {alias.asname or alias.name: f"{node.module}.{alias.name}" for node in imports for alias in node.names}
-    modules = {local: name for local, name in bound.items() if source_of(name, root)}
-    yield from bound.values()
-    for node in nodes:
-        if isinstance(node, ast.Attribute) and (module := modules.get(getattr(node.value, "id", None))):
-            name = f"{module}.{node.attr}"
-            if is_defined(name, root):  # a local variable may shadow the module
-                yield name
 
 
 def source_of(module, root):

@@ -8,15 +8,7 @@ from django.conf import settings
 from tests.releases.names import exists, missing
 from tests.releases.stored import RELEASES, digest_of, landed_migrations
 
-# Removed by 0.2.0 and 0.3.0 together with the code that they served; docs/upgrading.md lists them. Add no others.
-REMOVED = {
-    "actionplans.loading.files.kept_file",
-    "members.desk.forms.dress",
-    "members.exchange.sheets.read_rows",
-    "reports.pages.charts.SIDE",
-    "reports.pages.charts.curve",
-    "reports.year_counts.compiled_counts",
-}
+WITH_PUBLIC_IMPORTS = {"5741afa", "2b71e74e", "3ce93a35", "49bef1ac"}
 
 
 @pytest.mark.parametrize("release", sorted(folder.name for folder in RELEASES.iterdir() if folder.is_dir()))
@@ -37,6 +29,6 @@ def test_the_public_names_of_a_release_still_exist(release):
     imported = (RELEASES / release / "imported.txt").read_text(encoding="utf-8").split()
 
     assert len(then) > 1000
-    assert len(imported) > 300
+    assert len(imported) > (300 if release in WITH_PUBLIC_IMPORTS else 0)
     assert {name: gone for name, parts in then.items() if (gone := missing(name, parts))} == {}
-    assert [name for name in imported if name not in REMOVED and not exists(name)] == []
+    assert [name for name in imported if not exists(name)] == []

@@ -1,0 +1,46 @@
+"""Helpers that only older programs call still give their results."""
+
+import datetime as dt
+from decimal import Decimal
+from types import SimpleNamespace
+
+import pytest
+from django import forms
+from django.db import connection
+
+from compat import helpers
+from compat.curve import curve
+from members.exchange.sheets import made_file
+from persian.jalali import month_ends
+from reports.pages.words import Words
+from tests import build
+
+
+@pytest.mark.parametrize("extension", ["csv", "xlsx"])
+def test_read_rows_starts_with_headings(extension):
+    rows = [("name", "city"), ("Karun", "Ahvaz")]
+    with made_file(rows, extension, "Firms") as file:
+        assert list(helpers.read_rows(file.read(), f"firms.{extension}")) == rows
+
+
+def test_dress_skips_checkboxes():
+    form = forms.Form()
+    form.fields = {"name": forms.CharField(), "agrees": forms.BooleanField()}
+    helpers.dress(form)
+    assert [field.widget.attrs for field in form.fields.values()] == [{"class": "field field--wide"}, {}]
+
+
+def test_compiled_counts_can_be_executed(db):
+    build.year()
+    sql, parameters, _field = helpers.compiled_counts()["gaps"]
+    with connection.cursor() as cursor:
+        cursor.execute(f"SELECT {sql} FROM council_programyear", parameters)  # noqa: S608  (compiled by Django)
+        assert cursor.fetchall() == [(0,)]
+
+
+def test_curve_keeps_its_geometry(db, english):
+    day = dt.date(2024, 9, 18)
+    point = SimpleNamespace(day=day, planned=Decimal(50), reported=Decimal(40), verified=Decimal(30))
+    chart = curve(build.year(), day, [point], month_ends(1403), Words("en"))
+    assert chart["verified"] == "4.0,100.0 50.0,70.0"
+    assert [float(label["y"]) for label in chart["labels"]] == [193, 220.5]
