@@ -44,12 +44,9 @@ def fault_of(error: Exception) -> Fault:
         return Fault.CHANNEL
     if isinstance(error, smtplib.SMTPRecipientsRefused):
         return fault_of_recipient(*reply_in(error))
-    if isinstance(error, smtplib.SMTPDataError):
-        return fault_of_content(*reply_in(error))
-    if isinstance(error, smtplib.SMTPSenderRefused) and is_about_content(*reply_in(error)):
-        return fault_of_content(*reply_in(error))  # MAIL FROM announces the message's size
-    if isinstance(error, smtplib.SMTPSenderRefused) and GREYLISTED.search(reply_in(error)[1]):
-        return Fault.TEMPORARY
+    if isinstance(error, smtplib.SMTPDataError | smtplib.SMTPSenderRefused):
+        classify = fault_of_content if isinstance(error, smtplib.SMTPDataError) else fault_of_sender
+        return classify(*reply_in(error))
     if isinstance(error, Refused):
         return Fault.ADDRESS if own_sentence(str(error)) == NUMBER else Fault.CONTENT
     if isinstance(error, CONNECTION_ERRORS):
@@ -66,6 +63,13 @@ def fault_of_content(code: int, text: str) -> Fault:
     if code in SESSION_CODES or status_in(text) in OF_THE_SENDER | OF_THE_SERVER:
         return Fault.CHANNEL
     return Fault.CONTENT if code in PERMANENT and is_about_content(code, text) else Fault.TEMPORARY
+
+
+def fault_of_sender(code: int, text: str) -> Fault:
+    """Classify a reply to MAIL FROM, which is the same for all messages apart from their size."""
+    if is_about_content(code, text):
+        return fault_of_content(code, text)
+    return Fault.TEMPORARY if GREYLISTED.search(text) else Fault.CHANNEL
 
 
 def fault_of_recipient(code: int, text: str) -> Fault:
