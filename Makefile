@@ -43,10 +43,8 @@ old-browsers: .venv/.installed-dev ## install Chrome 90 and Firefox ESR, and tes
 	@deploy/old_browsers.sh
 	$(ON_SQLITE) $(PYTEST) tests/browser/test_old_browsers.py
 
-# The test folders of the packages that differ from main, and the test files that do.
-CHANGED = $(shell { git diff --name-only $$(git merge-base HEAD main || echo HEAD); git ls-files --others --exclude-standard; } \
-	| sed -E 's,^(tests|templates/admin|templates)/,,; s,/.*,,' | grep -E '^(test_.*|[^.]*)$$')
-TESTS ?= $(sort $(wildcard $(addprefix tests/,$(CHANGED) test_architecture.py test_house.py test_translations.py)))
+TESTS ?= $(shell { git diff --name-only $$(git merge-base HEAD main || echo HEAD); git ls-files --others --exclude-standard; } \
+	| $(PYTHON) deploy/changed_tests.py)
 
 check: .venv/.installed-dev ## run lint and the ordinary tests of the packages that differ from main (TESTS)
 	@$(MAKE) --no-print-directory --jobs=2 lint proofs

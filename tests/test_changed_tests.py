@@ -1,0 +1,31 @@
+"""``make check`` runs the tests of what has changed."""
+
+import pytest
+
+from deploy.changed_tests import ROOT
+from deploy.changed_tests import tests_for as select
+
+
+@pytest.mark.parametrize(
+    ("path", "expected"),
+    [
+        ("ops/monitoring/channels.py", "tests/monitoring"),
+        ("documents/brand.typ", "tests/editions"),
+        ("static/css/base.css", "tests/look"),
+        ("templates/base.html", "tests/look"),
+        ("templates/admin/base.html", "tests/cluster_portal"),
+        ("templates/admin/dues/list.html", "tests/dues"),
+        ("tests/test_clock.py", "tests/test_clock.py"),
+    ],
+)
+def test_change_selects_its_tests(path, expected):
+    assert expected in select([path])
+
+
+def test_every_package_has_tests():
+    packages = {path.parent.name for path in ROOT.glob("*/__init__.py")} - {"tests", "benchmarks"}
+    assert [name for name in packages if select([f"{name}/new.py"]) == select([])] == []
+
+
+def test_deleted_test_is_left_out():
+    assert select(["tests/test_deleted.py"]) == select([])
