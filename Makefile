@@ -3,7 +3,7 @@ SHELL := /bin/sh
 .DEFAULT_GOAL := help
 .SUFFIXES:
 .PHONY: help run test test-postgresql old-browsers check coverage lint proofs messages lock audit bench deploy-check
-.PHONY: simulate snapshot test-all test-extended
+.PHONY: simulate snapshot test-all test-extended lint-static
 
 # Always cache bytecode, whatever the environment says: otherwise every process compiles every module again.
 export PYTHONDONTWRITEBYTECODE :=
@@ -31,9 +31,9 @@ test: .venv/.installed-dev ## run lint and the ordinary tests on SQLite; needs n
 	@deploy/run_tests.sh ordinary
 	@echo "== make test-all adds the browser, long, race, simulation and nginx tests, and the suite on PostgreSQL."
 
-test-all: test test-extended ## run everything that CI runs; installs Chromium, nginx and PostgreSQL if they are missing
+test-all: test lint-static test-extended ## run everything that CI runs; installs Chromium, nginx, Node and PostgreSQL if they are missing
 
-test-extended: .venv/.installed-dev ## run only what test-all adds to test
+test-extended: .venv/.installed-dev ## run only the tests that test-all adds to test
 	@deploy/run_tests.sh extended postgresql
 
 test-postgresql: .venv/.installed-dev ## run all but the browser tests on PostgreSQL
@@ -64,6 +64,9 @@ lint: .venv/.installed-dev ## check formatting, lint rules, import layers, types
 	.venv/bin/lint-imports --no-logo --no-cache
 	$(PYTHON) deploy/check_types.py
 	$(PYTHON) deploy/check_templates.py
+
+lint-static: ## check new CSS and JavaScript files with Biome; needs Node (FIX=1 formats them)
+	@deploy/lint_static.sh $(if $(FIX),--write)
 
 proofs: .venv/.installed-dev
 	$(QUIET_ENV) $(PYTHON) manage.py makemigrations --check --dry-run

@@ -1,0 +1,13 @@
+#!/bin/sh
+# Check the format and lint rules of the CSS and JavaScript files that unformatted_files.txt does not list.
+# usage: deploy/lint_static.sh [--write]
+set -eu
+cd "$(dirname "$0")/.."
+files=$(find static -path static/vendor -prune -o \( -name '*.css' -o -name '*.js' \) -print |
+    grep -vxFf deploy/unformatted_files.txt || true)
+if ! command -v npx >/dev/null && ! deploy/apt_install.sh npm; then
+    echo "== NOT RUN: the check of CSS and JavaScript, because Node is not installed"
+    [ -z "${REQUIRE_ALL_TESTS:-}" ]
+    exit
+fi
+exec npx --yes @biomejs/biome@2.6.11 check --error-on-warnings "$@" biome.json $files
