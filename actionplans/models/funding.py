@@ -39,12 +39,17 @@ class FundingQuerySet(models.QuerySet):
     def pledged_only(self):
         """Pledges that no open or adopted decision names: they may be put to the council."""
         holding = Decision.objects.filter(undecided("") | Q(state=Decision.State.ADOPTED), pk=OuterRef("decision"))
-        return self.filter(~Exists(holding), approved__isnull=True)
+        return self.filter(~Exists(holding), approved__isnull=True, raised_from=None)
 
     def pending(self):
         """Not approved, and neither rejected nor withdrawn."""
         ended = [Decision.State.REJECTED, Decision.State.WITHDRAWN]
-        return self.filter(approved__isnull=True).exclude(decision__state__in=ended)
+        return self.without_lapsed().filter(approved__isnull=True).exclude(decision__state__in=ended)
+
+    def without_lapsed(self):
+        """Without increases that were rejected, withdrawn or revoked: nobody pledged those."""
+        waiting = Q(decision__state__in=[Decision.State.PROPOSED, Decision.State.DEFERRED])
+        return self.filter(Q(raised_from=None) | Q(approved__isnull=False) | waiting)
 
     def unproposed(self):
         """Lines of plans in progress that are on no proposal."""
@@ -78,12 +83,14 @@ class Funding(models.Model):
     pledged_on = models.DateField(_("pledged on"), null=True, blank=True)
     decision = optional_link(Decision, _("decision"), related_name="fundings")
     approved = models.BigIntegerField(_("approved (rials)"), null=True, blank=True, editable=False)
+    # Set on a row that only adds to an approved line: that line's amount when the increase was proposed.
+    raised_from = models.BigIntegerField(null=True, blank=True, editable=False)
     ended_on = models.DateField(_("payments stopped on"), null=True, blank=True, editable=False)
     ended_because = NormalisedTextField(_("reason for stopping payments"), blank=True, db_default="", editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = FundingQuerySet.as_manager()
-    history = HistoricalRecords()
+    history = HistoricalRecords(excluded_fields=["raised_from"])
 
     class Meta:
         verbose_name = _("budget")

@@ -265,6 +265,7 @@ class FindingPlan(models.Model):
     plan = required_link(ActionPlan, _("action plan"), related_name="finding_links")
     note = NormalisedCharField(_("how the plan addresses it"), max_length=300, blank=True)
     linked_on = models.DateField(_("linked on"), default=today, editable=False)
+    is_inherited = models.BooleanField(null=True, editable=False)  # from the plan's predecessor; NULL: not recorded
 
     objects = FindingPlanQuerySet.as_manager()
 
