@@ -213,6 +213,7 @@ ROLES = {
     | _all("members.capability")
     | {"members.approve_firm", "members.suspend_firm", "members.add_firm", "members.change_firm"}
     | _all("council.section", "council.seat", "council.councilrule", "council.mailrule", "council.programyear")
+    | {"council.add_paperminutes", "council.change_paperminutes"}
     | {"actionplans.unlock_month", "council.change_cluster", "council.change_sitepage"}
     | WORD_THE_SEARCH
     | READ_THE_ARCHIVE,

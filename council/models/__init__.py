@@ -12,6 +12,7 @@ from council.models.meeting import AgendaItem, Attendance, Interest, Meeting, Re
 from council.models.minutes import Correction, Minutes, TakenBackMinutes
 from council.models.office import SitePage
 from council.models.paper import MeetingFile
+from council.models.paper_minutes import PaperMinutes
 from council.models.revocation import Revocation
 from council.models.voting import SeatElection, Vote
 from council.models.words import DecisionWords

@@ -43,6 +43,14 @@ def chair_words(vote):
     return str(CHAIR_DECIDED.get(vote, ""))
 
 
+def paper_note(paper):
+    """The label of a decision that was entered from paper minutes; empty for None."""
+    if not paper:
+        return ""
+    words = {"number": reference(paper["number"]), "office": in_language(paper["office"]["fa"], paper["office"]["en"])}
+    return gettext("Entered from paper minutes no. %(number)s by %(office)s") % words
+
+
 class DecisionQuerySet(models.QuerySet):
     def adopted(self):
         """What the council adopted and did not take back. Those that it took back keep state and number."""
@@ -92,6 +100,7 @@ class Decision(models.Model):
 
     ``snapshot`` is frozen at adoption: the rule in force, every elector with seat, role and presence, the counts.
     A decision that a source reported carries that ``source`` instead; only the loading command writes such a row.
+    The snapshot of one that was entered from paper minutes has ``paper`` in place of the electors and counts.
 
     While it is confidential its number, its day and that it exists are public, its words and votes are not. Pages show
     ``shown_text`` and ``shown_snapshot``, which are closed unless somebody said that this reader may read the row: who
@@ -225,6 +234,15 @@ class Decision(models.Model):
     def is_sent_round(self):
         """Whether members are deciding on it by mail, so that it stays as it is. A query only between meetings."""
         return self.agenda_item.meeting.is_between and hasattr(self, "ballot")
+
+    @property
+    def paper(self):
+        """``number``, ``office`` and ``scan_sha256`` if it was entered from paper minutes; otherwise None."""
+        return (self.snapshot or {}).get("paper")
+
+    @property
+    def paper_note(self):
+        return paper_note(self.paper)
 
     @property
     def decided_on(self):
