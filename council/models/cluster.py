@@ -14,12 +14,17 @@ from core.db.constraints import always, once
 from core.palette import validate_accent
 from persian.digits import localised
 from persian.fields import EmailField, NormalisedCharField, NormalisedTextField, PhoneField, optional_link
-from persian.jalali import MAX_YEAR, MIN_YEAR, year_bounds
+from persian.jalali import MAX_YEAR, MIN_YEAR, today, year_bounds
 from persian.pairs import in_language, shown
 
 
 class Cluster(models.Model):
     """The one cluster that this installation serves. Nothing about it is written in code."""
+
+    class Stage(models.TextChoices):
+        NEW = "new", _("It is new")
+        RUNNING = "running", _("It began before we set up the portal")
+        HANDED_OVER = "handed_over", _("It has already been handed over to the network")
 
     name = NormalisedCharField(_("name"), max_length=200)
     name_en = NormalisedCharField(_("name in English"), max_length=200, blank=True)
@@ -30,6 +35,8 @@ class Cluster(models.Model):
         _("first programme year"), validators=[MinValueValidator(MIN_YEAR), MaxValueValidator(MAX_YEAR)]
     )
     years = models.PositiveSmallIntegerField(_("number of programme years"), default=3)  # in force, whoever reported
+    stage = models.CharField(_("programme at setup"), max_length=11, choices=Stage.choices, blank=True, db_default="")
+    set_up_on = models.DateField(_("portal set up on"), null=True, default=today, editable=False)
     reported_years = models.PositiveSmallIntegerField(_("programme years, as reported"), null=True, blank=True)
     reported_section_count = models.PositiveSmallIntegerField(_("sectors, as reported"), null=True, blank=True)
     handover_due_year = models.PositiveSmallIntegerField(_("handover year"), null=True, blank=True)
@@ -139,7 +146,11 @@ class Cluster(models.Model):
         return self.handed_over_on is not None and (year.start > self.handed_over_on or year.ordinal > self.years)
 
     def allows_year(self, ordinal: int) -> bool:
-        return self.handed_over_on is not None or ordinal <= self.years
+        return self.handed_over_on is not None or self.stage == self.Stage.HANDED_OVER or ordinal <= self.years
+
+    @property
+    def started_late(self) -> bool:
+        return self.stage in (self.Stage.RUNNING, self.Stage.HANDED_OVER)
 
     def drop_sample_office(self, *, kept: Collection[str] = ()) -> None:
         """Empty what the sample wrote about the secretariat; ``kept``: columns that somebody has just typed."""
@@ -294,7 +305,7 @@ class ProgramYear(models.Model):
     def clean(self):
         if self.year and MIN_YEAR <= self.year <= MAX_YEAR:
             self.start, self.end = year_bounds(self.year)
-        cluster = Cluster.objects.only("years", "handed_over_on").first()
+        cluster = Cluster.objects.only("years", "stage", "handed_over_on").first()
         if cluster and self.ordinal and not cluster.allows_year(self.ordinal):
             raise ValidationError(
                 {
