@@ -239,6 +239,8 @@ class WaitingNote(models.Model):
     counts = models.JSONField(_("pending items"), default=dict)
     checked_on = models.DateField(_("checked on"))
     told_on = models.DateField(_("last message sent on"), null=True, blank=True)
+    told_counts = models.JSONField(null=True, editable=False)
+    is_off = models.BooleanField(default=False, db_default=False, editable=False)
 
     class Meta:
         verbose_name = _("pending work note")

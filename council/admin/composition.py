@@ -112,6 +112,7 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
         ("firm_name", "firm_name_en"),
         ("email", "mobile"),
         ("valid_from", "valid_to"),
+        "is_abolished",
         ("user", "alternate_for"),
         ("decree_number", "decree_on"),
     ]

@@ -139,6 +139,12 @@ class Seat(models.Model):
     decree_on = models.DateField(_("decree date"), null=True, blank=True)
     valid_from = models.DateField(_("start date"))
     valid_to = models.DateField(_("end date"), null=True, blank=True)
+    is_abolished = models.BooleanField(
+        _("no successor is needed"),
+        default=False,
+        db_default=False,
+        help_text=_("Tick this if the seat will not be filled after its end date."),
+    )
     elected_by = optional_link("council.Decision", _("elected by"), related_name="elected_seats", editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
