@@ -32,7 +32,9 @@ FIELDS = {
         "number", "title", "title_en", "objective", "objective_en", "lead", "contact", "weight", "pillar",
         "short_title", "short_title_en", *MANY_TO_MANY, "from_source",
     ),
-    ACTIVITIES: ("title", "title_en", "start", "finish", "weight", "profile", "done_when", "done_when_en"),
+    ACTIVITIES: (
+        "title", "title_en", "start", "finish", "weight", "profile", "done_when", "done_when_en", "responsible",
+    ),
     INDICATORS: (
         "title", "title_en", "unit", "unit_en", "baseline_value", "baseline_on", "target", "level", "direction",
         "measure", "is_yearly",
@@ -105,9 +107,9 @@ def attributes(kind: str, values: Row) -> Row:
 
 
 def values_of(kind: str, instance: Any) -> Row:
-    """The columns of a row, or of one of its historical records."""
+    """The columns of a row, or those that a historical record or a baseline holds of it."""
     fields = [MODELS[kind]._meta.get_field(name) for name in FIELDS[kind] if name not in MANY_TO_MANY]
-    return {field.name: plain(getattr(instance, field.attname)) for field in fields}
+    return {field.name: plain(getattr(instance, field.attname)) for field in fields if hasattr(instance, field.attname)}
 
 
 def snapshot_of(plan: ActionPlan) -> Snapshot:
@@ -202,7 +204,9 @@ def payload_of(before: Snapshot, changes: list[Change]) -> Row:
             elif change.after is None:
                 del rows[change.key]
             else:
-                rows[change.key] = {name: one for name in FIELDS[kind] if (one := change.after[name]) not in ("", None)}
+                rows[change.key] = {
+                    name: one for name in FIELDS[kind] if (one := change.after.get(name)) not in ("", None)
+                }
         if own:
             payload[kind] = list(rows.values())
     return payload

@@ -88,7 +88,7 @@ def plan_facts(plan: ActionPlan) -> list[Fact]:
     return [
         subjects.percent("weight", _("weight"), plan.weight, in_minutes=True),
         subjects.text("objective", _("objective"), plan.objective, plan.objective_en),
-        subjects.choice("pillar", _("pillar"), plan.pillar, ActionPlan.Pillar(plan.pillar).label),
+        subjects.choice("pillar", _("pillar"), plan.pillar, dict(ActionPlan.Pillar.choices).get(plan.pillar, "")),
         named("lead", _("lead institution"), [plan.lead] if plan.lead else []),
         named("partners", _("partner institutions"), list(plan.partners.all())),
         named("sections", _("sectors"), list(plan.sections.all())),

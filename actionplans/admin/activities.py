@@ -27,11 +27,11 @@ class ActivityAdmin(PlanRowAdmin):
     list_display_links = ["shown_key", "title"]
     list_filter = [program_year_filter("plan__year"), WaitsFilter]
     list_select_related = ["plan__year"]
-    search_fields = ["title", "title_en"]
+    search_fields = ["title", "title_en", "responsible"]
     ordering = ["finish", "plan__number", "number"]
     fields = [
         "of_plan", "number", "title", "title_en", "weight", "profile", "shown_start", "shown_finish",
-        "done_when", "done_when_en", "its_entries",
+        "done_when", "done_when_en", "responsible", "its_entries",
     ]  # fmt: skip
     readonly_fields = ["of_plan", "shown_start", "shown_finish", "its_entries"]
 
@@ -63,6 +63,6 @@ class IndicatorAdmin(PlanRowAdmin):
     list_display = ["title", "plan", "level", "unit", "shown_target"]
     list_filter = [program_year_filter("plan__year"), "level"]
     list_select_related = ["plan__year"]
-    search_fields = ["title", "title_en"]
+    search_fields = ["title", "title_en", "responsible"]
 
     shown_target = column(_("target"), "target", number)

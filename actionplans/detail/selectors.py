@@ -119,6 +119,7 @@ def activity_row(plan: ActionPlan, activity: Activity, facts: Any, is_milestone:
         "number": activity.number,
         "title": in_language(facts.title, facts.title_en),
         "done_when": in_language(activity.done_when, activity.done_when_en),
+        "responsible": activity.responsible,
         "start": facts.start,
         "finish": facts.finish,
         "is_milestone": is_milestone,

@@ -51,6 +51,7 @@ HELP = {
         "providers), or public bodies and universities (support institutions)."
     ),
     "profile": _("Linear: progress is planned evenly from start to finish. Milestone: all of it is due on one day."),
+    "responsible": _("Not shown on the public site."),
     "level": _("Output: what the plan delivers. Outcome: what changes for firms. Impact: the long-term effect."),
     "is_yearly": _("When the plan is copied to the next year, this indicator starts from zero."),
     "from_source": _("The study, report or decision that the plan comes from."),
@@ -105,7 +106,7 @@ class RowForm(forms.Form):
         self.kind, self.key, self.row, self.mode, self.year = kind, key, row, mode, year
         for name in editable_fields(kind, mode, row):
             self.fields[name] = form_field(kind, name)
-            self.initial[name] = typed(kind, name, row[name])
+            self.initial[name] = typed(kind, name, row.get(name))
         if "pledged" in self.fields and row.get(STATUS) == APPROVED:
             self.fields["pledged"] = RialOrZeroField(label=self.fields["pledged"].label)
         if "measure" in self.fields:

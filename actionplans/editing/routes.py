@@ -32,6 +32,7 @@ from persian.numbers import number
 AT_ONCE = frozenset(
     {
         "contact",
+        "responsible",
         "short_title",
         "short_title_en",
         "partners",

@@ -141,7 +141,7 @@ def is_draft(plan: ActionPlan | None) -> bool:
 # Drafts -----------------------------------------------------------------------
 def draft_of(plan: ReadPlan) -> Draft:
     values = {"title": plan.title, "number": plan.number, "weight": plan.weight}
-    row = ActionPlan(**{"pillar": ActionPlan.Pillar.SUPPORT} | values | plan.values)
+    row = ActionPlan(**values | plan.values)
     return Draft(
         row,
         plan.sections,

@@ -34,7 +34,7 @@ class Words:
         return [self.all_sections[key] for key in keys if key in self.all_sections]
 
     def pillar(self, line: Line) -> str:
-        return one_of(line, "pillar", ActionPlan.Pillar) or ActionPlan.Pillar.SUPPORT
+        return one_of(line, "pillar", ActionPlan.Pillar)
 
     def profile(self, line: Line) -> str:
         """Also a column that only marks the milestones."""

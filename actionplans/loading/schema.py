@@ -23,7 +23,7 @@ def targets(value):
     return {number: files.amount(target) for number, target in value.items()}
 
 
-ACTIVITY = files.columns(Activity, "title title_en? weight start? finish done_when? done_when_en?") | {
+ACTIVITY = files.columns(Activity, "title title_en? weight start? finish done_when? done_when_en? responsible?") | {
     "milestone?": files.yes
 }
 INDICATOR = files.columns(

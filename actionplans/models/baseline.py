@@ -5,7 +5,7 @@ from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.models.indicator import Indicator
-from actionplans.models.plan import WEIGHT, ActionPlan, Activity
+from actionplans.models.plan import TITLE_LENGTH, WEIGHT, ActionPlan, Activity
 from core.db.constraints import always, once
 from council.models import Decision
 from filing.append_only import AppendOnlyQuerySet
@@ -68,8 +68,8 @@ class BaselineWords(models.Model):
     """The plan's own words as they were approved with a baseline. What was a slip in them stands in the corrections."""
 
     baseline = models.OneToOneField(Baseline, on_delete=models.PROTECT, related_name="words")
-    title = NormalisedCharField(_("title"), max_length=200)
-    title_en = NormalisedCharField(_("title in English"), max_length=200, blank=True)
+    title = NormalisedCharField(_("title"), max_length=TITLE_LENGTH)
+    title_en = NormalisedCharField(_("title in English"), max_length=TITLE_LENGTH, blank=True)
     objective = NormalisedTextField(_("objective"), blank=True)
     objective_en = NormalisedTextField(_("objective in English"), blank=True)
     # The institution's key and names, or {} for a plan without one. NULL: the baseline is older than this column.
@@ -92,8 +92,8 @@ class BaselineActivity(models.Model):
 
     baseline = models.ForeignKey(Baseline, on_delete=models.PROTECT, related_name="activities")
     activity = models.ForeignKey(Activity, on_delete=models.PROTECT, related_name="baseline_rows")
-    title = NormalisedCharField(_("title"), max_length=200)
-    title_en = NormalisedCharField(_("title in English"), max_length=200, blank=True)
+    title = NormalisedCharField(_("title"), max_length=TITLE_LENGTH)
+    title_en = NormalisedCharField(_("title in English"), max_length=TITLE_LENGTH, blank=True)
     weight = models.DecimalField(_("weight"), **WEIGHT)
     start = models.DateField(_("start"))
     finish = models.DateField(_("finish"))

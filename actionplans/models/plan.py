@@ -24,6 +24,7 @@ from persian.wording import pgettext_lazy
 
 __all__ = ["WEIGHT", "ActionPlan", "Activity", "Indicator", "PlanProposal", "right_word"]
 
+TITLE_LENGTH = 500
 WEIGHT = {"max_digits": 5, "decimal_places": 2}
 COPY = {"on_delete": models.SET_NULL, "editable": False}
 
@@ -84,8 +85,8 @@ class ActionPlan(PlanStateMixin, models.Model):
 
     year = models.ForeignKey(ProgramYear, on_delete=models.PROTECT, related_name="plans", verbose_name=_("year"))
     number = models.PositiveSmallIntegerField(_("number"), validators=[MinValueValidator(1)])
-    title = NormalisedCharField(_("title"), max_length=200)
-    title_en = NormalisedCharField(_("title in English"), max_length=200, blank=True)
+    title = NormalisedCharField(_("title"), max_length=TITLE_LENGTH)
+    title_en = NormalisedCharField(_("title in English"), max_length=TITLE_LENGTH, blank=True)
     short_title = NormalisedCharField(
         _("short title"),
         max_length=60,
@@ -97,7 +98,7 @@ class ActionPlan(PlanStateMixin, models.Model):
     objective = NormalisedTextField(_("objective"), blank=True)
     objective_en = NormalisedTextField(_("objective in English"), blank=True)
     from_source = NormalisedCharField(_("based on (source)"), max_length=200, blank=True)
-    pillar = models.CharField(_("pillar"), max_length=10, choices=Pillar.choices, default=Pillar.SUPPORT)
+    pillar = models.CharField(_("pillar"), max_length=10, choices=Pillar.choices, blank=True)
     sections = models.ManyToManyField(Section, blank=True, related_name="plans", verbose_name=_("sectors"))
     lead = optional_link(Institution, _("lead institution"), related_name="led_plans")
     partners = models.ManyToManyField(
@@ -289,14 +290,15 @@ class Activity(models.Model):
 
     plan = required_link(ActionPlan, _("action plan"), related_name="activities")
     number = models.PositiveSmallIntegerField(_("number"), validators=[MinValueValidator(1)])
-    title = NormalisedCharField(_("title"), max_length=200)
-    title_en = NormalisedCharField(_("title in English"), max_length=200, blank=True)
+    title = NormalisedCharField(_("title"), max_length=TITLE_LENGTH)
+    title_en = NormalisedCharField(_("title in English"), max_length=TITLE_LENGTH, blank=True)
     weight = models.DecimalField(_("weight"), **WEIGHT, validators=[MinValueValidator(0), MaxValueValidator(100)])
     start = models.DateField(_("start"))
     finish = models.DateField(_("finish"))
     profile = models.CharField(_("profile"), max_length=9, choices=Profile.choices, default=Profile.LINEAR)
     done_when = NormalisedTextField(_("done when"), blank=True)
     done_when_en = NormalisedTextField(_("done when, in English"), blank=True)
+    responsible = NormalisedCharField(_("person or unit responsible"), max_length=500, blank=True, db_default="")
     continues = optional_link(
         "self", _("continued from"), related_name="continued_by", on_delete=models.SET_NULL, editable=False
     )

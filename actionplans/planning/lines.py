@@ -18,6 +18,7 @@ from actionplans.forms import FigureInput
 from actionplans.models import ActionPlan, Activity
 from actionplans.planning.dropping import drop_draft
 from actionplans.services.drafts import hold_open_year, next_number
+from actionplans.models.plan import TITLE_LENGTH
 from actionplans.shares import sum_of
 from council.models import ProgramYear
 from filing.services import record_change
@@ -25,7 +26,7 @@ from filing.versions import RowChanged, VersionedModelForm
 from persian.forms import JalaliDateField
 
 MOST_NEW = 50  # plans, or activities of one plan, in one go
-TITLE = forms.TextInput({"maxlength": 200})
+TITLE = forms.TextInput({"maxlength": TITLE_LENGTH})
 WEIGHT: dict[str, Any] = {"label": gettext_lazy("weight"), "widget": FigureInput, "required": False}
 
 

@@ -39,14 +39,14 @@ from actionplans.proposal_changes import retired_by
 from actionplans.services.proposals import move_plan
 from actionplans.services.reductions import apply_reductions
 from actionplans.services.weights import check_activity_weights, check_plan_weights
-from actionplans.snapshots import BUDGET, FIELDS, INDICATORS, REDUCTIONS, REWORDED, snapshot_of
+from actionplans.snapshots import ACTIVITIES, BUDGET, FIELDS, INDICATORS, REDUCTIONS, REWORDED, snapshot_of
 from core.db.validation import validate
 from council.models import Decision, ProgramYear
 from filing.services import record_change
 from persian.digits import localised
 
 State = ActionPlan.State
-ACTIVITY_FIELDS = {"title", "title_en", "weight", "start", "finish", "profile", "done_when", "done_when_en"}
+ACTIVITY_FIELDS = set(FIELDS[ACTIVITIES])
 WORDS = ("title", "title_en", "objective", "objective_en")
 AMEND_PARTS = {"weight", "lead", "activities", "indicators", "targets", BUDGET, REDUCTIONS, REWORDED, *WORDS}
 STOP_PARTS = {"weight", "stopped_on"}

@@ -18,7 +18,7 @@ from persian.jalali import today, year_of, years_later
 
 TITLES = ("title", "title_en", "short_title", "short_title_en")
 OF_PLAN = (*TITLES, "objective", "objective_en", "from_source", "pillar", "lead", "contact", "is_sample")
-OF_ACTIVITY = ("title", "title_en", "profile", "done_when", "done_when_en")
+OF_ACTIVITY = ("title", "title_en", "profile", "done_when", "done_when_en", "responsible")
 OF_INDICATOR = ("title", "title_en", "level", "unit", "unit_en", "direction", "target", "measure", "is_yearly")
 
 

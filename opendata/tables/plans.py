@@ -69,6 +69,7 @@ def plan_rows(rows):
         yield {
             "key": f"{row['year__year']}/{row['number']}",
             "continues": f"{year}/{number}" if is_public else None,
+            "pillar": row["pillar"] or None,
             "sections": sections.get(row["pk"], []),
             "partners": partners.get(row["pk"], []),
         }
@@ -95,7 +96,7 @@ PLANS = Table(
         whole("number", gettext_noop("The plan’s number within its year."), 3),
         *in_two_languages("title", gettext_noop("The title."), "بازار مشترک", "A common market"),
         *in_two_languages("objective", gettext_noop("The objective."), "", ""),
-        word("pillar", gettext_noop("The programme pillar it belongs to."), ActionPlan.Pillar),
+        word("pillar", gettext_noop("The programme pillar it belongs to."), ActionPlan.Pillar, optional=True),
         share(
             "weight",
             gettext_noop("The share of the year’s total, as a percentage."),

@@ -106,7 +106,7 @@ def test_the_form_carries_the_version_of_the_row_and_a_new_row_has_none():
 def test_a_save_raises_the_version():
     plan = build.plan(title="نخست")
 
-    form = PlanForm({"title": "دوم", "weight": "100", "pillar": "support", "row_version": "0"}, instance=plan)
+    form = PlanForm({"title": "دوم", "weight": "100", "pillar": "", "row_version": "0"}, instance=plan)
     form.save()
 
     assert list(ActionPlan.objects.values_list("title", "row_version")) == [("دوم", 1)]
@@ -115,7 +115,7 @@ def test_a_save_raises_the_version():
 def test_the_second_saver_sees_both_values_of_each_field_in_the_language_of_the_form():
     plan = build.plan(title="نخست", weight=Decimal("40"))
     ActionPlan.objects.filter(pk=plan.pk).update(title="از دیگری", pillar="services", row_version=1)
-    data = {"title": "از من", "weight": "40", "pillar": "support", "row_version": "0"}
+    data = {"title": "از من", "weight": "40", "pillar": "", "row_version": "0"}
 
     with override("en"):
         form = PlanForm(data, instance=ActionPlan.objects.get())
@@ -132,7 +132,7 @@ def test_the_second_saver_sees_both_values_of_each_field_in_the_language_of_the_
 def test_what_was_typed_stays_and_saving_again_is_a_decision():
     plan = build.plan(title="نخست")
     ActionPlan.objects.filter(pk=plan.pk).update(title="از دیگری", row_version=4)
-    data = {"title": "از من", "weight": "100", "pillar": "support", "row_version": "0"}
+    data = {"title": "از من", "weight": "100", "pillar": "", "row_version": "0"}
     first = PlanForm(data, instance=ActionPlan.objects.get())
     assert not first.is_valid()
 
@@ -147,7 +147,7 @@ def test_what_was_typed_stays_and_saving_again_is_a_decision():
 @pytest.mark.parametrize("version", ["", "²", "abc", "-1", "9" * 5000, "\0", "3"])
 def test_a_version_that_nobody_gave_counts_as_not_seen(version):
     plan = build.plan(title="نخست")
-    data = {"title": "از من", "weight": "100", "pillar": "support", "row_version": version}
+    data = {"title": "از من", "weight": "100", "pillar": "", "row_version": version}
 
     form = PlanForm(data, instance=plan)
 
@@ -158,7 +158,7 @@ def test_a_version_that_nobody_gave_counts_as_not_seen(version):
 def test_the_same_values_are_no_conflict():
     plan = build.plan(title="یکی")
     ActionPlan.objects.filter(pk=plan.pk).update(row_version=1)
-    data = {"title": "یکی", "weight": "100.00", "pillar": "support", "row_version": "0"}
+    data = {"title": "یکی", "weight": "100.00", "pillar": "", "row_version": "0"}
 
     form = PlanForm(data, instance=ActionPlan.objects.get())
 
@@ -169,7 +169,7 @@ def test_the_same_values_are_no_conflict():
 
 def test_a_save_between_check_and_write_is_refused_by_the_write_itself():
     plan = build.plan(title="نخست")
-    data = {"title": "از من", "weight": "100", "pillar": "support", "row_version": "0"}
+    data = {"title": "از من", "weight": "100", "pillar": "", "row_version": "0"}
     form = PlanForm(data, instance=plan)
     assert form.is_valid()
     ActionPlan.objects.filter(pk=plan.pk).update(title="از دیگری", row_version=1)

@@ -43,7 +43,7 @@ def test_an_approved_plan_says_what_was_decided_and_by_whom(client):
         "title_en": "Plan one",
         "objective": "",
         "objective_en": "",
-        "pillar": "support",
+        "pillar": None,
         "weight": "60.00",
         "baseline": 1,
         "sections": [],
