@@ -28,12 +28,8 @@ class Migration(migrations.Migration):
             )
             for model in ACTIVITIES
         ),
-        migrations.SeparateDatabaseAndState(
-            state_operations=[
-                migrations.AlterField(
-                    model, "pillar", models.CharField("pillar", max_length=10, choices=PILLARS, blank=True)
-                )
-                for model in PLANS
-            ]
+        *(
+            WidenColumn(model, "pillar", models.CharField("pillar", max_length=10, choices=PILLARS, blank=True))
+            for model in PLANS
         ),
     ]

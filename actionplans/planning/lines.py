@@ -16,9 +16,9 @@ from accounts.models import User
 from actionplans.desks.forms import PercentField
 from actionplans.forms import FigureInput
 from actionplans.models import ActionPlan, Activity
+from actionplans.models.plan import TITLE_LENGTH
 from actionplans.planning.dropping import drop_draft
 from actionplans.services.drafts import hold_open_year, next_number
-from actionplans.models.plan import TITLE_LENGTH
 from actionplans.shares import sum_of
 from council.models import ProgramYear
 from filing.services import record_change

@@ -5,6 +5,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import translation
+from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
@@ -38,7 +39,7 @@ def proposal_texts(plan: ActionPlan, act: str) -> dict[str, str]:
     for language, suffix in (("fa", ""), ("en", "_en")):
         with translation.override(language):
             names = {"number": localised(plan.number), "year": localised(plan.year.year)}
-            names["title"] = (suffix and plan.title_en) or plan.title
+            names["title"] = Truncator((suffix and plan.title_en) or plan.title).chars(QUOTED_TITLE_LENGTH)
             texts[f"title{suffix}"], texts[f"text{suffix}"] = (text % names for text in TEXTS[act])
     return texts
 

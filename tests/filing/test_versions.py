@@ -115,7 +115,7 @@ def test_a_save_raises_the_version():
 def test_the_second_saver_sees_both_values_of_each_field_in_the_language_of_the_form():
     plan = build.plan(title="نخست", weight=Decimal("40"))
     ActionPlan.objects.filter(pk=plan.pk).update(title="از دیگری", pillar="services", row_version=1)
-    data = {"title": "از من", "weight": "40", "pillar": "", "row_version": "0"}
+    data = {"title": "از من", "weight": "40", "pillar": "support", "row_version": "0"}
 
     with override("en"):
         form = PlanForm(data, instance=ActionPlan.objects.get())
