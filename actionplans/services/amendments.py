@@ -21,6 +21,7 @@ from council.services import drop_item, lock, raise_version, settle_decision
 from persian.digits import localised
 from persian.text import normalise
 
+QUOTED_TITLE_LENGTH = 200  # so that the title of an agenda item can hold it
 TEXTS: dict[str, Any] = {
     PlanProposal.Act.AMEND: (
         gettext_lazy("Amendment of plan %(number)s: %(title)s"),

@@ -11,7 +11,7 @@ PILLARS = [("networking", "networking"), ("services", "service providers"), ("su
 
 class Migration(migrations.Migration):
     dependencies = [
-        ("actionplans", "0024_indicator_values_from_leads"),
+        ("actionplans", "0025_imported_progress"),
     ]
 
     operations = [
