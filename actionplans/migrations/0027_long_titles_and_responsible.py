@@ -11,7 +11,7 @@ PILLARS = [("networking", "networking"), ("services", "service providers"), ("su
 
 class Migration(migrations.Migration):
     dependencies = [
-        ("actionplans", "0025_imported_progress"),
+        ("actionplans", "0026_budget_increases"),
     ]
 
     operations = [
