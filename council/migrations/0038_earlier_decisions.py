@@ -15,7 +15,7 @@ def date_setup(apps, schema_editor):
 
 class Migration(migrations.Migration):
     dependencies = [
-        ("council", "0035_opening_line_and_signatory"),
+        ("council", "0037_abolished_seats"),
         ("filing", "0010_english_labels"),
     ]
 
