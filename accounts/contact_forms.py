@@ -14,7 +14,7 @@ class StartForm(forms.Form):
         help_text=_(
             "We will send you a six-digit code. For a mobile number, use Persian or Latin digits, such as 09123456789."
         ),
-        mail_help=_("We will send a link and a six-digit code to this address."),
+        mail_help=_("We will send a link and a six-digit code to this email or mobile number."),
     )
 
 

@@ -71,7 +71,9 @@ def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *
             letters.write(
                 "notice",
                 address,
-                text=_("The address on your account was changed. You can no longer sign in with this one."),
+                text=_(
+                    "The email or mobile number on your account was changed. You can no longer sign in with this one."
+                ),
             )
         if before["is_active"] and not user.is_active:
             address = next(iter(proved_addresses(user)), None)
@@ -84,7 +86,7 @@ def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *
 
 
 def account_words() -> str:
-    return _("An account has been set up for you with this address.")
+    return _("An account has been set up for you with this email or mobile number.")
 
 
 def role_words(given: list[str]) -> str:

@@ -16,13 +16,13 @@ from post.services import send_letter
 
 SUBJECTS = {
     "code": gettext_lazy("Your one-time code"),
-    "unknown_account": gettext_lazy("There is no account with this address"),
+    "unknown_account": gettext_lazy("There is no account with this email or mobile number"),
     "account_already_exists": gettext_lazy("You already have an account"),
     "notice": gettext_lazy("Your account was updated"),
 }
 PURPOSES = {
     "sign_in": gettext_lazy("Sign-in code"),
-    "confirm": gettext_lazy("Address confirmation code"),
+    "confirm": gettext_lazy("Contact confirmation code"),
     "reset": gettext_lazy("Password reset code"),
 }
 

@@ -68,7 +68,8 @@ def take_over(user: User, contact: str) -> bool:
         return False
     if proved or contact not in (user.email, user.mobile):
         raise ValidationError(
-            _("The address on your account was changed. You can no longer sign in with this one."), code="changed"
+            _("The email or mobile number on your account was changed. You can no longer sign in with this one."),
+            code="changed",
         )
     factors = Authenticator.objects.filter(user=user)
     if factors.exists():

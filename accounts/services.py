@@ -27,7 +27,7 @@ def open_account(*, identifier, full_name, password=None, is_proved=True):
     is not valid or has an account: the caller asks ``User.objects.find()`` first.
     """
     if get_user_model().objects.find(identifier) is not None:
-        raise ValidationError(_("An account with this address already exists."), code="taken")
+        raise ValidationError(_("An account with this email or mobile number already exists."), code="taken")
     return get_user_model().objects.create_user(
         full_name=full_name, password=password, is_proved=is_proved, **canonical(identifier)
     )

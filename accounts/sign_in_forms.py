@@ -70,7 +70,7 @@ class SignUpForm(account.SignupForm):
         )
         self.fields["login"] = AddressField(
             help_text=_("For example, 09123456789. We will send a code to this number."),
-            mail_help=_("We will send a code to this address."),
+            mail_help=_("We will send a code to this email or mobile number."),
         )
         self.fields["password1"] = new_password(_("Password"), help_text=PASSWORD_HINT)
         self.order_fields(self.field_order)
@@ -140,7 +140,7 @@ class ForgottenPasswordForm(account.ResetPasswordForm):
 
 
 def reachable(address):
-    """The person who may sign in with this address, or None."""
+    """The person who may sign in with this email or mobile number, or None."""
     user = get_user_model().objects.find(address)
     return user if opens(address, user) and user.is_active else None
 

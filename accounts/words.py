@@ -4,7 +4,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 WRONG = gettext_lazy("Incorrect sign-in name or password. Check both and try again. Capital letters matter.")
-TAKEN = gettext_lazy("This address cannot be used. Choose another one.")
+TAKEN = gettext_lazy("This email or mobile number cannot be used. Choose another one.")
 REFUSALS = {
     "account_inactive": WRONG,
     "email_password_mismatch": WRONG,
@@ -16,8 +16,8 @@ REFUSALS = {
     "enter_current_password": gettext_lazy("Your current password is incorrect."),
     "email_taken": TAKEN,
     "phone_taken": TAKEN,
-    "duplicate_email": gettext_lazy("This is already your address."),
-    "same_as_current": gettext_lazy("This is already your address."),
+    "duplicate_email": gettext_lazy("This is already your email or mobile number."),
+    "same_as_current": gettext_lazy("This is already your email or mobile number."),
     "max_email_addresses": gettext_lazy("A new address is awaiting confirmation. Confirm or discard it first."),
 }
 
@@ -27,7 +27,9 @@ def message(template, context):
     return {
         "account/messages/email_confirmed.txt": _("Your email address is confirmed."),
         "account/messages/email_deleted.txt": _("The new address was discarded."),
-        "account/messages/email_confirmation_failed.txt": _("This address cannot be used. Choose another one."),
+        "account/messages/email_confirmation_failed.txt": _(
+            "This email or mobile number cannot be used. Choose another one."
+        ),
         "account/messages/phone_verified.txt": _("Your mobile number is confirmed."),
         "account/messages/password_changed.txt": _(
             "Your password was changed, and you have been signed out on all other devices."

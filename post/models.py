@@ -71,7 +71,7 @@ class Message(models.Model):
         OBSOLETE = "obsolete", _("The message no longer applies, or the recipient is no longer entitled to receive it.")
         SUPERSEDED = "superseded", _("The item this message is about was changed or cancelled before it was sent.")
         ACCOUNT_CLOSED = "account_closed", _("The recipient's account was closed.")
-        ADDRESS_CHANGED = "address_changed", _("The address no longer belongs to the recipient.")
+        ADDRESS_CHANGED = "address_changed", _("The email or mobile number no longer belongs to the recipient.")
         ERASED = "erased", _("The personal data in this message was erased.")
         CANCELLED = "cancelled", _("Staff cancelled this message.")
 

@@ -55,7 +55,7 @@ ERROR_LABELS = {
         "An email address or phone number is invalid. Open the record and correct it."
     ),
     "the same address stands in another row too: decide whose it is": _(
-        "Another record has the same address. Decide who it belongs to."
+        "Another record has the same email or mobile number. Decide who it belongs to."
     ),
     "The worker ended while it did this.": _("The background worker stopped during this job."),
     "The SMS provider did not answer.": _("The SMS provider did not respond."),

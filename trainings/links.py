@@ -12,7 +12,7 @@ from trainings.recipients import acting_for
 KEPT_FOR, FEEDBACK_FOR = dt.timedelta(days=180), dt.timedelta(days=183)
 ANY_AGE = dt.timedelta(days=36500)
 SALT = "trainings.learner"
-OTHER_ADDRESS = _("This link was sent to an address that has since been changed.")
+OTHER_ADDRESS = _("This link was sent to an email or mobile number that has since been changed.")
 
 
 def learner_at(key):
@@ -35,7 +35,7 @@ OWN_COURSES = PersonalLink(
     find=learner_at,
     holders=acting_for,
     legacy=legacy_learner,
-    refusal=_("This link was sent to an address that no longer receives messages about these courses."),
+    refusal=_("This link was sent to an email or mobile number that no longer receives messages about these courses."),
 )
 
 
@@ -90,7 +90,7 @@ INVITATION = PersonalLink(
     find=invitation_at,
     holders=invited_colleague,
     legacy=legacy_invitation,
-    refusal=_("The firm that invited you is no longer an active member, or your address has changed."),
+    refusal=_("The firm that invited you is no longer an active member, or your email or mobile number has changed."),
 )
 
 

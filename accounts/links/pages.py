@@ -48,7 +48,7 @@ def refusal_page(request: HttpRequest, refused: LinkRefusedError) -> HttpRespons
     if refused.reason == Refusal.UNNAMED:
         step = request.POST.get(STEP)
         address_form = StartForm(request.POST if step == "address" else None, prefix=PREFIX)
-        address_form.fields["contact"].help_text = _("The address where you received the message.")
+        address_form.fields["contact"].help_text = _("The email or mobile number where you received the message.")
         code_form = CodeForm(request.POST if step == "code" else None, prefix=PREFIX)
         if response := identify(request, refused, address_form, code_form):
             return response

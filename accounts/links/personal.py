@@ -22,7 +22,7 @@ class Refusal(models.TextChoices):
     GONE = "gone", _("The item this link points to no longer exists.")
     EXPIRED = "expired", _("This link has expired.")
     CLOSED = "closed", _("The account that this link was sent to has been closed.")
-    MOVED = "moved", _("This link was sent to an address that has since been changed.")
+    MOVED = "moved", _("This link was sent to an email or mobile number that has since been changed.")
     NOT_ENTITLED = "not_entitled", _("The person this link was sent to no longer has access to this page.")
     UNNAMED = "unnamed", _("This link is from an older message. Please confirm who you are first.")
 

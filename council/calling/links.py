@@ -92,7 +92,9 @@ ANSWER_LINK = PersonalLink(
     lifetime=dt.timedelta(days=365),  # from the day of the meeting, which can be postponed
     find=invited_by_key,
     holders=holders_of,
-    refusal=_("The person this invitation was sent to no longer holds the seat, or their address has changed."),
+    refusal=_(
+        "The person this invitation was sent to no longer holds the seat, or their email or mobile number has changed."
+    ),
     legacy=legacy_claim,
 )
 

@@ -86,7 +86,7 @@ def invite_representative(*, firm, contact, by, is_takeover=False):
     refuse_unreachable(contact)
     waiting = open_invitations(firm)
     if waiting.filter(contact=contact).exists():
-        raise ValidationError(_("An invitation has already been sent to this address."), code="invited")
+        raise ValidationError(_("An invitation has already been sent to this email or mobile number."), code="invited")
     if waiting.count() >= MOST_OPEN:
         raise ValidationError(
             _("There are already %(limit)s pending invitations. Withdraw one first.") % {"limit": localised(MOST_OPEN)},

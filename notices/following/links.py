@@ -36,7 +36,7 @@ MINE = PersonalLink(
     find=find_follower,
     holders=lambda follower: [follower.contact],
     legacy=legacy_claim,
-    refusal=_("This link was sent to an address that has since been changed."),
+    refusal=_("This link was sent to an email or mobile number that has since been changed."),
 )
 CODE, STOP = PlainLink("notices.follow-code", CODE_FOR), PlainLink("notices.follow-stop")
 

@@ -19,7 +19,7 @@ class Migration(migrations.Migration):
                     ),
                     ("superseded", "The item this message is about was changed or cancelled before it was sent."),
                     ("account_closed", "The recipient's account was closed."),
-                    ("address_changed", "The address no longer belongs to the recipient."),
+                    ("address_changed", "The email or mobile number no longer belongs to the recipient."),
                     ("erased", "The personal data in this message was erased."),
                     ("cancelled", "Staff cancelled this message."),
                 ],

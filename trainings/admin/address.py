@@ -40,7 +40,7 @@ def learner_address(request: HttpRequest, pk: int) -> HttpResponse:
             form.add_error("contact", refusal.messages)
         else:
             messages.success(
-                request, _("The contact details were corrected. Both the old and new addresses will be notified.")
+                request, _("The contact details were corrected. Both the old and new contacts will be notified.")
             )
             return redirect("admin:trainings_learner_change", learner.pk)
     context = admin.site.each_context(request) | {

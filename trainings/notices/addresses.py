@@ -22,7 +22,7 @@ def tell_old_address(learner: Learner, address: str, at: dt.datetime) -> None:
             address,
             "address",
             kind=OLD_ADDRESS,
-            subject=_("This address has been removed from our course records"),
+            subject=_("This email or mobile number has been removed from our course records"),
             key=f"{learner_key(learner)}address/{at.isoformat()}",
             list_url=absolute("trainings:course_list"),
         )

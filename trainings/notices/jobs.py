@@ -126,7 +126,7 @@ def tell_applicants(vacancy: Vacancy, applications: Iterable[Application], *, is
                 )
             )
     # Staff may close a vacancy too, and must not learn who applied.
-    names = [_("applicants without a usable address (%(count)s)") % {"count": number(unreachable)}]
+    names = [_("applicants without usable contact details (%(count)s)") % {"count": number(unreachable)}]
     return queue(made, unreachable=names if unreachable else [])
 
 

@@ -118,7 +118,7 @@ def reply_to_application(*, application: Application, text: str, by: User) -> Ou
     """Pass the employer's reply on. The same text as the last reply is not sent again. Raises ValidationError."""
     application = Application.objects.select_for_update(of=("self",)).get(pk=application.pk)
     if not application.can_be_reached:
-        raise ValidationError(_("The portal cannot send a message to this applicant's address."), code="unreachable")
+        raise ValidationError(_("The portal cannot send a message to this applicant."), code="unreachable")
     last = application.replies.last()
     if last is None or last.text != text:
         last = application.replies.create(text=text, by=by)
