@@ -59,4 +59,4 @@ def failed_jobs(since: dt.datetime) -> int:
     jobs = [
         model.objects.filter(state=FAILED, ended_at__gte=since).order_by().values_list(Value(1)) for model in models
     ]
-    return jobs[0].union(*jobs[1:], all=True).count() if jobs else 0
+    return jobs[0].union(*jobs[1:], all=True).order_by().count() if jobs else 0

@@ -45,7 +45,7 @@ def firms_reached(first: dt.date, last: dt.date) -> Reach:
     ]
     by_kind: dict[str, set[int]] = {kind: set() for kind in KINDS}
     by_plan: dict[int, set[int]] = defaultdict(set)
-    for firm, kind, plan in parts[0].union(*parts[1:]):
+    for firm, kind, plan in parts[0].union(*parts[1:]).order_by():
         by_kind[kind].add(firm)
         if plan is not None:
             by_plan[plan].add(firm)
@@ -59,7 +59,7 @@ def firms_reached(first: dt.date, last: dt.date) -> Reach:
 def days_reached(first: dt.date, last: dt.date) -> list[tuple[int, dt.date]]:
     """The (firm, day) pairs behind ``firms_reached``, for counting several periods with one query."""
     parts = [source.between(first, min(last, today())).values_list("reached", "day") for source in sources()]
-    return list(parts[0].union(*parts[1:]))
+    return list(parts[0].union(*parts[1:]).order_by())
 
 
 def members_not_reached(user: User, firms: Any) -> list[tuple[int, dt.date | None]]:
@@ -69,7 +69,7 @@ def members_not_reached(user: User, firms: Any) -> list[tuple[int, dt.date | Non
     """
     day = today()
     parts = [source.between(dt.date.min, day).values_list("reached").annotate(Max("day")) for source in sources(user)]
-    latest = dict(sorted(parts[0].union(*parts[1:])))
+    latest = dict(sorted(parts[0].union(*parts[1:]).order_by()))
     members = firms.active().order_by("active_since", "sort_text", "pk").values_list("pk", flat=True)
     found = [(pk, latest.get(pk)) for pk in members if latest.get(pk, dt.date.min) <= day - YEAR]
     return sorted(found, key=lambda pair: pair[1] or dt.date.min)

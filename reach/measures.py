@@ -32,7 +32,7 @@ def firms_by_source(plan: Any, first: Any, last: Any, *, of_plan: bool) -> list[
 
 def count(plan: Any, first: Any, last: Any, *, of_plan: bool) -> RowCount:
     firms, *others = (rows for _kind, rows in firms_by_source(plan, first, last, of_plan=of_plan))
-    return RowCount(firms.union(*others))
+    return RowCount(firms.union(*others).order_by())
 
 
 def breakdown(plan: Any, first: Any, last: Any, *, of_plan: bool) -> tuple[list[str], list[list[Any]]]:

@@ -37,7 +37,7 @@ class LearnerQuerySet(models.QuerySet):
         # Each by its own index: for one condition of all three SQLite reads every learner.
         ways = (Q(user=user), Q(email__in=addresses), Q(mobile__in=addresses))
         tied, *others = (Learner.objects.filter(way).order_by().values("pk") for way in ways)
-        return self.filter(Q(user=user) | Q(user=None), pk__in=tied.union(*others))
+        return self.filter(Q(user=user) | Q(user=None), pk__in=tied.union(*others).order_by())
 
 
 class Learner(models.Model):

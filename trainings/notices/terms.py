@@ -49,7 +49,7 @@ def untold_of(course: Course, sessions: list[CourseSession]) -> list[Untold]:
         rows.filter(told__isnull=False).order_by().values_list("told", "told_fee", "agreed_fee")
         for rows in (course.enrolments.live(), invitations)
     )
-    rows = list(enrolled.union(invited, all=True))
+    rows = list(enrolled.union(invited, all=True).order_by())
     facts, told = facts_of(course, sessions), CourseTerms.objects.in_bulk({row[0] for row in rows})
     counts = Counter((pk, *own_fees(told[pk], course, was, fee)) for pk, was, fee in rows)
     found = [
