@@ -79,6 +79,7 @@ class PortalAdminSite(admin.AdminSite):
         from cluster_portal.dashboard.search import find  # noqa: PLC0415  (models load after the site)
         from cluster_portal.dashboard.views import setup  # noqa: PLC0415  (models load after the site)
         from cluster_portal.data_review import review  # noqa: PLC0415  (models load after the site)
+        from cluster_portal.earlier_decisions import earlier_decision  # noqa: PLC0415  (models load after the site)
         from cluster_portal.help import help_urls  # noqa: PLC0415  (models load after the site)
         from cluster_portal.lists_pages import list_urls  # noqa: PLC0415  (models load after the site)
         from cluster_portal.menu.views import badges  # noqa: PLC0415  (models load after the site)
@@ -91,6 +92,7 @@ class PortalAdminSite(admin.AdminSite):
         own.append(path("badges/", self.admin_view(badges), name="badges"))
         own.append(path("status-report/", self.admin_view(status_report), name="status_report"))
         own.append(path("setup/", self.admin_view(setup), name="setup"))
+        own.append(path("earlier-decision/", self.admin_view(earlier_decision), name="earlier_decision"))
         own.append(path("modules/", self.admin_view(choose_modules), name="modules"))
         return [*own, *help_urls(self), *list_urls(self), *watch_urls(self), *desk_urls(self), *super().get_urls()]
 

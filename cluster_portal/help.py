@@ -12,6 +12,7 @@ from core import modules
 
 PAGES = {
     "setup": gettext_lazy("Setup guide"),
+    "late": gettext_lazy("Entering earlier years"),
     "navigation": gettext_lazy("Finding your way around"),
     "roles": gettext_lazy("Who does what"),
     "year": gettext_lazy("The annual cycle"),

@@ -24,7 +24,7 @@ class CouncilConfig(AppConfig):
         from council.by_mail import mail_kind, nothing
         from council.calling.new_addresses import resend_invitations
         from council.elections import elected_seats, election_kind, proposed_seats
-        from council.models import Agreement, MeetingFile
+        from council.models import Agreement, MeetingFile, PaperMinutes
         from council.panels import decision_panels, proposal_panels
         from council.queues import desks, landing, waiting_items
         from council.services.elections import run_elections, undo_elections
@@ -48,6 +48,7 @@ class CouncilConfig(AppConfig):
         proposal_panels.register(20, proposed_seats)
         access.register("agreements", lambda user: Agreement.objects.with_file_for(user).values("file_id"))
         access.register("files of meetings", lambda user: MeetingFile.objects.visible_to(user).values("file_id"))
+        access.register("paper minutes", lambda user: PaperMinutes.objects.visible_to(user).values("scan_id"))
         public_images.register("home page", lambda: self.get_model("Cluster").objects.values("picture_id"))
         public_images.register("institutions", lambda: self.get_model("Institution").objects.values("logo_id"))
         public_images.register("logo", lambda: self.get_model("BrandVersion").objects.values("logo_id"))

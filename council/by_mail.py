@@ -11,7 +11,11 @@ from council.models import Meeting
 
 def mail_kind() -> Kind:
     return Kind(
-        "by_mail", _("by correspondence"), Q(agenda_item__meeting__number=Meeting.BETWEEN), order=95, is_way=True
+        "by_mail",
+        _("by correspondence"),
+        Q(agenda_item__meeting__number=Meeting.BETWEEN, paper_minutes=None),
+        order=95,
+        is_way=True,
     )
 
 

@@ -19,6 +19,6 @@ def cells(decision):
         decision.adopted_on.isoformat(),
         decision.agenda_item.meeting.key,
         decision.shown_text if decision.is_closed else decision.text,
-        decision.source.number if decision.source else "",
+        decision.source.number if decision.source else decision.paper_note,
         _("sample") if decision.is_sample else "",
     ]

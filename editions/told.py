@@ -7,7 +7,7 @@ from decimal import Decimal
 from accounts import roles
 from actionplans.models import Verification
 from council.models import Seat
-from council.models.decision import chair_words
+from council.models.decision import chair_words, paper_note
 from editions.labels import label
 from filing.audit.labels import column_in_words
 from filing.corrections import value_in_words
@@ -67,6 +67,8 @@ def votes(found, words):
         return ""
     if found == "consensus":
         return _("by consensus")
+    if "paper" in found:
+        return paper_note(found["paper"])
     counts = {side: words.figure(count) for side, count in found.items() if side in SIDES}
     counted = _("%(for)s for, %(against)s against, %(abstain)s abstained") % counts
     more = (chair_words(found.get("chair")), _("by correspondence") if found.get("by_mail") else "")

@@ -117,7 +117,7 @@ def decided(decision):
         at = max(at, dt.datetime.combine(day, dt.time(), timezone.get_default_timezone()))
     return {
         "title": _("Decision %(number)s") % {"number": reference(decision.number)},
-        "text": decision.shown_text,
+        "text": decision.text_with_origin,
         "link": absolute("council:decision_detail", decision.slug),
         "guid": f"{decision.adopted_on.year}:decision/{decision.number}",  # as in the feed of all decisions
         "at": at,

@@ -70,7 +70,7 @@ def reports(plans: Mapping[int, str], since: Moment, until: Moment) -> Iterable[
 
 def decisions(plans: Mapping[int, str], since: Moment, until: Moment) -> Iterable[tuple[str, News]]:
     """Adopted ones; a confidential one once everybody may read it."""
-    adopted = Decision.objects.visible_to(NOBODY).adopted()
+    adopted = Decision.objects.visible_to(NOBODY).adopted().filter(paper_minutes=None)
     is_new = Q(recorded_at__gt=since) | Q(confidential_until__gte=timezone.localdate(since) - dt.timedelta(days=1))
     rows = PlanProposal.objects.filter(plan__in=plans, decision__in=adopted.filter(is_new)).select_related("decision")
     titles = {

@@ -22,12 +22,13 @@ def template_text(language: str | None = None) -> str:
     return re.sub(r"^(# handover_due_year = )\d+", rf"\g<1>{year + 2}", text, flags=re.MULTILINE)
 
 
-def empty_cluster_text(*, name: str, province: str) -> str:
+def empty_cluster_text(*, name: str, province: str, stage: str = "new", first_year: int | None = None) -> str:
     """A cluster file with only name and region. Sectors are named later in the admin."""
     values = {
         "name": name,
         "province": province,
-        "first_year": jalali.year_of(jalali.today()),
+        "stage": stage,
+        "first_year": first_year or jalali.year_of(jalali.today()),
         "years": 3,
         "section_count": SECTIONS,
     }

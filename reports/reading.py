@@ -166,7 +166,7 @@ def newest_decisions(user, year, until=dt.date.max):
         .filter(Q(pk__in=newest) | Q(source__isnull=False))
         .select_related("agenda_item__meeting", "source")
         .only(
-            "number", "text", "text_en", "state", "adopted_on", "confidential_until", "is_sample",
+            "number", "text", "text_en", "state", "adopted_on", "confidential_until", "is_sample", "snapshot",
             "source__number", "source__title", "agenda_item__meeting__number", "agenda_item__meeting__source",
         )
     )  # fmt: skip

@@ -19,6 +19,7 @@ from actionplans.forms import WeightsForm
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import undecided
 from actionplans.planning.years import year_switch
+from actionplans.services.earlier_approval import may_record_for
 from actionplans.services.taking_back import has_progress
 from actionplans.standing import closed_words
 from core.admin.pages import for_who_may, framed
@@ -81,6 +82,7 @@ def year_board(request, year):
         and year.state != ProgramYear.State.CLOSED
         and any(plan.approved_by_id for plan in plans),
         may_propose=request.user.has_perm("actionplans.propose_plan") and year.plans.proposable().exists(),
+        may_record_earlier=bool(plans) and may_record_for(year, request.user),
         may_import=request.user.has_perm("actionplans.add_actionplan") and year.state != ProgramYear.State.CLOSED,
     )
     return render(request, "admin/actionplans/year.html", context)

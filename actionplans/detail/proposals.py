@@ -25,6 +25,8 @@ def decision_url(decision: Decision, user: User) -> str:
 
 
 def agenda_name(decision: Decision) -> str:
+    if decision.paper:
+        return str(decision.paper_note)
     meeting = decision.agenda_item.meeting
     return _("Vote by correspondence") if meeting.is_between else f"{meeting} · {format_day(meeting.held_on)}"
 

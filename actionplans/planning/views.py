@@ -15,8 +15,9 @@ from actionplans.planning.asking import open_points
 from actionplans.planning.beginning import begin, offered
 from actionplans.planning.lines import Sheet
 from actionplans.planning.proposing import ProposalForm, back_to_meeting
-from actionplans.planning.years import default_year, page_of, year_switch
-from actionplans.services.opening import first_year_to_open, open_year
+from actionplans.planning.years import default_year, page_of, year_switch, years_to_open
+from actionplans.services.earlier_approval import may_record_for
+from actionplans.services.opening import open_year
 from actionplans.services.weights import spread_weights
 from actionplans.shares import FULL, sum_of
 from core.admin.pages import REFUSED, for_who_may, framed
@@ -33,28 +34,29 @@ frame = framed(ActionPlan)
 
 @for_who_may("actionplans.add_actionplan")
 def planning(request: HttpRequest) -> HttpResponse:
-    """Leads to the current year or to ``?year=``; where there is none, POST opens the next one."""
+    """Leads to the current year or to ``?year=``; where there is none, POST opens one."""
     if request.method == "POST":
         if not request.user.has_perm("council.add_programyear"):
             return redirect("admin:actionplans_planning")
         with refusal_told(request):
             expected = sent_number(request.POST.get("year", "")[:4])
-            return redirect("admin:actionplans_begin", open_year(by=signed_in_user(request), expected=expected).year)
+            extend = "extend" in request.POST and request.user.has_perm("council.change_cluster")
+            opened = open_year(by=signed_in_user(request), expected=expected, extend=extend)
+            return redirect("admin:actionplans_begin", opened.year)
         return redirect("admin:actionplans_planning")
     asked = sent_number(request.GET.get("year", "")[:4])
     year = ProgramYear.objects.filter(year=asked).first() if asked else default_year()
     if year is not None and "open" not in request.GET:
         return redirect(page_of(year))
-    last, cluster = ProgramYear.objects.order_by("-year").first(), Cluster.objects.first()
+    cluster = Cluster.objects.first()
     context = frame(
         request,
         title=_("Year planning"),
-        next_year=last.year + 1 if last else cluster and first_year_to_open(cluster),
         year_switch=year_switch(signed_in_user(request), None),
         cluster=cluster,
-        is_reached=bool(last and cluster and not cluster.allows_year(last.ordinal + 1)),
         may_open=request.user.has_perm("council.add_programyear"),
         may_change=request.user.has_perm("council.change_cluster"),
+        **(years_to_open(cluster, asked) if cluster else {}),
     )
     return render(request, "admin/actionplans/open_year.html", context)
 
@@ -97,6 +99,7 @@ def year_sheet(request: HttpRequest, year: int) -> HttpResponse:
         year_switch=year_switch(signed_in_user(request), of_year),
         problems=problems,
         asks=open_points(of_year, drafts) if drafts and request.method != "POST" else [],
+        may_record_earlier=bool(drafts) and may_record_for(of_year, signed_in_user(request)),
         may_propose=request.user.has_perm("actionplans.propose_plan"),
     )
     return render(request, "admin/actionplans/sheet.html", context, status=REFUSED if request.method == "POST" else 200)
@@ -164,6 +167,7 @@ def plans_propose(request: HttpRequest, year: int) -> HttpResponse:
             return redirect("admin:actionplans_year", year) if is_from_year else back_to_meeting(decision)
     others = ProgramYear.objects.exclude(pk=of_year.pk).filter(plans__in=ActionPlan.objects.proposable()).distinct()
     context = frame(request, title=_("Propose plans to the council"), year=of_year, form=form, others=others)
+    context["may_record_earlier"] = may_record_for(of_year, signed_in_user(request))
     context["proposal"] = asked_proposal(request)
     return render(request, "admin/actionplans/propose.html", context)
 

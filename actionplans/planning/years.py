@@ -5,10 +5,12 @@ from dataclasses import dataclass
 from django.urls import reverse
 
 from accounts.models import User
-from council.models import ProgramYear
+from council.models import Cluster, ProgramYear
+from council.services.programme import unopened_years
 from persian.jalali import today, year_of
 
 State = ProgramYear.State
+MAX_YEARS = 10  # of a programme
 
 
 @dataclass(frozen=True)
@@ -16,6 +18,11 @@ class YearSwitch:
     years: list[tuple[ProgramYear, str]]
     chosen: ProgramYear | None
     next_url: str
+
+    @property
+    def has_gaps(self) -> bool:
+        """Whether a year before the last open one has not been opened."""
+        return bool(self.years) and self.years[-1][0].ordinal > len(self.years)
 
     @property
     def has_choice(self) -> bool:
@@ -54,3 +61,18 @@ def year_switch(user: User, chosen: ProgramYear | None) -> YearSwitch:
     ]
     may_open = chosen is not None and may_plan and user.has_perm("council.add_programyear")
     return YearSwitch(links, chosen, planning_url(years[-1].year + 1) if may_open else "")
+
+
+def years_to_open(cluster: Cluster, asked: int | None) -> dict[str, object]:
+    """The year to suggest, the others that can be opened, and those that have begun after the programme's end."""
+    years, current = unopened_years(cluster), year_of(today())
+    allowed = [year.year for year in years if cluster.allows_year(year.ordinal)]
+    suggested = min(allowed, key=lambda year: (abs(year - (asked or current)), -year), default=None)
+    return {
+        "next_year": suggested,
+        "other_years": [year for year in allowed if year != suggested],
+        "is_reached": not allowed,
+        "extensions": [
+            year for year in years if year.year not in allowed and year.year <= current and year.ordinal <= MAX_YEARS
+        ],
+    }

@@ -1,7 +1,7 @@
 """The setup checklist of a new portal. A step is ticked off by what the database holds, never by hand."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.db.models import Exists, Q
 from django.http import HttpRequest, HttpResponseBase, HttpResponseRedirect
@@ -11,6 +11,7 @@ from accounts import roles
 from accounts.models import User
 from actionplans.models import ActionPlan, ProgressEntry, Verification
 from cluster_portal.menu.items import Page, Text, adding, view
+from core import cluster_settings
 from core.governance import gettext_lazy as _
 from council.models import Cluster, CouncilRule, Meeting, ProgramYear, Seat, Section
 from members.models import Firm
@@ -201,6 +202,84 @@ STEPS = [
         after="report",
     ),
 ]
+
+
+def _year_page(name: str, **which: object) -> Callable[[], str]:
+    """Finds this page for the newest year that has begun and matches."""
+
+    def find() -> str:
+        year = ProgramYear.objects.filter(start__lte=today(), **which).order_by("-year").first()
+        return reverse(name, args=[year.year]) if year else ""
+
+    return find
+
+
+def _has_closed() -> bool:
+    """Only years that ended before setup count, so that the checklist does not come back at New Year."""
+    ended = ProgramYear.objects.filter(end__lt=Cluster.objects.values("set_up_on")[:1])
+    return _has_started() and not ended.filter(state=ProgramYear.State.RUNNING).exists()
+
+
+def steps() -> list[Step]:
+    """A cluster that starts late publishes its past first, and seats the council afterwards."""
+    cluster = cluster_settings.cluster()
+    if not (isinstance(cluster, Cluster) and cluster.started_late):
+        return STEPS
+    usual = {step.key: step for step in STEPS}
+    form = view(_("Record an earlier decision"), "admin:earlier_decision", "council.add_paperminutes")
+    late = [
+        replace(
+            usual["plans"],
+            title=_("Enter a year’s plans"),
+            hint=_("Import them from your spreadsheet. You can start with any year."),
+            is_done=ActionPlan.objects.exists,
+            ends_at="admin:actionplans_import",
+        ),
+        Step(
+            "year",
+            _("Record the decision that approved them"),
+            _("You need the date, number and scan of the paper minutes."),
+            _has_started,
+            [form],
+            form.view,
+            after="plans",
+        ),
+        replace(
+            usual["report"],
+            title=_("Import the year’s progress"),
+            hint=_("The same spreadsheet will do if it has a progress column."),
+            ends_at="admin:actionplans_progress_import",
+            find_url=_year_page("admin:actionplans_progress_import", state=ProgramYear.State.RUNNING),
+        ),
+        replace(usual["verified"], title=_("Verify the imported progress")),
+        Step(
+            "closed",
+            _("Close the years that have ended"),
+            _("Then enter any other year in the same way, under “Year planning”."),
+            _has_closed,
+            [view(_("Close the year"), "admin:council_programyear_changelist", "council.close_year")],
+            "admin:council_programyear_changelist",
+            roles.FACILITATOR,
+            after="year",
+            ends_at="admin:actionplans_year_close",
+            find_url=_year_page("admin:actionplans_year_close", state=ProgramYear.State.RUNNING, end__lt=today()),
+        ),
+    ]
+    if cluster.stage == Cluster.Stage.HANDED_OVER:
+        late.append(
+            replace(
+                late[1],
+                key="handover",
+                title=_("Record the handover"),
+                is_done=Cluster.objects.exclude(handed_over_on=None).exists,
+                after="",
+                find_url=lambda: reverse(form.view, query={"subject": "handover"}),
+            )
+        )
+    rest = [usual[key] for key in ("sectors", "seats", "quorum", "members")]
+    return [usual["cluster"], usual["modules"], usual["colleagues"], *late, *rest]
+
+
 # What can be imported, and the URL name of its blank template where it has one of its own.
 IMPORTS = [
     (adding(_("Import members"), "members.importjob"), ""),
@@ -242,6 +321,11 @@ class Checklist:
         return next((row for row in self.rows if row.page and row.is_ready and not row.is_done), None)
 
     @property
+    def asks_stage(self) -> bool:
+        """A cluster from a file or an earlier release may not have said how far along its programme is."""
+        return getattr(cluster_settings.cluster(), "stage", None) == ""
+
+    @property
     def has_council(self) -> bool:
         """Whether a meeting could be held."""
         return all(row.is_done for row in self.rows if row.step.key in {"seats", "quorum"})
@@ -250,7 +334,8 @@ class Checklist:
 def checklist_for(request: HttpRequest, visible: set[str]) -> Checklist:
     """``visible`` holds the URL names of the menu pages that the user may open."""
     done: set[str] = set()
-    for step in reversed(STEPS):  # a step that is done implies the one it comes after, which saves its query
+    all_steps = steps()
+    for step in reversed(all_steps):  # a step that is done implies the one it comes after, which saves its query
         if step.key in done or step.is_done():
             done |= {step.key, step.after}
     rows = [
@@ -261,7 +346,7 @@ def checklist_for(request: HttpRequest, visible: set[str]) -> Checklist:
             page=next((page for page in step.pages if page.is_open_to(request)), None),
             review_url=reverse(step.review) if step.review in visible else "",
         )
-        for step in STEPS
+        for step in all_steps
     ]
     return Checklist(rows, [(page, blank) for page, blank in IMPORTS if page.is_open_to(request)])
 
@@ -270,7 +355,8 @@ def return_to_checklist(request: HttpRequest, response: HttpResponseBase) -> Non
     """Redirect to the checklist if this form completed the step that the user started there."""
     if request.method != "POST" or not isinstance(response, HttpResponseRedirect) or not request.resolver_match:
         return
-    step = next((step for step in STEPS if step.key == request.session.get(ACTIVE)), None)
+    active = request.session.get(ACTIVE)
+    step = next((step for step in steps() if step.key == active), None) if active else None
     if step is None or STAYING & set(request.POST) or request.POST.get("act") == "next":
         return
     last_views = [step.ends_at] if step.ends_at else [page.view for page in step.pages]

@@ -13,7 +13,7 @@ from accounts import waiting
 from accounts.current_user import signed_in_user
 from accounts.waiting import Kind
 from actionplans.models import ActionPlan
-from cluster_portal.dashboard.checklist import ACTIVE, HIDDEN, STEPS, Checklist, checklist_for
+from cluster_portal.dashboard.checklist import ACTIVE, HIDDEN, Checklist, checklist_for, steps
 from cluster_portal.dashboard.meetings import meeting_card
 from cluster_portal.dashboard.recent import recent_actions
 from cluster_portal.dashboard.years import budget_of, year_summaries
@@ -71,7 +71,7 @@ def setup(request: HttpRequest) -> HttpResponse:
 
 
 def _start_step(request: HttpRequest) -> HttpResponse:
-    for step in STEPS:
+    for step in steps():
         for page in step.pages:
             if step.key == request.POST["step"] and page.is_open_to(request):
                 request.session[ACTIVE] = step.key

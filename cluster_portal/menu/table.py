@@ -73,7 +73,10 @@ COUNCIL = Group(
         ),
         rows(_("Agenda items"), "council.agendaitem", _("Agenda items are added in a meeting.")),
     ),
-    Entry(rows(_("Decisions"), "council.decision", _("Decisions are made in a meeting or by correspondence."))),
+    Entry(
+        rows(_("Decisions"), "council.decision", _("Decisions are made in a meeting or by correspondence.")),
+        view(_("Earlier decisions"), "admin:earlier_decision", "council.add_paperminutes"),
+    ),
     Entry(rows(_("Action items"), "council.actionitem", _("Tasks that the council assigns appear here."))),
     Entry(
         rows(_("Seats"), "council.seat", _("Each seat records a council member and the institution they represent.")),

@@ -10,8 +10,9 @@ from core.admin.admin import column, jalali_year_filter
 from council import section_changes
 from council.admin.base import CouncilAdmin
 from council.admin.governance_names import governance_names
-from council.models import Cluster, ProgramYear, Section, Source, Statement
+from council.models import Cluster, Meeting, ProgramYear, Section, Source, Statement
 from council.services.brand import record_brand
+from council.services.programme import align_years, is_stage_final, surplus_years
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from filing.public_images import image_field, store_image
 from persian.digits import localised, to_latin
@@ -36,6 +37,31 @@ class ClusterForm(forms.ModelForm):
 
     class Meta:
         widgets = {name: forms.Textarea({"rows": 3}) for name in ("purpose", "purpose_en")}
+        labels = {"stage": _("How far along is the programme?")}
+        help_texts = {
+            "stage": _("If it has already begun, enter its real first year below. Its past years are opened.")
+        }
+
+    @property
+    def moves_years(self):
+        return bool({"stage", "first_year"} & set(self.changed_data))
+
+    def clean(self):
+        cleaned = super().clean()
+        if self.moves_years and not self.errors:
+            names = ("stage", "first_year", "years", "handed_over_on")
+            cluster = Cluster(**{name: cleaned.get(name, getattr(self.instance, name)) for name in names})
+            if cluster.started_late and cluster.first_year > year_of(today()):
+                self.add_error("first_year", _("A programme that has begun cannot have a first year in the future."))
+            elif (
+                "stage" in cleaned
+                and cluster.stage == Cluster.Stage.NEW
+                and cluster.first_year < year_of(self.instance.set_up_on or today())
+            ):
+                self.add_error("stage", _("The first year is in the past, so the programme is not new."))
+            else:
+                surplus_years(cluster)
+        return cleaned
 
     def clean_accent(self):
         typed = to_latin(self.cleaned_data["accent"]).strip("#\u2066\u2069\u200e").lower()
@@ -62,6 +88,7 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
         ("name", "name_en"),
         ("province", "province_en"),
         "host_institution",
+        ("stage", "set_up_on"),
         ("first_year", "years", "reported_years"),
         ("reported_section_count", "handover_due_year"),
         "shown_names",
@@ -81,14 +108,15 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
         "shown_picture",
         ("picture_upload", "remove_picture"),
     ]
-    readonly_fields = ["reported_years", "shown_names", "shown_logo", "shown_picture"]
+    readonly_fields = ["set_up_on", "reported_years", "shown_names", "shown_logo", "shown_picture"]
     never = ("delete",)
     is_single = True
     own_pages = [path("names/", governance_names, name="council_names")]
 
     def get_readonly_fields(self, request, obj=None):
         """The programme's length is history after the sign-off: it decides which years the closing report covers."""
-        return [*super().get_readonly_fields(request, obj), *(["years"] if obj and obj.handed_over_on else [])]
+        final = ["first_year", "years"] if obj and obj.handed_over_on else []
+        return [*super().get_readonly_fields(request, obj), *final, *(["stage"] if obj and is_stage_final(obj) else [])]
 
     @admin.display(description=_("Governing body and verifier"))
     def shown_names(self, cluster):
@@ -102,7 +130,9 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
         return super().has_add_permission(request) and not Cluster.objects.exists()
 
     def get_changeform_initial_data(self, request):
-        return {"first_year": year_of(today())} | super().get_changeform_initial_data(request)
+        return {"first_year": year_of(today()), "stage": Cluster.Stage.NEW} | super().get_changeform_initial_data(
+            request
+        )
 
     def get_form(self, request, obj=None, **kwargs):
         form = super().get_form(request, obj, **kwargs)
@@ -134,6 +164,8 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
             obj.logo = form.cleaned_data["logo_upload"] or None
         super().save_model(request, obj, form, change)
         record_brand(cluster=obj)
+        if form.moves_years:
+            align_years(cluster=obj, by=request.user)
 
 
 @admin.register(Section)
@@ -173,7 +205,7 @@ class ProgramYearAdmin(CouncilAdmin, admin.ModelAdmin):
     def get_readonly_fields(self, request, obj=None):
         if obj is None:
             return []
-        is_planned = obj.state == ProgramYear.State.PLANNING and not obj.meetings.exists()
+        is_planned = obj.state == ProgramYear.State.PLANNING and not Meeting.rows.filter(year=obj).exists()
         return self.decided_fields if is_planned else [*self.decided_fields, "year", "ordinal"]
 
     def has_delete_permission(self, request, obj=None):

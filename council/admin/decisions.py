@@ -55,7 +55,7 @@ class DecisionAdmin(ReplacedFormAdmin):
 
     def editing_url(self, request, row):
         """An adopted decision keeps its record, which names who recorded it and its source."""
-        if row.number and not row.agenda_item.meeting.is_between:
+        if row.paper or (row.number and not row.agenda_item.meeting.is_between):
             return ""
         needed = "council.adopt_decision" if row.agenda_item.meeting.is_between else "council.view_meeting"
         return proposal_url(row) if request.user.has_perm(needed) else ""
@@ -90,4 +90,6 @@ class DecisionAdmin(ReplacedFormAdmin):
 
     shown_recorder = column(_("recorded by"), "recorded_by", order=None)
 
-    meeting = column(_("meeting"), "agenda_item__meeting", meeting_name, order=None)
+    @admin.display(description=_("meeting"))
+    def meeting(self, decision):
+        return decision.paper_note or meeting_name(decision.agenda_item.meeting)

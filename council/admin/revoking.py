@@ -2,6 +2,7 @@
 
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
+from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_POST
@@ -24,9 +25,16 @@ def decision_revoke(request: HttpRequest, object_id: int) -> HttpResponse:
     rows = Decision.objects.visible_to(request.user).filter(state=Decision.State.ADOPTED)
     decision = get_object_or_404(rows.select_related("agenda_item__meeting__year", "revocation"), pk=object_id)
     meeting = decision.agenda_item.meeting
+    if decision.paper and not request.user.has_perm("council.add_paperminutes"):
+        raise PermissionDenied
     if request.method == "POST":
         with refusal_told(request):
             services.revoke_decision(decision=decision, by=signed_in_user(request), why=request.POST.get("why", ""))
+            if decision.paper:
+                messages.success(
+                    request, _("Decision %(number)s was revoked.") % {"number": reference(decision.number)}
+                )
+                return redirect("admin:earlier_decision")
             text = _(
                 "Decision %(number)s was revoked. Enter the correct proposal and record the council’s decision on it."
             )

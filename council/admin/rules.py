@@ -13,8 +13,9 @@ from django.utils.translation import gettext_lazy as _
 from council.admin.base import CouncilAdmin
 from council.models import CouncilRule, Decision, MailRule
 from council.rule_sentences import MAIL_RULE, MEETING_RULE, Sentence
+from council.services.programme import first_day
 from filing.versions import VersionedModelForm
-from persian.jalali import today, year_bounds, year_of
+from persian.jalali import today
 
 OTHER = "other"
 
@@ -98,9 +99,9 @@ class RuleAdmin(CouncilAdmin, admin.ModelAdmin):
         return [*(sentence.columns for sentence in self.form.sentences), *self.options, "valid_from"]
 
     def get_changeform_initial_data(self, request: HttpRequest) -> dict[str, Any]:
-        """The first rule also covers this year's earlier meetings."""
-        first_day = today() if self.model.objects.exists() else year_bounds(year_of(today()))[0]
-        return {"valid_from": first_day, **super().get_changeform_initial_data(request)}
+        """The first rule holds from the programme's first day."""
+        start = today() if self.model.objects.exists() else first_day()
+        return {"valid_from": start, **super().get_changeform_initial_data(request)}
 
     @admin.display(description=_("rule"))
     def in_words(self, rule: Any) -> str:

@@ -5,7 +5,18 @@ from dataclasses import dataclass
 from django.db.models import OuterRef, Prefetch, Subquery
 
 from council.calling.agenda import with_proposals
-from council.models import ActionItem, AgendaItem, Attendance, Comment, Decision, Invitation, Meeting, Seat, Vote
+from council.models import (
+    ActionItem,
+    AgendaItem,
+    Attendance,
+    Comment,
+    Decision,
+    Invitation,
+    Meeting,
+    PaperMinutes,
+    Seat,
+    Vote,
+)
 from council.voters import open_papers
 from persian.jalali import today
 
@@ -22,6 +33,7 @@ class MemberRows:
     attendances: list
     votes: list
     papers: list
+    paper_minutes: list
 
     @property
     def is_sample(self):
@@ -37,13 +49,14 @@ def seats_of(user):
 
 
 def read_desk(user):
-    """Ten queries at the most, whatever the council did before."""
+    """Eleven queries at the most, whatever the council did before."""
     day = today()
     seats = list(seats_of(user).select_related("institution"))
     own = [seat.pk for seat in seats]
     return MemberRows(
         seats=seats,
         papers=open_papers(user, seats),
+        paper_minutes=list(PaperMinutes.objects.select_related("decision__revocation")) if seats else [],
         coming=read_coming(user, own, day),
         actions=list(
             ActionItem.objects.open()

@@ -10,6 +10,7 @@ from accounts.models import User
 from council.importing.institutions import Institutions
 from council.loading.removal import delete_with_history
 from council.models import Institution, Seat
+from council.services.programme import first_day
 from filing.models import ImportBatch
 from persian.contacts import read_mobile
 from persian.digits import localised
@@ -83,9 +84,10 @@ class Seats(Records):
             self.held[head_key(seat.person)].append(seat)
 
     def questions(self) -> tuple[Missing, ...]:
+        start = "" if any(self.held.values()) else format_day(first_day(), "numeric", "fa")
         return (
             Missing("role", _("Role in the council"), tuple(Seat.Role.choices)),
-            Missing("valid_from", _("Start date"), hint=_("A Jalali date, such as 1403/06/31.")),
+            Missing("valid_from", _("Start date"), hint=_("A Jalali date, such as 1403/06/31."), said=start),
         )
 
     def read(self, line: Line) -> Seat:

@@ -41,7 +41,7 @@ MEETING = files.columns(Meeting, "number held_on place? place_en? state") | {
     "agenda": [AGENDA],
 }
 INTRODUCTION = files.columns(Cluster, "headline? headline_en? purpose? purpose_en?") | {"picture?": files.text}
-CLUSTER = files.columns(Cluster, "name name_en? province province_en? first_year years handover_due_year?") | {
+CLUSTER = files.columns(Cluster, "name name_en? province province_en? stage? first_year years handover_due_year?") | {
     "host_institution?": files.text,
     "section_count?": files.whole,
     "allows_producers?": files.yes,

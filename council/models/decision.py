@@ -245,6 +245,10 @@ class Decision(models.Model):
         return paper_note(self.paper)
 
     @property
+    def text_with_origin(self):
+        return f"{self.shown_text} ({self.paper_note})" if self.paper else self.shown_text
+
+    @property
     def decided_on(self):
         """The day on which it is or will be decided."""
         meeting = self.agenda_item.meeting

@@ -37,7 +37,7 @@ class MeetingManager(models.Manager.from_queryset(MeetingQuerySet)):
 
 
 class Meeting(models.Model):
-    """Number 0 of a year is none: under it stands what the council decided by mail between its meetings."""
+    """Number 0 of a year is none: under it stands what the council decided by mail, or before the portal was set up."""
 
     BETWEEN = 0
 
@@ -126,6 +126,7 @@ class Meeting(models.Model):
         return (self.agenda.aggregate(last=models.Max("order"))["last"] or 0) + 1
 
     shown_place = shown("place")
+    has_paper_decisions = False  # set by the page that lists the decisions of number 0
     outcome: Outcome | None = None  # the messages that a service queued about this instance
 
     @property

@@ -22,6 +22,7 @@ def decisions_between(request: HttpRequest, year: int) -> HttpResponse:
     rows = rows.select_related("agenda_item", "ballot", "revocation").order_by("-ballot__last_day", "-pk")
     if not rows:
         raise Http404
+    between.has_paper_decisions = any(row.paper for row in rows)
     return render(request, "council/decisions_between.html", {"room": "council", "meeting": between, "decisions": rows})
 
 

@@ -8,7 +8,7 @@ from core import governance
 from core.cache.caching import public_page
 from council import names
 from council.exports import decisions_csv
-from council.models import Decision, Seat, Vote
+from council.models import Decision, PaperMinutes, Seat, Vote
 from council.panels import decision_panels
 from council.register import DecisionFilterForm, filtered
 from filing.corrections import corrections_of
@@ -70,6 +70,8 @@ def render_decision(request, decision):
         "room": "council",
         "decision": decision,
         "meeting": decision.agenda_item.meeting,
+        "paper_minutes": decision.paper
+        and PaperMinutes.objects.visible_to(request.user).filter(decision=decision).first(),
         "chain": chain_of(decision),
         "electors": electors,
         "is_by_name": any(elector["vote"] for elector in electors),
@@ -103,7 +105,7 @@ def electors_of(decision):
 
     Institutions have the names they had when it was recorded. One query at the most.
     """
-    if not decision.shown_snapshot:
+    if decision.paper or not decision.shown_snapshot:
         return []
     keys = {key for elector in decision.snapshot["electors"] for key in elector["institutions"]}
     past = names.of_institutions(keys)

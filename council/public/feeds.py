@@ -78,7 +78,7 @@ class DecisionFeed(ClusterFeed):
         return _("Decision %(number)s") % {"number": reference(decision.number)}
 
     def item_description(self, decision):
-        return decision.shown_text
+        return decision.text_with_origin
 
     def item_link(self, decision):
         return absolute("council:decision_detail", decision.slug)

@@ -38,6 +38,8 @@ def decision_name(decision, plain=False):
 @register.simple_tag
 def meeting_name(meeting):
     """«جلسه ۱ سال ۱۴۰۳»."""
+    if meeting.has_paper_decisions:
+        return _("Decisions without minutes in the portal, %(year)s") % {"year": localised(meeting.year.year)}
     if meeting.is_between:
         return _("Decisions by correspondence, %(year)s") % {"year": localised(meeting.year.year)}
     words = _("Meeting %(number)s of %(year)s")

@@ -45,6 +45,8 @@ def decision_row(row, upto):
 
 
 def votes(row):
+    if row.paper:
+        return {"paper": row.paper}
     if row.by_consensus:
         return "consensus"
     if row.votes_for is None:

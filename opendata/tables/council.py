@@ -49,7 +49,11 @@ YEARS = Table(
         whole("ordinal", gettext_noop("The year’s number within the programme."), 3),
         *day("start", gettext_noop("The start date."), "2024-03-20"),
         *day("end", gettext_noop("The end date."), "2025-03-20"),
-        word("state", gettext_noop("The status of the year."), ProgramYear.State),
+        word(
+            "state",
+            gettext_noop("The status of the year. A past year that was never entered keeps “planning”."),
+            ProgramYear.State,
+        ),
         *day("approved_on", gettext_noop("The date the year’s plans were approved."), optional=True),
         whole(
             "reported_plan_count",
@@ -186,10 +190,15 @@ def decision_rows(rows):
         .values_list("supersedes_id", "number")
     )
     for row in rows:
+        paper = (row["snapshot"] or {}).get("paper")
         yield {
             "slug": row["number"].replace("/", "-"),
             "meeting": key_of_meeting(row[YEAR_OF], row[MEETING_OF]),
-            "is_by_mail": row[MEETING_OF] == Meeting.BETWEEN,
+            "is_by_mail": row[MEETING_OF] == Meeting.BETWEEN and not paper,
+            "is_from_paper": bool(paper),
+            "paper_number": paper and paper["number"],
+            "entered_by": paper and paper["office"]["fa"],
+            "entered_by_en": paper and paper["office"]["en"],
             "superseded_by": newer.get(row["pk"]),
             **counts_or_nothing(row),
         }
@@ -263,6 +272,15 @@ DECISIONS = Table(
         SOURCE,
         SAMPLE,
         page_link("/council/decisions/1403-02-04/", "council:decision_detail", "slug"),
+        flag(
+            "is_from_paper",
+            gettext_noop("Whether it was entered from paper minutes. It then has meeting 00 and no counts."),
+        ),
+        text("paper_number", gettext_noop("The number of those paper minutes."), "12/345", optional=True),
+        text(
+            "entered_by", gettext_noop("The office that entered it from paper."), "کارشناس شرکت شهرک‌ها", optional=True
+        ),
+        text("entered_by_en", gettext_noop("That office in English."), "industrial parks staff", optional=True),
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, YEAR_OF),

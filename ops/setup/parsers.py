@@ -12,6 +12,8 @@ from django.utils.translation import gettext as _
 
 from accounts.models import canonical_address
 from persian.contacts import plain, read_email, read_mobile
+from persian.digits import sent_number, to_latin
+from persian.jalali import MIN_YEAR, today, year_of
 from persian.text import normalise
 
 HOST = re.compile(r"(?=.{4,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z][a-z0-9-]*[a-z0-9]")
@@ -148,3 +150,10 @@ def read_file(text: str) -> str:
     if not path.is_file():
         raise ValueError(_("The file %(file)s does not exist.") % {"file": path})
     return str(path.resolve())
+
+
+def read_past_year(text: str) -> str:
+    year = sent_number(to_latin(text).strip()[:5])
+    if year is None or not MIN_YEAR <= year <= year_of(today()):
+        raise ValueError(_("Enter a Jalali year that has begun, such as 1401."))
+    return str(year)

@@ -104,6 +104,15 @@ QUESTIONS = {
     ),
     "cluster_name": Question(_("Cluster name"), parsers.read_text),
     "cluster_province": Question(_("The cluster’s province or region"), parsers.read_text),
+    "cluster_stage": Question(
+        _("How far along is the programme?"),
+        choices={
+            "new": _("It is new"),
+            "running": _("It began before we set up the portal"),
+            "handed_over": _("It has already been handed over to the network"),
+        },
+    ),
+    "cluster_first_year": Question(_("The programme’s first year, such as 1401"), parsers.read_past_year),
     "cluster_file": Question(_("Cluster file"), parsers.read_file),
 }
 SECRETS = {question.variable: name for name, question in QUESTIONS.items() if question.variable}

@@ -126,7 +126,10 @@ def ask_cluster(talk: Talk, folder: Path) -> tuple[str, str]:
         return "", ""
     text = template_text()
     if kind == "empty":
-        text = empty_cluster_text(name=talk.ask("cluster_name"), province=talk.ask("cluster_province"))
+        name, province = talk.ask("cluster_name"), talk.ask("cluster_province")
+        stage = talk.ask("cluster_stage", "new")
+        first_year = None if stage == "new" else int(talk.ask("cluster_first_year"))
+        text = empty_cluster_text(name=name, province=province, stage=stage, first_year=first_year)
     path = free_name(folder, text)
     return (str(path), "") if kind == "empty" else ("", str(path))
 

@@ -62,6 +62,8 @@ def meeting_url(year, meeting, anchor=""):
 
 def minutes_url(decision):
     """A plan is often approved in the year before its own, so the meeting's year comes from the decision's number."""
+    if decision.paper:
+        return decision_url(decision.number)
     return meeting_url(decision.number.partition("/")[0], decision.agenda_item.meeting)
 
 

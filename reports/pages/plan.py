@@ -98,6 +98,7 @@ def facts(rows, words):
             "decision": words.code(plan.approved_by.number),
             "decision_url": decision_url(plan.approved_by.number),
             "meeting": meeting_number(meeting, words),
+            "paper_note": plan.approved_by.paper_note,
             "meeting_url": minutes_url(plan.approved_by),
         }
     if figures:

@@ -32,4 +32,6 @@ def awaits_closing(year: Any) -> bool:
 
 
 def year_state(year: Any) -> str:
+    if year.state == ProgramYear.State.PLANNING and year.end < jalali.today():
+        return _("ended, no progress published")
     return _("ended, not yet closed") if awaits_closing(year) else str(year.get_state_display())

@@ -127,6 +127,8 @@ def decision_title(pattern, decision, words):
 
 def minutes_link(decision, words):
     meeting = decision.agenda_item.meeting
+    if decision.paper:
+        return format_html('<a href="{}">{}</a>', minutes_url(decision), decision.paper_note)
     if meeting.is_between:
         return format_html('<a href="{}">{}</a>', minutes_url(decision), _("Decided by correspondence"))
     return format_html(

@@ -131,6 +131,7 @@ def decisions(rows, words):
             "day": words.short_day(decision.adopted_on),
             "iso": decision.adopted_on.isoformat(),
             "source": decision.source,
+            "paper_note": decision.paper_note,
             "source_url": source_url(rows.year.year, decision),
             "is_sample": decision.is_sample or (None if decision.source_id else False),
         }

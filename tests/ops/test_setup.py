@@ -55,7 +55,7 @@ def test_all_questions_lead_to_a_portal_that_serves(tmp_path):
                 *("own", GATEWAY, "wrong", "cluster", "", "372382", "۰۹۱۲ ۳۴۵ ۶۷۸۹"),
                 *("2", "", "right", "", "", "", ""),
                 *("مدیر", "Admin@Example.ir", PASSWORD, PASSWORD),
-                *("1", "خوشه پوشاک", "یزد"),
+                *("1", "خوشه پوشاک", "یزد", "3", "2022", "۱۴۰۱"),
             ],
             TEST_PROVIDER=provider.url,
         )
@@ -69,6 +69,8 @@ def test_all_questions_lead_to_a_portal_that_serves(tmp_path):
     user, cluster = User.objects.get(email="admin@example.ir"), Cluster.objects.get()
     assert (user.check_password(PASSWORD), user.is_superuser, user.full_name) == (True, True, "مدیر")
     assert (cluster.name, cluster.province, cluster.reported_section_count) == ("خوشه پوشاک", "یزد", 3)
+    assert cluster.stage == "handed_over"
+    assert cluster.first_year == 1401
     assert (tmp_path / ".env").stat().st_mode & 0o777 == 0o600
     assert not (tmp_path / ".env.answers").exists()
 

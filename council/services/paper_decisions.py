@@ -1,0 +1,92 @@
+"""Decisions that the council took before the portal was set up, entered from paper minutes.
+
+They are numbered under the year's placeholder meeting, like decisions by correspondence. A decision is created and
+adopted in one transaction, so nothing but what the caller links can ever be attached to it.
+"""
+
+import datetime as dt
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.files.uploadedfile import UploadedFile
+from django.db import transaction
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from accounts import roles
+from accounts.models import User
+from council import effects
+from council.models import Cluster, Decision, Meeting, PaperMinutes, ProgramYear
+from council.services.decisions import freeze
+from council.services.tabling import add_proposal
+from council.subjects.values import LANGUAGES, in_both_languages
+from filing.models import StoredFile
+from filing.services import record_change
+from filing.uploads import store_file
+from persian.digits import to_latin
+from persian.jalali import format_day
+
+PERMISSION = "council.add_paperminutes"
+
+
+@dataclass(frozen=True)
+class Paper:
+    decided_on: dt.date
+    number: str
+    scan: UploadedFile
+    is_public: bool = False
+
+
+@transaction.atomic
+def record_paper_decision(
+    *, paper: Paper, year: ProgramYear, wording: Callable[[], str], link: Callable[[Decision], object], by: User
+) -> Decision:
+    """Adopt a decision without attendance, votes or messages. Raises ValidationError.
+
+    ``wording()`` gives its text in the active language, and ``link(decision)`` attaches what it approves.
+    """
+    if not by.has_perm(PERMISSION):
+        raise PermissionDenied
+    require_before_setup(paper.decided_on)
+    texts = {}
+    for language in LANGUAGES:
+        with translation.override(language):
+            texts[language] = wording()
+    meeting = Meeting.rows.get_or_create(year=year, number=Meeting.BETWEEN, defaults={"held_on": year.start})[0]
+    decision = add_proposal(
+        meeting=meeting, title=texts["fa"], title_en=texts["en"], text=texts["fa"], text_en=texts["en"]
+    )
+    link(decision)
+    scan = store_scan(paper.scan, by)
+    PaperMinutes.objects.create(decision=decision, scan=scan, is_public=paper.is_public)
+    role = roles.STAFF if by.groups.filter(name=roles.STAFF).exists() else roles.ADMINISTRATOR
+    office = in_both_languages(roles.word(role))
+    decision.snapshot = {"paper": {"number": to_latin(paper.number), "office": office, "scan_sha256": scan.sha256}}
+    freeze(decision, meeting, by=by, why=f"{decision.paper_note}. SHA-256 {scan.sha256}", day=paper.decided_on)
+    effects.run_all(decision, by)
+    return decision
+
+
+def require_before_setup(day: dt.date) -> None:
+    set_up_on = Cluster.objects.get().set_up_on
+    if set_up_on is None or day >= set_up_on:
+        text = _("The date must be before the portal was set up, on %(day)s. Record a later decision in its meeting.")
+        raise ValidationError({"decided_on": text % {"day": format_day(set_up_on)}})
+
+
+def store_scan(upload: UploadedFile, by: User) -> StoredFile:
+    try:
+        scan: StoredFile = store_file(upload, by=by)
+    except ValidationError as error:
+        raise ValidationError({"scan": error}) from error
+    if not scan.content_type.startswith(("application/pdf", "image/")):
+        raise ValidationError({"scan": _("The scan must be a PDF or a photo.")})
+    return scan
+
+
+@transaction.atomic
+def release_scan(*, minutes: PaperMinutes, is_public: bool, by: User) -> None:
+    """Show the scan to the public, or hide it again. Idempotent."""
+    if PaperMinutes.objects.filter(pk=minutes.pk, is_public=not is_public).update(is_public=is_public):
+        record_change(minutes.decision, by=by, old="", new="scan released" if is_public else "scan hidden")

@@ -1,0 +1,53 @@
+"""Record a handover that took place before the portal was set up."""
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from accounts.models import User
+from core.governance import gettext as _
+from council.models import Cluster, Decision, ProgramYear
+from council.services.paper_decisions import Paper, record_paper_decision
+from council.services.programme import add_year
+from filing.models import StateChange
+from handover.models import HandoverClosing
+from handover.services.closing import propose_closing
+from persian.jalali import year_of
+
+
+def obstacle(cluster: Cluster) -> str:
+    """Why the handover cannot be entered from paper minutes; empty if it can."""
+    if cluster.handed_over_on:
+        return _("The handover has already been signed off.")
+    if cluster.stage != Cluster.Stage.HANDED_OVER:
+        return _("Setup did not declare a handover, so the council decides on it here.")
+    if was_put_to_council():
+        return _("The handover has been put to the council here, so the council decides on it.")
+    return ""
+
+
+def was_put_to_council() -> bool:
+    """The audit log remembers a sign-off that was taken off its proposal after the council turned it down."""
+    entries = StateChange.objects.filter(model=HandoverClosing._meta.label_lower)
+    refused = Decision.objects.filter(state__in=[Decision.State.REJECTED, Decision.State.DEFERRED])
+    keys = [HandoverClosing(decision=decision).key for decision in refused]
+    return HandoverClosing.objects.exists() or entries.filter(object_key__in=keys).exists()
+
+
+@transaction.atomic
+def record_earlier_handover(*, paper: Paper, by: User) -> Decision:
+    """It is numbered in the year of its date, or in the programme's last if that is earlier. Raises ValidationError."""
+    cluster = Cluster.objects.select_for_update().get()
+    if reason := obstacle(cluster):
+        raise ValidationError(reason, code="not eligible")
+    ordinal = min(year_of(paper.decided_on) - cluster.first_year + 1, cluster.years)
+    if ordinal < 1:
+        raise ValidationError({"decided_on": _("The date must not be before the programme’s first day.")})
+    number = cluster.first_year + ordinal - 1
+    year = ProgramYear.objects.filter(year=number).first() or add_year(ProgramYear(year=number, ordinal=ordinal), by=by)
+    return record_paper_decision(
+        paper=paper,
+        year=year,
+        wording=lambda: _("The cluster is handed over to the network."),
+        link=lambda decision: propose_closing(decision=decision, by=by),
+        by=by,
+    )
