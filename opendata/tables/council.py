@@ -278,7 +278,7 @@ DECISIONS = Table(
         ),
         text("paper_number", gettext_noop("The number of those paper minutes."), "12/345", optional=True),
         text(
-            "entered_by", gettext_noop("The office that entered it from paper."), "کارشناس شرکت شهرک‌ها", optional=True
+            "entered_by", gettext_noop("The office that entered it from paper."), "کارشناس شهرک‌های صنعتی", optional=True
         ),
         text("entered_by_en", gettext_noop("That office in English."), "industrial parks staff", optional=True),
     ),

@@ -9,8 +9,10 @@ import time_machine
 from django.apps import apps
 from django.db import connection
 from django.urls import reverse
+from django.utils import translation
 
 from council.models import Cluster, ProgramYear
+from council.services import adopt_decision
 from filing.services import record_change
 from persian.jalali import today, year_bounds, year_of
 from tests import build
@@ -54,14 +56,17 @@ def test_contradictions_are_refused(staff_client, case):
         ({"stage": "new"}, "is not new"),
         ({"stage": "running", "first_year": str(year_of(today()) + 1)}, "in the future"),
     ]:
-        with case(error=error):
+        with case(error=error), translation.override("en"):
             assert error in submit_form(staff_client, profile(), values).text
             assert years() == {1401: 1}
 
 
 def test_setup_facts_become_final(staff_client):
     build.cluster(stage="running")
-    build.adopted_decision()
+    build.rule()
+    decision = build.decision(by_consensus=True)
+    build.attendance(decision.agenda_item.meeting, build.seat())
+    adopt_decision(decision=decision, by=None)
     fields = staff_client.get(profile()).context["adminform"].form.fields
     assert "stage" not in fields
     assert "set_up_on" not in fields

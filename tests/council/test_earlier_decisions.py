@@ -7,7 +7,7 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
-from django.utils import timezone
+from django.utils import timezone, translation
 
 from actionplans import services
 from actionplans.services.earlier_approval import obstacle, record_earlier_approval
@@ -143,7 +143,7 @@ def test_bad_input_is_refused(plan, staff_client, case):
         ({"scan": SimpleUploadedFile("minutes.csv", b"a,b\n1,2\n")}, "must be a PDF or a photo"),
         ({"scan": ""}, "Choose a file"),
     ]:
-        with case(error=error):
+        with case(error=error), translation.override("en"):
             response = staff_client.post(URL, typed(seen=seen, **values))
             assert error in str(response.context["form"].errors)
             assert "۱۲/۳۴۵" in response.text
@@ -234,7 +234,7 @@ def test_handover_limits(staff, case):
         ("handed_over", today(), "before the portal was set up"),
         ("handed_over", dt.date(2020, 1, 1), "first day"),
     ]:
-        with case(error=error):
+        with case(error=error), translation.override("en"):
             build.cluster(stage=stage)
             with pytest.raises(ValidationError, match=error):
                 record_earlier_handover(paper=paper(day), by=staff)
