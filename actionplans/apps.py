@@ -18,6 +18,7 @@ class ActionplansConfig(AppConfig):
         from actionplans.planning import queues as planning
         from actionplans.queues import waiting_items
         from actionplans.services import accept_fundings, run_plan_proposals
+        from actionplans.services.earlier_approval import undo_earlier_approval
         from actionplans.services.redating import follow_date
         from actionplans.services.undoing import undo_fundings, undo_plans
         from council import effects, redating, subjects
@@ -28,6 +29,8 @@ class ActionplansConfig(AppConfig):
             corrections.register(kind)
         effects.register("plans", run_plan_proposals, kinds=kinds.plan_kinds(), undo=undo_plans)
         effects.register("accept_fundings", accept_fundings, kinds=[kinds.ACCEPT_FUNDING], undo=undo_fundings)
+        effects.register("earlier approval", lambda decision, by: None, undo=undo_earlier_approval)
+        subjects.register("earlier approval", describe=None, move=None)
         subjects.register(
             "plans",
             describe=linked.describe_plans,

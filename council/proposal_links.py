@@ -12,6 +12,8 @@ from persian.digits import sent_number
 
 def proposal_url(decision: Any) -> str:
     """The proposal in its meeting's editor, or its page among the decisions by correspondence."""
+    if decision.paper:
+        return reverse("admin:council_decision_change", args=[decision.pk])
     item = decision.agenda_item
     if item.meeting.is_between:
         return reverse("admin:council_decision_ballot", args=[decision.pk])

@@ -3,7 +3,9 @@
 from collections.abc import Callable, Mapping, Sequence
 from decimal import Decimal
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans.leftovers import unfinished_activities
@@ -13,7 +15,9 @@ from actionplans.planning.beginnings import inherit
 from actionplans.services.drafts import Draft, hold_open_year, write_drafts
 from actionplans.shares import of_whole
 from council.models import Cluster, ProgramYear
+from council.services.programme import add_year, unopened_years
 from filing.services import record_change
+from persian.digits import localised
 from persian.jalali import today, year_of, years_later
 
 TITLES = ("title", "title_en", "short_title", "short_title_en")
@@ -23,24 +27,27 @@ OF_INDICATOR = ("title", "title_en", "level", "unit", "unit_en", "direction", "t
 
 
 @transaction.atomic
-def open_year(*, by: User, expected: int | None = None) -> ProgramYear:
-    """The year after the last one, in planning. Raises ValidationError when the programme has no further year.
+def open_year(*, by: User, expected: int | None = None, extend: bool = False) -> ProgramYear:
+    """Open the year ``expected``, by default the one after the last. Idempotent. Raises ValidationError.
 
-    ``expected``: the year that the page offered. If it is open already, it is returned and no other is opened.
+    With ``extend``, the programme is lengthened to include the year.
     """
     cluster = Cluster.objects.select_for_update().first()  # serialises concurrent calls
+    if cluster is None:
+        raise ValidationError(_("Name your cluster before you plan a year."))
     if expected and (opened := ProgramYear.objects.filter(year=expected).first()):
         return opened
     last = ProgramYear.objects.order_by("-year").first()
-    if last is None and cluster is not None:
-        number = first_year_to_open(cluster)
-        year = ProgramYear(year=number, ordinal=number - cluster.first_year + 1)
-    else:
-        year = ProgramYear(year=last.year + 1, ordinal=last.ordinal + 1) if last else ProgramYear(ordinal=1)
-    year.full_clean()
-    year.save(force_insert=True)
-    record_change(year, by=by, old="", new=year.state)
-    return year
+    number = expected or (last.year + 1 if last else first_year_to_open(cluster))
+    year = next((year for year in unopened_years(cluster) if year.year == number), None)
+    if year is None:
+        raise ValidationError(_("%(year)s is not one of this cluster’s programme years.") % {"year": localised(number)})
+    if extend and not cluster.allows_year(year.ordinal):
+        why, cluster.years = f"{cluster.years} → {year.ordinal}", year.ordinal
+        cluster.validate_constraints()
+        cluster.save(update_fields=["years"])
+        record_change(cluster, by=by, old="", new="extended", why=why)
+    return add_year(year, by=by)
 
 
 def first_year_to_open(cluster: Cluster) -> int:

@@ -75,7 +75,7 @@ def pages() -> list[Any]:
 
 
 def proposals(user: User) -> Any:
-    rows = Decision.objects.visible_to(user).filter(agenda_item__meeting__number=Meeting.BETWEEN)
+    rows = Decision.objects.visible_to(user).filter(agenda_item__meeting__number=Meeting.BETWEEN, paper_minutes=None)
     return rows.select_related("agenda_item__meeting__year", "ballot__rule", "revocation")
 
 

@@ -19,6 +19,7 @@ from council.importing.seats import blank_seats, seats_importer
 from council.models import Institution, Seat, SeatElection
 from council.proposal_links import asked_proposal, back_to_proposal
 from council.services.elections import tell_seated
+from council.services.programme import default_seat_start
 from filing.public_images import LOGO_PIXELS, image_field, store_image
 from filing.versions import VersionedAdmin
 from persian.jalali import today
@@ -136,7 +137,7 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
         return super().formfield_for_choice_field(db_field, request, choices=choices, **kwargs)
 
     def get_changeform_initial_data(self, request):
-        return {"valid_from": today()} | super().get_changeform_initial_data(request)
+        return {"valid_from": default_seat_start()} | super().get_changeform_initial_data(request)
 
     def get_historical_record_context_helper(self, request, historical_record):
         helper = super().get_historical_record_context_helper(request, historical_record)

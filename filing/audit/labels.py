@@ -89,6 +89,8 @@ WORDS: dict[str, Any] = {
     "asked": _("asked"),
     "answered": _("answered"),
     "elected": _("elected"),
+    "scan released": _("scan released"),
+    "scan hidden": _("scan hidden"),
     "file added": _("file added"),
     "file removed": _("file removed"),
     "held": _("held"),

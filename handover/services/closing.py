@@ -73,10 +73,10 @@ def run_closing(decision, by):
     list(Duty.objects.select_for_update().order_by("pk").values_list("pk"))
     criteria, duties = standing_on(decision.adopted_on)
     missing = missing_of(criteria, duties)
-    if missing and not closing.exception:
+    if missing and not (closing.exception or decision.paper):
         raise ValidationError([refusal(), *missing], code="missing")
     closing.state, closing.closed_on = State.CLOSED, decision.adopted_on
-    closing.snapshot = snapshot_of(criteria, duties, missing)
+    closing.snapshot = snapshot_of([], [], []) if decision.paper else snapshot_of(criteria, duties, missing)
     closing.full_clean()
     closing.save(update_fields=["state", "closed_on", "snapshot"])
     copy_date_to_cluster()
@@ -92,7 +92,7 @@ def undo_closing(decision, by, why):
         text = _("Roles have been transferred since the handover was signed off, so it cannot be reopened.")
         raise ValidationError(text, code="passed on")
     cluster = Cluster.objects.select_for_update().first()
-    if cluster and ProgramYear.objects.filter(ordinal__gt=cluster.years).exists():
+    if cluster and not decision.paper and ProgramYear.objects.filter(ordinal__gt=cluster.years).exists():
         text = _("The network has opened a year of its own, so the handover cannot be reopened.")
         raise ValidationError(text, code="network year")
     record_change(closing, by=by, old=State.CLOSED, new="withdrawn", why=why)
