@@ -59,6 +59,7 @@ def sheet_of_activities(plans: Sequence[ActionPlan]) -> BlankSheet:
         column(ACTIVITY, "finish", hint=day),
         column(ACTIVITY, "profile", choices=labels(Activity.Profile)),
         column(ACTIVITY, "done_when", LONG),
+        column(ACTIVITY, "responsible", WIDE),
     ]
     return BlankSheet(
         _("Activities"), columns, [activity_row(plan, row) for plan in plans for row in plan.activities.all()]
@@ -118,7 +119,8 @@ def plan_row(plan: ActionPlan) -> list[Any]:
 
 def activity_row(plan: ActionPlan, row: Activity) -> list[Any]:
     days = [format_day(day, "numeric", "fa") for day in (row.start, row.finish)]
-    return [plan.title, row.title, row.weight, *days, export_label(row.get_profile_display()), row.done_when]
+    profile = export_label(row.get_profile_display())
+    return [plan.title, row.title, row.weight, *days, profile, row.done_when, row.responsible]
 
 
 def indicator_row(plan: ActionPlan, row: Indicator) -> list[Any]:

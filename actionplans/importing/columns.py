@@ -11,6 +11,7 @@ from django.utils.functional import lazy
 from django.utils.text import format_lazy
 
 from actionplans.importing.references import BY_PLAN
+from actionplans.importing.refinements import refine_columns
 from persian.digits import localised
 from persian.typed_days import MONTHS_EN, MONTHS_FA
 from persian.wording import gettext_lazy as _
@@ -109,6 +110,16 @@ ACTIVITY = {
         "done_when",
         _("Done when"),
         ("معیار اتمام", "معیار تکمیل", "خروجی", "خروجی مورد انتظار", "نتیجه مورد انتظار", "Definition of Done"),
+        join="\n",
+    ),
+    "responsible": Column(
+        "responsible", _("Responsible for the activity"), ("مسئول اقدام", "مجری فعالیت", "Assigned to"), join="؛ "
+    ),
+    "progress": Column(
+        "progress",
+        _("Progress (imported after approval)"),
+        pattern="(?:درصد|میزان)?(?:پیشرفت|تحقق)(?:فیزیکی|واقعی)?|(?:percent|%)?(?:progress|complete)",
+        join=" ",
     ),
 }  # fmt: skip
 INDICATOR = {
@@ -198,12 +209,14 @@ def columns_of(*groups: dict[str, Column], required: tuple[str, ...], **others: 
 
 
 TITLES, NUMBERS = ("عنوان", "نام", "شرح", "Title", "Name"), ("شماره", "کد", "Number")
+PLAN_WEIGHTS = ("وزن", "ضریب", "درصد وزنی", "سهم", "Weight")
 ROWS = Kind(
     "rows",
     _("Activities with their plans"),
     columns_of(PLAN, ACTIVITY, INDICATOR, MONEY, SCHEDULE, required=("activity",)),
     subject="activities",
     before=("activity", dict.fromkeys(map(head_key, ANY_WEIGHT), "plan_weight")),
+    refine=refine_columns,
     grouping=BY_PLAN,
 )
 OUTLINE = Kind(  # the portal's own table of progress: a row for a plan, rows for its activities below it
@@ -222,7 +235,7 @@ PLANS = Kind(
     _("Action plans"),
     columns_of(
         PLAN, MONEY, required=("plan_title",),
-        plan_title=TITLES, plan_number=NUMBERS, plan_weight=("وزن", "ضریب", "درصد وزنی", "سهم", "Weight"),
+        plan_title=TITLES, plan_number=NUMBERS, plan_weight=PLAN_WEIGHTS,
         plan_title_en=("عنوان انگلیسی", "title_en"), objective=("هدف",), money_unit=("واحد",),
     ),
 )  # fmt: skip
@@ -234,6 +247,7 @@ ACTIVITIES = Kind(
         required=("activity",), activity=TITLES, activity_number=NUMBERS, activity_en=("عنوان انگلیسی", "title_en"),
     ),
     grouping=BY_PLAN,
+    refine=refine_columns,
 )  # fmt: skip
 INDICATORS = Kind(
     "indicators",
@@ -255,4 +269,16 @@ PAYERS = Kind(
     ),
     grouping=BY_PLAN,
 )  # fmt: skip
-KINDS = (PLANS, ROWS, OUTLINE, ACTIVITIES, INDICATORS, PAYERS)
+PROJECTS = Kind(  # plans with dates of their own, and no activities
+    "projects",
+    _("Action plans"),
+    columns_of(
+        PLAN, MONEY, SCHEDULE,
+        {name: ACTIVITY[name] for name in ("start", "finish", "period", "duration", "done_when", "responsible")},
+        required=("plan_title",), plan_number=NUMBERS, plan_weight=PLAN_WEIGHTS, objective=("هدف",),
+        money_unit=("واحد",),
+    ),
+    subject="plans",
+    refine=refine_columns,
+)  # fmt: skip
+KINDS = (PLANS, ROWS, OUTLINE, ACTIVITIES, INDICATORS, PAYERS, PROJECTS)

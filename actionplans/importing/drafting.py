@@ -1,5 +1,6 @@
 """Turn imported rows into a year's draft plans, resolving weights, dates and existing plans."""
 
+from collections import Counter
 from functools import partial
 from typing import Any
 
@@ -49,7 +50,9 @@ def check_plans(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) -> 
     settle_payer(file, checked, answers)
     explain_weights(sheets, checked)
     settle_weights(plans, checked, file.bare)
-    settle_days(plans, year, checked)
+    settle_days(plans, year, checked, file.year)
+    explain_columns(sheets, checked)
+    warn_of_repeats(plans)
     plans = settle_existing(plans, year, answers, checked)
     warn_of_new_numbers(plans, year)
     checked.content = [(plan, draft_of(plan)) for plan in plans]
@@ -70,6 +73,22 @@ def explain_weights(sheets: list[Sheet], checked: Checked) -> None:
             if table.columns.named(head) != "plan_weight":
                 text = _("“%(head)s” comes before the activity columns, so it is treated as the plan weight.")
                 checked.warnings.add(text % {"head": head}, sheet.name)
+
+
+def explain_columns(sheets: list[Sheet], checked: Checked) -> None:
+    names = {name for sheet in sheets for name in sheet.table.names}
+    if "progress" in names:
+        checked.skipped.add(_("Progress is not imported now. Once the plans are approved, import it from this file."))
+    if "activity" not in names and None in names:
+        checked.warnings.add(_("No column of activities was found. If the file has one, match the columns manually."))
+
+
+def warn_of_repeats(plans: list[ReadPlan]) -> None:
+    for plan in plans:
+        counts = Counter(head_key(activity.title) for _line, activity in plan.activities)
+        for line, activity in plan.activities:
+            if counts[head_key(activity.title)] > 1:
+                line.warn(_("The same title occurs more than once in a plan. Each row becomes a separate activity."))
 
 
 def settle_payer(file: PlansOfFile, checked: Checked, answers: Answers) -> None:
@@ -189,8 +208,7 @@ def refuse_row(line: Line, row: Any, columns: dict[str, str], exclude: list[str]
     try:
         row.clean_fields(exclude=[*exclude, *refused])
     except ValidationError as refusal:
-        for name, reasons in refusal.message_dict.items():
-            line.refuse(columns.get(name, name), *reasons)
+        line.refuse_all(refusal, columns)
 
 
 def write_plans(checked: Checked, *, year: ProgramYear, by: User) -> Written:

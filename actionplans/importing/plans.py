@@ -7,25 +7,24 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from actionplans.importing.columns import MONTH_COLUMNS
-from actionplans.importing.durations import with_duration
-from actionplans.importing.periods import NEVER, Period, period_of
+from actionplans.importing.dates import DATE_COLUMNS, row_period
 from actionplans.importing.quantities import figure_in, unit_around
-from actionplans.importing.rows import PlanRow, plan_rows, rows_of_year, year_of_days
+from actionplans.importing.rows import PlanRow, plan_rows, rows_of_stated_year
 from actionplans.importing.words import Words
+from actionplans.importing.years import lines_in_year
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, Section
-from persian.jalali import month_bounds
 from spreadsheets.importing.money import MONEY_UNIT, Amounts
 from spreadsheets.importing.rows import Line
-from spreadsheets.importing.spec import Answers, Checked
+from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.importing.values import PERCENT
-from spreadsheets.reading.cells import Fault, cell_text, says_nothing
 from spreadsheets.reading.columns import head_key
+from spreadsheets.reading.extra_rows import LETTER
 from spreadsheets.reading.sheets import Sheet
 
 OF_ACTIVITY = ("weight", "start", "finish")
 PLAUSIBLE = 100_000  # rials; a smaller budget was probably meant in a larger unit
-NO_MARK = ("0", "False", "خیر", "no")
+ANY_UNIT = "indicator_unit"  # the answer for indicators without a unit
 
 
 @dataclass
@@ -44,6 +43,7 @@ class ReadPlan:
     fundings: list[tuple[Line, Funding]] = field(default_factory=list)
     there: ActionPlan | None = None
     said: dict[str, str] = field(default_factory=dict)  # by column, what the first row with a value had
+    own_lines: list[Line] = field(default_factory=list)  # its rows without an activity
 
 
 class PlansOfFile:
@@ -62,16 +62,23 @@ class PlansOfFile:
         self.bare = {"weight", "plan_weight"}
 
     def read(self, sheets: list[Sheet]) -> list[ReadPlan]:
-        rows = rows_of_year(plan_rows(sheets, self.checked, self.answers), self.year)
-        self.year = year_of_days([row.line for row in rows]) or self.year
+        rows = rows_of_stated_year(plan_rows(sheets, self.checked, self.answers), self.year)
+        self.year, in_year = lines_in_year([row.line for row in rows], self.year)
         amounts = Amounts(sheets, "amount", self.checked, self.answers)
-        for row in rows:
+        for row in (row for row in rows if row.line in in_year):
             line, plan = row.line, self.plan_of(row)
             self.add(row, plan)
             has_own_unit = line.has(MONEY_UNIT.name) or line.has("indicator")
             if amount := amounts.read(line, unit_column=MONEY_UNIT.name if has_own_unit else "unit"):
                 self.add_funding(line, plan, amount)
         amounts.finish()
+        for row in (row for row in rows if row.line not in in_year):  # it may be the row that describes its plan
+            if described := self.by_title.get(head_key(row.title)):
+                self.add_facts(row.line, described)
+                if described.weight is None:
+                    self.add_weight(row.line, described, "plan_weight")
+        for plan in self.plans:
+            self.add_sole_activity(plan)
         return self.plans
 
     def plan_of(self, row: PlanRow) -> ReadPlan:
@@ -99,10 +106,25 @@ class PlansOfFile:
             plan.activities.append((line, self.activity(line)))
         elif not row.is_plan and any(line.has(name) and name not in line.merged for name in OF_ACTIVITY):
             line.skip(_("The row has a weight or dates but no activity, so those cells are ignored."))
-        if line.has("indicator"):
+        if not line.has("activity") or row.is_plan:
+            plan.own_lines.append(line)
+        if line.has("indicator") and has_numeric_target(line):
             plan.indicators.append((line, self.indicator(line)))
+        elif line.has("indicator") or (line.has("target") and "indicator" not in line.cells):
+            add_done_when(row, plan)
         elif line.has("target"):
             line.refuse("indicator", _("Specify which indicator this figure belongs to."))
+
+    def add_sole_activity(self, plan: ReadPlan) -> None:
+        """A plan that is a single row with dates is its own activity."""
+        line = plan.line
+        if plan.activities or not plan.title or sum(one.sheet is line.sheet for one in plan.own_lines) > 1:
+            return
+        if any(map(line.has, (*DATE_COLUMNS, *MONTH_COLUMNS))):
+            activity = self.activity(line)
+            activity.title, activity.weight = plan.title, None
+            plan.activities.append((line, activity))
+            line.warn(_("The plan has dates but no activities, so it gets one activity with the same title."))
 
     def add_weight(self, line: Line, plan: ReadPlan, name: str) -> None:
         weight = self.weight(line, name, "plan_weight")
@@ -139,9 +161,7 @@ class PlansOfFile:
 
     def activity(self, line: Line) -> Activity:
         line.refuse_merged("weight")
-        marked = self.marked_months(line)
-        start, finish = self.days(line, "start")[0] or marked[0], self.days(line, "finish")[1] or marked[1]
-        start, finish = with_duration(line, start, finish)
+        start, finish = row_period(line, self.year)
         values: dict[str, Any] = {
             "title": line.text("activity"),
             "title_en": line.text("activity_en"),
@@ -150,36 +170,17 @@ class PlansOfFile:
             "finish": finish,
             "profile": self.words.profile(line),
             "done_when": line.text("done_when", one_line=False),
+            "responsible": line.text("responsible"),
         }
         return Activity(**values)
-
-    def days(self, line: Line, name: str) -> Period:
-        """First and last day from the column, falling back to the period column."""
-        if name in line.merged and line.merged[name].is_across:  # one period over both columns
-            name = "start" if name == "finish" else "finish"
-        return line.read(name if line.has(name) else "period", lambda cell: period_of(cell, self.year)) or NEVER
-
-    def marked_months(self, line: Line) -> Period:
-        """From the first to the last month whose column has a mark. A mark may be merged across months."""
-        months: set[int] = set()
-        for name in line.cells.keys() & MONTH_COLUMNS.keys():
-            cell = line.merged[name].origin if name in line.merged else line.cells[name]
-            if isinstance(cell, Fault):
-                line.refuse(name, *cell.refusal().messages)
-            elif not says_nothing(cell) and cell_text(cell) not in NO_MARK:
-                months.update(MONTH_COLUMNS[name])
-        if not months:
-            return NEVER
-        if len(months) <= max(months) - min(months):
-            line.warn(
-                _("There is a gap in the marked months. The activity will run from the first marked month to the last.")
-            )
-        return month_bounds(self.year, min(months))[0], month_bounds(self.year, max(months))[1]
 
     def indicator(self, line: Line) -> Indicator:
         values = {"level": self.words.level(line), "direction": self.words.direction(line)}
         unit = line.text("unit") or line.quantity("target")[1] or unit_around(line, "target", "")
-        unit = _("percent") if unit == PERCENT else unit
+        unit = _("percent") if unit == PERCENT else unit or self.answers.values.get(ANY_UNIT, "")
+        if not unit:
+            self.checked.ask(Missing(ANY_UNIT, _("Unit of the indicators")))
+            line.bad.add("unit")
         baseline, target = (figure_in(line, name, unit) for name in ("from_value", "target"))
         figures = {"baseline_value": baseline or 0, "target": target}
         chosen = {name: value for name, value in values.items() if value}
@@ -197,6 +198,26 @@ class PlansOfFile:
         plan.fundings.append(
             (line, Funding(institution=payer, pledged=amount, kind=kind, subject=line.text("subject")))
         )
+
+
+def has_numeric_target(line: Line) -> bool:
+    """A mistyped number counts too, so that it is refused and not taken for words."""
+    quiet = line.quiet()
+    return line.has("target") and (quiet.quantity("target")[0] is not None or not LETTER.search(quiet.text("target")))
+
+
+def add_done_when(row: PlanRow, plan: ReadPlan) -> None:
+    """An indicator in words describes the activity of its row, or the one that the row continues."""
+    line = row.line
+    target = f"{line.text('target')} {line.text('unit')}".strip() if line.has("target") else ""
+    text = ": ".join(filter(None, (line.text("indicator", one_line=False), target)))
+    is_plans_own = row.is_plan and "plan_title" not in line.merged
+    if is_plans_own or not plan.activities or plan.activities[-1][0].sheet is not line.sheet:
+        line.skip(_("The indicator “%(text)s” has no numeric target and no activity.") % {"text": text[:200]})
+        return
+    activity = plan.activities[-1][1]
+    activity.done_when = "\n".join(dict.fromkeys(filter(None, (activity.done_when, text))))
+    line.checked.note(_("An indicator without a numeric target is saved as its activity’s “Done when”."))
 
 
 def is_first(line: Line, plan: ReadPlan, column: str) -> bool:

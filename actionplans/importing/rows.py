@@ -1,7 +1,6 @@
 """Which rows of a file of plans count, which plan each belongs to, and which year."""
 
 import re
-from collections import Counter
 from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
@@ -9,10 +8,11 @@ from django.utils.translation import gettext as _
 from actionplans.importing.columns import KINDS
 from actionplans.importing.periods import named_year
 from actionplans.importing.references import LABEL, named, year_said
+from actionplans.importing.years import lines_in_year
 from persian.digits import localised
 from persian.text import plain
 from spreadsheets.importing.rows import Line, lines_of
-from spreadsheets.importing.spec import Answers, Checked
+from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.reading.cells import Fault, cell_text
 from spreadsheets.reading.columns import NUMBERING, SUMS, head_key
 from spreadsheets.reading.sheets import Sheet
@@ -20,6 +20,7 @@ from spreadsheets.reading.sheets import Sheet
 ORDER = [kind.name for kind in KINDS]
 WHOLE_NUMBER, SUB_NUMBER = re.compile(r"(\d{1,3})[-.)]?"), re.compile(r"\d{1,3} ?[-–./٫_] ?\d{1,3}[-.)]?")
 FIGURES = {"amount", "weight", "plan_weight", "money_unit"}
+ONE_PLAN = "one_plan"  # the answer that names the plan of a sheet without any
 
 
 @dataclass(frozen=True)
@@ -70,7 +71,7 @@ def outline_numbers(sheet: Sheet) -> dict[int, int]:
 
 
 def plan_row(line: Line, outline_number: int | None, above: PlanRow | None) -> PlanRow | None:
-    """None, with a refusal, for a row that belongs to no plan. A year holds until a row names another."""
+    """None, with a refusal or question, for a row that belongs to no plan. A year holds until another is named."""
     year, activity = year_said(line) or (above.year if above else None), line.text("activity")
     number, title = named(line.text("plan_number"), line.text("plan_title"))
     label = None if "plan_title" in line.cells else LABEL.fullmatch(activity)
@@ -83,6 +84,11 @@ def plan_row(line: Line, outline_number: int | None, above: PlanRow | None) -> P
         return PlanRow(line, number, title, year, is_plan=not activity and line.has("plan_title"))
     if line.group and not (above and above.line.group == line.group):
         return PlanRow(line, *named("", line.group), year)
+    if above is None and not (line.sheet.groups or line.cells.keys() & {"plan_title", "plan_number"}):
+        if title := line.answers.values.get(ONE_PLAN, ""):
+            return PlanRow(line, *named("", title), year)
+        line.checked.ask(Missing(ONE_PLAN, _("Action plan")))
+        return None
     if above is None:
         line.refuse("plan_title", _("This row does not name a plan. Enter the title in the first row of each plan."))
         return None
@@ -90,28 +96,21 @@ def plan_row(line: Line, outline_number: int | None, above: PlanRow | None) -> P
 
 
 def rows_of_year(rows: list[PlanRow], year: int) -> list[PlanRow]:
-    """Of a file with several years: this year's rows, else the latest year's. The others are named.
+    """The rows that count for the year, by what they state and by their dates. The others are listed as skipped."""
+    rows = rows_of_stated_year(rows, year)
+    _source, lines = lines_in_year([row.line for row in rows], year)
+    return [row for row in rows if row.line in lines]
 
-    A row's year is the one that it states, that of its sheet's name, or that in which all its dates fall.
-    """
-    stated = [row.year or named_year(row.line.sheet.name) for row in rows]
-    by_days = [year_of_days([row.line], is_strict=True) for row in rows]
-    years = stated if any(stated) else by_days
-    counts = Counter(filter(None, years))
-    if len(counts) < 2:
+
+def rows_of_stated_year(rows: list[PlanRow], year: int) -> list[PlanRow]:
+    """If rows or their sheets name several years: this year's rows, else the latest year's."""
+    years = [row.year or named_year(row.line.sheet.name) for row in rows]
+    stated = set(filter(None, years))
+    if len(stated) < 2:
         return rows
-    chosen = year if year in counts else max(counts) if any(stated) else counts.most_common(1)[0][0]
+    chosen = year if year in stated else max(stated)
     text = _("This row belongs to %(other)s. Only rows for %(year)s are imported.")
     for row, own in zip(rows, years, strict=True):
         if own not in (None, chosen):
             row.line.skip(text % {"other": localised(own), "year": localised(chosen)})
     return [row for row, own in zip(rows, years, strict=True) if own in (None, chosen)]
-
-
-def year_of_days(lines: list[Line], *, is_strict: bool = False) -> int | None:
-    """The year in which most dates fall, or all if ``is_strict``; None where no day names its year."""
-    said = [line.cells[name] for line in lines for name in ("start", "finish", "period") if line.has(name)]
-    if is_strict:  # a period may name two years
-        said += [part for cell in said if isinstance(cell, str) for part in re.findall(r"1[34]\d\d", plain(cell))]
-    years = Counter(filter(None, map(named_year, said)))
-    return years.most_common(1)[0][0] if years and not (is_strict and len(years) > 1) else None

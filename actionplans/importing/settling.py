@@ -1,6 +1,5 @@
 """Normalise imported weights to percentages and move dates into the year."""
 
-from collections import Counter
 from collections.abc import Collection, Sequence
 from decimal import Decimal
 from typing import Any
@@ -12,7 +11,7 @@ from actionplans.importing.plans import ReadPlan
 from actionplans.shares import FULL, equal, of_whole, rounded, sum_of
 from council.models import ProgramYear
 from persian.digits import localised
-from persian.jalali import format_day, year_of, years_later
+from persian.jalali import format_day, years_later
 from spreadsheets.importing.spec import Checked
 
 
@@ -101,11 +100,9 @@ def is_near(one: Decimal, other: Decimal) -> bool:
 
 
 # Days -------------------------------------------------------------------------
-def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked) -> None:
-    """Shift dates of another year into this one. Missing dates default to the whole year."""
+def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked, from_year: int) -> None:
+    """Move the dates of a file for ``from_year`` into the year, and cut them to it. An open end becomes the year's."""
     activities = [one for plan in plans for one in plan.activities]
-    said = Counter(year_of(day) for _line, one in activities for day in (one.start, one.finish) if day)
-    from_year = said.most_common(1)[0][0] if said else year.year
     if from_year != year.year:
         years = {"old": localised(from_year), "new": localised(year.year)}
         checked.notes.append(
@@ -127,6 +124,8 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked) -> N
             text = _("“%(activity)s” extends beyond the year, so it is shortened to run from %(start)s to %(finish)s.")
             days = {"start": format_day(activity.start), "finish": format_day(activity.finish)}
             line.warn(text % {"activity": activity.title, **days})
+            if line.has("amount"):
+                line.warn(_("The budget is imported in full, although part of the work is in another year."))
     if unsaid:
         text = ngettext(
             "%(count)s activity has no dates, so it will run for the whole year.",

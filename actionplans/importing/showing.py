@@ -42,7 +42,11 @@ def shown_rows(draft: Draft) -> list[list[str]]:
     rows = [[plan.title, "", number(plan.weight, 2), "", "", _(", ").join(str(fact) for fact in facts if fact)]]
     for one in draft.activities:
         days = [format_day(one.start, "numeric"), format_day(one.finish, "numeric")]
-        more = [one.get_profile_display() if one.profile == one.Profile.MILESTONE else "", one.done_when]
+        more = [
+            one.get_profile_display() if one.profile == one.Profile.MILESTONE else "",
+            one.done_when,
+            one.responsible,
+        ]
         rows.append(["", one.title, number(one.weight, 2), *days, _(", ").join(filter(None, map(str, more)))])
     rows += [
         ["", _("Indicator: %(title)s") % {"title": one.title}, "", "", "", f"{number(one.target)} {one.unit}"]

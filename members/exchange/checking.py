@@ -124,7 +124,7 @@ def is_list_of_people(checked: Checked, names: set[str]) -> bool:
 
 def surveyed(content: bytes, said: dict[str, Any]) -> tuple[Checked, list[Sheet]]:
     answers = spec.Answers({LIST: said.get("columns") or {}}, said.get("values") or {})
-    found = read_sheets(content, [FIRMS], answers.heads)
+    found = read_sheets(content, [FIRMS], answers.heads, answers=answers.values)
     checked = Checked(FirmColumns(said.get("columns"), said.get("words")))
     sheets = survey(found, [FIRMS], answers, checked.layout)
     if sum(len(sheet.table.rows) for sheet in sheets) > MAX_ROWS:

@@ -6,12 +6,13 @@ from django.core.exceptions import ValidationError
 from django.http import HttpRequest, QueryDict
 from django.utils.translation import gettext as _
 
-from members.exchange.columns import COLUMNS, GIVEN_ONLY, LIST, FirmColumns
+from members.exchange.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, FirmColumns
 from members.models import ImportJob
 from members.services.imports import answer_import
 from persian.numbers import number
 from spreadsheets.importing.answers import LEAVE_OUT_REST, take_answers
 from spreadsheets.importing.findings import Findings
+from spreadsheets.importing.matching import take_matches
 from spreadsheets.importing.spec import Answers, Changed, Checked, Missing, Unknown
 from spreadsheets.importing.wizard import shown
 from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
@@ -99,7 +100,8 @@ def answer(request: HttpRequest, job: ImportJob) -> None:
     findings, known, said = job.findings or {}, job.answers or {}, request.POST
     questions = findings.get("questions", {})
     answers = Answers({LIST: known.get("columns", {})}, known.get("values", {}), known.get("words", {}))
-    take_answers(said, answers, MATCHED, [(LIST, sheet["heads"]) for sheet in sheets_of(findings)])
+    take_answers(said, answers, MATCHED)
+    take_matches(said, answers, [FIRMS], sheets_of(findings))
     kept = [name for name in answers.values if name in COLUMNS or name.startswith(FILE_ANSWER)]
     answers.values = {name: answers.values[name] for name in kept}
     for group in questions.get("words", []):

@@ -3,37 +3,32 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from django.core.exceptions import ValidationError
 from django.http import QueryDict
-from django.utils.translation import gettext as _
 
+from spreadsheets.importing.matching import take_matches
 from spreadsheets.importing.spec import Answers
-from spreadsheets.reading.columns import Column, head_key
+from spreadsheets.reading.columns import Column
+from spreadsheets.reading.sheets import Kind
 
-VALUE = "value-"
+VALUE, OTHER = "value-", "other-"
 UNANSWERED = "?"  # the option that is selected at first; '' leaves a word out
 LEAVE_OUT_REST = "leave-out-rest"
 
 
 def take_answers(
-    said: QueryDict, answers: Answers, columns: Mapping[str, Column], sheets: Iterable[tuple[str, list[dict[str, Any]]]]
+    said: QueryDict,
+    answers: Answers,
+    columns: Mapping[str, Column],
+    sheets: Iterable[tuple[str, list[dict[str, Any]]]] = (),
 ) -> None:
-    """Add the submitted data to ``answers``. ``sheets``: the kind of each, and its ``Table.shown()``.
+    """Add the submitted values and meanings to ``answers``.
 
-    A column counts as matched by hand only if the person changed it. Raises ValidationError when two headings map to
-    the same column.
+    ``sheets``: the kind and ``Table.shown()`` of each, for callers that do not use ``take_matches`` themselves.
     """
     for number, (kind, heads) in enumerate(sheets):
-        chosen = [(head, said.get(f"column-{number}-{head['place']}")) for head in heads]
-        changed = {head_key(head["head"]): name for head, name in chosen if name != head["name"]}
-        changed_to = {key: name for key, name in changed.items() if name is not None and name in ("", *columns)}
-        names = [name for _head, name in chosen]
-        if any(name and names.count(name) > 1 and columns[name].join is None for name in changed_to.values()):
-            raise ValidationError(
-                _("Two columns cannot be used for the same field. Choose “not needed” for one of them.")
-            )
-        answers.heads.setdefault(kind, {}).update(changed_to)
+        take_matches(said, answers, [Kind(kind, "", tuple(columns.values()))], [{"number": number, "heads": heads}])
     typed = {name.removeprefix(VALUE): str(said[name]).strip() for name in said if name.startswith(VALUE)}
+    typed |= {name: text for name in typed if (text := said.get(OTHER + name, "").strip())}
     answers.values = {name: text for name, text in (answers.values | typed).items() if text}
     for place, (column, text) in enumerate(zip(said.getlist("word-of"), said.getlist("word"), strict=False)):
         meaning = said.get(f"meaning-{place}", "")

@@ -15,9 +15,9 @@ from spreadsheets.importing.money import factors_in
 from spreadsheets.importing.parts import ALL, may_be_parts, place_parts, split
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.reading.cells import cell_text, says_nothing, unmerged
-from spreadsheets.reading.columns import FIRST, PASSED, Columns, head_key, question_key
+from spreadsheets.reading.columns import FIRST, PASSED, column_letter, head_key, question_key
 from spreadsheets.reading.extra_rows import is_nothing
-from spreadsheets.reading.sheets import Grouping, Kind, Sheet
+from spreadsheets.reading.sheets import SKIP, Grouping, Kind, Sheet
 from spreadsheets.reading.table import Table
 
 INCLUDE, OMIT = "include", "omit"
@@ -40,7 +40,7 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
         checked.skipped.add(why, name)
     for sheet in sheets:
         kind, table = by_name[sheet.kind], sheet.table
-        columns = Columns(kind.columns, answers.heads.get(kind.name))
+        columns = kind.matcher(answers.heads.get(kind.name))
         table.place(columns, kind.arranged(table.heads, columns, answers.values, table.empty_columns, table))
         if sheet.is_doubtful and not is_included(sheet, answers, checked):
             continue
@@ -232,8 +232,21 @@ def label_of(table: Table, cells: tuple[Any, ...], grouping: Grouping, own: list
 
 
 def shown_heads(sheets: list[Sheet]) -> list[dict[str, Any]]:
-    """By sheet each heading with its samples and what is known of it."""
-    return [
-        {"number": number, "name": sheet.name if len(sheets) > 1 else "", "heads": sheet.table.shown()}
-        for number, sheet in enumerate(sheets)
+    """For the matching page, as JSON: each sheet's first rows, and its columns with their samples and fields."""
+    shown: list[dict[str, Any]] = [
+        {
+            "title": sheet.name,
+            "kind": sheet.kind,
+            "top": sheet.table.top,
+            "head_row": str(sheet.table.head_row),
+            "heads": sheet.table.shown(),
+        }
+        for sheet in sheets
     ]
+    spare = [(name, top) for sheet in sheets for name, top in sheet.spare.items() if top]
+    shown += [{"title": name, "top": top, "head_row": SKIP, "heads": []} for name, top in spare]
+    for number, one in enumerate(shown):
+        letters = [column_letter(place) for _row, cells in one["top"][:1] for place in range(len(cells))]
+        name = one["title"] if len(shown) > 1 else ""
+        one.update(number=number, name=name, letters=letters, selected=one["head_row"])
+    return shown

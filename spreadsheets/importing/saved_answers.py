@@ -21,6 +21,13 @@ def recalled(key: str, kinds: Iterable[str]) -> Answers:
     return answers
 
 
+def inherited(key: str, kinds: Iterable[str]) -> dict[str, dict[str, str]]:
+    """By kind, the columns that were matched in another importer. Its kind of the same name wins. One query."""
+    rows = list(ListWord.objects.filter(of__startswith=of_kind(key, ""), column="").exclude(meaning="").order_by("pk"))
+    shared = {row.word: row.meaning for row in rows}
+    return {kind: shared | {row.word: row.meaning for row in rows if row.of == of_kind(key, kind)} for kind in kinds}
+
+
 def remember(key: str, answers: Answers, *, with_nameless: bool = False) -> None:
     """Save answers, replacing older ones. ``with_nameless``: also ignored values, where none can be personal names."""
     said = [

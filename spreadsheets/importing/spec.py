@@ -33,7 +33,8 @@ class Missing:
     """A value missing from the file, asked for once for all rows. Without ``choices`` it is typed.
 
     ``is_column``: each row has its own, so that only a column can supply it. ``said``: what was answered before, or is
-    proposed; without it no choice is selected.
+    proposed; without it no choice is selected. ``other``: the label of a text box beside the choices, whose text wins;
+    ``typed``: what is in it.
     """
 
     name: str
@@ -42,6 +43,8 @@ class Missing:
     hint: Any = ""
     is_column: bool = False
     said: str = ""
+    other: str = ""
+    typed: str = ""
 
 
 @dataclass
@@ -128,7 +131,7 @@ class Importer:
 
     ``write(checked)`` writes all or raises ValidationError; without ``undo`` it may return just its message.
     ``references``: columns that name records; what their words mean is not remembered, because the same words name
-    another record next year.
+    another record next year. ``inherits``: the key of an importer whose remembered columns also apply to this one.
     """
 
     key: str
@@ -138,6 +141,7 @@ class Importer:
     most: int = 2_000
     undo: Undo | None = None
     references: tuple[str, ...] = ()
+    inherits: str = ""
 
     @cached_property
     def columns(self) -> dict[str, Column]:

@@ -5,7 +5,8 @@ The file is not stored: its signed rows travel with the form and are validated a
 
 import uuid
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, replace
+from copy import deepcopy
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from django import forms
@@ -24,17 +25,19 @@ from persian.digits import localised
 from spreadsheets.importing.answers import take_answers
 from spreadsheets.importing.history import history_context, requested_batch, undo_step, with_undo_link
 from spreadsheets.importing.inspection import shown_heads, survey
+from spreadsheets.importing.matching import keep_posted, take_matches
 from spreadsheets.importing.rows import ROW_ANSWER
-from spreadsheets.importing.saved_answers import recalled, remember
+from spreadsheets.importing.saved_answers import inherited, recalled, remember
 from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
 from spreadsheets.importing.undo import Undo, record_import
 from spreadsheets.reading.columns import FILE_ANSWER, Column
 from spreadsheets.reading.limits import ENDINGS, MAX_BYTES, TooManyRowsError, refuse_hostile, too_many_rows
-from spreadsheets.reading.sheets import Sheet, read_sheets
-from spreadsheets.reading.signed_table import packed_table, unpacked_table
+from spreadsheets.reading.sheets import Sheet, find_sheets
+from spreadsheets.reading.signed_table import packed_source, unpacked_source
+from spreadsheets.reading.source import Source, open_source
 
 REFUSED, PREVIEWED = 422, 50
-SALT = "import.2."  # its number changes with the layout of what is sealed
+SALT = "import.3."  # its number changes with the layout of what is sealed
 KEPT_FOR = 8 * 60 * 60  # seconds from upload to confirmation; the length of a session
 
 
@@ -46,14 +49,23 @@ class FileForm(forms.Form):
 class Sent:
     """The wizard's state. ``key`` identifies the upload, so that it is imported once."""
 
-    sheets: list[Sheet]
+    source: Source
     answers: Answers
     key: str
     name: str = ""
+    sheets: list[Sheet] = field(default_factory=list)
+    is_refused: bool = False  # the matches that were just posted
+
+    def read(self, importer: Importer, answers: Answers) -> None:
+        """Read the sheets with these answers. Raises ValidationError, and changes nothing, if that is not possible."""
+        sheets = find_sheets(self.source, importer.kinds, answers.heads, answers.values)
+        if sum(len(sheet.table.rows) for sheet in sheets) > importer.most:
+            text = _("A file can have at most %(rows)s rows. Upload it in parts.") % {"rows": localised(importer.most)}
+            raise ValidationError({"file": text})
+        self.sheets, self.answers = sheets, answers
 
     def sealed(self, request: HttpRequest, importer: Importer) -> str:
-        sheets = [[one.kind, one.name, packed_table(one.table), one.is_doubtful, one.unread] for one in self.sheets]
-        facts = [request.user.pk, self.key, self.name, vars(self.answers), sheets]
+        facts = [request.user.pk, self.key, self.name, vars(self.answers), packed_source(self.source)]
         return signing.dumps(facts, salt=SALT + importer.key, compress=True)
 
 
@@ -96,15 +108,18 @@ def opened(upload: Any, importer: Importer) -> Sent:
     content = upload.read()
     answers = recalled(importer.key, [kind.name for kind in importer.kinds])
     answers = without_references(answers, importer)
+    if importer.inherits:
+        others = inherited(importer.inherits, answers.heads)
+        answers.heads = {kind: others[kind] | own for kind, own in answers.heads.items()}
     try:
         refuse_hostile(content, upload.name)
-        sheets = read_sheets(content, importer.kinds, answers.heads, importer.most)
+        sent = Sent(open_source(content, importer.most), answers, uuid.uuid4().hex, upload.name)
+        sent.read(importer, answers)
     except TooManyRowsError as error:
         raise too_many_rows(importer.most) from error
-    if sum(len(sheet.table.rows) for sheet in sheets) > importer.most:
-        text = _("A file can have at most %(rows)s rows. Upload it in parts.") % {"rows": localised(importer.most)}
-        raise ValidationError({"file": text})
-    return Sent(sheets, answers, uuid.uuid4().hex, upload.name)
+    sent.source, first = sent.source.detached(), sent.sheets[0]
+    first.spare = {name: top for name, top in first.spare.items() if name in sent.source.names}
+    return sent
 
 
 def without_references(answers: Answers, importer: Importer) -> Answers:
@@ -118,24 +133,32 @@ def reopened(request: HttpRequest, importer: Importer) -> Sent | None:
         facts = signing.loads(request.POST["list"], salt=SALT + importer.key, max_age=KEPT_FOR)
     except signing.BadSignature:
         return None
-    by, key, name, answers, sheets = facts
+    by, key, name, answers, source = facts
     if by != request.user.pk:
         return None
-    tables = [Sheet(kind, title, unpacked_table(table), *more) for kind, title, table, *more in sheets]
-    return Sent(tables, Answers(**answers), key, name)
+    sent = Sent(unpacked_source(source), Answers(**answers), key, name)
+    try:
+        sent.read(importer, sent.answers)
+    except ValidationError:  # an upgrade changed how the file is read
+        return None
+    return sent
 
 
 def is_answered(request: HttpRequest, importer: Importer, sent: Sent) -> bool:
-    """Apply and save the posted answers. Shows an error and returns False if they are invalid."""
+    """Apply and save the posted answers. False if the matching page is due again: for an error, or new headings."""
     survey(sent.sheets, importer.kinds, sent.answers, Checked())  # places the columns as the page showed them
-    heads = [(sheet.kind, sheet.table.shown()) for sheet in sent.sheets]
+    take_answers(request.POST, sent.answers, importer.columns)
+    answers = deepcopy(sent.answers)
     try:
-        take_answers(request.POST, sent.answers, importer.columns, heads)
+        has_new_headings = take_matches(request.POST, answers, importer.kinds, shown_heads(sent.sheets))
+        if answers != sent.answers:
+            sent.read(importer, answers)
     except ValidationError as refusal:
         messages.error(request, " ".join(refusal.messages))
+        sent.is_refused = True
         return False
     remember(importer.key, without_references(sent.answers, importer))
-    return True
+    return not has_new_headings
 
 
 def check(importer: Importer, sent: Sent) -> Checked:
@@ -191,6 +214,8 @@ def page(
 ) -> HttpResponse:
     tables = [sheet.table for sheet in sent.sheets] if sent else []
     heads = shown_heads(sent.sheets) if sent else []
+    if sent and sent.is_refused:
+        keep_posted(request.POST, heads)
     context = admin.site.each_context(request) | context | file_facts(form, importer.most)
     context |= shown(checked, importer.columns.values(), heads, is_matching=is_matching)
     context |= {

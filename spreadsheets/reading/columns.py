@@ -2,7 +2,7 @@
 
 import re
 import zlib
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -30,6 +30,7 @@ VAGUE = {
     "نام", "عنوان", "شرح", "نوع", "شناسه", "کد", "شماره", "درصد", "سهم", "زمان", "سمت", "عضو", "نماینده", "name",
     "title", "type", "number",
 }  # fmt: skip
+LETTERED = re.compile(r"\[[A-Z]{1,2}\]")  # stands for a missing heading
 FIRST = ""  # as ``Column.join``: the first column that has a value counts, row by row
 FILE_ANSWER = "file_"  # the prefix of answers about the file's layout
 
@@ -48,6 +49,17 @@ def bare_key(head: str) -> str:
 def question_key(subject: str, *texts: str) -> str:
     """The name of a question about a file. Sheets that raise the same question share the answer."""
     return f"{FILE_ANSWER}{subject}_{zlib.crc32('|'.join(texts).encode()):x}"
+
+
+def column_letter(place: int) -> str:
+    return (column_letter(place // 26 - 1) if place >= 26 else "") + chr(ord("A") + place % 26)
+
+
+def match_keys(heads: Sequence[str]) -> list[str]:
+    """The keys of the user's matches. A blank or repeated heading goes by its position in this very layout."""
+    keys = ["" if LETTERED.fullmatch(head) else head_key(head) for head in heads]
+    layout = zlib.crc32("|".join(keys).rstrip("|").encode())
+    return [key if key and keys.count(key) == 1 else f"{layout:x}#{place}" for place, key in enumerate(keys)]
 
 
 @dataclass(frozen=True)
@@ -114,6 +126,19 @@ class Columns:
         self.patterns = [(name, re.compile(one.pattern)) for name, one in self.columns.items() if one.pattern]
         self.person = next((name for name, column in self.columns.items() if column.is_person), None)
 
+    def by_hand(self, heads: Sequence[str]) -> dict[int, str]:
+        """The columns that the user matched, by place."""
+        pairs = enumerate(zip(match_keys(heads), heads, strict=True)) if self.matched else ()
+        found = {place: self.matched.get(key) or self.matched.get(head_key(head)) for place, (key, head) in pairs}
+        return {place: name for place, name in found.items() if name}
+
+    def column(self, head: str) -> Column | None:
+        return self.columns.get(self.named(head) or "")
+
+    def is_month(self, head: str) -> bool:
+        column = self.column(head)
+        return column is not None and column.is_month
+
     def is_exactly_named(self, head: str) -> bool:
         return self.by_key(head_key(head)) is not None
 
@@ -161,11 +186,12 @@ class Columns:
 
     def candidates(self, heads: list[str]) -> list[str | None]:
         """What each heading could be. Beside a last name, «نام» is a person's first name."""
-        names = [self.named(head) if head else PASSED for head in heads]
+        by_hand = self.by_hand(heads)
+        names = [by_hand.get(at) or (self.named(head) if head else PASSED) for at, head in enumerate(heads)]
         if not (self.person and LAST_NAME.name in names):
             return names
-        first_names = FIRST_NAMES - self.matched.keys()
-        return [self.person if head_key(head) in first_names else name for head, name in zip(heads, names, strict=True)]
+        first_names = {at for at, head in enumerate(heads) if head_key(head) in FIRST_NAMES} - by_hand.keys()
+        return [self.person if at in first_names else name for at, name in enumerate(names)]
 
     def arranged(
         self,
@@ -175,15 +201,16 @@ class Columns:
         empty: Collection[int] = (),
     ) -> Placement:
         """Settle the fields that several columns fit. An ``empty`` column loses to one with values."""
-        placement = Placement(list(names))
+        placement, by_hand = Placement(list(names)), self.by_hand(heads)
+        ranks = [3 if place in by_hand else self.rank(head) for place, head in enumerate(heads)]
         for name in dict.fromkeys(name for name in names if name and name in self.columns):
             places = [place for place, found in enumerate(names) if found == name]
-            places.sort(key=lambda place: -self.rank(heads[place]))
+            places.sort(key=lambda place: -ranks[place])
             if len(places) > 1 and self.columns[name].join is not None:
                 placement.joined[name] = places
             elif len(places) > 1 and sum(head_key(heads[place]) in self.own for place in places) < 2:
                 filled = [place for place in places if place not in empty] or places[:1]
-                best = [place for place in filled if self.rank(heads[place]) == self.rank(heads[filled[0]])]
+                best = [place for place in filled if ranks[place] == ranks[filled[0]]]
                 key = question_key(name, *(heads[place] for place in best))
                 chosen = {str(index): place for index, place in enumerate(best)}.get((answers or {}).get(key, ""))
                 winner = best[0] if len(best) == 1 else chosen

@@ -11,6 +11,7 @@ from persian.text import normalise, plain, search_key
 from spreadsheets.reading.cells import Fault, cell_text, is_blank, is_merged
 from spreadsheets.reading.columns import NUMBERING, head_key
 
+LONGEST_TITLE = 1000  # more than a plan's title holds, so that none is cut unnoticed
 LETTER = re.compile(r"[^\W\d_]")
 IN_BRACKETS = re.compile(r"[(\[].*[)\]]")
 UNIT = re.compile(
@@ -78,7 +79,7 @@ class RowSorter:
         if len(filled) == len(words) == 1:
             is_remark = REMARK.fullmatch(search_key(words[0]))
             if is_remark or places[0] in self.numbering or self.spans_columns(cells, places[0]):
-                return self.REMARK if is_remark else self.BAND, normalise(words[0], one_line=True)[:400]
+                return self.REMARK if is_remark else self.BAND, normalise(words[0], one_line=True)[:LONGEST_TITLE]
         self.above = cells
         return self.RECORD, ""
 

@@ -2,39 +2,54 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from itertools import islice, zip_longest
+from itertools import islice, takewhile, zip_longest
 from typing import Any
 
 from persian.text import normalise
 from spreadsheets.reading.cells import FULL_WIDTH, LOST, Fault, cell_text, is_blank, is_merged
-from spreadsheets.reading.columns import Columns
+from spreadsheets.reading.columns import PASSED, Columns, column_letter
+from spreadsheets.reading.extra_rows import LETTER, is_nothing, why_under_heads, with_unit
 from spreadsheets.reading.limits import MAX_COLUMNS
 
 SEARCHED = 100  # rows in which the headings are looked for
+SHOWN = 10  # rows below the headings on the matching page
 LONGEST = 80
 MOST_ROWS = 3
 NO_BRACKETS = str.maketrans("", "", "()")
+TopRows = list[tuple[int, list[str]]]
 
 
 @dataclass(frozen=True)
 class Headings:
-    """``first`` and ``last``: their rows, counted from 0."""
+    """``first`` and ``last``: their rows, counted from 0. ``below``: why each of the next rows is no record."""
 
     texts: list[str]
     first: int
     last: int
+    below: tuple[str, ...] = ()
 
 
 def find_heads(rows: Iterable[Any], columns: Columns) -> tuple[int, tuple[int, int]]:
-    """Index and score of the header row: the first with most known columns, or else with most texts."""
-    best, worth = 0, (0, 0)
-    for place, row in enumerate(islice(rows, SEARCHED)):
-        texts = [cell for cell in row[:MAX_COLUMNS] if isinstance(cell, str) and not is_blank(cell) and len(cell) < 200]
-        known = {columns.named(text) for text in texts} - {None}
-        found = (len(known), len(texts) + sum(map(is_lost, row[:MAX_COLUMNS])))
-        if found[0] > worth[0] or (not found[0] and not worth[0] and found[1] > worth[1]):
-            best, worth = place, found
-    return best, worth
+    """Index and score of the heading row: the first with most known columns, or else the first that is mostly filled.
+
+    Records also name months, so those do not count. One known word does not outweigh a full row of words above it.
+    """
+    months = {name for name, column in columns.columns.items() if column.is_month}
+    scores, labels = [], []
+    for row in islice(rows, SEARCHED):
+        texts = [cell for cell in row[:MAX_COLUMNS] if isinstance(cell, str) and not is_blank(cell)]
+        known = {columns.named(text) for text in texts if len(text) < 200} - {None} - months
+        words = [text for text in texts if LETTER.search(text) and ":" not in text]
+        scores.append((len(known), len(texts) + sum(map(is_lost, row[:MAX_COLUMNS]))))
+        labels.append(len(words))
+    if not scores:
+        return 0, (0, 0)
+    best = max(range(len(scores)), key=lambda at: (scores[at][0], 0 if scores[at][0] else scores[at][1]))
+    known_count, width = scores[best]
+    if known_count < 2:
+        enough = max(2, width if known_count else width * 2 / 3)
+        best = next((at for at in range(best) if labels[at] >= enough), best)
+    return best, scores[best]
 
 
 def is_heading_row(row: Sequence[Any], columns: Columns) -> bool:
@@ -48,13 +63,18 @@ def is_lost(cell: Any) -> bool:
     return isinstance(cell, Fault) and cell.reason is LOST
 
 
-def find_headings(rows: Sequence[Sequence[Any]], columns: Columns) -> Headings:
-    first = last = find_heads(rows, columns)[0]
+def find_headings(rows: Sequence[Sequence[Any]], columns: Columns, chosen: int | None = None) -> Headings:
+    """``chosen``: the user's heading row, counted from 1, or 0 for none. Only merged cells extend it downwards."""
+    if chosen == 0:
+        return Headings(with_letters([""] * width_of(rows[:SEARCHED]), columns), 0, -1)
+    first = last = chosen - 1 if chosen else find_heads(rows, columns)[0]
     if first >= len(rows):
         return Headings([], 0, 0)
     while first and last - first + 1 < MOST_ROWS and is_upper_row(rows[first - 1], rows[first], columns):
         first -= 1
     while last + 1 < len(rows) and last - first + 1 < MOST_ROWS and is_lower_row(rows[last], rows[last + 1], columns):
+        if chosen and not continues_above(rows[last + 1]):
+            break
         last += 1
     texts = list(map(text_of, rows[last]))
     for place in reversed(range(first, last)):
@@ -62,7 +82,32 @@ def find_headings(rows: Sequence[Sequence[Any]], columns: Columns) -> Headings:
         texts = [combined(*pair, columns) for pair in zip_longest(upper, texts, fillvalue="")]
     while texts and not texts[-1]:
         texts.pop()
-    return Headings(texts, first, last)
+    below = tuple(takewhile(bool, map(why_under_heads, islice(rows, last + 1, None))))
+    for row in rows[last + 1 : last + 1 + len(below)]:
+        texts = [with_unit(text, cell) for text, cell in zip_longest(texts, row[: len(texts)], fillvalue="")]
+    return Headings(with_letters(texts, columns), first, last, below)
+
+
+def with_letters(texts: list[str], columns: Columns) -> list[str]:
+    """A column without a heading that the user matched goes by its letter."""
+    padded = texts + [""] * (MAX_COLUMNS - len(texts))
+    lettered = [at for at, name in columns.by_hand(padded).items() if name != PASSED and not padded[at]]
+    for place in lettered:
+        padded[place] = f"[{column_letter(place)}]"
+    return padded[: max([len(texts), *(place + 1 for place in lettered)])]
+
+
+def width_of(rows: Iterable[Sequence[Any]]) -> int:
+    filled = (at + 1 for row in rows for at, cell in enumerate(row[:MAX_COLUMNS]) if not is_nothing(cell))
+    return max(filled, default=0)
+
+
+def first_rows(rows: Sequence[Sequence[Any]], head_row: int = 0) -> TopRows:
+    """The numbers and texts of the rows from which the user can choose the headings, without the empty ones."""
+    filled = [(at, row) for at, row in enumerate(rows[: SEARCHED + 2], 1) if not all(map(is_nothing, row))]
+    shown = filled[: sum(number <= head_row for number, _row in filled) + SHOWN]
+    width = width_of(row for _number, row in filled)
+    return [(number, [text_of(row[at]) if at < len(row) else "" for at in range(width)]) for number, row in shown]
 
 
 def text_of(cell: Any) -> str:
@@ -80,6 +125,8 @@ def is_upper_row(upper: Sequence[Any], row: Sequence[Any], columns: Columns) -> 
         return False
     if continues_above(row) or any(columns.named(text) and not below for text, below in pairs):
         return True
+    if len(pairs) > 1 and all(columns.is_month(text) for text, _below in pairs):
+        return True
     return len(pairs) > 1 and any(map(is_merged, upper)) and any(columns.named(text) for text, _below in pairs)
 
 
@@ -89,7 +136,9 @@ def is_lower_row(row: Sequence[Any], lower: Sequence[Any], columns: Columns) -> 
     if pairs and continues_above(lower):
         return True
     known = sum(bool(columns.named(text) or columns.named(f"{text} {above}")) for text, above in pairs)
-    return len(pairs) > 1 and known * 2 > len(pairs) and not all(above for _text, above in pairs)
+    is_under_months = bool(pairs) and all(not above or columns.is_month(above) for _text, above in pairs)
+    is_under_months = is_under_months and columns.is_month(pairs[0][1])
+    return len(pairs) > 1 and (is_under_months or known * 2 > len(pairs)) and not all(above for _text, above in pairs)
 
 
 def spread(upper: Sequence[Any], lower: Sequence[Any]) -> list[str]:
@@ -112,4 +161,6 @@ def combined(upper: str, lower: str, columns: Columns) -> str:
         if columns.is_exactly_named(text):
             return text
     main, other = (lower, upper) if columns.named(lower) or not columns.named(upper) else (upper, lower)
+    if columns.is_month(upper) and (below := columns.column(lower)) and not (below.is_month or below.is_per_row):
+        main, other = upper, lower  # «برنامه» below «بهار» is what is planned for that quarter
     return f"{main} ({other.translate(NO_BRACKETS)})"

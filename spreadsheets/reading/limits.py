@@ -16,6 +16,7 @@ MAX_BYTES = 20 * 1024 * 1024
 MAX_UNZIPPED = 160 * 1024 * 1024
 MAX_PART = 128 * 1024 * 1024
 MAX_RATIO = 100
+WORD_ENDINGS = (".doc", ".docx", ".docm", ".odt", ".rtf")
 MAX_PARTS = 200
 MAX_ROWS, MAX_COLUMNS = 20_000, 60
 MAX_OLD_CELLS = 5_000_000  # empty ones too, in all sheets of an XLS file
@@ -49,6 +50,8 @@ def refuse_hostile(content: bytes, name: str) -> None:
     if len(content) > MAX_BYTES:
         megabytes = localised(MAX_BYTES // (1024 * 1024))
         raise refused(_("The file is larger than %(limit)s MB. Upload it in parts.") % {"limit": megabytes})
+    if name.lower().endswith(WORD_ENDINGS) or content.startswith(b"{\\rtf"):
+        raise word_document()
     if not name.lower().endswith(ENDINGS):
         raise no_list()
     if content.startswith(b"PK"):
@@ -61,6 +64,10 @@ def refuse_hostile(content: bytes, name: str) -> None:
 
 def no_list() -> ValidationError:
     return refused(_("Upload a spreadsheet in Excel (xlsx, xls), OpenDocument (ods) or CSV format."))
+
+
+def word_document() -> ValidationError:
+    return refused(_("This is a Word document. Copy its table, paste it into a spreadsheet and upload that."))
 
 
 def refused(text: str) -> ValidationError:
@@ -110,8 +117,8 @@ def old_stream(content: bytes) -> bytes | None:
             if file.exists("EncryptedPackage"):
                 raise locked()
             name = next((name for name in OLD_SHEETS if file.exists(name)), None)
-            if name is None:  # such as a Word document
-                raise no_list()
+            if name is None:
+                raise word_document() if file.exists("WordDocument") else no_list()
             return bytes(file.openstream(name).read())
     except OSError:  # also what olefile raises itself
         return None
@@ -178,7 +185,7 @@ def refuse_archive(content: bytes) -> None:
     if "encrypted-package" in names:
         raise locked()
     if not names & {"xl/workbook.xml", "content.xml"}:
-        raise no_list()
+        raise word_document() if "word/document.xml" in names else no_list()
     try:
         refuse_parts(archive, [part.filename for part in parts])
     except (zipfile.BadZipFile, NotImplementedError, RuntimeError, EOFError, OSError) as error:

@@ -8,11 +8,14 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from spreadsheets.reading.columns import PASSED, Column, Columns, Placement, head_key
-from spreadsheets.reading.headings import SEARCHED, find_headings
+from spreadsheets.reading.columns import PASSED, Column, Columns, Placement, head_key, question_key
+from spreadsheets.reading.headings import TopRows, find_headings, first_rows
 from spreadsheets.reading.limits import MAX_ROWS, too_many_rows
-from spreadsheets.reading.table import BOOKS, Table, faults_told, nothing, table_of, text_grid
-from spreadsheets.reading.workbooks import Book, Grid
+from spreadsheets.reading.source import Source, open_source
+from spreadsheets.reading.table import Table, faults_told, nothing, table_of
+from spreadsheets.reading.workbooks import Grid
+
+SKIP = "skip"
 
 
 @dataclass(frozen=True)
@@ -48,6 +51,15 @@ class Kind:
     def about(self) -> str:
         return self.subject or self.name
 
+    @property
+    def required(self) -> set[str]:
+        return {column.name for column in self.columns if column.is_required}
+
+    def matcher(self, matched: Mapping[str, str] | None) -> Columns:
+        """Its columns with the user's matches, apart from those that name a field of another kind."""
+        own = {"", *(column.name for column in self.columns)}
+        return Columns(self.columns, {key: name for key, name in (matched or {}).items() if name in own})
+
     def arranged(
         self,
         heads: list[str],
@@ -57,15 +69,14 @@ class Kind:
         table: Table | None = None,
     ) -> Placement:
         """Map headings to columns. The user's matches apply in any position."""
-        names = columns.candidates(heads)
+        names, by_hand = columns.candidates(heads), columns.by_hand(heads)
         if self.before and self.before[0] in names:
             for place, head in enumerate(heads[: names.index(self.before[0])]):
                 other = self.before[1].get(head_key(re.sub(r"\(.*?\)|[%٪]", "", head)))
-                if other and other not in names and head_key(head) not in columns.matched:
+                if other and other not in names and place not in by_hand:
                     names[place] = other
         if self.refine and table:
-            refined = zip(heads, names, self.refine(table, names), strict=True)
-            names = [name if head_key(head) in columns.matched else better for head, name, better in refined]
+            names = [by_hand.get(place, better) for place, better in enumerate(self.refine(table, names))]
         return columns.arranged(heads, names, answers, empty)
 
 
@@ -75,7 +86,7 @@ class Sheet:
 
     ``is_doubtful``: it only resembles the main sheet, so the person is asked. ``unread``: on a file's first sheet, the
     sheets that were not read, with the reason. ``groups``: by row, the group that it inherits. ``title``: its name,
-    also where messages leave that out.
+    also where messages leave that out. ``spare``: on the first sheet, the first rows of those that could be added.
     """
 
     kind: str
@@ -85,6 +96,7 @@ class Sheet:
     unread: list[tuple[str, str]] = field(default_factory=list)
     groups: dict[int, str] = field(default_factory=dict)
     title: str = ""
+    spare: dict[str, TopRows] = field(default_factory=dict)
 
 
 @dataclass
@@ -96,11 +108,12 @@ class Found:
     name: str
     width: int
     names: set[str]
+    head_row: int | None = None  # if the user chose it
 
     @property
     def worth(self) -> tuple[bool, int, int]:
         """Whether all required columns are there, how many are known, and how many had to be."""
-        required = {column.name for column in self.kind.columns if column.is_required}
+        required = self.kind.required
         return bool(self.names) and required <= self.names, len(self.names), len(required)
 
     def means_the_same(self, other: "Found") -> bool:
@@ -113,38 +126,51 @@ class Found:
 Matched = dict[str, dict[str, str]]
 
 
+def heading_key(sheet: str) -> str:
+    """The name of the answer that holds a sheet's heading row: its number, 0 for none, or SKIP."""
+    return question_key("heading_row", sheet)
+
+
+def kind_key(sheet: str) -> str:
+    return question_key("sheet_kind", sheet)
+
+
 def read_sheets(
-    content: bytes, kinds: Sequence[Kind], matched: Matched | None = None, most: int = MAX_ROWS
+    content: bytes,
+    kinds: Sequence[Kind],
+    matched: Matched | None = None,
+    most: int = MAX_ROWS,
+    answers: Mapping[str, str] | None = None,
 ) -> list[Sheet]:
+    """Open a file and ``find_sheets`` in it. ``most``: the limit that is named for a skipped sheet."""
+    return find_sheets(open_source(content, most), kinds, matched or {}, answers or {})
+
+
+@faults_told()
+def find_sheets(source: Source, kinds: Sequence[Kind], matched: Matched, answers: Mapping[str, str]) -> list[Sheet]:
     """Each sheet that holds one of these lists, in the order of the file; never none.
 
     Where no sheet has all that a kind requires, the best one is given with its twins, for a person to match the
-    columns. ``matched``: by kind what ``Columns`` takes. ``most``: the limit that is named for a skipped sheet.
+    columns. ``matched``: by kind what ``Columns`` takes. ``answers`` overrule the guesses about each sheet.
     Raises ValidationError as ``read_table`` does.
     """
-    known = [(kind, Columns(kind.columns, (matched or {}).get(kind.name))) for kind in kinds]
-    with faults_told():
-        if content.startswith(BOOKS):
-            return book_sheets(Book(content), known, most)
-        grid = text_grid(content)
-        found = best_kind("", grid, known)
-        return [Sheet(found.kind.name, "", table_of(grid, found.columns))]
-
-
-def book_sheets(book: Book, known: list[tuple[Kind, Columns]], most: int = MAX_ROWS) -> list[Sheet]:
-    found = [best_kind(name, book.grid(name, SEARCHED), known) for name in book.sheets if name not in book.oversized]
-    found = [one for one in found if one.width or book.sheet(one.name).start is not None]
-    if book.oversized and not any(one.worth[0] and len(one.names) > 1 for one in found):
+    known = [(kind, kind.matcher(matched.get(kind.name))) for kind in kinds]
+    tops = {name: source.top(name) for name in source.names}
+    skipped = [name for name in tops if answers.get(heading_key(name)) == SKIP]
+    found = [best_kind(name, top, known, answers) for name, top in tops.items() if name not in skipped]
+    if source.book and source.book.oversized and not any(one.worth[0] and len(one.names) > 1 for one in found):
         raise too_many_rows()
-    unread = [(name, _("The sheet is hidden.")) for name in book.hidden]
-    unread += [(name, too_many_rows(most).messages[0]) for name in book.oversized]
-    sheets, refusal, taken = [], nothing(), chosen(found)
+    unread = source.unread + [(name, _("You chose to skip it.")) for name in skipped]
+    taken = chosen(found) | {one.name: False for one in found if one.head_row is not None}
+    sheets, refusal = [], nothing()
     for one in found:
         if one.name not in taken:
             unread.append((one.name, _("Its headings do not match this import.")))
             continue
         try:
-            sheets.append(Sheet(one.kind.name, one.name, table_of(book.grid(one.name), one.columns), taken[one.name]))
+            table = table_of(source.grid(one.name), one.columns, one.head_row)
+            sheets.append(Sheet(one.kind.name, one.name, table, taken[one.name]))
+            del tops[one.name]
         except ValidationError as error:
             if error.code != "empty":
                 raise
@@ -152,18 +178,20 @@ def book_sheets(book: Book, known: list[tuple[Kind, Columns]], most: int = MAX_R
             unread.append((one.name, error.messages[0]))
     if not sheets:
         raise refusal
-    sheets[0].unread = unread
+    sheets[0].unread, sheets[0].spare = unread, {name: first_rows(top.rows) for name, top in tops.items()}
     return sheets
 
 
-def best_kind(name: str, grid: Grid, known: list[tuple[Kind, Columns]]) -> Found:
-    """The kind that best fits the sheet; the first wins a tie."""
-    found = []
-    for kind, columns in known:
-        heads = find_headings(grid.rows[: SEARCHED + 2], columns).texts
+def best_kind(name: str, top: Grid, known: list[tuple[Kind, Columns]], answers: Mapping[str, str]) -> Found:
+    """The kind that follows from the user's matches, else the one that fits best; the first wins a tie."""
+    row = answers.get(heading_key(name), "")
+    head_row, found = int(row) if row.isdecimal() else None, []
+    for kind, columns in [pair for pair in known if pair[0].name == answers.get(kind_key(name))] or known:
+        heads = find_headings(top.rows, columns, head_row).texts
         placement = kind.arranged(heads, columns)
         names = {name for name in placement.names if name and name != PASSED}
-        found.append(Found(kind, columns, name, len(heads), names | {one for one, _at in placement.rivals.values()}))
+        names |= {one for one, _at in placement.rivals.values()}
+        found.append(Found(kind, columns, name, len(heads), names, head_row))
     return max(found, key=lambda one: one.worth)
 
 

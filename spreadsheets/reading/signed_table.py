@@ -1,28 +1,30 @@
-"""A table carried in a signed form field while the user maps its columns, so that nothing is stored."""
+"""A file's cells carried in a signed form field while the user matches its columns, so that nothing is stored."""
 
 import datetime as dt
 from decimal import Decimal
 from typing import Any
 
 from spreadsheets.reading.cells import REASONS, Fault, Figure, cell_text
-from spreadsheets.reading.table import Table
-
-ROWS = ("rows", "totals")
-PAIRS = ("passed", "titles", "bands")
-NUMBERS = ("hidden_rows", "hidden_columns", "stray", "overlong", "other_heads")
+from spreadsheets.reading.source import Source
+from spreadsheets.reading.workbooks import Grid
 
 
-def packed_table(table: Table) -> dict[str, Any]:
+def packed_source(source: Source) -> list[Any]:
     """For JSON. Every cell comes back with its type, so that each step reads what the first one read."""
-    parts = {name: getattr(table, name) for name in ("heads", "head_row", *PAIRS, *NUMBERS)}
-    return parts | {name: [[row, list(map(packed, cells))] for row, cells in getattr(table, name)] for name in ROWS}
+    grids = [
+        [[list(map(packed, row)) for row in grid.rows], list(grid.hidden_rows), list(grid.hidden_columns), grid.is_text]
+        for grid in map(source.grid, source.names)
+    ]
+    return [source.names, grids, source.unread]
 
 
-def unpacked_table(parts: dict[str, Any]) -> Table:
-    """Without names of the columns."""
-    pairs: dict[str, Any] = {name: [tuple(pair) for pair in parts[name]] for name in PAIRS}
-    rows = {name: [(row, tuple(map(unpacked, cells))) for row, cells in parts[name]] for name in ROWS}
-    return Table(names=[None] * len(parts["heads"]), **parts | pairs | rows)
+def unpacked_source(parts: list[Any]) -> Source:
+    names, packed_grids, unread = parts
+    grids = [
+        Grid([list(map(unpacked, row)) for row in rows], set(hidden_rows), set(hidden_columns), is_text)
+        for rows, hidden_rows, hidden_columns, is_text in packed_grids
+    ]
+    return Source(names, dict(zip(names, grids, strict=True)), unread)
 
 
 def packed(cell: Any) -> Any:

@@ -14,10 +14,19 @@ from django.utils.translation import gettext as _
 
 from persian.encodings import decoded, is_markup, is_unicode, lost_letters
 from spreadsheets.reading.cells import LOST, Fault, cell_text, is_blank, judged, says_nothing, unmerged
-from spreadsheets.reading.columns import FIRST, LAST_NAME, PASSED, Columns, Placement, head_key
+from spreadsheets.reading.columns import FIRST, LAST_NAME, PASSED, Columns, Placement, column_letter, head_key
 from spreadsheets.reading.delimited import text_rows
-from spreadsheets.reading.extra_rows import RowSorter, is_nothing, why_under_heads, with_unit
-from spreadsheets.reading.headings import SEARCHED, find_headings, find_heads, is_heading_row, is_lost, text_of
+from spreadsheets.reading.extra_rows import LONGEST_TITLE, RowSorter, is_nothing
+from spreadsheets.reading.headings import (
+    SEARCHED,
+    TopRows,
+    find_headings,
+    find_heads,
+    first_rows,
+    is_heading_row,
+    is_lost,
+    text_of,
+)
 from spreadsheets.reading.html_table import html_grid
 from spreadsheets.reading.limits import MAX_COLUMNS, MAX_ROWS, damaged, too_many_rows
 from spreadsheets.reading.workbooks import Book, Grid
@@ -36,7 +45,7 @@ class Table:
     those of them that hold sums. ``titles``: texts above the headings and remarks below them; ``bands``: texts that
     span the table between its rows. ``stray``: rows with a cell under no heading; ``overlong``: rows of a text file
     with more cells than its headings; ``other_heads``: rows above the headings that head another table. What the
-    columns hold is said by ``listed()``, once they are placed.
+    columns hold is said by ``listed()``, once they are placed. ``top``: the first rows of the sheet.
     """
 
     heads: list[str]
@@ -54,6 +63,7 @@ class Table:
     other_heads: list[int] = field(default_factory=list)
     placement: Placement = field(default_factory=lambda: Placement([]))
     columns: Columns = field(default_factory=lambda: Columns([]))
+    top: TopRows = field(default_factory=list)
 
     def place(self, columns: Columns, placement: Placement) -> None:
         self.columns, self.placement, self.names = columns, placement, placement.names
@@ -81,11 +91,15 @@ class Table:
 
     def shown(self) -> list[dict[str, Any]]:
         """Each column with what is known of it and some of its values, for a person to match."""
-        return [
-            {"place": at, "head": head, "name": "" if name in (None, PASSED) else name, "samples": self.samples(at)}
-            for at, (head, name) in enumerate(zip(self.heads, self.names, strict=True))
-            if head
-        ]
+        below = [cells for number, cells in self.top if number > self.head_row]
+        shown = []
+        for at, (head, name, _cell) in enumerate(zip_longest(self.heads, self.names, below[0] if below else ())):
+            beyond = [cells[at][:40] for cells in below if at >= len(self.heads) and cells[at]]
+            samples = self.samples(at) or beyond[:SAMPLES]
+            if head or at >= len(self.heads) or self.column(at):
+                title, chosen = head or f"[{column_letter(at)}]", "" if name in (None, PASSED) else name
+                shown.append({"place": at, "head": title, "name": chosen, "samples": samples})
+        return shown
 
     def samples(self, place: int) -> list[str]:
         below = [cells[place] for _number, cells in self.rows[:LOOKED_AT] if place < len(cells)]
@@ -177,8 +191,8 @@ def text_grid(content: bytes) -> Grid:
     return Grid([list(map(judged, row)) for row in rows], is_text=True)
 
 
-def table_of(grid: Grid, columns: Columns) -> Table:
-    rows, headings = grid.rows, find_headings(grid.rows, columns)
+def table_of(grid: Grid, columns: Columns, head_row: int | None = None) -> Table:
+    rows, headings = grid.rows, find_headings(grid.rows, columns, head_row)
     if any(is_lost(cell) for row in rows[: headings.last + 1] for cell in row):  # a title may have named the unit
         raise Fault(LOST).refusal()
     if not headings.texts:
@@ -189,15 +203,12 @@ def table_of(grid: Grid, columns: Columns) -> Table:
     table = Table(heads, [], last + 1, hidden_columns=sorted(at for at in grid.hidden_columns if at < len(heads)))
     for number, row in enumerate(rows[: headings.first], 1):
         if title := " ".join(cell_text(cell) for cell in row if text_of(cell)):
-            table.titles.append((number, title[:400]))
+            table.titles.append((number, title[:LONGEST_TITLE]))
             table.other_heads += [number] if is_heading_row(row, columns) else []
-    while len(rows) > last + 1 and (why := why_under_heads(rows[last + 1])):
-        last += 1
-        table.passed.append((last + 1, why))
-        for at, cell in enumerate(rows[last][: len(heads)]):
-            heads[at] = with_unit(heads[at], cell)
+    table.passed += enumerate(headings.below, last + 2)
+    table.top = first_rows(rows, table.head_row)
     table.place(columns, columns.arranged(heads, columns.candidates(heads)))
-    sort_rows(table, grid, last + 1)
+    sort_rows(table, grid, last + 1 + len(headings.below))
     if not table.rows:
         raise ValidationError(_("There are no rows below the column headings."), code="empty")
     if len(table.rows) > MAX_ROWS:
@@ -210,7 +221,8 @@ def sort_rows(table: Table, grid: Grid, start: int) -> None:
     """Tell the records from the other rows."""
     columns = table.columns.columns
     free_text = {at for at, name in enumerate(table.names) if name in columns and columns[name].may_name_a_sum}
-    width, sorter = len(table.heads), RowSorter(table.heads, grid.rows[table.head_row - 1], free_text)
+    head_cells = grid.rows[table.head_row - 1] if table.head_row else []
+    width, sorter = len(table.heads), RowSorter(table.heads, head_cells, free_text)
     unnamed = [at for at, head in enumerate(table.heads) if not head]
     for number, row in enumerate(grid.rows[start:], start + 1):
         cells = tuple(row[:width])
@@ -233,7 +245,7 @@ def sort_rows(table: Table, grid: Grid, start: int) -> None:
 
 def overlong_rows(table: Table, rows: list[list[Any]]) -> list[int]:
     """A separator inside a value without quotation marks shifts the cells. Some programs end every row with one."""
-    width = len(rows[table.head_row - 1])
+    width = max(len(rows[(table.head_row or table.rows[0][0]) - 1]), len(table.heads))
     usual = min(Counter(len(rows[number - 1]) for number, _cells in table.rows).most_common(1)[0][0], width + 1)
     return [
         number

@@ -20,8 +20,8 @@ from accounts.contact_codes import new_code
 from accounts.roles import STAFF
 from spreadsheets.importing.spec import Answers
 from spreadsheets.importing.wizard import Sent
-from spreadsheets.reading.sheets import Sheet
-from spreadsheets.reading.table import Table
+from spreadsheets.reading.source import Source
+from spreadsheets.reading.workbooks import Grid
 from tests import build
 from tests.live import LivePortal
 from tests.members import build_firms
@@ -111,9 +111,9 @@ def through_the_desk(portal, desk, course, count):
 
 def through_a_file(portal, desk, course, count):
     """A spreadsheet whose preview was seen: its people are enrolled by one post."""
-    rows = [(number, (f"ردیف {number}", f"file{number}@example.org")) for number in range(count)]
-    sheet = Sheet("people", "", Table([str(head) for head in HEADS.values()][:2], [None, None], 1, rows))
-    listed = Sent([sheet], Answers(), "one").sealed(SimpleNamespace(user=desk), importer_of(course, desk))
+    rows = [[f"ردیف {number}", f"file{number}@example.org"] for number in range(count)]
+    source = Source([""], {"": Grid([[str(head) for head in HEADS.values()][:2], *rows])})
+    listed = Sent(source, Answers(), "one").sealed(SimpleNamespace(user=desk), importer_of(course, desk))
     path = reverse("admin:trainings_course_import", args=[course.pk])
     return [partial(portal.session(desk).post, path, {"list": listed, "act": "write"})]
 

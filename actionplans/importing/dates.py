@@ -1,0 +1,93 @@
+"""The start and finish of a row of plans. A period that cannot be read becomes a question."""
+
+import re
+
+from django.utils.translation import gettext as _
+
+from actionplans.importing.columns import MONTH_COLUMNS
+from actionplans.importing.durations import with_duration
+from actionplans.importing.periods import NEVER, Period, is_bare_year, period_of
+from persian.jalali import month_bounds
+from persian.text import plain, search_key
+from spreadsheets.importing.findings import place_of
+from spreadsheets.importing.rows import MOST_ASKED, Line
+from spreadsheets.importing.spec import Missing
+from spreadsheets.reading.cells import Fault, cell_text, says_nothing
+from spreadsheets.reading.columns import question_key
+
+DATE_COLUMNS = ("start", "finish", "period")
+WHOLE_YEAR = "year"  # an answer that ``period_of`` reads
+NO_MARK = re.compile(r"0 ?[%٪]?|false|خیر|no", re.IGNORECASE)
+LIKE_A_DATE = re.compile(r"\d{4}|\d[-/.]\d")
+
+
+def row_period(line: Line, year: int) -> Period:
+    """``year``: for cells that name none. An end that the row leaves open is None."""
+    marked = marked_months(line, year)
+    start, finish = cell_period(line, "start", year)[0], cell_period(line, "finish", year)[1]
+    return with_duration(line, start or marked[0], finish or marked[1])
+
+
+def cell_period(line: Line, name: str, year: int) -> Period:
+    """First and last day from the column, falling back to the period column."""
+    if name in line.merged and line.merged[name].is_across:  # one period over both columns
+        name = "start" if name == "finish" else "finish"
+    name = name if line.has(name) else "period"
+    if not (text := line.text(name)):
+        return NEVER
+    try:
+        period = period_of(line.cell(name), year)
+    except ValueError as error:
+        return asked_period(line, text, year, str(error) if LIKE_A_DATE.search(plain(text)) else "")
+    if name == "period" and is_bare_year(text):
+        warn_of_reading(line, text, WHOLE_YEAR)
+    return period
+
+
+def asked_period(line: Line, text: str, year: int, mistake: str) -> Period:
+    """Equal cells share one answer. The whole year is proposed, unless the cell is a date with a ``mistake``."""
+    key = question_key("period", search_key(text))
+    if answer := line.answers.values.get(key, ""):
+        try:
+            period = period_of(answer, year)
+        except ValueError as error:
+            mistake = str(error)
+        else:
+            warn_of_reading(line, text, answer)
+            return period
+    if len(line.checked.missing) < MOST_ASKED:
+        hint = mistake or _("Your answer applies to every row with this text.")
+        question = Missing(
+            key,
+            _("What period does “%(text)s” mean?") % {"text": text[:200]},
+            ((WHOLE_YEAR, _("the whole year")),),
+            f"{place_of(line.sheet.name, [line.row])}: {hint}",
+            said="" if mistake else WHOLE_YEAR,
+            other=_("Or type a date or period, such as “Mehr to Azar”"),
+            typed=answer,
+        )
+        line.checked.ask(question)
+    return NEVER
+
+
+def warn_of_reading(line: Line, text: str, answer: str) -> None:
+    period = _("the whole year") if answer == WHOLE_YEAR else answer
+    line.warn(_("“%(text)s” is read as: %(period)s.") % {"text": text[:200], "period": period})
+
+
+def marked_months(line: Line, year: int) -> Period:
+    """From the first to the last month whose column has a mark. A mark may be merged across months."""
+    months: set[int] = set()
+    for name in line.cells.keys() & MONTH_COLUMNS.keys():
+        cell = line.merged[name].origin if name in line.merged else line.cells[name]
+        if isinstance(cell, Fault):
+            line.refuse(name, *cell.refusal().messages)
+        elif not says_nothing(cell) and not NO_MARK.fullmatch(plain(cell_text(cell))):
+            months.update(MONTH_COLUMNS[name])
+    if not months:
+        return NEVER
+    if len(months) <= max(months) - min(months):
+        line.warn(
+            _("There is a gap in the marked months. The activity will run from the first marked month to the last.")
+        )
+    return month_bounds(year, min(months))[0], month_bounds(year, max(months))[1]

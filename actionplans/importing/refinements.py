@@ -1,0 +1,59 @@
+"""Corrects what the headings of a table of plans suggest, by their qualifiers and by what the cells hold."""
+
+import re
+from bisect import bisect
+from collections import defaultdict
+
+from persian.text import search_key
+from spreadsheets.reading.cells import says_nothing, unmerged
+from spreadsheets.reading.columns import BRACKETS, PASSED, VAGUE, bare_key, head_key
+from spreadsheets.reading.table import Table
+
+ACTUAL = re.compile("پیشرفت|تحقق|عملکرد|وضعیت|واقعی|انجام ?شده|progress|actual|status|achieved|complete")
+WEIGHTS = ("weight", "plan_weight")
+
+
+def refine_columns(table: Table, names: list[str | None]) -> list[str | None]:
+    refined = list(names)
+    for place, (head, name) in enumerate(zip(table.heads, names, strict=True)):
+        if name in (None, PASSED) or table.columns.is_own(head):
+            continue
+        if name in WEIGHTS and is_other_percentage(table, head):
+            refined[place] = None
+        elif is_actual_beside_planned(table, names, place):
+            refined[place] = PASSED
+        elif name == "lead" and "activity" in names and "responsible" not in refined and varies(table, names, place):
+            refined[place] = "responsible"
+    return refined
+
+
+def is_other_percentage(table: Table, head: str) -> bool:
+    """«درصد» is a weight, but under a group such as «جذب اعتبار» it is a share of something else."""
+    if table.columns.is_exactly_named(head) or head_key(BRACKETS.sub("", head)) not in VAGUE:
+        return False
+    groups = [text[1:-1] for text in BRACKETS.findall(head) if bare_key(text)]
+    return any(table.columns.named(text) not in (*WEIGHTS, "activity", "plan_title") for text in groups)
+
+
+def is_actual_beside_planned(table: Table, names: list[str | None], place: int) -> bool:
+    """Whether the column says what happened, while another says what was planned for the same date or month."""
+    column = table.columns.columns.get(names[place] or "")
+    if not column or not (column.is_month or column.name in ("start", "finish", "period", "amount")):
+        return False
+    rivals = [at for at, name in enumerate(names) if name == column.name]
+    planned = [at for at in rivals if not ACTUAL.search(search_key(table.heads[at]))]
+    return bool(planned) and place not in planned
+
+
+def varies(table: Table, names: list[str | None], place: int) -> bool:
+    """Whether the rows of one plan differ in the column. A plan's title holds until the next title or band."""
+    of_plan = [at for at, name in enumerate(names) if name in ("plan_title", "plan_number", "year")]
+    bands, plan = [number for number, _text in table.bands], ""
+    values = defaultdict(set)
+    for number, row in table.rows:
+        cells = {at: unmerged(row[at]) for at in (place, *of_plan) if at < len(row)}
+        texts = {at: head_key(str(cell)) for at, cell in cells.items() if not says_nothing(cell)}
+        plan = "".join(texts.get(at, "") for at in of_plan) or plan
+        if texts.get(place):
+            values[bisect(bands, number), plan].add(texts[place])
+    return any(len(found) > 1 for found in values.values())

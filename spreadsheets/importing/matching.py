@@ -1,0 +1,86 @@
+"""What the user chose on the matching page: each sheet's heading row and columns, and with them its kind."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.http import QueryDict
+from django.utils.translation import gettext as _
+
+from spreadsheets.importing.spec import Answers
+from spreadsheets.reading.columns import match_keys
+from spreadsheets.reading.sheets import SKIP, Kind, heading_key, kind_key
+
+
+def take_matches(posted: QueryDict, answers: Answers, kinds: Sequence[Kind], sheets: list[dict[str, Any]]) -> bool:
+    """Add the choices to ``answers``, and return whether there are new headings to show.
+
+    ``sheets``: from ``shown_heads``. Raises ValidationError if two columns have one field, or no sheet is left.
+    """
+    rows = [chosen_row(posted, sheet) for sheet in sheets]
+    if set(rows) == {SKIP}:
+        raise ValidationError(_("Choose a heading row for at least one sheet."))
+    has_new_headings = False
+    for sheet, row in zip(sheets, rows, strict=True):
+        if row != sheet.get("head_row", ""):
+            answers.values[heading_key(sheet["title"])] = row
+            answers.values.pop(kind_key(sheet["title"]), None)
+            has_new_headings |= row != SKIP
+        if row != SKIP:
+            take_columns(posted, answers, kinds, sheet, row)
+    return has_new_headings
+
+
+def keep_posted(posted: QueryDict, sheets: list[dict[str, Any]]) -> None:
+    """Select again what the user had selected when the form was refused."""
+    for sheet in sheets:
+        sheet["selected"] = chosen_row(posted, sheet)
+        for head in sheet["heads"]:
+            head["name"] = posted.get(f"column-{sheet['number']}-{head['place']}", head["name"])
+
+
+def chosen_row(posted: QueryDict, sheet: dict[str, Any]) -> str:
+    """'' for a job of an earlier release, which stored no rows to choose from."""
+    if "top" not in sheet:
+        return ""
+    row = posted.get(f"heading-{sheet['number']}")
+    return str(row if row in (SKIP, "0", *(str(number) for number, _cells in sheet["top"])) else sheet["head_row"])
+
+
+def take_columns(posted: QueryDict, answers: Answers, kinds: Sequence[Kind], sheet: dict[str, Any], row: str) -> None:
+    """A column counts as matched by hand if the user changed it, or if the sheet's new kind would read it otherwise."""
+    fields = {column.name: column for kind in kinds for column in kind.columns}
+    shown = {head["place"]: head["name"] for head in sheet["heads"]}
+    selected = {place: str(posted.get(f"column-{sheet['number']}-{place}", name)) for place, name in shown.items()}
+    changed = {place: name for place, name in selected.items() if name != shown[place] and name in ("", *fields)}
+    if not changed:
+        return
+    is_same_row = row == sheet.get("head_row", "")
+    chosen = shown | changed if is_same_row else changed
+    names = list(filter(None, chosen.values()))
+    if any(names.count(name) > 1 and fields[name].join is None for name in changed.values()):
+        raise ValidationError(_("Two columns cannot be used for the same field. Choose “not needed” for one of them."))
+    texts = {head["place"]: head["head"] for head in sheet["heads"]}
+    if not is_same_row:
+        texts = dict(enumerate(dict(sheet["top"]).get(int(row), [])))
+    heads = [texts.get(place, "") for place in range(max([*shown, *texts]) + 1)]
+    kind, keys = kind_for(set(names), kinds, sheet.get("kind", "")), match_keys(heads)
+    matched = answers.heads.setdefault(kind.name, {})
+    matched |= {keys[place]: name for place, name in changed.items()}
+    if row and is_same_row:
+        answers.values |= {heading_key(sheet["title"]): row, kind_key(sheet["title"]): kind.name}
+    if kind.name != sheet.get("kind", kind.name):
+        guessed = kind.arranged(heads, kind.matcher(matched)).names
+        matched |= {keys[place]: name for place, name in chosen.items() if name and name != guessed[place]}
+        # What was left out earlier stays out; a column that only the new kind knows is read.
+        earlier = answers.heads.get(sheet["kind"], {})
+        matched |= {keys[at]: "" for at, name in chosen.items() if not name and earlier.get(keys[at]) == ""}
+
+
+def kind_for(names: set[str], kinds: Sequence[Kind], current: str) -> Kind:
+    """The kind that has these fields and needs no others. A tie goes to the current kind, then to the first."""
+
+    def fit(kind: Kind) -> tuple[int, bool, bool]:
+        return len(names & {column.name for column in kind.columns}), kind.required <= names, kind.name == current
+
+    return max(kinds, key=fit)
