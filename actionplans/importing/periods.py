@@ -146,7 +146,10 @@ def months_of(text: str) -> tuple[int, int] | None:
     words = FOUR_DIGITS.sub("", search_key(text))
     if " " in words and (edge := EDGE_OF_YEAR.fullmatch(words)):
         return (1, 1) if edge["start"] else (12, 12)
-    words = SILENT.sub(" ", words)
+    return named_months(SILENT.sub(" ", words))
+
+
+def named_months(words: str) -> tuple[int, int] | None:
     key = re.sub(r"\s+", "", words).removeprefix("ماههای")
     if (name := key.removesuffix("ماه")) in MONTHS:
         return MONTHS[name], MONTHS[name]

@@ -84,15 +84,18 @@ def plan_row(line: Line, outline_number: int | None, above: PlanRow | None) -> P
         return PlanRow(line, number, title, year, is_plan=not activity and line.has("plan_title"))
     if line.group and not (above and above.line.group == line.group):
         return PlanRow(line, *named("", line.group), year)
-    if above is None and not (line.sheet.groups or line.cells.keys() & {"plan_title", "plan_number"}):
-        if title := line.answers.values.get(ONE_PLAN, ""):
-            return PlanRow(line, *named("", title), year)
-        line.checked.ask(Missing(ONE_PLAN, _("Action plan")))
-        return None
-    if above is None:
+    return replace(above, line=line, year=year, is_plan=False) if above else row_without_plan(line, year)
+
+
+def row_without_plan(line: Line, year: int | None) -> PlanRow | None:
+    """A sheet that names no plan at all is asked for one."""
+    if line.sheet.groups or line.cells.keys() & {"plan_title", "plan_number"}:
         line.refuse("plan_title", _("This row does not name a plan. Enter the title in the first row of each plan."))
-        return None
-    return replace(above, line=line, year=year, is_plan=False)
+    elif title := line.answers.values.get(ONE_PLAN, ""):
+        return PlanRow(line, *named("", title), year)
+    else:
+        line.checked.ask(Missing(ONE_PLAN, _("Action plan")))
+    return None
 
 
 def rows_of_year(rows: list[PlanRow], year: int) -> list[PlanRow]:

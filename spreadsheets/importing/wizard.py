@@ -88,6 +88,7 @@ def import_steps(
         if form.is_valid():
             with refusal_in(form, at_fields=True):
                 sent = opened(form.cleaned_data["file"], importer)
+                take_answers(request.POST, sent.answers, importer.columns)
     if sent is not None:
         checked = check(importer, sent)
         if checked.is_good and request.POST.get("act") == "write" and written(request, importer, sent, checked):

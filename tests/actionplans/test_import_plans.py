@@ -206,7 +206,7 @@ def test_the_empty_file_offers_what_can_be_chosen(desk):
 
 
 def test_what_is_wrong_is_named_by_sheet_row_and_column(desk):
-    rows = [HEADS, [1, "الف", 50, "کار", 100, "۳۱ مهر ۱۴۰۳", "1403/09/01"], [2, "ب" * 201, 130, "کار", "زیاد", "", ""]]
+    rows = [HEADS, [1, "الف", 50, "کار", 100, "۳۱ مهر ۱۴۰۳", "1403/09/01"], [2, "ب" * 501, 130, "کار", "زیاد", "", ""]]
 
     page = send(desk, xlsx(rows))
 
