@@ -9,6 +9,12 @@ from tests.simulation.machine import invariant
 
 
 class ContinuityInvariants:
+    @invariant(every=25)
+    def paper_minutes_never_replace_the_council(self):
+        """Every simulated year was put to the council here, or began after the setup date."""
+        page = self.browser(self.staff).open("/en/admin/earlier-decision/")
+        assert "No open year is waiting" in page.text
+
     @invariant(every=15)
     def a_copy_shows_what_was_verified_in_its_earlier_year(self):
         """And its predecessor links to it only once it is approved."""
