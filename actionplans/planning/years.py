@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from django.urls import reverse
 
 from accounts.models import User
+from actionplans.services.opening import first_year_to_open
 from council.models import Cluster, ProgramYear
 from council.services.programme import unopened_years
 from persian.jalali import today, year_of
@@ -67,11 +68,13 @@ def years_to_open(cluster: Cluster, asked: int | None) -> dict[str, object]:
     """The year to suggest, the others that can be opened, and those that have begun after the programme's end."""
     years, current = unopened_years(cluster), year_of(today())
     allowed = [year.year for year in years if cluster.allows_year(year.ordinal)]
-    suggested = min(allowed, key=lambda year: (abs(year - (asked or current)), -year), default=None)
+    last = ProgramYear.objects.order_by("-year").first()
+    following = last.year + 1 if last else first_year_to_open(cluster)
+    suggested = asked if asked in allowed else following
     return {
         "next_year": suggested,
         "other_years": [year for year in allowed if year != suggested],
-        "is_reached": not allowed,
+        "is_reached": suggested not in allowed,
         "extensions": [
             year for year in years if year.year not in allowed and year.year <= current and year.ordinal <= MAX_YEARS
         ],
