@@ -130,6 +130,11 @@ def amounts_of(amounts: Document, reader: Reader) -> list[Cell]:
     return [figure(reader.words.figure(amounts[name])) for name in ("approved", "paid")]
 
 
+def decision_cell(reader: Reader, row: dict[str, Any]) -> Any:
+    text = reader.said(short(row["text"])) if row["text"] else quiet(reader.decision_text(row))
+    return stacked(text, quiet(reader.votes(row["votes"]))) if "paper" in (row["votes"] or ()) else text
+
+
 def decisions(reader: Reader) -> Iterator[Block]:
     """The newest ones."""
     rows = sorted(reader.document["decisions"], key=lambda row: (row["adopted_on"], row["number"]), reverse=True)
@@ -143,7 +148,7 @@ def decisions(reader: Reader) -> Iterator[Block]:
             [
                 reader.number(row["number"]),
                 reader.day(row["adopted_on"]),
-                reader.said(short(row["text"])) if row["text"] else quiet(reader.decision_text(row)),
+                decision_cell(reader, row),
             ]
             for row in rows[:DECISIONS]
         ],

@@ -5,18 +5,24 @@ import json
 from pathlib import Path
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import translation
 from jsonschema import Draft202012Validator
 
+from actionplans.services import close_year
+from actionplans.services.earlier_approval import record_earlier_approval
 from council.models import Meeting
+from council.services.paper_decisions import Paper
 from editions import document as document_package
 from editions import told
 from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6
+from editions.services import begin_edition, freeze_edition
 from editions.verifying import faults
 from reports.pages.words import Words
 from tests import build
 from tests.editions import build_document, read_outputs
 from tests.editions import build_editions as build_here
+from tests.world import PDF
 
 
 def validator(number):
@@ -154,3 +160,21 @@ def test_the_schema_is_served_and_describes_what_is_frozen(client, django_assert
 
     assert response.headers["Content-Type"] == "application/schema+json"
     assert json.loads(response.content)["properties"].keys() == build_document.document().keys()
+
+
+def test_report_names_paper_minutes(staff):
+    plan = build.plan(year=build.year(state="planning"))
+    activity = build.activity(plan)
+    paper = Paper(build.APPROVAL_DAY, "12/345", SimpleUploadedFile("minutes.pdf", PDF))
+    record_earlier_approval(year=plan.year, paper=paper, by=staff)
+    build.entry(activity, 100, verified=100)
+    close_year(year=plan.year, by=staff)
+    plan.year.refresh_from_db()
+
+    edition = freeze_edition(edition=begin_edition(year=plan.year, by=staff), by=staff)
+
+    document = json.loads(edition.document)
+    LATEST.validate(document)
+    with translation.override("en"):
+        note = told.votes(document["decisions"][0]["votes"], Words())
+    assert note == "Entered from paper minutes no. 12/345 by industrial parks staff"
