@@ -35,10 +35,16 @@ class RecordedAdmin(ReplacedFormAdmin):
             return reverse("admin:actionplans_progress_desk")
         return reverse("admin:actionplans_actionplan_progress", args=[subject.plan_id])
 
+    def get_queryset(self, request):
+        rows = super().get_queryset(request)
+        return rows.with_verdict().annotate(is_undone=rows.undo_exists())
+
     shown_day = column(_("as of"), "as_of", format_day)
 
     @admin.display(description=_("verification result"))
     def shown_verdict(self, row):
+        if row.is_undone:
+            return _("Import undone")
         return Verification.Verdict(row.verdict).label if row.verdict else _("awaiting verification")
 
 
@@ -50,12 +56,9 @@ class ProgressEntryAdmin(RecordedAdmin):
     list_select_related = ["activity__plan__year", "recorded_by"]
     show_full_result_count = False
     fields = [
-        "activity", "as_of", "percent", "narrative", "fall_reason", "obstacle", "corrective_action", "obstacle_en",
-        "corrective_action_en", "recorded_by", "recorded_at",
+        "activity", "as_of", "percent", "progress_word", "narrative", "fall_reason", "obstacle", "corrective_action",
+        "obstacle_en", "corrective_action_en", "recorded_by", "recorded_at",
     ]  # fmt: skip
-
-    def get_queryset(self, request):
-        return super().get_queryset(request).with_verdict()
 
     shown_percent = column(_("percent complete"), "percent", number)
     plan = column(_("action plan"), "activity__plan", order=None)
@@ -76,9 +79,6 @@ class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
         "the years in progress. Readings already recorded are skipped."
     )
     import_help = "recording"
-
-    def get_queryset(self, request):
-        return super().get_queryset(request).with_verdict()
 
     def importer(self, request):
         return readings_importer(request.user)

@@ -198,7 +198,7 @@ class RowForm(Refusable):
 
     def _ask_why_behind(self, data):
         """More than ten points behind the plan: what hinders, and what is done about it."""
-        if self.line.planned - Fraction(data["percent"]) <= BEHIND:
+        if not self.line.must_explain_delay or self.line.planned - Fraction(data["percent"]) <= BEHIND:
             return
         for name in self.REASONS:
             if name not in self.errors and not data.get(name):

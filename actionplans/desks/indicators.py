@@ -61,7 +61,7 @@ def indicator_lines(plans: list[ActionPlan], day: dt.date, sent: Iterable[LeadRe
     newest = Verification.objects.filter(reading=OuterRef("pk")).order_by("-pk")
     columns = {"verdict": "verdict", "verified": "value", "why": "reason", "seen_at": "at"}
     review = {name: Subquery(newest.values(column)[:1]) for name, column in columns.items()}
-    readings = IndicatorReading.objects.filter(indicator__plan__in=plans).order_by("pk")
+    readings = IndicatorReading.objects.not_undone().filter(indicator__plan__in=plans).order_by("pk")
     for found in readings.values("indicator", "as_of", "value", **review):
         row: dict[str, Any] = dict(found)
         line = lines[row["indicator"]]

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from actionplans import arithmetic
 from actionplans.desks.forms import BEHIND, DecisionForm
 from actionplans.facts_read import put_together, read_baselines, read_entries
+from actionplans.importing.undo import UndoProgress
 from actionplans.models import (
     ActionPlan,
     Evidence,
@@ -71,6 +72,7 @@ class Item:
 class EntryItem(Item):
     kind = "e"
     is_percent = True
+    is_imported = False
 
     def __init__(self, row, plan, user, figures):
         super().__init__(row, plan, user)
@@ -97,7 +99,7 @@ class EntryItem(Item):
         if (
             self.planned is not None
             and self.planned - Fraction(self.figure) > BEHIND
-            and not self.row.corrective_action
+            and not (self.row.corrective_action or self.is_imported or self.plan.year.end < today())
         ):
             found.append(_("more than 10 points behind, with no corrective action"))
         if self.is_superseded:
@@ -143,6 +145,19 @@ class Queue:
         visits = SupervisionVisit.objects.filter(year=year, visited_on__lte=today()).prefetch_related("plans")
         self.visits, self.visit = list(visits), None
         self.by_prefix = {item.prefix: item for item in self.items}
+        self.imports = self._imports()
+
+    def _imports(self):
+        """Mark imported reports, and return other people's imports with how many of their reports wait."""
+        entries, found = {item.pk: item for item in self.items if item.is_percent}, []
+        batches = UndoProgress(str(self.year.year)).batches(self.user).filter(undone_at=None)
+        for batch in batches.order_by("pk") if entries else ():
+            waiting = entries.keys() & batch.created
+            for pk in waiting:
+                entries[pk].is_imported = True
+            if waiting and batch.by_id != self.user.pk:
+                found.append((batch, len(waiting)))
+        return found
 
     def _entries(self, plans):
         rows = list(

@@ -3,6 +3,8 @@
 from django.urls import path
 
 from actionplans.desks import history, live, locks, plan_progress, progress, verify, visits
+from actionplans.importing.progress.review import import_review
+from actionplans.importing.progress.views import progress_blank, progress_import
 
 
 def desk_urls(site):
@@ -15,6 +17,17 @@ def desk_urls(site):
             name="actionplans_actionplan_progress",
         ),
         path("actionplans/verify/", site.admin_view(verify.verify_desk), name="actionplans_verify_desk"),
+        path(
+            "actionplans/progress/import/<int:year>/",
+            site.admin_view(progress_import),
+            name="actionplans_progress_import",
+        ),
+        path(
+            "actionplans/progress/import/<int:year>/blank/",
+            site.admin_view(progress_blank),
+            name="actionplans_progress_blank",
+        ),
+        path("actionplans/verify/imports/<int:pk>/", site.admin_view(import_review), name="actionplans_import_review"),
         path("actionplans/visits/record/", site.admin_view(visits.visit_record), name="actionplans_visit_record"),
         path("actionplans/counts/", site.admin_view(live.live_counts), name="actionplans_live"),
         path("actionplans/months/", site.admin_view(locks.month_locks), name="actionplans_month_locks"),

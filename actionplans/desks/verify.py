@@ -173,6 +173,7 @@ def listing(request, queue, *, problem="", failed=(), gone=()):
         visits=queue.visits,
         visit=queue.visit,
         items=shown,
+        imports=queue.imports,
         total=len(queue.items),
         bulk_count=sum(item.may_be_bulk for item in shown),
         problem=problem,

@@ -1,4 +1,4 @@
-"""Undoing imports of payments, readings and plans."""
+"""Undoing imports of payments, progress, readings and plans."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -16,10 +16,12 @@ from actionplans.models import (
     IndicatorReading,
     MonthLock,
     Payment,
+    ProgressEntry,
     Verification,
 )
 from actionplans.services.payments import reverse_payments
 from actionplans.services.progress import RECORDED, hold_year
+from actionplans.services.progress_imports import audit_entries
 from core.governance import gettext as _
 from council.loading.removal import delete_with_history
 from council.models import ProgramYear
@@ -53,20 +55,20 @@ class UndoPayments(Undo[User]):
         reverse_payments(ids=batch.created, reason=reason, by=by)
 
 
-class UndoReadings(Undo[User]):
-    kind = "readings"
-    effect = gettext_lazy(
-        "Each reading will be marked as returned and excluded from all calculations. Your reason will be public."
-    )
+class UndoReports(Undo[User]):
+    """Undo by appending returns. Rows that the supervisor returned get one too, so that no correction is awaited."""
+
+    model: Any
+    year_path = ""
 
     def rows(self, batch: ImportBatch) -> Any:
-        rows = IndicatorReading.objects.counting().filter(pk__in=batch.created)
-        return rows.select_related("indicator__plan__year").order_by("pk")
+        rows = self.model.objects.with_verdict().filter(pk__in=batch.created)
+        return rows.select_related(self.year_path).order_by("pk")
 
     def lock(self, batch: ImportBatch) -> None:
-        for year in sorted(set(self.rows(batch).values_list("indicator__plan__year", flat=True))):
+        for year in sorted(set(self.rows(batch).values_list(self.year_path, flat=True))):
             hold_year(year)
-        lock_rows(IndicatorReading, batch.created)
+        lock_rows(self.model, batch.created)
 
     def obstacles(self, batch: ImportBatch) -> Iterator[str]:
         rows = list(self.rows(batch))
@@ -78,14 +80,37 @@ class UndoReadings(Undo[User]):
                 yield _("The supervisor has verified “%(row)s”.") % {"row": row}
             elif month in locked[row.plan.year]:
                 yield _("%(month)s is closed.") % {"month": month_of_year(year, month)}
-        yield from dependents(IndicatorReading, [row.pk for row in rows], own=[Verification])
+        yield from dependents(self.model, [row.pk for row in rows], own=[Verification])
 
     def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
-        """Unlike a supervisor's verdict, this may be given by whoever recorded the readings: it confirms nothing."""
-        rows, why = list(self.rows(batch)), _("The import was undone: %(reason)s") % {"reason": reason}
-        for row in rows:
-            Verification(reading=row, verdict=Verdict.RETURNED, reason=why, by=by).save(force_insert=True)
-        record_changes(rows, by=by, old=RECORDED, new=Verdict.RETURNED, why_of=lambda _row: why)
+        """Unlike a supervisor's verdict, this may be given by whoever recorded the rows: it confirms nothing."""
+        rows, why = self.rows(batch), _("The import was undone: %(reason)s") % {"reason": reason}
+        facts = {"verdict": Verdict.RETURNED, "is_undo": True, "reason": why, "by": by}
+        Verification.objects.bulk_create([Verification(**{rows.verification_field: row}, **facts) for row in rows])
+        for verdict in dict.fromkeys(row.verdict for row in rows):
+            self.audit([row for row in rows if row.verdict == verdict], by=by, old=verdict or RECORDED, why=why)
+
+    def audit(self, rows: list[Any], *, by: User, old: str, why: str) -> None:
+        record_changes(rows, by=by, old=old, new=Verdict.RETURNED, why_of=lambda _row: why)
+
+
+class UndoReadings(UndoReports):
+    kind = "readings"
+    model, year_path = IndicatorReading, "indicator__plan__year"
+    effect = gettext_lazy(
+        "Each reading will be marked as returned and excluded from all calculations. Your reason will be public."
+    )
+
+
+class UndoProgress(UndoReports):
+    kind = "progress"
+    model, year_path = ProgressEntry, "activity__plan__year"
+    effect = gettext_lazy(
+        "Each report will be labelled “Import undone” and excluded from all calculations. Your reason will be public."
+    )
+
+    def audit(self, rows: list[Any], *, by: User, old: str, why: str) -> None:
+        audit_entries(rows, by=by, old=old, new=Verdict.RETURNED, why=why)
 
 
 def snapshot(plan: ActionPlan) -> str:

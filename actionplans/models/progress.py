@@ -48,9 +48,10 @@ class RecordedQuerySet(AppendOnlyQuerySet):
 
     def not_undone(self):
         """Exclude the rows of undone imports, which ask for no correction and block no revocation."""
-        return self.filter(
-            ~Exists(Verification.objects.filter(is_undo=True, **{self.verification_field: OuterRef("pk")}))
-        )
+        return self.filter(~self.undo_exists())
+
+    def undo_exists(self):
+        return Exists(Verification.objects.filter(is_undo=True, **{self.verification_field: OuterRef("pk")}))
 
     def waiting(self):
         """Not yet seen by the supervisor."""
@@ -98,7 +99,10 @@ class Recorded(models.Model):
         """Not in the future, not outside the programme year, not in a locked month; only while the year runs."""
         if self.as_of is None:
             return
-        year = self.plan.year
+        self.check_date(self.plan.year)
+        self.check_plan_is_open(self.plan.year)
+
+    def check_date(self, year):
         if self.as_of > jalali.today():
             raise ValidationError({"as_of": _("The date is in the future. Report progress up to today only.")})
         if not year.start <= self.as_of <= year.end:
@@ -114,7 +118,6 @@ class Recorded(models.Model):
                     )
                 }
             )
-        self.check_plan_is_open(year)
 
     def corrects_returned(self):
         """Whether the newest row before this one, about the same, was returned. One query."""
@@ -197,14 +200,21 @@ class ProgressEntry(Recorded):
             return  # the field's own error is already on its way
         counting = ProgressEntry.objects.counting().exclude(pk=self.pk)
         before, after = counting.neighbours(activity=self.activity_id, as_of=self.as_of)
-        falls = (before and self.percent < before.percent) or (after and after.percent < self.percent)
-        if falls and not self.fall_reason.strip():
+        if self.lacks_fall_reason(before and before.percent, after and after.percent):
             raise ValidationError({"fall_reason": _("Explain why progress has decreased.")})
+
+    def lacks_fall_reason(self, before, after):
+        """Whether progress falls unexplained between the neighbouring percentages, either of which may be None."""
+        falls = (before is not None and self.percent < before) or (after is not None and after < self.percent)
+        return falls and not self.fall_reason.strip()
 
     @property
     def key(self):
         """The natural key: activity, day, and the how-manieth entry of that day."""
         ordinal = ProgressEntry.objects.filter(activity=self.activity_id, as_of=self.as_of, pk__lte=self.pk).count()
+        return self.numbered_key(ordinal)
+
+    def numbered_key(self, ordinal):
         return f"{self.activity.key}@{self.as_of.isoformat()}#{ordinal}"
 
 

@@ -20,6 +20,7 @@ from actionplans.services.leading import pass_over, send_lead_report, take_over,
 from actionplans.services.measures import take_reading
 from actionplans.services.months import lock_month, unlock_month
 from actionplans.services.progress import Attachment, describe_evidence, record_entry, record_reading
+from actionplans.services.progress_imports import record_entries, verify_import
 from actionplans.services.proposals import propose_budgets, propose_plans, propose_weights, withdraw_proposal
 from actionplans.services.taking_back import take_back_step
 from actionplans.services.verification import return_entry, return_reading, verify_entry, verify_reading

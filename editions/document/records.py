@@ -79,6 +79,7 @@ class Records:
                 "key": self.entry_keys[row.pk],
                 "activity": row.activity.key,
                 "percent": share(row.percent),
+                "progress_word": row.progress_word,
                 "narrative": row.narrative,
                 "fall_reason": row.fall_reason,
                 "obstacle": row.obstacle,

@@ -35,6 +35,7 @@ class Reports:
             "day": words.day(date(row["as_of"])),
             "iso": row["as_of"],
             "percent": percent(row["percent"], words),
+            "word": words.persian(row.get("progress_word", "")),
             "makes": self.makes(row["key"], activity),
             "by": format_html(
                 _("recorded by {who}, {day}"),

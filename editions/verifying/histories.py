@@ -143,7 +143,8 @@ def report_faults(frozen, live):
     if live is None:
         yield f"the report {frozen['key']} is missing"
         return
-    yield from changes(f"the report {frozen['key']}", frozen, live, REPORTED)
+    since_schema_6 = frozen.keys() & {"progress_word"}
+    yield from changes(f"the report {frozen['key']}", frozen, live, (*REPORTED, *since_schema_6))
     then, now = (verdicts(row) for row in (frozen, live))
     if now[: len(then)] != then:
         yield f"the verdicts on the report {frozen['key']} were changed"

@@ -24,6 +24,7 @@ def entry_rows(rows, people, words):
                 "day": words.short_day(entry.as_of),
                 "iso": entry.as_of.isoformat(),
                 "reported": words.percent(entry.percent),
+                "word": words.persian(entry.progress_word),
                 "verified": words.percent(verified_figure(verdicts, "percent")),
                 "by": recorded(entry, people, words),
                 "narrative": words.persian(entry.narrative),
@@ -81,7 +82,7 @@ def entry_view(entry, verdict, people, words):
 def view(verdict, word, people, words):
     return {
         "state": "ret" if verdict.verdict == RETURNED else "done",
-        "word": word,
+        "word": _("Import undone") if verdict.is_undo else word,
         "who": people.who(verdict.by_id, verdict.at),
         "day": words.day(timezone.localdate(verdict.at)),
         "visit": visit_link(verdict.visit, words),

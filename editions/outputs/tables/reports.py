@@ -47,6 +47,8 @@ def entries(reader):
         Column(_("Obstacle"), "obstacle", width=LONG),
         Column(_("Corrective action"), "corrective_action", width=LONG),
     ]
+    if any(row.get("progress_word") for row in reader.document["entries"]):
+        columns.append(Column(_("Progress in words"), "progress_word"))
     return table(_("Progress reports"), judged(reader.document["entries"]), columns)
 
 

@@ -1,0 +1,80 @@
+"""The columns of a progress file, and the prefilled monthly sheet."""
+
+import re
+from dataclasses import replace
+
+from actionplans.importing.columns import ACTIVITIES, ACTIVITY, OUTLINE, PLAN, ROWS
+from actionplans.report_date import ReportDate
+from persian.pairs import in_language
+from persian.wording import gettext_lazy as _
+from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
+from spreadsheets.reading.columns import PASSED, Column, head_key
+from spreadsheets.reading.table import Table
+
+# The columns of a file of plans that say which activity a row is, and in which year.
+IDENTIFYING = ("year", "plan_number", "plan_title", "activity_number", "activity", "start", "finish", "period")
+STATUS = "(?:[آا]خرین)?وضعیت(?:اجرا|انجام|فعالیت|اقدام|پیشرفت)?|.{0,10}status"
+NOT_WORK_DONE = re.compile(
+    "برنامهای|برنامهریزی|پیشبینی|انتظار|مالی|ریالی|قبل|planned|expected|target|financial|previous"
+)
+PROGRESS = Column(
+    "progress",
+    _("Progress"),
+    is_required=True,
+    is_per_row=True,
+    pattern=f"(?:درصد|میزان)?پیشرفت.{{0,20}}|(?:درصد|میزان)(?:تحقق|انجام|تکمیل|اجرا)|{STATUS}"
+    "|(?!in).{0,10}progress|(?:%|percent)(?:completed?|done)|completion",
+)
+TEXT_COLUMNS = (
+    Column("narrative", _("What was done"), ("اقدامات انجام‌شده", "شرح عملکرد", "گزارش عملکرد", "Work done")),
+    Column("obstacle", _("Obstacle"), ("موانع", "مشکلات", "موانع و مشکلات", "علت تأخیر", "Obstacles")),
+    Column("corrective_action", _("Corrective action"), ("اقدامات اصلاحی", "Corrective actions")),
+    Column("fall_reason", _("Reason for the decrease")),
+)
+LAST_REPORTED = Column("last_reported", _("Last reported (for reference)"))
+
+
+def prefer_actual_progress(table: Table, names: list[str | None]) -> list[str | None]:
+    """Never guess that planned or financial progress is meant, nor a status beside a column of figures."""
+    heads = {place: head_key(table.heads[place]) for place, name in enumerate(names) if name == PROGRESS.name}
+    actual = [place for place, head in heads.items() if not NOT_WORK_DONE.search(head)]
+    best = [place for place in actual if not re.fullmatch(STATUS, heads[place]) and table.column(place)] or actual
+    return [PASSED if place in heads and place not in best else name for place, name in enumerate(names)]
+
+
+KINDS = tuple(
+    replace(
+        kind,
+        columns=(*(one for one in kind.columns if one.name in IDENTIFYING), PROGRESS, *TEXT_COLUMNS, LAST_REPORTED),
+        before=None,
+        refine=prefer_actual_progress,
+    )
+    for kind in (ROWS, OUTLINE, ACTIVITIES)
+)
+
+
+def monthly_sheet(date: ReportDate) -> BlankSheet:
+    """List the activities that take a report. Progress stays blank, so that an untouched row reports nothing."""
+    columns = [
+        BlankColumn(PLAN["year"].title, 8),
+        BlankColumn(PLAN["plan_number"].title, 10),
+        BlankColumn(PLAN["plan_title"].title, 32),
+        BlankColumn(ACTIVITY["activity_number"].title, 10),
+        BlankColumn(ACTIVITY["activity"].title, 48),
+        BlankColumn(LAST_REPORTED.title, is_number=True),
+        BlankColumn(PROGRESS.title, is_number=True, hint=_("Enter a percentage, such as 25.")),
+        *(BlankColumn(column.title, 32) for column in TEXT_COLUMNS),
+    ]
+    rows = [
+        [
+            date.year.year,
+            activity.plan.number,
+            in_language(activity.plan.title, activity.plan.title_en),
+            activity.number,
+            in_language(activity.title, activity.title_en),
+            activity.before,
+        ]
+        for activity in date.activities.values()
+        if not date.refusal(activity.pk)
+    ]
+    return BlankSheet(PROGRESS.title, columns, rows)

@@ -1,0 +1,164 @@
+"""Check a progress file and turn its rows into reports of one date."""
+
+import datetime as dt
+from decimal import Decimal
+from functools import partial
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from accounts.models import User
+from actionplans.importing.progress.activities import ActivityIndex, label
+from actionplans.importing.progress.columns import KINDS, TEXT_COLUMNS
+from actionplans.importing.progress.percentages import COLUMN, Percentages, percent_text
+from actionplans.importing.rows import PlanRow, plan_rows, rows_of_year
+from actionplans.importing.undo import UndoProgress
+from actionplans.models import Activity, ProgressEntry
+from actionplans.report_date import ReportDate
+from actionplans.services import record_entries
+from council.models import ProgramYear
+from persian.digits import localised
+from persian.forms import JalaliDateField
+from persian.jalali import format_day
+from persian.text import normalise
+from spreadsheets.importing.findings import place_of
+from spreadsheets.importing.rows import MOST_ASKED, ROW_ANSWER, Line
+from spreadsheets.importing.spec import Answers, Changed, Checked, Importer, Missing, Written
+from spreadsheets.reading.sheets import Sheet
+
+
+def progress_importer(year: ProgramYear, by: User) -> Importer:
+    return Importer(
+        "progress",
+        KINDS,
+        partial(check_progress, year=year),
+        partial(write_progress, by=by),
+        undo=UndoProgress(str(year.year)),
+        references=("plan_title", "activity", COLUMN),
+        inherits="plans",
+    )
+
+
+def year_refusal(year: ProgramYear) -> str:
+    if year.state == ProgramYear.State.RUNNING:
+        return ""
+    text = _("Progress can be recorded only while the year is in progress. The year %(year)s is %(state)s.")
+    return text % {"year": localised(year.year), "state": year.get_state_display()}
+
+
+def check_progress(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) -> Checked:
+    checked = Checked()
+    if refusal := year_refusal(year):
+        checked.refuse("", 0, "", [refusal])
+    elif day := stated_date(year, answers, checked):
+        rows = rows_of_year(plan_rows(sheets, checked, answers), year.year)
+        checked.content = ProgressFile(ReportDate(year, day), [row for row in rows if is_activity(row)])
+        checked.content.preview(checked)
+    return checked
+
+
+def stated_date(year: ProgramYear, answers: Answers, checked: Checked) -> dt.date | None:
+    """Return the reports' date, or ask for it again without losing the file."""
+    typed = answers.values.get("as_of", "")
+    try:
+        day: dt.date = JalaliDateField().clean(typed)
+        ProgressEntry(as_of=day).check_date(year)
+    except ValidationError as refusal:
+        checked.ask(Missing("as_of", _("Progress date (for all rows)"), hint=refusal.messages[0], said=typed))
+        return None
+    return day
+
+
+def is_activity(row: PlanRow) -> bool:
+    if row.is_plan or not row.line.has("activity"):
+        row.line.skip(_("The row names no activity. A plan’s progress is calculated from its activities."))
+        return False
+    return True
+
+
+class ProgressFile:
+    """``entries``: the file's new reports, unsaved."""
+
+    def __init__(self, date: ReportDate, rows: list[PlanRow]) -> None:
+        self.date, self.rows = date, rows
+        self.percentages = Percentages([row.line for row in rows])
+        self.entries: list[ProgressEntry] = []
+        self.seen: dict[Activity, ProgressEntry] = {}
+        activities = ActivityIndex(date).match(rows)
+        for row in rows:
+            line = row.line
+            if not line.has(COLUMN):
+                line.refuse_merged(COLUMN)
+                line.skip(_("No progress is given, so no report is recorded."))
+            elif line in activities:
+                self.read(line, activities[line])
+            if row.year and row.year != date.year.year:
+                text = _("The row is for %(other)s, but its progress will be recorded for %(year)s.")
+                line.warn(text % {"other": localised(row.year), "year": localised(date.year.year)})
+
+    def read(self, line: Line, activity: Activity) -> None:
+        if refusal := self.date.refusal(activity.pk):
+            line.skip(refusal)
+            return
+        line.checked.note(_("Progress is read from the column “%(head)s”.") % {"head": line.head(COLUMN)})
+        percent, word = self.percentages.read(line)
+        if percent is None:
+            return
+        texts = {column.name: line.text(column.name, one_line=False) for column in TEXT_COLUMNS}
+        entry = ProgressEntry(activity=activity, percent=percent, progress_word=word, **texts)
+        first = self.seen.setdefault(activity, entry)
+        if first.percent != percent:
+            line.refuse(COLUMN, _("An earlier row gives this activity different progress."))
+        elif first is not entry:
+            line.skip(_("This row duplicates an earlier one."))
+        elif repetition := self.date.repetition(entry):
+            line.skip(repetition)
+        else:
+            self.explain_fall(line, entry)
+            self.entries.append(entry)
+
+    def explain_fall(self, line: Line, entry: ProgressEntry) -> None:
+        """Ask for the reason of a decrease that the file does not explain."""
+        if not self.date.lacks_fall_reason(entry):
+            return
+        key, activity = f"{ROW_ANSWER}fall_{entry.activity_id}", self.date.activities[entry.activity_id]
+        entry.fall_reason = normalise(line.answers.values.get(key, ""))
+        if not entry.fall_reason and len(line.checked.missing) < MOST_ASKED:
+            is_lower = activity.before is not None and entry.percent < activity.before
+            old, new = (activity.before, entry.percent) if is_lower else (entry.percent, activity.after)
+            text = _("Why did “%(activity)s” decrease from %(old)s to %(new)s?")
+            title = text % {"activity": label(activity), "old": percent_text(old), "new": percent_text(new)}
+            hint = _("The reason will be public. If the figure or the date is wrong, correct it and upload again.")
+            line.checked.ask(Missing(key, f"{place_of(line.sheet.name, [line.row])}: {title}", hint=hint))
+
+    def preview(self, checked: Checked) -> None:
+        checked.figures = [
+            (_("New"), localised(len(self.entries))),
+            (_("Skipped"), localised(len(self.rows) - len(self.entries))),
+            (_("As of"), format_day(self.date.day)),
+        ]
+        filled = [column for column in TEXT_COLUMNS if any(getattr(entry, column.name) for entry in self.entries)]
+        checked.heads = [_("Action plan"), _("Activity"), _("Progress"), *(column.title for column in filled)]
+        for entry in self.entries:
+            before = self.date.activities[entry.activity_id].before
+            text = " · ".join(filter(None, (percent_text(entry.percent), entry.progress_word)))
+            progress = text if before in (None, entry.percent) else Changed(text, percent_text(before))
+            texts = [getattr(entry, column.name) for column in filled]
+            checked.rows.append([label(entry.plan), label(entry.activity), progress, *texts])
+        for word, answer in self.percentages.words.values():
+            if answer:
+                words = {"word": word, "percent": percent_text(Decimal(answer))}
+                checked.note(_("“%(word)s” counts as %(percent)s.") % words)
+        checked.note(_("The reports and their texts are public at once, and await verification."))
+
+
+def write_progress(checked: Checked, *, by: User) -> Written:
+    date = checked.content.date
+    entries = record_entries(year=date.year, as_of=date.day, entries=checked.content.entries, by=by)
+    text = ngettext(
+        "%(count)s report was imported and awaits verification.",
+        "%(count)s reports were imported and await verification.",
+        len(entries),
+    )
+    return Written(text % {"count": localised(len(entries))}, entries)

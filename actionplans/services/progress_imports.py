@@ -1,0 +1,82 @@
+"""Record and verify the reports of an import in bulk."""
+
+import datetime as dt
+from collections import Counter
+from collections.abc import Collection, Sequence
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from accounts.models import User
+from actionplans.models import ProgressEntry, Verification
+from actionplans.report_date import ReportDate
+from actionplans.services.closing import settle_closed
+from actionplans.services.progress import RECORDED
+from actionplans.services.year_rows import hold_year
+from council.models import ProgramYear
+from filing.models import ImportBatch
+from filing.services import record_changes
+from persian import clock
+
+VERIFIED = Verification.Verdict.VERIFIED
+
+
+@transaction.atomic
+def record_entries(
+    *, year: ProgramYear, as_of: dt.date, entries: Sequence[ProgressEntry], by: User
+) -> list[ProgressEntry]:
+    """Save one report for each of several activities, and return those that were not recorded already.
+
+    Raises ValidationError, and saves none, if one is refused.
+    """
+    hold_year(year.pk)
+    date, now = ReportDate(ProgramYear.objects.get(pk=year.pk), as_of), clock.now()
+    ProgressEntry(as_of=as_of).check_date(date.year)
+    new = [entry for entry in entries if not date.repetition(entry)]
+    for entry in new:
+        entry.as_of, entry.recorded_by, entry.recorded_at = as_of, by, now
+        entry.clean_fields(exclude=["activity", "recorded_by"])
+        if refusal := date.refusal(entry.activity_id):
+            raise ValidationError(f"{entry.activity}: {refusal}")
+        if date.lacks_fall_reason(entry):
+            raise ValidationError(f"{entry.activity}: " + _("Explain why progress has decreased."))
+    ProgressEntry.objects.bulk_create(new)
+    audit_entries(new, by=by, old="", new=RECORDED)
+    return new
+
+
+@transaction.atomic
+def verify_import(*, batch: ImportBatch, ids: Collection[int], by: User) -> list[ProgressEntry]:
+    """Verify these reports of an import as reported, and return them. Any that no longer wait keep their verdict.
+
+    Raises ValidationError for the person who imported them.
+    """
+    hold_year(ProgramYear.objects.get(year=batch.subject).pk)
+    waiting = ProgressEntry.objects.waiting().filter(pk__in=set(ids) & set(batch.created))
+    entries, now = list(waiting.select_related("activity__plan__year").order_by("pk")), clock.now()
+    verifications = [
+        Verification(entry=entry, verdict=VERIFIED, percent=entry.percent, by=by, at=now) for entry in entries
+    ]
+    for verification in verifications:
+        verification.clean()
+    Verification.objects.bulk_create(verifications)
+    audit_entries(entries, by=by, old=RECORDED, new=VERIFIED)
+    for plan in dict.fromkeys(entry.plan for entry in entries):
+        settle_closed(plan, by=by)
+    return entries
+
+
+def audit_entries(entries: Sequence[ProgressEntry], *, by: User, old: str, new: str, why: str = "") -> None:
+    """Write an audit entry for each report, finding all their natural keys in one query."""
+    same_day = ProgressEntry.objects.filter(
+        activity__in={entry.activity_id for entry in entries}, as_of__in={entry.as_of for entry in entries}
+    )
+    counts: Counter[tuple[int, dt.date]] = Counter()
+    ordinals = {}
+    for pk, activity, day in same_day.order_by("pk").values_list("pk", "activity", "as_of"):
+        counts[activity, day] += 1
+        ordinals[pk] = counts[activity, day]
+    record_changes(
+        entries, by=by, old=old, new=new, why_of=lambda _row: why, key_of=lambda row: row.numbered_key(ordinals[row.pk])
+    )
