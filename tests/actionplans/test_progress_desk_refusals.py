@@ -83,6 +83,7 @@ def test_who_is_behind_may_give_the_reasons_in_english_too(client, facilitator):
     assert list(first.entries.order_by("pk").values_list("obstacle_en", flat=True)) == ["No budget.", "No budget.", ""]
 
 
+@time_machine.travel("2025-03-20T12:00+03:30")  # the year's last day
 def test_more_than_ten_points_behind_the_plan_needs_obstacle_and_action(client, facilitator):
     _plan, (first, second) = approved_plan("50", "50")  # planned on 31 Shahrivar: 186 of 366 days, 50.82
     client.force_login(facilitator)

@@ -204,7 +204,8 @@ PLAIN_OR_NOT = [  # percent, verified before, a file behind it, what keeps it fr
 ]
 
 
-def test_only_plain_rows_are_ticked_for_many(client, supervisor, case):
+def test_only_plain_rows_are_ticked_for_many(client, supervisor, case, time_machine):
+    time_machine.move_to("2025-03-20T12:00+03:30")  # the year's last day
     _plan, activities = approved_plan(*["10"] * len(PLAIN_OR_NOT))
     entries = []
     for activity, (percent, before, has_file, _flags) in zip(activities, PLAIN_OR_NOT, strict=True):

@@ -43,12 +43,17 @@ class ActivityIndex:
         groups: dict[tuple[ActionPlan, str], list[Line]] = defaultdict(list)
         for row in rows:
             if plan := self.find_plan(row):
-                groups[plan, head_key(row.line.text("activity"))].append(row.line)
+                groups[plan, "" if row.is_plan else head_key(row.line.text("activity"))].append(row.line)
         found: dict[Line, Activity] = {}
+        itemised = {plan for plan, title in groups if title}
         for (plan, title), lines in groups.items():
-            fitting = self.by_title[plan, title]
+            # A plan's own row stands for its only activity, unless the file lists that too.
+            fitting = self.by_title[plan, title] if plan in itemised else self.by_plan[plan]
             if len(fitting) == 1:
                 found |= dict.fromkeys(lines, fitting[0])
+            elif not title:
+                for line in (line for line in lines if line.has("progress")):
+                    line.skip(_("The row names no activity. A plan’s progress is calculated from its activities."))
             else:
                 found.update(tell_apart(lines, fitting) or self.ask(lines, fitting or self.by_plan[plan]))
         return found

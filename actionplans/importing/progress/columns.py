@@ -3,7 +3,7 @@
 import re
 from dataclasses import replace
 
-from actionplans.importing.columns import ACTIVITIES, ACTIVITY, OUTLINE, PLAN, ROWS
+from actionplans.importing.columns import ACTIVITIES, ACTIVITY, OUTLINE, PLAN, PROJECTS, ROWS
 from actionplans.report_date import ReportDate
 from persian.pairs import in_language
 from persian.wording import gettext_lazy as _
@@ -46,10 +46,11 @@ KINDS = tuple(
     replace(
         kind,
         columns=(*(one for one in kind.columns if one.name in IDENTIFYING), PROGRESS, *TEXT_COLUMNS, LAST_REPORTED),
+        subject="progress",
         before=None,
         refine=prefer_actual_progress,
     )
-    for kind in (ROWS, OUTLINE, ACTIVITIES)
+    for kind in (ROWS, OUTLINE, ACTIVITIES, PROJECTS)
 )
 
 

@@ -53,7 +53,7 @@ def check_progress(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) 
         checked.refuse("", 0, "", [refusal])
     elif day := stated_date(year, answers, checked):
         rows = rows_of_year(plan_rows(sheets, checked, answers), year.year)
-        checked.content = ProgressFile(ReportDate(year, day), [row for row in rows if is_activity(row)])
+        checked.content = ProgressFile(ReportDate(year, day), rows)
         checked.content.preview(checked)
     return checked
 
@@ -68,13 +68,6 @@ def stated_date(year: ProgramYear, answers: Answers, checked: Checked) -> dt.dat
         checked.ask(Missing("as_of", _("Progress date (for all rows)"), hint=refusal.messages[0], said=typed))
         return None
     return day
-
-
-def is_activity(row: PlanRow) -> bool:
-    if row.is_plan or not row.line.has("activity"):
-        row.line.skip(_("The row names no activity. A plan’s progress is calculated from its activities."))
-        return False
-    return True
 
 
 class ProgressFile:

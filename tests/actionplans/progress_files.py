@@ -1,0 +1,42 @@
+"""Import progress through its pages."""
+
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+
+from filing.models import ImportBatch
+from tests.spreadsheets.sheets import xlsx
+
+HEADS = ["Plan", "Activity", "Progress"]
+
+
+def import_url(year=1403):
+    return reverse("admin:actionplans_progress_import", args=[year])
+
+
+def review_url(batch):
+    return reverse("admin:actionplans_import_review", args=[batch.pk])
+
+
+def upload(browser, rows, day="1403/06/31", year=1403):
+    file = SimpleUploadedFile("progress.xlsx", rows if isinstance(rows, bytes) else xlsx(rows))
+    return browser.open(import_url(year)).form("value-as_of").submit({"file": file, "value-as_of": day})
+
+
+def answer(page, values):
+    form = page.form(button=("act", "answer"))
+    assert set(values) <= form.names
+    return form.submit(values | {"act": "answer"})
+
+
+def confirm(page):
+    """Press “Import” and return the newest batch."""
+    page.form(button=("act", "write")).submit({"act": "write"}).accepted()
+    return ImportBatch.objects.first()
+
+
+def undo_page(browser, batch):
+    return browser.open(f"{import_url(batch.subject)}?undo={batch.pk}")
+
+
+def undo(browser, batch):
+    undo_page(browser, batch).form("reason").submit({"reason": "Wrong file"}).accepted()

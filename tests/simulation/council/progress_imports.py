@@ -1,0 +1,43 @@
+"""Progress that is imported, and then verified together or undone."""
+
+from actionplans.models import ActionPlan, Activity, ProgressEntry
+from filing.models import ImportBatch
+from tests.actionplans import progress_files as files
+from tests.simulation.machine import action, invariant
+
+
+class ProgressImports:
+    def standing_import(self):
+        return self.pick(ImportBatch.objects.filter(kind="progress", undone_at=None))
+
+    @action(weight=2)
+    def import_progress(self):
+        plan = self.plan(ActionPlan.objects.filter(state="running"))
+        rows = [[*files.HEADS, "Number of the activity", "Reason for the decrease"]]
+        for activity in self.some(plan.activities.in_newest_baseline(), 2):
+            rows.append([plan.number, activity.title, self.pick([10, 60, 100]), activity.number, "Recount"])
+        sent = (self.browser(self.facilitator), rows, self.reporting_day(plan), plan.year.year)
+        preview = files.upload(*sent)
+        self.require(preview.find_form(button=("act", "write")))
+        files.confirm(preview)
+        assert not files.upload(*sent).find_form(button=("act", "write")), "The same upload adds something"
+
+    @action(weight=1)
+    def verify_progress_import(self):
+        form = self.browser(self.supervisor).open(files.review_url(self.standing_import())).find_form("entry")
+        self.require(form)
+        form.submit(twice=self.chance(0.25)).accepted()
+
+    @action(weight=1)
+    def undo_progress_import(self):
+        batch, browser = self.standing_import(), self.browser(self.facilitator)
+        self.require(files.undo_page(browser, batch).find_form("reason"))
+        files.undo(browser, batch)
+
+    @invariant(every=10)
+    def undone_imports_leave_no_work(self):
+        batches = ImportBatch.objects.filter(kind="progress").exclude(undone_at=None)
+        undone = [pk for batch in batches for pk in batch.created]
+        assert not ProgressEntry.objects.counting().filter(pk__in=undone).exists()
+        for activity in Activity.objects.returned():
+            assert activity.entries.exclude(pk__in=undone).with_verdict().latest("pk").verdict == "returned"
