@@ -6,6 +6,7 @@ from decimal import Decimal
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import translation
 
 from actionplans import services
 from actionplans.models import ActionPlan, Activity, MonthLock, ProgressEntry, Verification
@@ -145,7 +146,7 @@ def test_bad_cells_refuse_the_file(clerk, case):
         "so " * 50: "a few words",
         21: "An earlier row",
     }.items():
-        with case(cell=cell):
+        with case(cell=cell), translation.override("en"):
             page = upload(clerk, [*ROWS, ["Market", "Fair", cell]])
             assert page.status == 422
             assert error in page.text
@@ -163,7 +164,7 @@ def test_wrong_date_keeps_the_file(clerk, plan, staff):
 
 def test_decrease_needs_a_reason(clerk, survey, case):
     for percent, days, fall in ((50, -9, "from 50% to 40%"), (0, 9, "from 40% to 0%")):
-        with case(fall=fall):
+        with case(fall=fall), translation.override("en"):
             build.entry(survey, percent, as_of=DAY + dt.timedelta(days))
             page = upload(clerk, ROWS)
             assert fall in page.text

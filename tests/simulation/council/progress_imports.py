@@ -14,8 +14,8 @@ class ProgressImports:
     def import_progress(self):
         plan = self.plan(ActionPlan.objects.filter(state="running"))
         rows = [[*files.HEADS, "Number of the activity", "Reason for the decrease"]]
-        for activity in self.some(plan.activities.in_newest_baseline(), 2):
-            rows.append([plan.number, activity.title, self.pick([10, 60, 100]), activity.number, "Recount"])
+        activities = self.some(plan.activities.in_newest_baseline(), 2)
+        rows += [[plan.number, one.title, self.pick([10, 60, 100]), one.number, "Recount"] for one in activities]
         sent = (self.browser(self.facilitator), rows, self.reporting_day(plan), plan.year.year)
         preview = files.upload(*sent)
         self.require(preview.find_form(button=("act", "write")))
