@@ -1,11 +1,9 @@
 """A small cluster's whole life through its pages: three years of the programme, the handover, a year of its own."""
 
 import datetime as dt
-import fnmatch
 
 import pytest
 import time_machine
-from django.contrib.auth.models import Group
 from django.urls import reverse
 
 from accounts import roles
@@ -18,50 +16,11 @@ from editions.verifying import faults
 from persian.jalali import to_gregorian, today, year_bounds
 from post.models import Message
 from post.tasks.clock import works
-from tests.accounts.test_proof import link_sent_to
+from tests.journeys import Person, press
 from tests.reports.shown import section
-from tests.simulation.browser import Browser, Form, words_of
 
 pytestmark = [pytest.mark.long, pytest.mark.sqlite, pytest.mark.django_db, pytest.mark.usefixtures("english")]
 PROGRAMME, OWN_YEAR = (1406, 1407, 1408), 1409
-
-
-class Person(Browser):
-    """The database is read only for the ids in addresses and lists; everything is written by a page."""
-
-    def __init__(self, user=None):
-        super().__init__(user, before_request=lambda: None)
-
-    def admin(self, name, *args, **query):
-        return self.open(reverse(f"admin:{name}", args=args), query)
-
-    def add(self, model, **values):
-        return press(self.admin(f"{model}_add"), "Save", values)
-
-    def change(self, model, row, **values):
-        return press(self.admin(f"{model}_change", row.pk), "Save", values)
-
-    def invite(self, name, role):
-        email = f"{name}@example.org"
-        self.add("accounts_user", full_name=name, email=email, groups=Group.objects.get(name=role).pk)
-        Person().open(link_sent_to(email)).forms[-1].submit().accepted()
-        return Person(User.objects.get(email=email))
-
-
-def press(page, label, values=None):
-    """Fill in a form and press its button; a refusal fails the test. Labels and field names may have wildcards."""
-    found = page.tree.xpath("//button[not(@disabled or @type='button')] | //input[@type='submit']")
-    buttons = {words_of(one) or one.get("value", ""): one for one in reversed(found)}
-    assert fnmatch.filter(buttons, label), f"{page.url} has no “{label}”, only {list(buttons)}"
-    button = buttons[fnmatch.filter(buttons, label)[0]]
-    form = Form(
-        page, button.xpath("//form[@id=$id]" if button.get("form") else "ancestor::form", id=button.get("form", ""))[0]
-    )
-    typed = {button.get("name"): button.get("value", "")} if button.get("name") else {}
-    for pattern, value in (values or {}).items():
-        assert fnmatch.filter(form.names, pattern), f"{page.url} has no {pattern}, only {sorted(form.names)}"
-        typed |= dict.fromkeys(fnmatch.filter(form.names, pattern), value)
-    return form.submit(typed).accepted()
 
 
 def morning(day):
