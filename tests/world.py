@@ -11,6 +11,7 @@ from django.utils import timezone
 from accounts import invitations
 from accounts.drafts import draft_token
 from accounts.models import User
+from actionplans.importing.undo import UndoProgress
 from actionplans.models import Evidence, IndicatorReading, MonthLock, PlanProposal
 from council.calling.guests import Guest
 from council.calling.links import answer_token
@@ -41,6 +42,7 @@ from members.verdict_links import VERDICT_LINK
 from persian.jalali import today
 from post.models import Message, SetAside
 from search.pages import refresh_pages
+from spreadsheets.importing.undo import record_import
 from tests import build
 from tests.dues import build_dues
 from tests.editions import rows as edition_rows
@@ -103,6 +105,7 @@ def make_world(cast):
         "council:meeting_calendar slug": meeting.key,
         "council:decision_detail slug": plan.approved_by.number.replace("/", "-"),
         "admin:actionplans_activity_progress pk": activity.pk,
+        "admin:actionplans_import_review pk": progress_import(activity).pk,
         "admin:actionplans_funding_end pk": funding.pk,
         "admin:filing_correct label": "council.decision",
         "admin:filing_correct pk": plan.approved_by_id,
@@ -302,6 +305,11 @@ def plan_rows(cast, meeting, lead):
     )
     MonthLock.objects.create(year=plan.year, month=1, by=cast["staff"])
     return plan, activity
+
+
+def progress_import(activity):
+    entry = activity.entries.earliest("pk")
+    return record_import(UndoProgress("1403"), name="progress.xlsx", by=entry.recorded_by, created=[entry])
 
 
 def money_rows(cast, plan):

@@ -85,6 +85,11 @@ class Line:
         return behind if behind > BEHIND else None
 
     @property
+    def must_explain_delay(self):
+        """Obstacles and corrective actions are optional once the year has ended."""
+        return today() <= self.plan.year.end
+
+    @property
     def is_done(self):
         return self.verified == 100
 
@@ -238,7 +243,7 @@ class Sheet:
         found = Activity.objects.filter(plan__year=self.year).order_by()
         found = found.annotate(
             latest=Subquery(rows.order_by("-pk").values("pk")[:1]),
-            newest=Subquery(there.order_by("-pk").values("pk")[:1]),
+            newest=Subquery(there.not_undone().order_by("-pk").values("pk")[:1]),
             counting=Subquery(there.counting().values("pk")[:1]),
         )
         keys = {row.pop("pk"): row for row in found.values("pk", *NOTHING)}

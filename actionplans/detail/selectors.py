@@ -175,7 +175,8 @@ def obstacles(plan: ActionPlan, user: User) -> list[dict[str, Any]]:
 
 
 def last_verifier(plan: ActionPlan) -> Any:
-    verdict = Verification.objects.filter(entry__activity__plan=plan).select_related("by").order_by("-pk").first()
+    verdicts = Verification.objects.filter(entry__activity__plan=plan, is_undo=False)
+    verdict = verdicts.select_related("by").order_by("-pk").first()
     return verdict.by if verdict else None
 
 

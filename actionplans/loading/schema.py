@@ -60,7 +60,7 @@ JUDGED = {
     "evidence?": [EVIDENCE],
 }
 ENTRY = JUDGED | {"text?": files.text, "fall?": files.text, "action?": files.text, "action_en?": files.text}
-ENTRY |= files.columns(ProgressEntry, "percent obstacle? obstacle_en?")
+ENTRY |= files.columns(ProgressEntry, "percent progress_word? obstacle? obstacle_en?")
 READING = JUDGED | files.columns(IndicatorReading, "value note?")
 PAYMENT = {"on": files.day, "file?": files.text, "reversed?": files.text} | files.columns(Payment, "amount note?")
 # Amounts are whole rials. Without a decision it is a pledge that waits for the council.

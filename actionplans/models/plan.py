@@ -235,13 +235,14 @@ class ActivityQuerySet(models.QuerySet):
         """Unfinished activities that began so many days ago and have had no entry since."""
         since = as_of - dt.timedelta(days=days)
         entries = self.model._meta.get_field("entries").related_model.objects
-        recent = entries.filter(activity=OuterRef("pk"), as_of__gt=since, as_of__lte=as_of)
+        recent = entries.not_undone().filter(activity=OuterRef("pk"), as_of__gt=since, as_of__lte=as_of)
         return self.unfinished(as_of=as_of).filter(~Exists(recent), start__lte=since)
 
     def returned(self):
         """Activities whose newest entry was returned: a corrected one is awaited, also once the year is closed."""
         entries = self.model._meta.get_field("entries").related_model.objects
-        newest = entries.with_verdict().filter(activity=OuterRef("pk")).order_by("-pk").values("verdict")[:1]
+        standing = entries.not_undone().with_verdict().filter(activity=OuterRef("pk"))
+        newest = standing.order_by("-pk").values("verdict")[:1]
         ended = Q(plan__state__in=[ActionPlan.State.CLOSED, ActionPlan.State.COMPLETED])
         reported = self.filter(running(today(), "plan__") | ended).in_newest_baseline()
         return reported.alias(newest=Subquery(newest)).filter(newest="returned")

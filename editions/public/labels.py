@@ -95,6 +95,7 @@ FIELDS = {
     "is_milestone": _("Milestone"),
     "reported_entry": _("Report behind the reported figure"),
     "verified_entry": _("Report behind the verified figure"),
+    "progress_word": _("Progress in words"),
     "narrative": _("What was done"),
     "fall_reason": _("Reason for the decrease"),
     "obstacle": _("Obstacle"),

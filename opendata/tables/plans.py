@@ -28,6 +28,7 @@ from opendata.fields import (
     code,
     codes,
     day,
+    flag,
     in_two_languages,
     one_of,
     page_link,
@@ -243,7 +244,7 @@ def entry_rows(rows):
     said = (
         Verification.objects.filter(entry__in=keys)
         .order_by("pk")
-        .values("entry_id", "verdict", "percent", "reason", "at")
+        .values("entry_id", "verdict", "percent", "reason", "at", "is_undo")
     )
     for row in said:
         verdicts[row["entry_id"]] = row  # the newest comes last
@@ -260,6 +261,7 @@ def entry_rows(rows):
             "verified_percent": said["percent"] if said else None,
             "judged_on": timezone.localdate(said["at"]) if said else None,
             "reason": said["reason"] if said else "",
+            "import_undone": bool(said and said["is_undo"]),
             "evidence": evidence.get(row["pk"], []),
         }
 
@@ -326,6 +328,8 @@ ENTRIES = Table(
               "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"),
         SAMPLE,
         page_link("/progress/1403/plans/3/", "reports:plan_detail", "year", "plan"),
+        text("progress_word", gettext_noop("The word that the percentage stands for, if one was imported."), ""),
+        flag("import_undone", gettext_noop("Whether it counts as returned because its import was undone.")),
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, "activity__plan__year__year"),

@@ -186,6 +186,8 @@ def verdict_events(rows, words):
     events, verified = [], defaultdict(list)
     for entry in rows.entries:
         for verdict in rows.verdicts.get(("entry", entry.pk), []):
+            if verdict.is_undo:
+                continue
             if verdict.verdict == RETURNED:
                 events.append(returned_event(entry, verdict, words))
             else:

@@ -20,6 +20,7 @@ from tests.simulation.council.meetings import MeetingActions
 from tests.simulation.council.next_steps import NextStepInvariants
 from tests.simulation.council.people import PeopleActions
 from tests.simulation.council.plans import PlanActions
+from tests.simulation.council.progress_imports import ProgressImports
 from tests.simulation.council.records import Matter
 from tests.simulation.machine import Simulation, action
 
@@ -32,6 +33,7 @@ class Council(
     MeetingActions,
     DecisionActions,
     PlanActions,
+    ProgressImports,
     Amendments,
     PeopleActions,
     FigureInvariants,
@@ -49,6 +51,7 @@ class Council(
         "call_meeting": [*TO_PEOPLE, "cancel_meeting", "postpone_and_call_again", "answer_invitation"],
         "leave_editor_open": TO_LINKED_ITEMS,
         "defer_reject_or_withdraw": ["change_deferred_plan"],
+        "import_progress": ["verify_progress_import", "undo_progress_import"],
         "copy_plans": ["copy_plans", "verify", "draft_plan"],
         "propose_year": ["withdraw_plan", "edit_draft"],
     }

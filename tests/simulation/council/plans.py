@@ -206,7 +206,7 @@ class PlanActions:
     @action(weight=4)
     def verify(self):
         """Also long afterwards, and also a second time."""
-        reports = [*ProgressEntry.objects.order_by("pk"), *IndicatorReading.objects.order_by("pk")]
+        reports = [*ProgressEntry.objects.not_undone().order_by("pk"), *IndicatorReading.objects.order_by("pk")]
         self.require(reports)
         for report in self.some(reports[-9:], 3) + self.some(reports, 1):
             self.give_verdict(report)
