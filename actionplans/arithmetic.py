@@ -9,8 +9,10 @@ from bisect import bisect_left, bisect_right
 from decimal import Decimal
 from fractions import Fraction
 from functools import wraps
+from operator import attrgetter
 
 from actionplans.facts import (
+    DEFAULT_TIMING,
     RETURNED,
     VERIFIED,
     ActivityFacts,
@@ -22,10 +24,12 @@ from actionplans.facts import (
     PlanFigures,
     Point,
     Status,
+    Unrated,
     YearFacts,
     YearFigures,
 )
 from core.db.periods import has_ended
+from persian.jalali import to_jalali
 
 __all__ = [
     "ActivityFacts",
@@ -149,34 +153,116 @@ def status_of(*, stopped_on, day, planned, verified):
     return Status.AT_RISK if verified >= AT_RISK_FROM * planned else Status.BEHIND
 
 
-def activity_figures(plan, row, day):
+def expected_share(plan, row, day, compared_on):
+    """The least that any schedule in force between ``compared_on`` and ``day`` planned by ``compared_on``."""
+    share = planned_share(row, compared_on)
+    replaced = [one.version for one in plan.baselines if compared_on < one.in_force_on <= day]
+    for version in replaced if share else ():
+        earlier = max((one for one in plan.baselines if one.version < version), key=attrgetter("version"), default=None)
+        if earlier:
+            old = earlier.by_activity.get(row.activity)
+            share = min(share, planned_share(old, compared_on) if old else 0)
+    return share
+
+
+def comparison(plan, row, day, cutoff):
+    """An activity's comparison date, and its expected share. Without a cutoff it is compared on ``day`` itself."""
+    if cutoff is None:
+        return day, planned_share(row, day)
+    entry = newest(plan.verified, row.activity, day)
+    if plan.approved_on >= cutoff:  # no report is owed yet, even for work that was planned before the approval
+        return (entry.as_of, expected_share(plan, row, day, entry.as_of)) if entry else (cutoff, 0)
+    compared_on = max(entry.as_of, cutoff) if entry else cutoff
+    return compared_on, expected_share(plan, row, day, compared_on)
+
+
+def plan_cutoff(plan, day, timing):
+    """None where no further report is awaited: once the plan has stopped, and on the last day of a closed year."""
+    is_over = timing.is_final(day) or has_ended(day, plan.stopped_on, end_included=False)
+    return None if is_over else timing.cutoff(day)
+
+
+def expected_percent(plan, baseline, day, cutoff):
+    return Fraction(sum(row.hundredths * comparison(plan, row, day, cutoff)[1] for row in baseline.activities), FULL)
+
+
+def rating(day, planned, expected, verified):
+    """The status of verified work. Where nothing was expected yet, it is on track from its planned start."""
+    status = status_of(stopped_on=None, day=day, planned=expected, verified=verified)
+    return Status.ON_TRACK if status == Status.NOT_STARTED and planned else status
+
+
+def activity_figures(plan, row, day, cutoff=None):
     """One activity of the baseline in force. A stopped plan keeps its planned curve, its values stay."""
     until = last_day_that_counts(plan, day)
     reported, verified = newest(plan.reported, row.activity, until), newest(plan.verified, row.activity, until)
+    compared_on, share = comparison(plan, row, day, cutoff)
+    planned, expected = Fraction(FULL * planned_share(row, day)), Fraction(FULL * share)
+    if verified:
+        status = rating(day, planned, expected, verified.verified_percent)
+    else:
+        status = Unrated.UNVERIFIED if planned else Status.NOT_STARTED
+    if cutoff and expected and status != Status.DONE and not (verified and verified.as_of == compared_on):
+        status = Unrated.UPDATE_OVERDUE
     return ActivityFigures(
         facts=row,
-        planned=Fraction(FULL * planned_share(row, day)),
+        planned=planned,
         reported=reported.percent if reported else None,
         verified=verified.verified_percent if verified else None,
         reported_entry=reported,
         verified_entry=verified,
+        expected=expected,
+        compared_on=compared_on,
+        display_status=status,
     )
 
 
-def plan_figures(plan, day, approved_on):
+def newest_date(plan, baseline, lines, day):
+    """The date of the newest of these reports that counts for the plan, or None."""
+    entries = (newest(lines, row.activity, last_day_that_counts(plan, day)) for row in baseline.activities)
+    return max((entry.as_of for entry in entries if entry), default=None)
+
+
+def count_left_out(rows, latest):
+    """How many started, unfinished activities have no verified report for the month of ``latest``."""
+    month = to_jalali(latest)[:2]
+    under_way = [row for row in rows if row.verified != FULL and (row.verified or planned_share(row.facts, latest))]
+    return sum(not row.verified_entry or to_jalali(row.verified_entry.as_of)[:2] != month for row in under_way)
+
+
+def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
     """The plan at the end of the day, or None while no baseline of it is in force."""
     baseline = baseline_in_force(plan.baselines, day, approved_on)
     if baseline is None:
         return None
+    cutoff, latest = plan_cutoff(plan, day, timing), newest_date(plan, baseline, plan.verified, day)
+    rows = tuple(activity_figures(plan, row, day, cutoff) for row in baseline.activities)
     planned, verified = planned_percent(baseline, day), verified_percent(plan, baseline, day)
+    expected = roll_up((row.facts.weight, row.expected) for row in rows)
+    is_open = cutoff is not None and verified != FULL
+    is_silent = is_open and (latest is None or latest < cutoff)
+    is_overdue = is_silent and any(row.display_status == Unrated.UPDATE_OVERDUE for row in rows)
+    if not is_open:
+        status = status_of(stopped_on=plan.stopped_on, day=day, planned=planned, verified=verified)
+    elif latest is None:
+        status = Status.NOT_STARTED
+    elif is_overdue:
+        then = expected_percent(plan, baseline, day, latest - timing.allowance)
+        status = rating(latest, planned_percent(baseline, latest), then, verified)
+    else:
+        status = rating(day, planned, expected, verified)
     return PlanFigures(
         number=plan.number,
         baseline=baseline,
         planned=planned,
         reported=reported_percent(plan, baseline, day),
         verified=verified,
-        status=status_of(stopped_on=plan.stopped_on, day=day, planned=planned, verified=verified),
-        activities=tuple(activity_figures(plan, row, day) for row in baseline.activities),
+        status=status,
+        activities=rows,
+        expected=expected,
+        update_overdue=is_overdue,
+        left_out=count_left_out(rows, latest) if is_open and latest else 0,
+        is_final=timing.is_final(day),
     )
 
 
@@ -188,7 +274,7 @@ def roll_up(weighted):
 @once
 def year_figures(facts, day):
     """The year at the end of the day: each plan in force, and their roll-up once the year is approved."""
-    plans = [plan_figures(plan, day, facts.approved_on) for plan in facts.plans]
+    plans = [plan_figures(plan, day, facts.approved_on, facts.timing) for plan in facts.plans]
     plans = tuple(plan for plan in plans if plan is not None)
     if facts.approved_on is None:
         return YearFigures(day=day, planned=None, reported=None, verified=None, plans=plans)
@@ -198,25 +284,34 @@ def year_figures(facts, day):
         reported=roll_up((plan.weight, plan.reported) for plan in plans),
         verified=roll_up((plan.weight, plan.verified) for plan in plans),
         plans=plans,
+        expected=roll_up((plan.weight, plan.expected) for plan in plans),
+        is_final=facts.timing.is_final(day),
     )
 
 
-def curve_point(facts, point, day):
-    """One point of the year's curve, cheaper than the whole figures: no rows per activity.
+def curve_point(parts, point, day, timing):
+    """One point of a curve, from the (weight, plan, baseline) of each plan in it."""
 
-    The months after the day are planned as they were on that day.
-    """
-    in_force = [(plan, baseline_in_force(plan.baselines, min(point, day), facts.approved_on)) for plan in facts.plans]
-    in_force = [(plan, baseline) for plan, baseline in in_force if baseline is not None]
-    reported = verified = None
-    if point <= day:
-        reported = roll_up((b.weight, reported_percent(plan, b, point)) for plan, b in in_force)
-        verified = roll_up((b.weight, verified_percent(plan, b, point)) for plan, b in in_force)
+    def total(percent_of):
+        return roll_up((weight, percent_of(plan, baseline, point)) for weight, plan, baseline in parts)
+
+    def date_in_month(kind):
+        dates = (newest_date(plan, baseline, getattr(plan, kind), point) for _weight, plan, baseline in parts)
+        latest = max(filter(None, dates), default=None) if point <= day else None
+        return latest if latest and to_jalali(latest)[:2] == to_jalali(point)[:2] else None
+
+    def expected(plan, baseline, on):
+        return expected_percent(plan, baseline, on, plan_cutoff(plan, on, timing))
+
+    reported_on, verified_on = date_in_month("reported"), date_in_month("verified")
     return Point(
         day=point,
-        planned=roll_up((b.weight, planned_percent(b, point)) for _plan, b in in_force),
-        reported=reported,
-        verified=verified,
+        planned=total(lambda _plan, baseline, on: planned_percent(baseline, on)),
+        reported=reported_on and total(reported_percent),
+        verified=verified_on and total(verified_percent),
+        expected=verified_on and total(expected),
+        reported_up_to=reported_on,
+        verified_up_to=verified_on,
     )
 
 
@@ -230,10 +325,15 @@ def curve_days(facts, day):
 
 @once
 def series(facts, day):
-    """The year's curve: planned for the whole year, reported and verified up to the day; empty before approval."""
+    """The year's curve: the months after the day are planned as they were on that day. Empty before approval."""
     if facts.approved_on is None:
         return ()
-    return tuple(curve_point(facts, point, day) for point in curve_days(facts, day))
+    points = []
+    for point in curve_days(facts, day):
+        pairs = [(plan, baseline_in_force(plan.baselines, min(point, day), facts.approved_on)) for plan in facts.plans]
+        parts = [(baseline.weight, plan, baseline) for plan, baseline in pairs if baseline]
+        points.append(curve_point(parts, point, day, facts.timing))
+    return tuple(points)
 
 
 def plan_series(plan, facts, day):
@@ -242,15 +342,7 @@ def plan_series(plan, facts, day):
     for point in curve_days(facts, day):
         baseline = current if current and point > day else baseline_in_force(plan.baselines, point, facts.approved_on)
         if baseline is not None:
-            is_known = point <= day
-            points.append(
-                Point(
-                    day=point,
-                    planned=planned_percent(baseline, point),
-                    reported=reported_percent(plan, baseline, point) if is_known else None,
-                    verified=verified_percent(plan, baseline, point) if is_known else None,
-                )
-            )
+            points.append(curve_point([(FULL, plan, baseline)], point, day, facts.timing))
     return tuple(points)
 
 

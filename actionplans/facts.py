@@ -15,6 +15,7 @@ from typing import NamedTuple
 
 VERIFIED = "verified"
 RETURNED = "returned"
+LONGEST_MONTH, DAYS_TO_VERIFY = 31, 35
 
 
 class Status(StrEnum):
@@ -26,6 +27,40 @@ class Status(StrEnum):
     ON_TRACK = "on_track"
     AT_RISK = "at_risk"
     BEHIND = "behind"
+
+
+class Unrated(StrEnum):
+    """What pages show instead of a status that would rest on old figures, or on none."""
+
+    UPDATE_OVERDUE = "update_overdue"
+    UNVERIFIED = "unverified"
+
+
+DisplayStatus = Status | Unrated
+
+
+@dataclass(frozen=True)
+class Timing:
+    """What status needs to know of a year. ``interval`` is in months; ``today`` matters only after ``end``."""
+
+    interval: int = 2
+    end: dt.date = dt.date.max
+    is_closed: bool = False
+    today: dt.date = dt.date.min
+
+    @property
+    def allowance(self) -> dt.timedelta:
+        return dt.timedelta(days=self.interval * LONGEST_MONTH + DAYS_TO_VERIFY)
+
+    def is_final(self, day: dt.date) -> bool:
+        return self.is_closed and day >= self.end
+
+    def cutoff(self, day: dt.date) -> dt.date:
+        """The oldest date of a report that is still current. On a year's last day it moves on with today."""
+        return min((max(day, self.today) if day >= self.end else day) - self.allowance, self.end)
+
+
+DEFAULT_TIMING = Timing()
 
 
 @dataclass(frozen=True)
@@ -57,6 +92,10 @@ class BaselineFacts:
     activities: tuple[ActivityFacts, ...]
     decision_number: str = ""
 
+    @cached_property
+    def by_activity(self) -> dict[Hashable, ActivityFacts]:
+        return {row.activity: row for row in self.activities}
+
 
 @dataclass(frozen=True)
 class EntryFacts:
@@ -86,6 +125,10 @@ class PlanFacts:
     later: dict[dt.date, "LaterKnown"] | None = None
 
     @cached_property
+    def approved_on(self) -> dt.date:
+        return min(baseline.in_force_on for baseline in self.baselines)
+
+    @cached_property
     def reported(self):
         """Per activity the entries that count as reported, oldest first."""
         return timelines(entry for entry in self.entries if entry.verdict != RETURNED)
@@ -105,6 +148,7 @@ class YearFacts:
     approved_on: dt.date | None
     plans: tuple[PlanFacts, ...]
     month_ends: tuple[dt.date, ...] = ()
+    timing: Timing = DEFAULT_TIMING
 
     @cached_property
     def results(self):
@@ -122,10 +166,41 @@ class ActivityFigures:
     verified: Decimal | None
     reported_entry: EntryFacts | None
     verified_entry: EntryFacts | None
+    expected: Fraction = Fraction(0)  # planned by ``compared_on``
+    compared_on: dt.date = dt.date.min
+    display_status: DisplayStatus = Status.NOT_STARTED
+
+    @property
+    def missed_deadline(self) -> bool:
+        """Unfinished on a comparison date by which it was due. Work that only awaits its next report is not."""
+        return self.expected == 100 and self.verified != 100
+
+
+class ReportDates:
+    """The dates behind the figures of a plan or a year."""
+
+    activities: tuple[ActivityFigures, ...]
+    is_final: bool
+
+    @cached_property
+    def verified_up_to(self) -> dt.date | None:
+        """The date of the newest verified report."""
+        return max((row.verified_entry.as_of for row in self.activities if row.verified_entry), default=None)
+
+    @cached_property
+    def comparison_dates(self) -> tuple[dt.date, dt.date] | None:
+        """The first and last date by which ``expected`` was planned. After its finish, any date fits an activity."""
+        rows = [row for row in self.activities if row.verified_entry or row.expected]
+        if not rows:
+            return None
+        open_dates = [row.compared_on for row in rows if row.expected < 100 or self.is_final]
+        finishes = [row.facts.finish for row in rows if row.expected == 100]
+        last = max(*open_dates, *finishes, self.verified_up_to or dt.date.min)
+        return min(open_dates, default=last), last
 
 
 @dataclass(frozen=True)
-class PlanFigures:
+class PlanFigures(ReportDates):
     """Percent of one plan at the end of a day, from its baseline in force. Without an entry the sums are 0."""
 
     number: Hashable
@@ -133,8 +208,24 @@ class PlanFigures:
     planned: Fraction
     reported: Fraction
     verified: Fraction
-    status: Status
+    status: Status  # while an update is overdue, the last known one
     activities: tuple[ActivityFigures, ...]
+    expected: Fraction = Fraction(0)
+    update_overdue: bool = False
+    left_out: int = 0  # started, unfinished activities without a verified report in the month of the newest one
+    is_final: bool = False
+
+    @property
+    def display_status(self) -> DisplayStatus:
+        if self.update_overdue:
+            return Unrated.UPDATE_OVERDUE
+        is_unknown = self.planned and not self.has_verification and self.status != Status.STOPPED
+        return Unrated.UNVERIFIED if is_unknown else self.status
+
+    @property
+    def gap(self) -> Fraction:
+        """Verified minus expected, in points: negative is behind."""
+        return self.verified - self.expected
 
     @property
     def weight(self):
@@ -150,12 +241,12 @@ class PlanFigures:
 
     @property
     def variance(self):
-        """Verified minus planned, in points: negative is behind."""
+        """Verified minus planned, in points. Status rests on ``gap``."""
         return self.verified - self.planned
 
 
 @dataclass(frozen=True)
-class YearFigures:
+class YearFigures(ReportDates):
     """Percent of a year at the end of a day; the three sums are None before the year is approved."""
 
     day: dt.date
@@ -163,6 +254,18 @@ class YearFigures:
     reported: Fraction | None
     verified: Fraction | None
     plans: tuple[PlanFigures, ...]
+    expected: Fraction | None = None
+    is_final: bool = False
+
+    @property
+    def activities(self):
+        return tuple(row for plan in self.plans for row in plan.activities)
+
+    @property
+    def update_overdue(self) -> bool:
+        """Whether an update is overdue and no plan under way has current figures."""
+        shown = {plan.display_status for plan in self.plans}
+        return Unrated.UPDATE_OVERDUE in shown and not shown & {Status.ON_TRACK, Status.AT_RISK, Status.BEHIND}
 
     @property
     def has_roll_up(self):
@@ -179,12 +282,19 @@ class YearFigures:
 
 @dataclass(frozen=True)
 class Point:
-    """One day of the curve; ``reported`` and ``verified`` are None after the day the figures are about."""
+    """One month of the curve, up to ``day``. ``reported`` and ``verified`` are None unless it has such a report.
+
+    ``reported_up_to`` and ``verified_up_to`` are the dates of its newest ones. Annual reports before schema 6 lack
+    them and ``expected``.
+    """
 
     day: dt.date
     planned: Fraction
     reported: Fraction | None
     verified: Fraction | None
+    expected: Fraction | None = None
+    reported_up_to: dt.date | None = None
+    verified_up_to: dt.date | None = None
 
 
 class LaterKnown(NamedTuple):

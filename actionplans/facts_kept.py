@@ -19,7 +19,7 @@ from django.db import connection
 
 from actionplans.arithmetic import known_later
 from actionplans.facts import RETURNED, VERIFIED, EntryFacts, LaterKnown, YearFacts
-from actionplans.facts_read import entries_by_activity, put_together, read_baselines, scope
+from actionplans.facts_read import entries_by_activity, put_together, read_baselines, scope, year_timing
 from actionplans.models import Activity, BaselineActivity, ProgressEntry, Verification
 from council.models import Revocation
 from filing.models import ValueCorrection
@@ -111,7 +111,7 @@ class KeptFacts:
     def of_year(self, year: Any, plans: list[Any]) -> YearFacts:
         """Reuse the previous object if it is equal, because computed figures are cached on it."""
         own = tuple((plan.pk, plan.number, plan.stopped_on) for plan in plans)
-        key = (year.pk, year.start, year.end, year.approved_on, own)
+        key = (year.pk, year.start, year.end, year.approved_on, year_timing(year), own)
         if key not in self.facts:
             if year.pk not in self.baselines:
                 self.baselines[year.pk] = read_baselines({"baseline__plan__year": year.pk})

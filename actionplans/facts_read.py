@@ -7,7 +7,7 @@ from typing import Any
 
 from django.utils import timezone
 
-from actionplans.facts import ActivityFacts, BaselineFacts, EntryFacts, PlanFacts, YearFacts
+from actionplans.facts import ActivityFacts, BaselineFacts, EntryFacts, PlanFacts, Timing, YearFacts
 from actionplans.models import Activity, BaselineActivity, ProgressEntry
 from actionplans.models.plan import right_word
 from persian import jalali
@@ -24,6 +24,10 @@ ENTRY = (
     "verifications__at",
 )
 CHUNK = 2000
+
+
+def year_timing(year: Any) -> Timing:
+    return Timing(year.verification_interval, year.end, year.state == year.State.CLOSED, jalali.today())
 
 
 def put_together(year: Any, plans: Iterable[Any], baselines: Any, entries: Any, later: Any = None) -> YearFacts:
@@ -43,6 +47,7 @@ def put_together(year: Any, plans: Iterable[Any], baselines: Any, entries: Any, 
             for plan in plans
         ),
         month_ends=tuple(jalali.month_ends(year.year)),
+        timing=year_timing(year),
     )
 
 

@@ -166,7 +166,7 @@ def plan_progress(plan, *, day=None) -> PlanProgress:
         day=day,
         facts=facts.plans[0],
         year_facts=facts,
-        figures=arithmetic.plan_figures(facts.plans[0], day, facts.approved_on),
+        figures=arithmetic.plan_figures(facts.plans[0], day, facts.approved_on, facts.timing),
     )
 
 

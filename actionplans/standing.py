@@ -15,12 +15,13 @@ from persian.numbers import percent
 
 def word_of(plan: ActionPlan, figures: PlanFigures, day: dt.date) -> str:
     """The label of a plan that was closed as of ``day``; otherwise ''."""
-    return closed_at(figures.verified) if plan.state == ActionPlan.State.CLOSED and day >= plan.year.end else ""
+    is_closed = plan.state == ActionPlan.State.CLOSED and day >= plan.year.end
+    return closed_at(figures.verified if figures.has_verification else None) if is_closed else ""
 
 
 def closed_at(verified: Fraction | int | None) -> str:
-    """``verified``: percent on the year's last day."""
-    return _("closed at %(percent)s%%") % {"percent": percent(verified or 0)}
+    """``verified``: percent on the year's last day, None without a verified report."""
+    return _("Not verified") if verified is None else _("closed at %(percent)s%%") % {"percent": percent(verified)}
 
 
 def closed_words(plans: Iterable[ActionPlan]) -> dict[int, str]:
@@ -28,5 +29,6 @@ def closed_words(plans: Iterable[ActionPlan]) -> dict[int, str]:
     closed = [plan for plan in plans if plan.state == ActionPlan.State.CLOSED]
     years = {plan.year_id: plan.year for plan in closed}
     found = progress_of_years(list(years.values()), user=AnonymousUser()) if years else []
-    verified = {row.plan.pk: row.figures.verified for year in found for row in year.plans if row.figures}
+    figures = {row.plan.pk: row.figures for year in found for row in year.plans if row.figures}
+    verified = {pk: one.verified for pk, one in figures.items() if one.has_verification}
     return {plan.pk: closed_at(verified.get(plan.pk)) for plan in closed}

@@ -1,14 +1,13 @@
 """The figures that a year's published edition gives to the comparison of years, from its document alone."""
 
-import datetime as dt
 import json
 from decimal import Decimal
 from fractions import Fraction
 
 from django.urls import reverse
 
-from actionplans.arithmetic import Point, Status
 from editions.models import YearEdition
+from editions.progress import series, status_counts, totals
 
 
 def frozen_figures(years):
@@ -27,7 +26,7 @@ def figures_of(edition, document):
         "reported": exact(progress["reported"]),
         "verified": exact(progress["verified"]),
         "plans": len(document["plans"]) or document["year"]["reported_plan_count"],
-        "statuses": known(progress["plans_by_status"]),
+        "statuses": status_counts(document),
         "decisions": len(document["decisions"]) or None,
         "courses": trainings["sums"]["courses"] or None,
         "trained": trainings["sums"]["trained"] if trainings["sums"]["courses"] else None,
@@ -38,22 +37,13 @@ def figures_of(edition, document):
         "gaps": gaps["addressed"] if any(gaps.values()) else None,
         "gaps_closed": gaps["closed"] if any(gaps.values()) else None,
         "readiness": handover and Decimal(handover["share"]),
-        "series": tuple(map(point, progress["series"])),
+        "series": series(document),
+        "totals": totals(document),
         "is_sample": edition.is_sample,
         "edition": str(edition),
         "url": reverse("editions:edition_detail", args=[edition.year.year, edition.number]),
     }
 
 
-def known(counts):
-    """Plans by status; a status that this release has no more stands in no line of the comparison."""
-    return {status: counts[status.value] for status in Status if status.value in counts}
-
-
 def exact(text):
     return None if text is None else Fraction(text)
-
-
-def point(row):
-    shares = {name: exact(row[name]) for name in ("planned", "reported", "verified")}
-    return Point(day=dt.date.fromisoformat(row["day"]), **shares)

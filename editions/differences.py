@@ -33,6 +33,10 @@ KEYS = {
 }
 APART = {"schema", "chain"}  # of the envelope: these differ between any two editions
 NEW_IN_5 = {"earlier_years", "governance"}  # a version that could not hold them does not differ in them
+STATUS_FIELDS = {  # new in schema 6
+    "expected", "display_status", "update_overdue", "reported_up_to", "verified_up_to", "activities_left_out",
+    "is_final", "verification_interval",
+}  # fmt: skip
 NULLABLE_IN_5 = {("money", "total"), ("trainings", "sums"), ("trainings", "grades")}
 ENVELOPE = ("as_of", "is_sample")  # what is a figure of the edition itself
 WHOLE = ({"fa", "en"}, {"key", "name"}, {"seat", "institution"}, {"role"}, {"for", "against", "abstain", "chair"})
@@ -69,7 +73,15 @@ def differences(old, new):
         if section == "edition":
             before, after = ({name: row.get(name) for name in ENVELOPE} for row in (before or {}, after or {}))
         found += compare(before, after, (section,))
+    if "expected" in new.get("progress", {}) and "expected" not in old.get("progress", {}):
+        found = [change for change in found if not is_from_schema_6(change)]
     return [change for change in map(without_withheld, found) if change]
+
+
+def is_from_schema_6(change):
+    """Older reports lack the facts behind a status, and repeat the last figure in months without a report."""
+    is_blank_month = "series" in change.path and change.field in ("reported", "verified") and change.new is None
+    return is_blank_month or change.field in STATUS_FIELDS
 
 
 def without_withheld(change):

@@ -4,8 +4,6 @@ An edition outlives the releases that made it: its page and its files must not f
 was taken out of the portal since.
 """
 
-import datetime as dt
-
 from actionplans.models import ActionPlan, Funding, Indicator, Verification
 from core import governance
 from editions.models import EditionNote
@@ -13,7 +11,7 @@ from market.models import Finding
 from members.models import Firm
 from members.verdict import Question
 from persian.wording import gettext_lazy as _
-from reports.pages.status import FINAL_WORDS, is_final
+from reports.pages.status import FINAL_WORDS
 from reports.pages.words import STATUS_WORDS
 from trainings.models import Course
 
@@ -35,9 +33,8 @@ LABELS = {
 
 
 def covers_whole_year(document):
-    """A status report (number 0) follows the live pages, for which a year's last day is not over yet."""
-    end, day = map(dt.date.fromisoformat, (document["year"]["end"], document["edition"]["as_of"]))
-    return is_final(end, day) if document["edition"].get("number") == 0 else day >= end
+    """Whether the figures are the year's final result. Before schema 6, that did not wait for the year's closing."""
+    return document["progress"].get("is_final", document["edition"]["as_of"] >= document["year"]["end"])
 
 
 def is_before_schema_5(document):

@@ -55,9 +55,10 @@ def unpublished_meetings(edition):
     """Meetings up to the edition's day whose minutes the public cannot read yet. One query."""
     rows = Meeting.objects.filter(year=edition.year, state__in=UNPUBLISHED, held_on__lte=edition.as_of, source=None)
     text = _("Publish the minutes of meeting %(number)s on %(day)s (current status: “%(state)s”).")
+    unverified = _("Plan %(number)s has no verified report. Enter the reason and the corrective action.")
     return [
         Task(
-            text=text
+            text=(text if row.figures.has_verification else unverified)
             % {
                 "number": localised(row.number),
                 "day": format_day(row.held_on),
@@ -108,12 +109,13 @@ def plans_far_behind(edition):
     behind = far_behind(progress)
     told = read_obstacles([row.plan.pk for row in behind], edition.as_of)
     text = _("Plan %(number)s is %(points)s points behind. Enter the reason and the corrective action.")
+    unverified = _("Plan %(number)s has no verified report. Enter the reason and the corrective action.")
     return [
         Task(
-            text=text
+            text=(text if row.figures.has_verification else unverified)
             % {
                 "number": localised(row.plan.number),
-                "points": percent(points_between(row.figures.planned, row.figures.verified)),
+                "points": percent(points_between(row.figures.expected, row.figures.verified)),
             },
             kind=Kind.BEHIND,
             subject=f"{edition.year.year}/{row.plan.number}",

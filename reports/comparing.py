@@ -7,14 +7,17 @@ from fractions import Fraction
 
 from django.db.models import Count
 
-from actionplans.arithmetic import Point, Status
+from actionplans.arithmetic import Point
+from actionplans.facts import DisplayStatus, YearFigures
 from actionplans.figures import progress_of_years
 from actionplans.models import Funding
 from actionplans.money import Sums, funding_lines
 from council.models import Decision, ProgramYear
 from persian.jalali import today
 from reports.pages.firms import tables_of
+from reports.pages.progress_chart import Totals
 from reports.pages.remedied import readiness_at
+from reports.pages.year import counts
 from reports.reading import read_years
 
 _frozen = []
@@ -33,7 +36,7 @@ class Compared:
     reported: Fraction | None = None
     verified: Fraction | None = None
     plans: int | None = None
-    statuses: dict[Status, int] = field(default_factory=dict)
+    statuses: dict[DisplayStatus, int] = field(default_factory=dict)
     decisions: int | None = None
     courses: int | None = None
     trained: int | None = None
@@ -48,6 +51,7 @@ class Compared:
     is_sample: bool = False
     edition: str = ""
     url: str = ""
+    totals: YearFigures | Totals | None = None  # None for an annual report before schema 6
 
 
 def register_frozen(reader):
@@ -99,10 +103,11 @@ def compared(progress, decisions, money):
         year=year,
         day=progress.day,
         planned=figures.planned if has_figures else None,
-        reported=figures.reported if has_figures else None,
-        verified=figures.verified if has_figures else None,
+        reported=figures.reported if figures.has_report else None,
+        verified=figures.verified if figures.has_verification else None,
         plans=len(figures.plans) or year.reported_plan_count,
-        statuses={status: amount for status in Status if (amount := progress.count(status))},
+        statuses=dict(counts(progress)),
+        totals=figures,
         decisions=decisions or None,
         courses=year.courses or None,
         trained=year.trained if year.courses else None,

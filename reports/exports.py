@@ -12,12 +12,19 @@ from spreadsheets.export.labels import export_label
 from spreadsheets.export.spreadsheets import csv_response
 
 
-def with_marks(name, head, rows):
-    """``rows``: pairs of whether the row is sample, and its cells. A column says so once any of them is."""
-    rows = list(rows)
+def yes_or_no(value):
+    return _("yes") if value else pgettext("answer", "no")
+
+
+def with_marks(name, head, rows, *, place=None):
+    """``rows``: pairs of whether the row is sample, and its cells. A column says so once any of them is.
+
+    It is the last one, or at ``place`` where columns were added after its release.
+    """
+    rows, place = list(rows), place or len(head)
     if any(is_sample for is_sample, _row in rows):
-        head = [*head, _("Sample")]
-        return csv_response(name, head, ([*row, _("yes") if mark else pgettext("answer", "no")] for mark, row in rows))
+        head = [*head[:place], _("Sample"), *head[place:]]
+        return csv_response(name, head, ([*row[:place], yes_or_no(mark), *row[place:]] for mark, row in rows))
     return csv_response(name, head, (row for _mark, row in rows))
 
 
@@ -37,23 +44,55 @@ def year_csv_response(progress):
     ]
     words, shown = Words(), [row for row in progress.plans if row.figures is not None]
     lines = [(row.plan.is_sample, line) for row in shown for line in plan_lines(row, words)]
-    return with_marks(f"progress-{progress.year.year}-{format_day(progress.day, 'iso')}", head, lines)
+    added = [_("Expected percent"), _("Verified up to"), _("Update overdue"), _("Activities left out")]
+    name = f"progress-{progress.year.year}-{format_day(progress.day, 'iso')}"
+    return with_marks(name, [*head, *added], lines, place=len(head))
 
 
 def plan_lines(row, words):
     """The plan's own line, its activities below it."""
     figures, number = row.figures, row.plan.number
-    day = format_day(row.day, "iso") if not words.is_english else row.day.isoformat()
+    day = iso_day(row.day, words)
     title = words.plain(row.plan.title, row.plan.title_en)
     reported = figures.reported if figures.has_report else None
     verified = figures.verified if figures.has_verification else None
     status = export_label(STATUS_WORDS[figures.status])
-    yield [number, "", title, figures.weight, *map(plain, (figures.planned, reported, verified)), status, day]
+    added = [plain(figures.expected), iso_day(figures.verified_up_to, words), yes_or_no(figures.update_overdue)]
+    yield [
+        number,
+        "",
+        title,
+        figures.weight,
+        *map(plain, (figures.planned, reported, verified)),
+        status,
+        day,
+        *added,
+        figures.left_out,
+    ]
     for activity in figures.activities:
         facts = activity.facts
         title = words.plain(facts.title, facts.title_en)
         shares = map(plain, (activity.planned, activity.reported, activity.verified))
-        yield [number, facts.number, title, facts.weight, *shares, "", day]
+        verified_on = iso_day(activity.verified_entry and activity.verified_entry.as_of, words)
+        yield [
+            number,
+            facts.number,
+            title,
+            facts.weight,
+            *shares,
+            "",
+            day,
+            plain(activity.expected),
+            verified_on,
+            "",
+            "",
+        ]
+
+
+def iso_day(day, words):
+    if day is None:
+        return ""
+    return day.isoformat() if words.is_english else format_day(day, "iso")
 
 
 def plain(value):

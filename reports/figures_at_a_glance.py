@@ -1,15 +1,16 @@
 """The few figures of a year or a plan that a badge and a picture show: those of its page, as the public sees it."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.contrib.auth.models import AnonymousUser
 from django.utils.translation import gettext as _
 
 from actionplans.figures import plan_progress, year_progress
 from actionplans.models import ActionPlan
+from actionplans.status_text import benchmark
 from council.documents.addresses import absolute
 from council.models import ProgramYear
-from reports.pages.status import is_final, status_word
+from reports.pages.status import plan_status
 from reports.pages.words import Words, geometry, year_title
 
 NOBODY = AnonymousUser()
@@ -30,6 +31,7 @@ class Glance:
     is_sample: bool
     is_persian: bool  # the name, on a page in English
     has_verification: bool = True
+    warning: str = ""
 
     @property
     def sentence(self):
@@ -40,7 +42,7 @@ class Glance:
         elif self.bar:
             told = _("verified %(verified)s%%, planned %(planned)s%%, %(day)s") % self.figures
         sample = _("Sample") if self.is_sample else ""
-        return " · ".join(filter(None, [self.title, self.name, told, sample]))
+        return " · ".join(filter(None, [self.title, self.name, told, self.warning, sample]))
 
 
 def year_glance(year):
@@ -58,7 +60,7 @@ def year_glance(year):
         title=year_title(found.year),
         name="",
         address=absolute("reports:year_detail", found.year),
-        status="",
+        status=_("Update overdue") if figures.update_overdue else "",
         is_sample=found.is_sample or any(row.plan.is_sample for row in progress.plans),
         is_persian=False,
     )
@@ -71,7 +73,6 @@ def plan_glance(year, number):
     if plan is None:
         return None
     words, progress = Words(), plan_progress(plan)
-    final = is_final(plan.year.end, progress.day)
     return glance(
         progress.figures,
         words,
@@ -80,13 +81,16 @@ def plan_glance(year, number):
         % {"number": words.digits(plan.number), "year": words.year_name(plan.year.year)},
         name=words.plain(plan.title, plan.title_en),
         address=absolute("reports:plan_detail", plan.year.year, plan.number),
-        status=status_word(progress.figures.status, final=final) if progress.figures else "",
+        status=plan_status(progress.figures)["word"] if progress.figures else "",
         is_sample=plan.is_sample,
         is_persian=words.is_english and not plan.title_en,
     )
 
 
 def glance(figures, words, day, **facts):
+    if figures:
+        facts["warning"] = _("Update overdue") if figures.update_overdue else ""
+        figures, day = replace(figures, planned=benchmark(figures, day)[0]), figures.verified_up_to or day
     shown = words.percents(figures) if figures else {}
     # The badge writes “100”, without a decimal, as the page's headline does.
     shown |= {

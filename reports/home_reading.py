@@ -6,7 +6,7 @@ from django.db.models import Count, Exists, OuterRef, Q
 from django.utils import timezone
 
 from accounts.current_user import AnyUser
-from actionplans.figures import year_progress
+from actionplans.figures import YearProgress, year_progress
 from actionplans.money import year_money
 from council.models import Cluster, Institution, Meeting, ProgramYear, Seat, Section
 from market.models import Need
@@ -40,12 +40,12 @@ class HomeRows:
 
 def read_home(*, user: AnyUser) -> HomeRows:
     years = list(ProgramYear.objects.visible_to(user).select_related("return_round").in_turn())
-    current = years[0] if years else None
+    progress = leading_progress(years, user) if years else None
     years.sort(key=lambda year: year.year)
     return HomeRows(
         years=years,
-        year_rows=read_current_year(current, years, user) if current else None,
-        reach=KEPT.of([current])[0] if current else None,
+        year_rows=read_current_year(progress, years, user) if progress else None,
+        reach=KEPT.of([progress.year])[0] if progress else None,
         members=Firm.objects.active().aggregate(all=Count("pk"), samples=Count("pk", filter=Q(is_sample=True))),
         sections=list(Section.objects.all()),
         meeting=next_meeting(user),
@@ -56,8 +56,18 @@ def read_home(*, user: AnyUser) -> HomeRows:
     )
 
 
-def read_current_year(year: ProgramYear, years: list[ProgramYear], user: AnyUser) -> YearRows:
-    progress = year_progress(year, user=user)
+def leading_progress(years: list[ProgramYear], user: AnyUser) -> YearProgress:
+    """That of the current year, which comes first. Until it has a verified report, last year's, if that has reports."""
+    current = year_progress(years[0], user=user)
+    before = next((year for year in years if year.year == years[0].year - 1 and year.approved_on), None)
+    if before is None or current.figures.has_verification:
+        return current
+    earlier = year_progress(before, user=user)
+    return earlier if earlier.figures.has_report else current
+
+
+def read_current_year(progress: YearProgress, years: list[ProgramYear], user: AnyUser) -> YearRows:
+    year = progress.year
     return YearRows(progress, years, read_decisions(year, user), money=year_money(year, user=user, day=progress.day))
 
 

@@ -19,7 +19,7 @@ from actionplans.figures import progress_of_years
 from actionplans.models import ActionPlan
 from actionplans.models.plan_state import state_on
 from actionplans.shares import sum_of
-from actionplans.standing import closed_at
+from actionplans.standing import word_of
 from core.admin.admin import DeclaredList
 from council.models import ProgramYear
 from persian.digits import localised
@@ -86,7 +86,9 @@ class ProgressFilter(admin.SimpleListFilter):
         if self.value() not in STATUSES:
             return queryset
         figures = figures_by_plan(ProgramYear.objects.filter(pk__in=queryset.values("year")), signed_in_user(request))
-        return queryset.filter(pk__in=[pk for pk, found in figures.items() if found and found.status == self.value()])
+        return queryset.filter(
+            pk__in=[pk for pk, found in figures.items() if found and found.display_status == self.value()]
+        )
 
 
 class PlanList(DeclaredList):
@@ -113,5 +115,5 @@ def badge_of(plan: ActionPlan, figures: PlanFigures | None) -> Badge:
     if figures is None:
         return state_badge(plan)
     if plan.state == ActionPlan.State.CLOSED:
-        return Badge("stop", capfirst(closed_at(figures.verified)))
-    return Badge(*STATUSES[figures.status])
+        return Badge("stop", capfirst(word_of(plan, figures, plan.year.end)))
+    return Badge(*STATUSES[figures.display_status])

@@ -6,11 +6,12 @@ import uuid
 from dataclasses import dataclass, field
 from typing import Any
 
-from django.contrib import admin
+from django.contrib import admin, messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
+from django.utils.html import format_html, format_html_join
 
 from accounts.closed_forms import closed_form
 from actionplans.desks.attachments import keep_files, kept_token
@@ -105,6 +106,7 @@ def record_plan_progress(request: HttpRequest, object_id: int) -> HttpResponse:
             )
         dates.add_error("as_of", reason)
     sent = read_submission(request, plan, sheet)
+    entered = {form.line.pk for form in sent.activities}
     act = request.POST.get("act", "" if {"take", "pass"} & set(request.POST) else "save")
     if dates.is_valid() and act in ("save", "next"):
         save(request, sent, sheet)
@@ -112,10 +114,24 @@ def record_plan_progress(request: HttpRequest, object_id: int) -> HttpResponse:
         sent.answers = answer(request, sent.answers)
     if dates.errors or not sent.is_empty:
         return show(request, dates, carry_over(sent.activities, sheet), sent)
+    ask_for_missing(request, plan, sheet, entered)
     target = (act == "next" and neighbours(plan, sheet)["next"]) or plan
     is_valid_there = any(first <= sheet.as_of <= last for first, last in open_spans(target))
     query = f"?as_of={format_day(sheet.as_of, 'iso')}" if is_valid_there else ""
     return redirect(reverse(URL, args=[target.pk]) + query)
+
+
+def ask_for_missing(request: HttpRequest, plan: ActionPlan, sheet: Sheet, entered: set[int]) -> None:
+    """After a report on some of the plan's activities, name the started ones that it leaves out."""
+    missing = [line for line in sheet.lines() if line.plan == plan and line.needs_value and line.pk not in entered]
+    if entered and missing:
+        text = _(
+            'Not yet reported for this month: {activities}. <a href="{url}">Enter a value or tick “unchanged”</a>. '
+            "The public status says how many activities are left out."
+        )
+        titles = format_html_join(_(", "), "<bdi>{}</bdi>", ((line.title,) for line in missing))
+        url = f"{request.path}?as_of={format_day(sheet.as_of, 'iso')}#a{missing[0].pk}"
+        messages.warning(request, format_html(text, activities=titles, url=url))
 
 
 def has_rows_outside(request: HttpRequest, sheet: Sheet) -> bool:

@@ -99,6 +99,13 @@ class Line:
         return self.reported == 100 and (self.is_done or not self.entry["verdict"]) and not (self.returned or self.sent)
 
     @property
+    def needs_value(self):
+        """Started and unfinished, with no report for the month of the page's day."""
+        return bool(self.planned or self.reported) and not (
+            self.is_done or self.is_finished or self.has_entry_this_month
+        )
+
+    @property
     def rests(self):
         """Nothing is awaited of it on the day of the page."""
         return self.is_done or not self.is_begun
@@ -164,7 +171,9 @@ class Block:
     @property
     def bar(self):
         """The three layers in percent, as ASCII for the drawing."""
-        return {name: f"{float(getattr(self.figures, name)):.1f}" for name in ("planned", "reported", "verified")}
+        planned = "expected" if self.figures.has_verification else "planned"
+        layers = {"planned": planned, "reported": "reported", "verified": "verified"}
+        return {layer: f"{float(getattr(self.figures, name)):.1f}" for layer, name in layers.items()}
 
 
 class Sheet:

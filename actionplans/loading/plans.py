@@ -38,6 +38,9 @@ def load_year(year, data, context):
             plans[row["number"]] = (place, row, load_plan(place, row, year, context))
     acts = acts_by_decision(data, context)
     pledges = load_pledges(data, plans, context)
+    for months in filter(None, (file.content.get("verification_interval") for file in data)):
+        year.verification_interval = months
+        year.save(update_fields=["verification_interval"])
     last = year_place(data)
     approve_by_earlier(plans, context, by)
     accept_by_earlier(pledges, context, by)

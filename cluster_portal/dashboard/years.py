@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
+from fractions import Fraction
 from typing import Any
 
 from accounts.models import User
@@ -9,6 +10,7 @@ from actionplans.detail.selectors import STATUSES
 from actionplans.figures import PlanProgress, YearProgress, default_day, progress_of_years
 from actionplans.money import Sums, year_money
 from actionplans.standing import word_of
+from actionplans.status_text import benchmark
 from actionplans.working_years import running_years
 from council.models import ProgramYear
 from persian.numbers import BILLION, MILLION, number, points_between, rial_in_words
@@ -37,6 +39,8 @@ class YearSummary:
     figures: Any
     behind: Decimal
     plans: list[PlanLine]
+    planned: Fraction
+    planned_by: str
 
 
 @dataclass(frozen=True)
@@ -79,12 +83,13 @@ def _in_unit_of(amount: int, total: int) -> str:
 
 def _summary(progress: YearProgress) -> YearSummary:
     figures = progress.figures
-    behind = points_between(figures.planned, figures.verified)
-    return YearSummary(progress.year, figures, behind, [_line(row) for row in progress.plans])
+    behind = points_between(figures.expected, figures.verified)
+    planned, dates = benchmark(figures, progress.day)
+    return YearSummary(progress.year, figures, behind, [_line(row) for row in progress.plans], planned, dates)
 
 
 def _line(row: PlanProgress) -> PlanLine:
     if row.figures is None:
         return PlanLine(row.plan, None, "draft", row.plan.get_state_display())
-    look, status = STATUSES[row.figures.status]
+    look, status = STATUSES[row.figures.display_status]
     return PlanLine(row.plan, row.figures, look, word_of(row.plan, row.figures, row.day) or str(status))

@@ -96,6 +96,7 @@ def year_facts(year):
         "start": day(year.start),
         "end": day(year.end),
         "approved_on": day(year.approved_on),
+        "verification_interval": year.verification_interval,
         "reported_plan_count": year.reported_plan_count,
     }
 
@@ -107,6 +108,10 @@ def progress_facts(progress):
         "planned": share(figures.planned),
         "reported": share(figures.reported),
         "verified": share(figures.verified),
+        "expected": share(figures.expected),
+        "verified_up_to": day(figures.verified_up_to),
+        "update_overdue": figures.update_overdue,
+        "is_final": figures.is_final,
         "plans_by_status": statuses(progress),
         "series": series(progress),
     }

@@ -8,8 +8,8 @@ MOST_BEHIND = 10  # points: above it an edition needs a reason and a corrective 
 
 
 def is_far_behind(figures):
-    """Whether more than ten points less are verified than planned, unrounded."""
-    return figures is not None and figures.planned - figures.verified > MOST_BEHIND
+    """Whether more than ten points less are verified than expected, unrounded."""
+    return figures is not None and -figures.gap > MOST_BEHIND
 
 
 def far_behind(progress):
@@ -100,6 +100,10 @@ def plan_row(row, plan, versions, records):
         "verified": share(figures.verified) if figures.has_verification else None,
         "variance": difference(figures.verified, figures.planned),
         "status": figures.status.value,
+        "display_status": figures.display_status.value,
+        "expected": share(figures.expected),
+        "verified_up_to": day(figures.verified_up_to),
+        "activities_left_out": figures.left_out,
         "approved_by": plan.approved_by.number if plan.approved_by_id else None,
         "stopped_by": plan.stopped_by.number if plan.is_stopped_on(row.day) else None,
         "stopped_on": day(plan.stopped_on) if plan.is_stopped_on(row.day) else None,
@@ -122,6 +126,7 @@ def activity_row(row, plan, records):
         "finish": day(facts.finish),
         "is_milestone": facts.is_milestone,
         "planned": share(row.planned),
+        "expected": share(row.expected),
         "reported": share(row.reported),
         "verified": share(row.verified),
         "reported_entry": records.key_of(row.reported_entry),
@@ -146,6 +151,9 @@ def series(progress):
             "planned": share(point.planned),
             "reported": share(point.reported),
             "verified": share(point.verified),
+            "expected": share(point.expected),
+            "reported_up_to": day(point.reported_up_to),
+            "verified_up_to": day(point.verified_up_to),
         }
         for point in progress.series
     ]

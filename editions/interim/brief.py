@@ -13,10 +13,10 @@ from documents.cells import Cell, beside, code, figure, quiet, stacked
 from editions.interim.reading import Document
 from editions.outputs.reader import Reader
 from editions.outputs.report.parts import heading, plan_name, table, words
-from editions.outputs.report.plans import KINDS, clipped, percents
-from editions.told import Said, date_of, late_plans, year_shares
+from editions.outputs.report.plans import KINDS, clipped, percents, planned_note
+from editions.progress import comparable, expected, gap, note
+from editions.told import Said, comparable_shares, date_of, late_plans
 from persian.jalali import format_day
-from persian.numbers import points_between
 
 Block = dict[str, Any]
 LONGEST = 130  # characters of user text
@@ -39,8 +39,9 @@ def plans(reader: Reader) -> Iterator[Block]:
         ["#", _("Action plan"), _("Progress"), _("Planned"), _("Reported"), _("Verified"), _("Variance")],
         [0, 1, 0, 0, 0, 0, 0],
         [plan_line(plan, reader) for plan in rows],
-        ["", _("Year"), "", *percents(year_shares(reader.document), reader), ""] if is_summed else None,
+        ["", _("Year"), "", *percents(comparable_shares(reader.document), reader), ""] if is_summed else None,
     )
+    yield from planned_note(reader)
 
 
 def plan_line(plan: Document, reader: Reader) -> list[Cell]:
@@ -48,11 +49,12 @@ def plan_line(plan: Document, reader: Reader) -> list[Cell]:
         figure(reader.words.digits(plan["number"])),
         stacked(
             reader.said(short(plan["title"])),
-            beside(["s", plan["status"], reader.status(plan["status"])], reader.quietly(plan["lead"])),
+            beside(reader.status_cell(plan), reader.quietly(plan["lead"])),
+            quiet(note(plan)),
         ),
-        ["bar", *(clipped(plan[kind]) for kind in KINDS)],
+        ["bar", *(clipped(comparable(plan)[kind]) for kind in KINDS)],
         *percents(plan, reader),
-        figure(reader.words.percent(points_between(plan["verified"], plan["planned"]))),
+        figure(reader.words.percent(gap(plan))),
     ]
 
 
@@ -101,7 +103,8 @@ def overdue_activities(document: Document) -> Iterator[Document]:
     day = document["edition"]["as_of"]
     for plan in document["plans"]:
         if not plan["stopped_by"]:
-            yield from (row for row in plan["activities"] if row["finish"] < day and float(row["verified"] or 0) < 100)
+            due = (row for row in plan["activities"] if row["finish"] < day and float(expected(row)) == 100)
+            yield from (row for row in due if float(row["verified"] or 0) < 100)
 
 
 def money(reader: Reader) -> Iterator[Block]:

@@ -8,6 +8,7 @@ from documents.typesetting import TURNING
 from editions.interim.reading import Document
 from editions.outputs.reader import Reader
 from editions.outputs.report import cover
+from editions.progress import display_status, expected, note
 from editions.told import Said, late_plans
 from persian.numbers import points_between, rial_in_words
 
@@ -37,18 +38,20 @@ def late_words(plan: Document, said: Said, reader: Reader) -> str:
     names = {
         "number": reader.words.digits(plan["number"]),
         "title": reader.text(plan["title"]),
-        "points": reader.words.percent(points_between(plan["planned"], plan["verified"])),
+        "points": reader.words.percent(points_between(expected(plan), plan["verified"])),
         "day": reader.day(plan["stopped_on"]),
     }
     text = _("Plan %(number)s, “%(title)s”, is %(points)s points behind.")
     if plan["stopped_by"]:
         text = _("Plan %(number)s, “%(title)s”, was stopped by the council on %(day)s.")
-    told = [text % names]
+    elif display_status(plan) == "update_overdue":
+        text = _("Plan %(number)s, “%(title)s”, is overdue for an update.")
+    told = [text % names, note(plan)]
     if said.reason:
         told.append(_("Reason: %(text)s") % {"text": ended(said.reason)})
     if said.action:
         told.append(_("Corrective action: %(text)s") % {"text": ended(said.action)})
-    return " ".join(told)
+    return " ".join(filter(None, told))
 
 
 def ended(text: str) -> str:

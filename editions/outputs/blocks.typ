@@ -42,7 +42,7 @@
     rect(width: side, height: side, stroke: 1.4pt + slate)
   } else { circle(radius: side / 2, stroke: 0.8pt + slate) }
 }
-#let status-colour = (done: palm, on_track: palm, at_risk: sun, behind: brick, stopped: slate, not_started: slate)
+#let status-colour = (done: palm, on_track: palm, at_risk: sun, behind: brick, update_overdue: brick, stopped: slate, not_started: slate)
 #let status(key, word) = box[#box(baseline: 0.5pt, shape-of(key)) #h(1pt) #text(size: 0.92em, weight: "bold", fill: status-colour.at(key, default: slate), word)]
 
 // Planned as a tick, reported as an outline, verified as what is filled.

@@ -2,6 +2,7 @@
 
 from council.models.decision import closed_words
 from editions.labels import label, status_label
+from editions.progress import display_status
 from editions.told import actor, date_of, institution_names, name_of, report_words, votes
 from persian.jalali import format_day
 from persian.pairs import PERSIAN
@@ -81,6 +82,9 @@ class Reader:
 
     def status(self, value):
         return status_label(self.document, value)
+
+    def status_cell(self, plan):
+        return ["s", display_status(plan), self.status(display_status(plan))]
 
     def who(self, facts):
         """The seat with its institution, or the role."""

@@ -27,7 +27,7 @@ AMOUNTS = {"start", "target", "reported", "verified"}  # of an indicator, in its
 DAYS = {
     "addressed_on", "adopted_on", "approved_on", "as_of", "closed_on", "confidential_until", "day", "end", "ended_on",
     "finish", "held_on", "in_force_on", "on", "recorded_on", "scored_on", "start", "start_on", "stopped_on",
-    "visited_on",
+    "visited_on", "reported_up_to", "verified_up_to",
 }  # fmt: skip
 UNWORDABLE = (ArithmeticError, AttributeError, LookupError, TypeError, ValueError)
 NUMBERS = {"approved_by", "stopped_by", "decision", "supersedes", "source", "meeting", "minutes_sha256"}
@@ -238,7 +238,7 @@ class Titles:
         return format_html_join(pgettext("between the items of a list", ", "), "{}", ((part,) for part in parts)) or "—"
 
     def text(self, value, field):
-        if field == "status":
+        if field in ("status", "display_status"):
             return status_label(self.document, value)
         if field in BY_VALUE:
             return str(BY_VALUE[field].get(value, value)) or "—"

@@ -2,16 +2,16 @@
 
 from dataclasses import dataclass
 from datetime import date as Day  # noqa: N812  (a type beside the function of that name)
-from decimal import Decimal
 
 from django.utils.translation import gettext as _
 
 from core.charts.bars import meter
 from editions.labels import covers_whole_year, label, status_label
+from editions.progress import comparable, display_status, gap, note, series, status_counts, totals, verified_up_to
 from editions.public.facts import facts
 from editions.public.records import Reports
 from editions.public.values import anchor, date, decision, exact, name, percent
-from editions.told import late_plans, year_shares
+from editions.told import comparable_shares, late_plans
 from reports.pages.progress_chart import ProgressChart
 from reports.pages.year import plans_title
 
@@ -28,26 +28,17 @@ class Span:
     end: Day
 
 
-@dataclass(frozen=True)
-class Point:
-    """What the chart asks of a point of the curve."""
-
-    day: Day
-    planned: Decimal
-    reported: Decimal | None
-    verified: Decimal | None
-
-
 def content(document, words):
     """Everything of the document that the page shows."""
     reports = Reports(document, words)
     context = {
         "sample": document["edition"]["is_sample"],
         "plans": [
-            plan_row(plan, reports, words) | {"status_word": status_label(document, plan["status"])}
+            plan_row(comparable(plan), reports, words) | {"status_word": status_label(document, display_status(plan))}
             for plan in document["plans"]
         ],
         "plans_title": plans_title(len(document["plans"]), words),
+        "is_interim": document["progress"].get("is_final") is False,
         "behind": behind(document, words),
         **facts(document, words),
     }
@@ -58,32 +49,37 @@ def content(document, words):
 
 def roll_up(document, words):
     """Headline and curve, which only an approved year has."""
-    progress, as_of = document["progress"], date(document["edition"]["as_of"])
+    progress, as_of = comparable(document["progress"]), date(document["edition"]["as_of"])
     span = Span(document["year"]["year"], date(document["year"]["start"]), date(document["year"]["end"]))
-    shown = {kind: percent(share, words) for kind, share in year_shares(document).items()}
-    counts = progress["plans_by_status"]
+    shown = {kind: percent(share, words) for kind, share in comparable_shares(document).items()}
+    counts = status_counts(document)
     return {
         "hero": {
             **shown,
-            "gap": words.gap(exact(progress["verified"]), exact(progress["planned"])),
+            "gap": verdict(progress, words),
+            "day": words.day(date(verified_up_to(document))),
             "bar": bar(progress, thick=True),
         },
         "on_track": {
             "is_final": covers_whole_year(document),
             "value": words.figure(sum(counts.get(status, 0) for status in GOOD)),
-            "of": _("of %(count)s plans") % {"count": words.figure(sum(counts.values()))},
+            "of": _("of %(count)s plans") % {"count": words.figure(sum(progress["plans_by_status"].values()))},
         },
-        "curve": ProgressChart(span, as_of, points(progress["series"]), words).context(),
+        "curve": ProgressChart(span, as_of, series(document), words, figures=totals(document)).context(),
     }
+
+
+def verdict(progress, words):
+    if "expected" in progress and progress["verified"] is None:
+        return _("Not verified")
+    if progress.get("update_overdue"):
+        return _("Update overdue")
+    return words.gap(exact(progress["verified"]), exact(progress["planned"]))
 
 
 def bar(figures, *, thick=False):
     planned, reported, verified = (exact(figures[kind]) for kind in KINDS)
     return meter(verified, pending=reported, target=planned, thick=thick)
-
-
-def points(series):
-    return [Point(date(row["day"]), *(exact(row[kind]) for kind in KINDS)) for row in series]
 
 
 def plan_row(plan, reports, words):
@@ -97,9 +93,10 @@ def plan_row(plan, reports, words):
         "sections": [name(section, words) for section in plan["sections"]],
         "weight": words.figure(exact(plan["weight"])),
         **{kind: percent(plan[kind], words) for kind in KINDS},
-        "variance": words.variance(exact(plan["verified"]), exact(plan["planned"])),
+        "variance": words.signed(gap(plan)),
         "bar": bar(plan),
-        "status": plan["status"],
+        "status_note": note(plan),
+        "status": display_status(plan),
         "approved_by": decision(plan["approved_by"], words),
         "stopped_by": decision(plan["stopped_by"], words),
         "baselines": [
@@ -110,7 +107,7 @@ def plan_row(plan, reports, words):
             }
             for row in plan["baselines"]
         ],
-        "activities": [activity_row(row, reports, words) for row in plan["activities"]],
+        "activities": [activity_row(comparable(row), reports, words) for row in plan["activities"]],
         "indicators": [indicator_row(row, words) for row in plan["indicators"]],
         "is_sample": plan["is_sample"],
     }
@@ -146,9 +143,9 @@ def behind(document, words):
             "anchor": f"plan-{plan['number']}",
             "number": words.digits(plan["number"]),
             "name": name(plan["title"], words),
-            "status": plan["status"],
-            "status_word": status_label(document, plan["status"]),
-            "variance": words.variance(exact(plan["verified"]), exact(plan["planned"])),
+            "status": display_status(plan),
+            "status_word": status_label(document, display_status(plan)),
+            "variance": words.signed(gap(plan)),
             "reason": words.persian(said.reason),
             "action": words.persian(said.action),
             "said_on": words.day(date(said.report["as_of"])) if said.report else "",

@@ -104,6 +104,11 @@ class Scorecard:
     counts: dict = field(default_factory=dict)
 
     @property
+    def assessed_on(self):
+        """The date of the newest assessment, or None."""
+        return max((line.newest.as_of for line in self.lines if line.newest), default=None)
+
+    @property
     def is_sample(self):
         return any(line.criterion.is_sample for line in self.lines) or any(duty.is_sample for duty in self.duties)
 

@@ -27,6 +27,7 @@ def drafting_day(demo: Demo, number: int) -> dt.date:
 
 def open_sample_year(demo: Demo, number: int) -> ProgramYear:
     year = ProgramYear(year=number, ordinal=demo.base.ordinal + demo.years.index(number) + 1, is_sample=True)
+    year.verification_interval = 3 if number < jalali.year_of(demo.today) else 1
     year.full_clean()
     year.save(force_insert=True)
     with demo.on(drafting_day(demo, number)):

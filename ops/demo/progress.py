@@ -1,7 +1,6 @@
 """Progress reports and indicator readings of the live demo, with evidence and the supervisor's verdicts."""
 
 import datetime as dt
-import math
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any
@@ -34,17 +33,12 @@ def content_of(demo: Demo, plan: ActionPlan) -> dict[str, Any]:
 
 
 def percent_done(activity: Activity, day: dt.date, pace: Fraction) -> int:
-    """Work runs ahead by some days, more early in the year.
-
-    Pages compare the last month's report with what is planned for today. Without the lead, every plan would seem late
-    towards the end of a month.
-    """
-    year, month, _day = jalali.to_jalali(day)
-    lead = 33 - 3 * month // 2 + pick(0, 9, year, activity.plan.number, activity.number)
-    elapsed = Fraction((day - activity.start).days + lead, (activity.finish - activity.start).days + 1)
+    """What is done by the end of the day, at this share of the planned pace."""
+    year = jalali.year_of(day)
+    elapsed = Fraction((day - activity.start).days + 1, (activity.finish - activity.start).days + 1)
     ends_the_year = jalali.to_jalali(activity.finish)[1] == 12
     most = min(100, 10 * pick(8, 11, year, activity.plan.number)) if ends_the_year else 100  # not all gets done
-    return max(0, min(most, math.ceil(100 * elapsed * pace)))
+    return max(0, min(most, round(100 * elapsed * pace)))
 
 
 def report_progress(demo: Demo, year: ProgramYear) -> None:
@@ -66,13 +60,13 @@ def report_progress(demo: Demo, year: ProgramYear) -> None:
 
 
 def report_plan(demo: Demo, plan: ActionPlan, day: dt.date, reported: dict[int, int]) -> list[ProgressEntry]:
-    """Report the activities that advanced since ``reported``, which is brought up to date."""
+    """Report each started, unfinished activity. ``reported`` holds the last figures, and is brought up to date."""
     pace = pace_of(demo, plan)
     percents = {activity: percent_done(activity, day, pace) for activity in plan.activities.all()}
-    advanced = {row: percent for row, percent in percents.items() if percent > reported.get(row.pk, 0)}
-    evidence = [evidence_of(demo, plan, day, advanced)] if advanced else []
+    started = {row: percent for row, percent in percents.items() if row.start <= day and reported.get(row.pk) != 100}
+    evidence = [evidence_of(demo, plan, day, started)] if started else []
     entries = []
-    for activity, percent in advanced.items():
+    for activity, percent in started.items():
         stage = "finished" if percent == 100 else "continued" if activity.pk in reported else "begun"
         trouble = {}
         if (pace == BEHIND and percent < 100) or (day == plan.year.end and percent < 90):

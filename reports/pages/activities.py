@@ -8,12 +8,13 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from actionplans.arithmetic import FULL, ActivityFacts, ActivityFigures, PlanFigures, Status, status_of
+from actionplans.arithmetic import ActivityFacts, ActivityFigures, PlanFigures
+from actionplans.facts import DisplayStatus, Unrated
 from actionplans.models import ProgressEntry
 from reports.pages import charts, sums
 from reports.pages.records import state_of
-from reports.pages.status import is_final, status_word
-from reports.pages.words import Words, product, sentence, status_key
+from reports.pages.status import status_word
+from reports.pages.words import Words, product, sentence
 from reports.plan_reading import PlanRows
 from reports.reading import LATE
 
@@ -29,10 +30,9 @@ def activities(rows: PlanRows, figures: PlanFigures, entries: list[Block], words
     told = by_activity(rows, entries)
     axis = charts.Axis(rows.plan.year, words)
     parts = [activity(axis, row, told.pop(row.facts.activity, []), rows.day, words) for row in figures.activities]
-    final = is_final(rows.plan.year.end, rows.day)
     made = sums.sum_table(parts, {kind: getattr(figures, kind) for kind in sums.KINDS}, words)
     for row in made["rows"]:
-        row.update(activity_words(row, final=final))
+        row.update(activity_words(row, final=figures.is_final))
     return made | {"dropped": [entry for reports in told.values() for entry in reports]}
 
 
@@ -40,9 +40,9 @@ def activity_words(row: Block, *, final: bool) -> Block:
     """What the template says of an activity once its share is known; ``lines`` are the rows of its table."""
     names = {"planned": _("Planned"), "reported": _("Reported"), "verified": _("Verified")}
     return {
-        "word": status_word(Status[row["status"].upper()], final=final) if row["status"] else "",
+        "word": status_word(row["status"], final=final) if row["status"] else "",
         "points": _("%(share)s of %(weight)s") % {"share": row["verified"]["share"], "weight": row["weight"]},
-        "caption": _("weight %(weight)s · %(dates)s") % row,
+        "caption": " · ".join(filter(None, [_("weight %(weight)s · %(dates)s") % row, row["compared"]])),
         "lines": [(name, row["percents"][kind], row["entries"].get(kind), row[kind]) for kind, name in names.items()],
     }
 
@@ -59,15 +59,22 @@ def activity(axis: charts.Axis, row: ActivityFigures, reports: list[Block], day:
     """One activity as a part of the plan's sum; ``percents`` is how far it is itself."""
     facts = row.facts
     drawn, dates = charts.activity_bars(axis, row, day), running(facts, words)
-    verified = words.percent(row.verified if row.verified is not None else 0)
+    label = _("%(dates)s; nothing verified yet") if row.verified is None else _("%(dates)s; %(verified)s%% verified")
+    compared = ""
+    if row.verified is not None and row.expected != row.planned:
+        compared = _("Planned by %(day)s: %(share)s") % {
+            "day": words.short_day(row.compared_on),
+            "share": words.share(row.expected),
+        }
     counting = {"reported": row.reported_entry, "verified": row.verified_entry}
     return drawn | {
         "anchor": f"activity-{facts.number}",
         "number": words.digits(facts.number),
         "name": words.name(facts.title, facts.title_en),
         "dates": dates,
-        "label": _("%(dates)s; %(verified)s%% verified") % {"dates": sentence(dates), "verified": verified},
-        "status": late_status(row, day),
+        "label": label % {"dates": sentence(dates), "verified": words.percent(row.verified)},
+        "compared": compared,
+        "status": late_status(row),
         "is_over": is_over(row, day),
         "reports": reports,
         "percents": {kind: words.percent(getattr(row, kind)) for kind in sums.KINDS},
@@ -88,27 +95,27 @@ def running(facts: ActivityFacts, words: Words) -> str:
 
 
 def is_over(row: ActivityFigures, day: dt.date) -> bool:
-    return row.facts.finish < day and row.verified != FULL
+    return row.facts.finish < day and row.missed_deadline
 
 
-def late_status(row: ActivityFigures, day: dt.date) -> str:
-    """“at_risk” or “behind” by the same thresholds as plans; otherwise ''."""
-    status = status_of(stopped_on=None, day=day, planned=row.planned, verified=row.verified or 0)
-    return status_key(status) if status in LATE else ""
+def late_status(row: ActivityFigures) -> DisplayStatus | None:
+    """The status of an activity that is late, or that lacks a verified report on work that was expected."""
+    is_missing = isinstance(row.display_status, Unrated) and row.expected
+    return row.display_status if is_missing or row.display_status in LATE else None
 
 
 def late(rows: PlanRows, figures: PlanFigures, words: Words) -> Block | None:
     """The late activities that hold the plan up most, each with the newest reason that was reported; how many more."""
-    found = [row for row in figures.activities if late_status(row, rows.day)]
+    found = [row for row in figures.activities if late_status(row)]
     found.sort(key=lost, reverse=True)
-    if not found:
+    if not found or figures.display_status == Unrated.UNVERIFIED:
         return None
     return {"rows": [late_activity(row, rows, words) for row in found[:FIRST]], "more": len(found[FIRST:])}
 
 
 def lost(row: ActivityFigures) -> Fraction:
     """How many points of the plan an activity holds back."""
-    return product(row.facts.weight, row.planned) - product(row.facts.weight, row.verified or 0)
+    return product(row.facts.weight, row.expected) - product(row.facts.weight, row.verified or 0)
 
 
 def late_activity(row: ActivityFigures, rows: PlanRows, words: Words) -> Block:
@@ -117,7 +124,7 @@ def late_activity(row: ActivityFigures, rows: PlanRows, words: Words) -> Block:
         "anchor": f"activity-{row.facts.number}",
         "number": words.digits(row.facts.number),
         "name": words.name(row.facts.title, row.facts.title_en),
-        "status": late_status(row, rows.day),
+        "status": late_status(row),
         "since": words.short_day(row.facts.finish) if is_over(row, rows.day) else "",
         "obstacle": words.text(told.obstacle, told.obstacle_en) if told else "",
         "remedy": words.text(told.corrective_action, told.corrective_action_en) if told else "",

@@ -38,6 +38,10 @@ def next_line(row, words):
         return _("All activities are verified as complete.")
     name = words.name(due.facts.title, due.facts.title_en)
     late = (row.day - due.facts.finish).days
+    if late > 0 and not due.missed_deadline:
+        return format_html(
+            _("Awaiting a verified report: {name}, due {day}"), name=name, day=words.short_day(due.facts.finish)
+        )
     if late > 0:
         days = ngettext("Overdue by %(count)s day:", "Overdue by %(count)s days:", late)
         return format_html('<span class="over">{}</span> {}', days % {"count": words.figure(late)}, name)

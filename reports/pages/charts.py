@@ -82,11 +82,11 @@ def span_and_share(axis, first, last, done):
 
 
 def milestone(axis, row, day):
-    """A diamond: filled when verified, red when its day is over without that, outlined before."""
+    """A diamond: filled when verified, red once it has missed its deadline, outlined before."""
     kind = "g-mile"
     if row.verified == 100:
         kind = "g-mile g-mile--done"
-    elif row.facts.finish <= day:
+    elif row.facts.finish <= day and row.missed_deadline:
         kind = "g-mile g-mile--late"
     place = min(max(axis.end_of(row.facts.finish), DIAMOND), 100 - DIAMOND)
     return {"x": geometry(place), "kind": kind}

@@ -44,10 +44,11 @@ def current_year(rows, words):
     frame, addresses = year_frame(rows, words), Addresses(rows.year, rows.day)
     decision = next(iter(decisions(rows, words)), None)
     plans = sorted(rows.progress.plans, key=lambda row: -row.figures.verified if row.figures else 1)
+    new = next((year for year in rows.years if year.year > rows.year.year and year.approved_on), None)
     return frame | {
         "sample": frame["sample_plans"] or rows.year.is_sample or (decision and decision["is_sample"]),
         "url": addresses.progress(),
-        "day": words.day(rows.day),
+        "new_year": new and {"name": words.year_name(new.year), "url": Addresses(new, None).path},
         "decision": decision,
         "plans": [plan_row(row, addresses, words) for row in plans],
         "standing": plans_summary(rows, words) if "hero" in frame else "",

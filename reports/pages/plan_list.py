@@ -1,13 +1,15 @@
 """Plans as rows of a list: name, bar, verified share and status. All bars run from 0 to 100%."""
 
+import datetime as dt
 from typing import Any
 
-from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
 
+from actionplans.status_text import benchmark
 from core.charts.bars import meter
 from reports.pages.addresses import Addresses
-from reports.pages.status import is_final, status_word
-from reports.pages.words import Words, status_key
+from reports.pages.status import plan_status
+from reports.pages.words import Words
 
 
 def plan_row(row: Any, addresses: Addresses, words: Words) -> dict[str, Any]:
@@ -21,24 +23,24 @@ def plan_row(row: Any, addresses: Addresses, words: Words) -> dict[str, Any]:
     }
     if figures is None:
         return line | {"draft": plan.get_state_display()}
+    line |= plan_status(figures)
+    if figures.has_report and not figures.has_verification:
+        line["status_note"] = _("Reported %(share)s, not verified") % {"share": words.share(figures.reported)}
     return line | {
-        "status": status_key(figures.status),
-        "word": status_word(figures.status, final=is_final(plan.year.end, row.day)),
-        "bar": progress_bar(figures),
+        "bar": meter(figures.verified, pending=figures.reported, target=figures.expected),
         "verified": words.share(figures.verified if figures.has_verification else None),
     }
 
 
-def progress_bar(figures: Any, *, thick: bool = False) -> SafeString:
-    return meter(figures.verified, pending=figures.reported, target=figures.planned, thick=thick)
-
-
-def verdict(figures: Any, words: Words) -> dict[str, Any]:
-    """The three percentages of a year or a plan for ``reports/answer.html``."""
+def verdict(figures: Any, day: dt.date, words: Words) -> dict[str, Any]:
+    """The three percentages of a year or a plan, with their dates, for ``reports/answer.html``."""
+    planned, dates = benchmark(figures, day)
     return {
-        "planned": words.share(figures.planned),
+        "planned": words.share(planned),
+        "planned_by": dates,
         "reported": words.share(figures.reported) if figures.has_report else "",
         "verified": words.share(figures.verified if figures.has_verification else None),
+        "verified_up_to": words.day(figures.verified_up_to),
         "is_unverified": not figures.has_verification,
-        "bar": progress_bar(figures, thick=True),
+        "bar": meter(figures.verified, pending=figures.reported, target=planned, thick=True),
     }

@@ -25,6 +25,29 @@ NOTE_LENGTH = 22  # percent of the height
 
 
 @dataclass(frozen=True)
+class Totals:
+    """What the chart needs of a year's figures, for those read from an annual report."""
+
+    verified: Any
+    expected: Any
+    has_verification: bool
+    is_final: bool
+    update_overdue: bool
+
+
+def report_date(point: Any, kind: str) -> dt.date:
+    """Annual reports before schema 6 have only the end of the month."""
+    day: dt.date = getattr(point, f"{kind}_up_to", None) or point.day
+    return day
+
+
+def expected(point: Any) -> Any:
+    """Annual reports before schema 6 compare with what was planned for the end of the month."""
+    value = getattr(point, "expected", None)
+    return point.planned if value is None else value
+
+
+@dataclass(frozen=True)
 class ProgressChart:
     """``year`` has ``year``, ``start`` and ``end``; each point of ``series`` has a day and the three percentages."""
 
@@ -33,7 +56,7 @@ class ProgressChart:
     series: Sequence[Any]
     words: Words
     of_plan: bool = False
-    figures: Any = None  # knows whether anything was reported and verified, even if only zero
+    figures: Any = None  # a plan's or a year's, or Totals; None for an annual report before schema 6
 
     def context(
         self, *, earlier: Sequence[Sequence[Any]] = (), event: tuple[dt.date, str] | None = None
@@ -53,47 +76,65 @@ class ProgressChart:
     def has(self, kind: str) -> bool:
         """Whether anything was recorded. Missing data is not drawn as zero."""
         if self.figures is not None and kind != "planned":
-            return bool(self.figures.has_verification if kind == "verified" else self.figures.has_report)
+            return any(getattr(point, kind) is not None for point in self.series)
         return kind == "planned" or any(getattr(point, kind) for point in self.series)
 
     def x(self, day: dt.date) -> float:
         return float(100 * Axis(self.year).share(day))
 
     def points(self, kind: str) -> list[Point]:
-        values = ((point.day, getattr(point, kind)) for point in self.series)
-        return [(0, 0), *((self.x(day), value) for day, value in values if value is not None)]
+        """Reported and verified progress are drawn from their first report to their last."""
+        values = ((report_date(point, kind), getattr(point, kind)) for point in self.series)
+        origin: list[Point] = [(0, 0)] if kind == "planned" or self.figures is None else []
+        return [*origin, *((self.x(day), value) for day, value in values if value is not None)]
+
+    @property
+    def is_final(self) -> bool:
+        return bool(self.figures.is_final) if self.figures else is_final(self.year.end, self.day)
+
+    def ends(self) -> dict[str, Point]:
+        """Where each line is labelled. Planned progress is taken at the last verified report while more can come."""
+        ends = {kind: self.points(kind)[-1] for kind in filter(self.has, STYLES)}
+        if "verified" in ends and not self.is_final:
+            return ends | {"planned": (ends["verified"][0], expected(self.known[-1]))}
+        now = next((point for point in self.series if point.day >= self.day), self.series[-1])
+        return ends | {"planned": (self.x(now.day), now.planned)}
 
     def behind_since(self) -> Any:
         """The point from which less was verified than planned, up to the chart's day; None if that is not so."""
         since = None
         for point in reversed(self.known):
-            if points_between(point.verified, point.planned) >= 0:
+            if points_between(point.verified, expected(point)) >= 0:
                 break
             since = point
         return since
 
     def heading(self) -> str:
         """The chart's finding, good or bad."""
-        if not self.has("verified"):
+        if not self.has("verified") or (self.figures and not self.figures.has_verification):
             return _("No work has been verified yet")
-        last, since, final = self.known[-1], self.behind_since(), is_final(self.year.end, self.day)
-        apart = points_between(last.verified, last.planned)
+        if self.figures and self.figures.update_overdue:
+            return _("No progress has been verified since %(day)s") % {
+                "day": self.words.day(report_date(self.known[-1], "verified"))
+            }
+        last = self.figures or self.known[-1]
+        apart = points_between(last.verified, expected(last))
         values = {"points": self.words.percent(abs(apart))}
         if last.verified == 100:
             return _("All planned work is done and verified")
-        if not apart and last.verified < last.planned:
+        if not apart and last.verified < expected(last):
             return _("Work is slightly behind schedule")
-        if since is None:
+        if apart >= 0:
             return _("Work is %(points)s points ahead of schedule") % values if apart else _("Work is on schedule")
-        return self._behind(since, values, final)
+        return self._behind(self.behind_since(), values, self.is_final)
 
     def _behind(self, since: Any, values: dict[str, str], final: bool) -> str:
         if self.of_plan and not final and self.figures.status == Status.ON_TRACK:
             return _("Work is on track, within %(points)s points of the plan") % values
-        if since is self.known[-1]:
+        if since is None or since is self.known[-1]:
             short = _("Work ended the year %(points)s points short")
             return (short if final else _("Work is %(points)s points behind schedule")) % values
-        values["when"] = self._month(since.day)
+        values["when"] = self._month(report_date(since, "verified"))
         if final:
             return _("Work was behind schedule from %(when)s and ended the year %(points)s points short") % values
         return _("Work has been behind schedule since %(when)s and is %(points)s points short") % values
@@ -110,8 +151,8 @@ class ProgressChart:
                 pairs = zip(self.series, values, strict=True)
                 plot.line([(0, 0), *((self.x(point.day), value) for point, value in pairs)])
         self._lines(plot, STYLES)
+        self._labels(plot)
         if self.known:
-            self._labels(plot)
             with plot.group("wide-only"):
                 self._notes(plot, event)
         return plot.render(self._description())
@@ -133,10 +174,17 @@ class ProgressChart:
                 "earlier": [words.percent(values[index]) for values in earlier],
                 "reported": words.percent(point.reported if has_reported else None),
                 "verified": words.percent(point.verified if has_verified else None),
-                "variance": words.variance(point.verified, point.planned) if point.verified is not None else "—",
+                "variance": words.variance(point.verified, expected(point)) if point.verified is not None else "—",
+                "compared": self._compared(point),
             }
             for index, point in enumerate(self.series)
         ]
+
+    def _compared(self, point: Any) -> str:
+        """What a month's variance is taken from, where that is not the planned figure in its row."""
+        if not points_between(expected(point), point.planned):
+            return ""
+        return _("against %(planned)s") % {"planned": self.words.percent(expected(point))}
 
     def _month(self, end: dt.date) -> str:
         """The end of a month in a sentence or a table, where an English date needs its year."""
@@ -156,25 +204,27 @@ class ProgressChart:
     def _lines(self, plot: Plot, kinds: Any) -> None:
         if self.has("verified"):
             verified = self.points("verified")
-            plot.area([*verified, (verified[-1][0], 0)])
-            upper: list[Point] = [(self.x(one.day), max(one.planned, one.verified)) for one in self.known]
+            plot.area([*verified, (verified[-1][0], 0), (verified[0][0], 0)])
+            upper: list[Point] = [
+                (self.x(report_date(one, "verified")), max(expected(one), one.verified)) for one in self.known
+            ]
             plot.area([*verified, *reversed(upper)], "shortfall")
         for kind in filter(self.has, kinds):
             with plot.group(STYLES[kind]):
                 plot.line(self.points(kind))
-                if self.known:
-                    plot.dot(self.x(self.known[-1].day), getattr(self.known[-1], kind))
+                x, value = self.ends()[kind]
+                plot.dot(x, value_at(self.points(kind), x) if kind == "planned" else value)
 
     def _labels(self, plot: Plot) -> None:
         """Each line is named beside its last known point, on one line of text on a wide screen and two on a phone."""
-        last, names = self.known[-1], {"planned": _("Planned"), "reported": _("Reported"), "verified": _("Verified")}
-        kinds = sorted(filter(self.has, STYLES), key=lambda kind: -getattr(last, kind))
-        x, heights = self.x(last.day), [plot.y(getattr(last, kind)) / 100 for kind in kinds]
+        ends, names = self.ends(), {"planned": _("Planned"), "reported": _("Reported"), "verified": _("Verified")}
+        kinds = sorted(ends, key=lambda kind: -ends[kind][1])
+        heights = [plot.y(ends[kind][1]) / 100 for kind in kinds]
         wide, narrow = offsets(heights, WIDE_HEIGHT, WIDE_GAP), offsets(heights, NARROW_HEIGHT, NARROW_GAP)
         if self.day < self.year.end and heights[-1] < 3 / 4:  # clear of the planned line, which goes on rising
             wide, narrow = [dy + 8 for dy in wide], [dy + 14 for dy in narrow]
         for kind, wide_dy, narrow_dy in zip(kinds, wide, narrow, strict=True):
-            value = getattr(last, kind)
+            x, value = ends[kind]
             name, share = names[kind], self.words.share(value)
             with plot.group(STYLES[kind]):
                 plot.text(x, value, f"{name} {share}", dx=11, dy=wide_dy + 5, anchor="start", css="label wide-only")
@@ -183,13 +233,13 @@ class ProgressChart:
 
     def _notes(self, plot: Plot, event: tuple[dt.date, str] | None) -> None:
         """Where work fell behind, above the lines, and one event below them, if there is room."""
-        since, right = self.behind_since(), self.x(self.day) - NOTE_MARGIN
-        if since and self.has("verified") and NOTE_MARGIN <= (x := self.x(since.day)) <= right:
+        since, right = self.behind_since(), self.x(report_date(self.known[-1], "verified")) - NOTE_MARGIN
+        if since and self.has("verified") and NOTE_MARGIN <= (x := self.x(report_date(since, "verified"))) <= right:
             beside = value_at(self.points("planned"), x + NOTE_MARGIN)
-            if (top := max(float(since.planned) + NOTE_LENGTH, beside)) <= 100 - NOTE_MARGIN:
-                plot.vertical(x, since.planned, top)
+            if (top := max(float(expected(since)) + NOTE_LENGTH, beside)) <= 100 - NOTE_MARGIN:
+                plot.vertical(x, expected(since), top)
                 plot.text(x, top, _("Work falls behind"), dy=-8, css="label")
-        if event and NOTE_MARGIN <= (x := self.x(event[0])) <= right:
+        if event and max(NOTE_MARGIN, self.points("verified")[0][0]) <= (x := self.x(event[0])) <= right:
             value = value_at(self.points("verified"), x)
             if (bottom := value - NOTE_LENGTH) >= NOTE_MARGIN:
                 plot.vertical(x, bottom, value)
@@ -197,12 +247,12 @@ class ProgressChart:
                 plot.text(x, bottom, " ".join(self.words.day_and_month(event[0])), dy=35, css="remark plain")
 
     def _description(self) -> str:
-        last = self.known[-1] if self.known else self.series[0]
+        ends = self.ends()
         text = _(
             "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are in the table "
             "below the chart."
         )
-        return text % {kind: self.words.percent(getattr(last, kind) if self.has(kind) else None) for kind in STYLES}
+        return text % {kind: self.words.percent(ends[kind][1] if kind in ends else None) for kind in STYLES}
 
 
 def offsets(heights: Sequence[float], height: int, gap: int) -> list[int]:
@@ -221,6 +271,6 @@ def offsets(heights: Sequence[float], height: int, gap: int) -> list[int]:
 def value_at(points: Sequence[Point], x: float) -> float:
     """The height of a line at ``x``; its last value beyond its end."""
     for (left, low), (right, high) in pairwise(points):
-        if left < x <= right:
+        if left <= x <= right and left < right:
             return float(low) + (float(high) - float(low)) * (x - left) / (right - left)
     return float(points[-1][1])

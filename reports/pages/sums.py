@@ -20,7 +20,8 @@ def sum_table(parts, totals, words):
         for row, part, share in zip(rows, parts, shares, strict=True):
             row[kind] = cell(part["weight"], part[kind], share, words)
     weight = words.figure(sum(part["weight"] for part in parts))
-    return {"rows": rows, "weight": weight, "totals": {kind: words.percent(totals[kind]) for kind in KINDS}}
+    known = {kind: totals[kind] for kind in KINDS if any(part[kind] is not None for part in parts)}
+    return {"rows": rows, "weight": weight, "totals": {kind: words.percent(known.get(kind)) for kind in KINDS}}
 
 
 def cell(weight, percent, share, words):

@@ -6,7 +6,7 @@ from django.utils.html import format_html
 from django.utils.safestring import mark_safe
 from django.utils.translation import get_language
 
-from actionplans.arithmetic import Status
+from actionplans.facts import Status, Unrated
 from persian.digits import localised
 from persian.jalali import day_and_month, format_day, month_end_name, titled_year, to_jalali, year_name, year_of
 from persian.numbers import number, percent, points_between, with_percent_sign
@@ -22,6 +22,8 @@ STATUS_WORDS = {
     Status.BEHIND: gettext_lazy("Behind schedule"),
     Status.NOT_STARTED: gettext_lazy("Not started"),
     Status.STOPPED: gettext_lazy("Stopped"),
+    Unrated.UPDATE_OVERDUE: gettext_lazy("Update overdue"),
+    Unrated.UNVERIFIED: gettext_lazy("No verified report yet"),
 }
 COUNT_WORDS = [
     pgettext_lazy("how many", "no"),
@@ -200,25 +202,29 @@ def plans_that_ended(status, amount):
             return ngettext("%(count)s fell short", "%(count)s fell short", amount)
         case Status.BEHIND:
             return ngettext("%(count)s fell far short", "%(count)s fell far short", amount)
+        case Unrated.UNVERIFIED:
+            return ngettext("%(count)s was not verified", "%(count)s were not verified", amount)
         case _other:
             return plans_with(status, amount)
 
 
 def plans_with(status, amount):
     """The phrase of one status; ``%(count)s`` is still to be filled in."""
-    match status:
-        case Status.DONE:
-            return ngettext("%(count)s is complete", "%(count)s are complete", amount)
-        case Status.ON_TRACK:
-            return ngettext("%(count)s is on track", "%(count)s are on track", amount)
-        case Status.AT_RISK:
-            return ngettext("%(count)s is at risk", "%(count)s are at risk", amount)
-        case Status.BEHIND:
-            return ngettext("%(count)s is behind schedule", "%(count)s are behind schedule", amount)
-        case Status.STOPPED:
-            return ngettext("%(count)s is stopped", "%(count)s are stopped", amount)
-        case _other:
-            return ngettext("%(count)s has not started", "%(count)s have not started", amount)
+    phrases = {
+        Status.DONE: ngettext("%(count)s is complete", "%(count)s are complete", amount),
+        Status.ON_TRACK: ngettext("%(count)s is on track", "%(count)s are on track", amount),
+        Status.AT_RISK: ngettext("%(count)s is at risk", "%(count)s are at risk", amount),
+        Status.BEHIND: ngettext("%(count)s is behind schedule", "%(count)s are behind schedule", amount),
+        Status.STOPPED: ngettext("%(count)s is stopped", "%(count)s are stopped", amount),
+        Status.NOT_STARTED: ngettext("%(count)s has not started", "%(count)s have not started", amount),
+        Unrated.UPDATE_OVERDUE: ngettext(
+            "%(count)s is overdue for an update", "%(count)s are overdue for an update", amount
+        ),
+        Unrated.UNVERIFIED: ngettext(
+            "%(count)s has no verified report yet", "%(count)s have no verified report yet", amount
+        ),
+    }
+    return phrases[status]
 
 
 def sentence(text):

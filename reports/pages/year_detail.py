@@ -19,12 +19,12 @@ from reports.pages.firms import year_firms
 from reports.pages.money import in_unit, institution_url, paid_of_budget, unit_for
 from reports.pages.plan_list import plan_row
 from reports.pages.remedied import year_remedied
-from reports.pages.status import is_final, status_word
+from reports.pages.status import status_rules, status_word
 from reports.pages.words import Words, status_key
 from reports.pages.year import counts, decisions, downloads, known_note, plans_title, year_frame
 from reports.pages.year_notices import notices_of
 from reports.pages.year_plans import reasons, year_chart
-from reports.reading import YearRows
+from reports.reading import YearRows, is_late
 
 FIRST = 3  # plans that a phone shows unfolded
 Block = dict[str, Any]
@@ -46,6 +46,7 @@ def year_context(rows: YearRows) -> Block:
         "tabs": tabs(rows, words),
         "asked": as_of_form(rows.year, rows.day, words),
         "known": known_note(progress, words),
+        "status_rules": status_rules(),
         "tally": tally(rows, words),
         "plans": plans[:FIRST],
         "other_plans": plans[FIRST:],
@@ -73,7 +74,7 @@ def tabs(rows: YearRows, words: Words) -> list[Block]:
 
 def tally(rows: YearRows, words: Words) -> list[Block]:
     """How many plans have each status."""
-    final = is_final(rows.year.end, rows.day)
+    final = rows.progress.figures.is_final
     return [
         {
             "status": status_key(status),
@@ -100,7 +101,7 @@ def ranked(rows: YearRows, addresses: Addresses, words: Words) -> list[Block]:
         plan_row(row, addresses, words)
         | reasons(row, rows.obstacles.get(row.plan.pk), addresses, words)
         | {"share": shares.get(words.digits(row.plan.number)), "weight": words.figure(row.figures.weight)}
-        for row in sorted(in_force, key=lambda row: row.figures.variance)
+        for row in sorted(in_force, key=lambda row: (not is_late(row.figures), row.figures.gap))
     ]
     return plans + [plan_row(row, addresses, words) for row in progress.plans if row.figures is None]
 

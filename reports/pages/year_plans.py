@@ -13,8 +13,8 @@ from reports.pages.addresses import Addresses, as_of_form, decision_url
 from reports.pages.badge import year_embedding
 from reports.pages.cards import plan_cards
 from reports.pages.progress_chart import ProgressChart
-from reports.pages.status import is_final, status_word
-from reports.pages.words import Words, geometry, status_key
+from reports.pages.status import plan_status
+from reports.pages.words import Words, geometry
 from reports.pages.year import known_note, plans_summary, plans_title, year_frame
 from reports.reading import YearRows, is_late
 from reports.sections import SectionPlans
@@ -107,7 +107,7 @@ def gantt(in_force: list[Any], rows: YearRows, words: Words) -> dict[str, Any] |
 def slipped(rows: YearRows, addresses: Addresses, words: Words) -> list[dict[str, Any]]:
     """Plans with less verified than planned, worst first, with the newest obstacle and remedy that was reported."""
     late: list[Any] = [row for row in rows.progress.plans if is_late(row.figures)]
-    late.sort(key=lambda row: row.figures.variance)
+    late.sort(key=lambda row: row.figures.gap)
     return [slipped_row(row, rows.obstacles.get(row.plan.pk), addresses, words) for row in late]
 
 
@@ -116,9 +116,8 @@ def slipped_row(row: Any, told: dict[str, Any] | None, addresses: Addresses, wor
         "number": words.digits(row.plan.number),
         "name": words.name(row.plan.title, row.plan.title_en),
         "url": addresses.plan(row.plan.number),
-        "status": status_key(row.figures.status),
-        "word": status_word(row.figures.status, final=is_final(row.plan.year.end, row.day)),
-        "variance": words.variance(row.figures.verified, row.figures.planned),
+        **plan_status(row.figures),
+        "variance": words.variance(row.figures.verified, row.figures.expected) if row.figures.has_verification else "—",
     }
 
 

@@ -2,18 +2,19 @@
 
 from decimal import Decimal
 
-from actionplans.arithmetic import Status
+from actionplans.facts import Status, Unrated
 from core.governance import gettext as _
 from editions.labels import covers_whole_year, is_before_schema_5
 from editions.outputs.checking import check_address, check_lines
 from editions.outputs.report import drawing
 from editions.outputs.report.cells import code, figure
 from editions.outputs.report.parts import heading, table, words
-from editions.told import not_recorded, year_shares
+from editions.progress import expected, status_counts, verified_up_to
+from editions.told import comparable_shares, not_recorded, year_shares
 from persian.jalali import titled_year
 from persian.numbers import largest_remainder, rial_in_words, rounded_percent
 from persian.wording import ngettext, pgettext
-from reports.pages.year import ORDER
+from reports.pages import status as live_status
 from trainings.certifying.pdf import qr_code
 
 PLANS_ON_A_PAGE = 22
@@ -60,13 +61,13 @@ def summary(reader):
         "By %(day)s, the technical supervisor had verified %(verified)s%% of the year’s work, against a planned "
         "%(planned)s%%."
     ) % {
-        "day": reader.day(document["edition"]["as_of"]),
+        "day": reader.day(verified_up_to(document)),
         "verified": shown.percent(progress["verified"]),
-        "planned": shown.percent(progress["planned"]),
+        "planned": shown.percent(expected(progress)),
     }
     if year_shares(document)["verified"] is None:
         text = _("Nothing had been verified by %(day)s.") % {"day": reader.day(document["edition"]["as_of"])}
-    counted = [(status, count) for status in ORDER if (count := progress["plans_by_status"].get(status.value))]
+    counted = status_counts(document).items()
     if not counted:
         return text
     more = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", len(plans))
@@ -84,13 +85,13 @@ def tiles(reader):
 def work_tiles(reader):
     """Progress, plans, money."""
     document, shown = reader.document, reader.words
-    progress, money = document["progress"] | year_shares(document), document["money"]["total"]
+    progress, money = comparable_shares(document), document["money"]["total"]
     if progress["planned"] is not None:
         rest = {name: tile_percent(progress[name], reader) for name in ("planned", "reported")}
         text = _("planned %(planned)s, reported %(reported)s") % rest
         title = _("Verified percent") if is_before_schema_5(document) else _("Verified progress")
         yield [title, tile_percent(progress["verified"], reader), text]
-    good = sum(progress["plans_by_status"].get(status.value, 0) for status in (Status.DONE, Status.ON_TRACK))
+    good = sum(status_counts(document).get(status, 0) for status in (Status.DONE, Status.ON_TRACK))
     of = _("of %(count)s plans") % {"count": shown.figure(len(document["plans"]))}
     title = _("Plans completed or almost complete") if covers_whole_year(document) else _("Plans completed or on track")
     yield [title, *told(document["plans"], shown.figure(good), of)]
@@ -176,8 +177,13 @@ def method(reader):
         yield sum_table(reader)
     for name, text in method_words():
         yield {"kind": "rule", "name": name, "text": text}
+    interval = reader.document["year"].get("verification_interval")
+    if interval and covers_whole_year(reader.document):
+        yield words(_("The year is closed, so each plan is compared with 100 percent."))
+    elif interval:
+        yield from map(words, live_status.comparison_rule(interval))
     yield words(_("A plan’s status is the first of these that applies, using unrounded figures:"))
-    for status, text in status_rules():
+    for status, text in rules_of(reader.document):
         yield {"kind": "rule", "name": ["s", status.value, reader.status(status.value)], "text": text}
     yield words(
         _(
@@ -233,7 +239,17 @@ def method_words():
     ]
 
 
+def rules_of(document):
+    if "is_final" not in document["progress"]:
+        return status_rules()
+    if not covers_whole_year(document):
+        return live_status.status_rules()
+    unverified = Unrated.UNVERIFIED, dict(live_status.status_rules())[Unrated.UNVERIFIED]
+    return [unverified if rule[0] == Status.NOT_STARTED else rule for rule in status_rules()]
+
+
 def status_rules():
+    """For figures that are compared on the report's own date."""
     return [
         (
             Status.STOPPED,

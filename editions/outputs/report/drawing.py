@@ -5,7 +5,7 @@ from datetime import date
 
 from editions.outputs.report.parts import plan_name
 from editions.outputs.report.summary import shortened
-from editions.told import date_of
+from editions.told import comparable_shares, date_of
 from persian.jalali import month_ends
 from persian.wording import gettext as _
 from reports.pages.charts import DIAMOND, Axis
@@ -46,7 +46,8 @@ def curve(reader):
     if not series:
         return None
     axis = Axis(span_of(reader), inset=SIDE)
-    shown = {kind: reader.words.percent(series[-1][kind]) for kind in ("planned", "reported", "verified")}
+    last = comparable_shares(reader.document) if "expected" in series[-1] else series[-1]
+    shown = {kind: reader.words.percent(last[kind]) for kind in ("planned", "reported", "verified")}
     return {
         "kind": "curve",
         "alt": _(
@@ -72,9 +73,11 @@ def curve(reader):
 
 
 def points(axis, series, kind):
-    """Pairs of percent from the left and from the top; every line begins at zero, before the first day."""
-    known = [(axis.end_of(date_of(row["day"])), row[kind]) for row in series if row[kind] is not None]
-    return [[axis.at(0), 100.0], *([x, 100 - clipped(value)] for x, value in known)]
+    """Pairs of percent from the left and from the top. A line with dated reports begins at the first, others at zero."""
+    dated = f"{kind}_up_to"
+    known = [(axis.end_of(date_of(row.get(dated, row["day"]))), row[kind]) for row in series if row[kind] is not None]
+    origin = [] if known and dated in series[0] else [[axis.at(0), 100.0]]
+    return [*origin, *([x, 100 - clipped(value)] for x, value in known)]
 
 
 def clipped(value):

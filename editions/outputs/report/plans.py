@@ -3,9 +3,9 @@
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.report.drawing import clipped
 from editions.outputs.report.parts import heading, nothing, table, words
-from editions.told import last_verdict, reading_day, year_shares
+from editions.progress import comparable, gap, note
+from editions.told import comparable_shares, last_verdict, reading_day
 from persian.jalali import format_day
-from persian.numbers import points_between
 from persian.wording import gettext as _
 
 KINDS = ("planned", "reported", "verified")
@@ -18,13 +18,19 @@ def plan_table(reader):
         return
     foot = None
     if progress["planned"] is not None:
-        foot = ["", _("Year"), "", "", *percents(year_shares(reader.document), reader), ""]
+        foot = ["", _("Year"), "", "", *percents(comparable_shares(reader.document), reader), ""]
     yield table(
         ["#", _("Action plan"), _("Weight"), _("Progress"), _("Planned"), _("Reported"), _("Verified"), _("Variance")],
         [0, 1, 0, 0, 0, 0, 0, 0],
         [plan_line(plan, reader) for plan in plans],
         foot,
     )
+    yield from planned_note(reader)
+
+
+def planned_note(reader):
+    if reader.document["progress"].get("is_final") is False:
+        yield words(quiet(_("Beside a verified figure, “Planned” is what was planned by the date of the reports.")))
 
 
 def plan_line(plan, reader):
@@ -33,17 +39,18 @@ def plan_line(plan, reader):
         stacked(
             beside(reader.said(plan["title"]), reader.sample(plan)),
             reader.quietly(plan["lead"]),
-            ["s", plan["status"], reader.status(plan["status"])],
+            reader.status_cell(plan),
+            quiet(note(plan)),
         ),
         figure(reader.words.figure(plan["weight"])),
-        ["bar", *(clipped(plan[kind]) for kind in KINDS)],
+        ["bar", *(clipped(comparable(plan)[kind]) for kind in KINDS)],
         *percents(plan, reader),
-        figure(reader.words.percent(points_between(plan["verified"], plan["planned"]))),
+        figure(reader.words.percent(gap(plan))),
     ]
 
 
 def percents(row, reader):
-    return [figure(reader.words.percent(row[kind])) for kind in KINDS]
+    return [figure(reader.words.percent(comparable(row)[kind])) for kind in KINDS]
 
 
 def plan_parts(reader, *, with_reports=False):
@@ -69,7 +76,7 @@ def plan_facts(plan, reader):
     yield _("Partners"), reader.listed(reader.institution_of(key) for key in plan["partners"])
     yield _("Sectors"), reader.listed(reader.text(section) for section in plan["sections"])
     yield _("Pillar"), reader.label("pillar", plan["pillar"])
-    yield _("Status"), ["s", plan["status"], reader.status(plan["status"])]
+    yield _("Status"), reader.status_cell(plan)
     yield _("Approved by decision"), reader.number(plan["approved_by"])
     if plan["stopped_by"]:
         yield _("Stopped by decision"), beside(reader.number(plan["stopped_by"]), quiet(reader.day(plan["stopped_on"])))

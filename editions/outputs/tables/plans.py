@@ -14,6 +14,7 @@ from editions.outputs.tables.columns import (
     table,
     yes_or_no,
 )
+from editions.progress import display_status
 from persian.wording import gettext as _
 from persian.wording import pgettext
 
@@ -38,8 +39,14 @@ def plans(reader):
         *day_columns(_("Stopped on"), "stopped_on"),
         Column(_("Baseline"), "baseline", WHOLE),
         sample_column(),
-        Column(_("Status in the report"), lambda row: reader.status(row["status"]), width=22),
+        Column(_("Status in the report"), lambda row: reader.status(display_status(row)), width=22),
     ]
+    if "expected" in reader.document["progress"]:
+        columns += [
+            Column(_("Expected percent"), "expected", SHARE),
+            *day_columns(_("Verified up to"), "verified_up_to"),
+            Column(_("Activities left out"), "activities_left_out", WHOLE),
+        ]
     return table(_("Action plans"), reader.document["plans"], columns)
 
 
