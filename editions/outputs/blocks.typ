@@ -124,7 +124,7 @@
     for one in it.lines {
       let (first, ..rest) = one.points.map(((across, down)) => (x(across), y(down)))
       place(top + left, curve(stroke: strokes.at(one.name), curve.move(first), ..rest.map(point => curve.line(point))))
-      for point in rest {
+      for point in if one.points.first().first() == it.start { rest } else { (first, ..rest) } {
         place(top + left, dx: point.first() - 2pt, dy: point.last() - 2pt, circle(radius: 2pt, fill: colours.at(one.name)))
       }
     }

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy, ngettext, pgettext
 
 from editions.differences import differences
 from editions.labels import label, status_label
+from editions.progress import gap
 from editions.public.labels import BY_VALUE, FIELDS, SECTIONS, SUMMARY, UNITS, Unit
 from editions.public.records import who
 from editions.public.values import date, name
@@ -182,7 +183,7 @@ class Titles:
     def variances(self, change):
         """A plan's variance in each document, as the pages of the two editions show it."""
         plans = [found[change.path[1]] for found in self.plans_of]
-        return [points_between(plan["verified"], plan["planned"]) for plan in plans]
+        return [gap(plan) for plan in plans]
 
     def of(self, change):
         rows = [part for part in change.path[1:] if isinstance(part, str)]

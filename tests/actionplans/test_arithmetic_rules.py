@@ -93,8 +93,12 @@ def test_the_curve_passes_through_the_figures_of_its_days(facts, day):
     assert [point.day for point in points] == sorted({*facts.month_ends, day})
     for point in points:
         figures = arithmetic.year_figures(facts, point.day)
-        known = (figures.reported, figures.verified) if point.day <= day else (None, None)
-        assert (point.planned, point.reported, point.verified) == (figures.planned, *known)
+        assert point.planned == figures.planned
+        for kind in ("reported", "verified"):
+            entries = filter(None, (getattr(row, f"{kind}_entry") for row in figures.activities))
+            months = {jalali.to_jalali(entry.as_of)[1] for entry in entries}
+            is_known = point.day <= day and jalali.to_jalali(point.day)[1] in months
+            assert getattr(point, kind) == (getattr(figures, kind) if is_known else None)
 
 
 @given(weights())

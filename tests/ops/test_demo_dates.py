@@ -1,20 +1,18 @@
 """The live demo's calendar and its progress curve, on every day of many years."""
 
 import datetime as dt
-from fractions import Fraction
 from types import SimpleNamespace
 
 import pytest
 
-from actionplans.arithmetic import planned_share, status_of
-from actionplans.facts import Status
+from actionplans.arithmetic import planned_share
 from actionplans.models import ActionPlan
 from council.loading import DataFile
 from council.models import ProgramYear
 from ops.demo import content, dates
 from ops.demo.plans import activity_of
 from ops.demo.progress import ON_TIME, percent_done
-from persian.jalali import to_gregorian, to_jalali, year_bounds, year_of
+from persian.jalali import month_ends, to_gregorian, to_jalali, year_bounds, year_of
 from tests.reports.build_files import KHUZESTAN
 
 
@@ -64,26 +62,11 @@ def test_a_row_moves_by_whole_years_and_30_esfand_becomes_the_29th():
     }
 
 
-def status_on(today, activities):
-    reported = dates.last_month_end(today)
-    planned = verified = Fraction(0)
-    for row in activities:
-        schedule = SimpleNamespace(start=row.start, finish=row.finish, is_milestone=False)
-        planned += Fraction(row.weight) * planned_share(schedule, today)
-        if year_of(reported) == year_of(today):
-            verified += Fraction(row.weight) * percent_done(row, reported, ON_TIME) / 100
-    return status_of(stopped_on=None, day=today, planned=planned, verified=verified)
-
-
-@pytest.mark.parametrize("number", [1405, 1406, 1408])
-def test_plans_that_are_on_time_never_look_behind_although_reports_end_with_last_month(number):
-    year, plans = ProgramYear(year=number), []
-    for row in DataFile(KHUZESTAN / content.LIVE_FILE, content.LIVE).content["plan"]:
-        plans.append([activity_of(year, activity) for activity in row["activity"]])
-        for position, activity in enumerate(plans[-1], 1):
-            activity.plan, activity.number = ActionPlan(year=year, number=row["number"]), position
-
-    statuses = {today: [status_on(today, plan) for plan in plans] for today in days_of(number, number)}
-
-    assert [to_jalali(day) for day, found in statuses.items() if Status.BEHIND in found] == []
-    assert [to_jalali(day) for day, found in statuses.items() if found.count(Status.AT_RISK) > 3] == []
+def test_punctual_work_has_no_lead():
+    year = ProgramYear(year=1405)
+    for plan in DataFile(KHUZESTAN / content.LIVE_FILE, content.LIVE).content["plan"]:
+        for row in (activity_of(year, activity) for activity in plan["activity"]):
+            row.plan = ActionPlan(year=year, number=plan["number"])
+            schedule = SimpleNamespace(start=row.start, finish=row.finish, is_milestone=False)
+            for day in month_ends(1405)[:9]:
+                assert percent_done(row, day, ON_TIME) == round(100 * planned_share(schedule, day))

@@ -73,7 +73,7 @@ def curve(reader):
 
 
 def points(axis, series, kind):
-    """Pairs of percent from the left and from the top. A line with dated reports begins at the first, others at zero."""
+    """Pairs of percent from the left and the top. A line with dated reports begins at the first, others at zero."""
     dated = f"{kind}_up_to"
     known = [(axis.end_of(date_of(row.get(dated, row["day"]))), row[kind]) for row in series if row[kind] is not None]
     origin = [] if known and dated in series[0] else [[axis.at(0), 100.0]]
